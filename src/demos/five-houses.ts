@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { listed } from '../sim/listed.ts';
+import { listed } from '../lib/text/format-list.ts';
 import { allShops, runShop, tell } from '../systems/shop/index.ts';
 import type { Demo } from './demo.ts';
 import made from './five-houses.json' with { type: 'json' };

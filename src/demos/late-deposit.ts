@@ -1,5 +1,5 @@
 import type { Band, Lane, Lanes, Message } from '../figures/lanes/lanes.ts';
-import { listed } from '../sim/listed.ts';
+import { listed } from '../lib/text/format-list.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import { compareStamps, isStable as isStampStable, type Stamp } from '../systems/ordering/index.ts';

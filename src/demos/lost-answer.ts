@@ -2,7 +2,7 @@ import { beside } from '../figures/lanes/beside.ts';
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
-import type { Cell } from '../sim/trace/head.ts';
+import type { Cell } from '../sim/trace/node-summary.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
 import made from './lost-answer.json' with { type: 'json' };

@@ -9,7 +9,7 @@ import {
   type Program,
   type System,
 } from '../sim/index.ts';
-import type { Cell } from '../sim/trace/head.ts';
+import type { Cell } from '../sim/trace/node-summary.ts';
 import { emptyJournal, record, replay, type CommandJournal, type RuleBook } from '../systems/events/index.ts';
 import type { Demo } from './demo.ts';
 import made from './same-disk.json' with { type: 'json' };

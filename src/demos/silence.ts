@@ -1,7 +1,7 @@
 import { beside } from '../figures/lanes/beside.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, send, sendAll, setTimer, startScenario, type Program } from '../sim/index.ts';
-import type { Cell } from '../sim/trace/head.ts';
+import type { Cell } from '../sim/trace/node-summary.ts';
 import type { Demo } from './demo.ts';
 import made from './silence.json' with { type: 'json' };
 

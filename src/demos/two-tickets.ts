@@ -1,5 +1,5 @@
 import type { Band, Lane } from '../figures/lanes/lanes.ts';
-import { hash32 } from '../sim/hash.ts';
+import { hash32 } from '../lib/data/fnv1a.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Demo } from './demo.ts';
 import made from './two-tickets.json' with { type: 'json' };

@@ -1,7 +1,7 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
-import { listed } from '../sim/listed.ts';
+import { listed } from '../lib/text/format-list.ts';
 import { raftSystem, termAt, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
 import made from './when-to-say-done.json' with { type: 'json' };

@@ -1,5 +1,5 @@
 import type { Message, Reply } from '../systems/raft/types.ts';
-import { describe } from '../sim/describe.ts';
+import { describe } from '../lib/text/describe-value.ts';
 import type { Role } from '../sim/index.ts';
 
 /** The kind of a message: each has its own shape. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countWhere } from '../sim/trace/count-where.ts';
+import { countWhere } from '../lib/data/partition-point.ts';
 import { beginning, eventAt, momentAt, openingAt } from './playhead.ts';
 import { sentenceOf } from './sentences.ts';
 import { calm, film } from './testing.ts';

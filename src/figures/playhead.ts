@@ -1,5 +1,5 @@
 import type { Recording, Time } from '../sim/index.ts';
-import { countWhere } from '../sim/trace/count-where.ts';
+import { countWhere } from '../lib/data/partition-point.ts';
 import { latestStep, type Frames } from './trace-index.ts';
 
 /** A moment of a run: the number of events that have happened, and the time. Between two events, messages travel. */

@@ -1,5 +1,5 @@
 import type { Log } from '../systems/raft/types.ts';
-import { nameMessage, tellEvent } from '../sim/trace/tell.ts';
+import { nameMessage, tellEvent } from '../sim/trace/format.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { Flight } from './cluster-state.ts';
 import { entriesInWords, nameInWords, summarize } from './message-summary.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { findShortest } from '../sim/explore/search.ts';
-import { spaceOf } from '../sim/explore/space.ts';
+import { findShortest } from '../sim/model-check/bfs.ts';
+import { spaceOf } from '../sim/model-check/state-space.ts';
 import { nextWords, readLine, tidy, withoutLast, type Ran } from './condition.ts';
 import { judge } from './judge.ts';
 import { payments, paysAlways } from './payment.ts';

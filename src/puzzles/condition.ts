@@ -1,5 +1,5 @@
-import { inOneWording, isOfFrozen } from '../sim/engine.ts';
-import { listed } from '../sim/listed.ts';
+import { inOneWording, isOfFrozen } from '../lib/text/normalize-js-errors.ts';
+import { listed } from '../lib/text/format-list.ts';
 import { euros, numbers, type Condition, type Payment } from './payment.ts';
 
 /** What became of a line that the reader has written. */

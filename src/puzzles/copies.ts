@@ -1,8 +1,8 @@
 import { joinAt, onMessage, type Message, type Receiver } from '#solution/total-ordering/in-order-delivery';
 import { run, type StateMachine } from '../systems/voting/index.ts';
 import { send, type Program } from '../sim/index.ts';
-import { listed } from '../sim/listed.ts';
-import type { Rules, Situation } from '../sim/explore/situation.ts';
+import { listed } from '../lib/text/format-list.ts';
+import type { Rules, Situation } from '../sim/model-check/global-state.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** What a replica does when a message arrives. */

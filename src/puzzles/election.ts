@@ -1,6 +1,6 @@
 import { journal } from '../systems/ordering/index.ts';
 import { raftServer, type Message, type Rules as RaftRules, type Server } from '../systems/raft/index.ts';
-import type { Packet, Rules, Situation } from '../sim/explore/situation.ts';
+import type { Packet, Rules, Situation } from '../sim/model-check/global-state.ts';
 import type { Puzzle, Stamp } from './puzzle.ts';
 
 type Name = 'n1' | 'n2' | 'n3';

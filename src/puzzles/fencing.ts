@@ -1,6 +1,6 @@
 import { handle, type Request, type Stored, type Term } from '#solution/in-production/fencing';
 import { send, type Program } from '../sim/index.ts';
-import type { Rules, Situation } from '../sim/explore/situation.ts';
+import type { Rules, Situation } from '../sim/model-check/global-state.ts';
 import type { Puzzle } from './puzzle.ts';
 
 type Message = Request | { readonly kind: 'elected' };

@@ -1,7 +1,7 @@
-import { findShortest } from '../sim/explore/search.ts';
-import type { Move } from '../sim/explore/situation.ts';
-import { spaceOf, type Space } from '../sim/explore/space.ts';
-import { waysOf } from '../sim/explore/ways.ts';
+import { findShortest } from '../sim/model-check/bfs.ts';
+import type { Move } from '../sim/model-check/global-state.ts';
+import { spaceOf, type Space } from '../sim/model-check/state-space.ts';
+import { waysOf } from '../sim/model-check/count-paths.ts';
 import { bounds } from './payment-puzzle.ts';
 import { euros, payments, type AtBank, type Condition, type Message, type Payment } from './payment.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { findShortest } from '../sim/explore/search.ts';
-import { spaceOf } from '../sim/explore/space.ts';
-import { waysOf } from '../sim/explore/ways.ts';
+import { findShortest } from '../sim/model-check/bfs.ts';
+import { spaceOf } from '../sim/model-check/state-space.ts';
+import { waysOf } from '../sim/model-check/count-paths.ts';
 import { payments, paysAlways, paysOnce } from './payment.ts';
 
 const twice = { months: 2, copies: 1 };

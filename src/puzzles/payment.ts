@@ -1,5 +1,5 @@
 import { cancelTimer, persist, send, setTimer, type Program, type Step } from '../sim/index.ts';
-import type { Rules, Situation } from '../sim/explore/situation.ts';
+import type { Rules, Situation } from '../sim/model-check/global-state.ts';
 
 export interface Payment {
   readonly id: number;

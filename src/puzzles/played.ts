@@ -1,5 +1,5 @@
-import type { Move, Situation } from '../sim/explore/situation.ts';
-import type { Space } from '../sim/explore/space.ts';
+import type { Move, Situation } from '../sim/model-check/global-state.ts';
+import type { Space } from '../sim/model-check/state-space.ts';
 
 /** A game as a short text for a link: for each move its place among all that were possible, to the base 36. */
 export function codeOf(space: Space, moves: readonly Move[]): string {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../sim/index.ts';
-import type { Move, Packet, Rules, Situation } from '../sim/explore/situation.ts';
+import type { Move, Packet, Rules, Situation } from '../sim/model-check/global-state.ts';
 
 /** A world in which the reader is the network, and tries to break a promise. */
 export interface Puzzle<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {

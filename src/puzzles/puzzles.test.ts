@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { findShortest } from '../sim/explore/search.ts';
-import type { Move, Situation } from '../sim/explore/situation.ts';
-import { spaceOf, type Space } from '../sim/explore/space.ts';
-import { isOver, waysOf } from '../sim/explore/ways.ts';
+import { findShortest } from '../sim/model-check/bfs.ts';
+import type { Move, Situation } from '../sim/model-check/global-state.ts';
+import { spaceOf, type Space } from '../sim/model-check/state-space.ts';
+import { isOver, waysOf } from '../sim/model-check/count-paths.ts';
 import { puzzles, type PuzzleName } from './index.ts';
 import type { Puzzle } from './puzzle.ts';
 

@@ -46,8 +46,8 @@ export {
   type ScenarioRun,
   type System,
 } from './scenario/run.ts';
-export { watchScenario, type Mark, type Recording, type Watched } from './scenario/watch.ts';
-export { tellIntervention } from './scenario/tell.ts';
+export { watchScenario, type Mark, type Recording, type Watched } from './scenario/incremental-run.ts';
+export { tellIntervention } from './scenario/describe.ts';
 export { tellRun } from './scenario/transcript.ts';
 export { ScenarioError, type Problem, type Scenario } from './scenario/scenario.ts';
 export { withFakeGlobals, withReplaced } from './fake-globals.ts';
@@ -57,20 +57,20 @@ export { messagesOf, type MessageEnd, type TracedMessage } from './trace/message
 export { isTrace, readTrace } from './trace/read.ts';
 export { spansOf, type TraceSpan } from './trace/spans.ts';
 export { stateOf, statesAround, type StatesAround } from './trace/states.ts';
-export { teller, tellTrace } from './trace/tell.ts';
+export { teller, tellTrace } from './trace/format.ts';
 export { traceVersion, type Loss, type Role, type Trace, type TraceEvent } from './trace/trace.ts';
 export type { ClientOptions } from './world/clients.ts';
 export { isTorn } from './world/disk.ts';
 export { WorldError } from './world/errors.ts';
 export type { MessageInTransit, NodeView, RunOptions, World, WorldOptions } from './world/api.ts';
 export { createWorld } from './world/world.ts';
-export { kept, keptUnless, tellJudgement, together, type Judgement } from './judgement.ts';
+export { kept, keptUnless, tellJudgement, together, type Judgement } from './check-result.ts';
 export { checkLinearizable, type CheckOptions } from './linearizability/check.ts';
 export type { WrongAnswer } from './linearizability/explain.ts';
 export { historyOf, nameOperation, type History, type Operation } from './linearizability/history.ts';
-export { linearizable } from './linearizability/promise.ts';
+export { linearizable } from './linearizability/property.ts';
 export type { SequentialModel } from './linearizability/search.ts';
-export { holdOverSeeds } from './shrink/seeds.ts';
+export { holdOverSeeds } from './shrink/check-seeds.ts';
 export { shrink, shrinkInSteps, type ShrinkOptions, type Shrunk } from './shrink/shrink.ts';
-export { atOnce, type Steps } from './shrink/steps.ts';
-export { tellScript, tellShrunk, tellStory } from './shrink/story.ts';
+export { atOnce, type Steps } from '../lib/data/generator-task.ts';
+export { tellScript, tellShrunk, tellStory } from './shrink/describe-failure.ts';

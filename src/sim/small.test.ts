@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { describe as inWords } from './describe.ts';
-import { hash32 } from './hash.ts';
-import { nearest } from './nearest.ts';
-import { randomStream } from './streams.ts';
+import { describe as inWords } from '../lib/text/describe-value.ts';
+import { hash32 } from '../lib/data/fnv1a.ts';
+import { nearest } from '../lib/text/did-you-mean.ts';
+import { randomStream } from './random-streams.ts';
 
 describe('hash32', () => {
   it('is FNV-1a', () => {

@@ -5,7 +5,7 @@ import { replay } from '../../src/systems/answers/replay.ts';
 import { readMistakes, readVariants } from '../../src/grading/terminal/changed-answers.ts';
 import { readSolution, readStub } from '../../src/grading/terminal/catalogue.ts';
 import { root } from '../../src/grading/terminal/root.ts';
-import type { Move } from '../../src/sim/explore/situation.ts';
+import type { Move } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
 import { startOrders, type OrdersResult } from '../../src/workbook/answers/orders.ts';
 import { exportsOf } from './own.ts';

@@ -1,5 +1,5 @@
 import type { Trace } from '../../sim/index.ts';
-import { listed } from '../../sim/listed.ts';
+import { listed } from '../../lib/text/format-list.ts';
 import type { Run } from '../../workbook/lab/engine.ts';
 import { violationsIn, type JudgedInvariant } from '../../workbook/lab/invariant-monitor.ts';
 import { Button } from '../ui/Button.tsx';

@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import type { Asked, ClusterState, Cut, Flight, NodeState, Timer } from '../cluster-state.ts';
 import type { Moment } from '../playhead.ts';
 import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../server.ts';

@@ -1,5 +1,5 @@
 import type { OneMessage, Time } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import type { Flight } from '../cluster-state.ts';
 import type { Architecture, Arrow, Box, Content, Group, Label, Layout, Route, Section } from './diagram.ts';
 import type { Snapshot } from './snapshot.ts';

@@ -1,4 +1,4 @@
-import { inShort } from '../../sim/trace/head.ts';
+import { inShort } from '../../sim/trace/node-summary.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
 import { wordsOf } from '../../systems/raft/observed.ts';

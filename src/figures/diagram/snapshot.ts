@@ -1,5 +1,5 @@
 import type { Disk, NodeId, Time, TraceEvent } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import type { ClusterState } from '../cluster-state.ts';
 import { stateAfter, type Frames } from '../trace-index.ts';
 

@@ -1,5 +1,5 @@
 import type { Time, Trace, TraceEvent } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import { framesOf, type Frames } from '../trace-index.ts';
 import { architectureOf, type Case, type Diagram, type Outcome, type Prediction } from './diagram.ts';
 import { list, nameIn, nounOf } from './describe.ts';

@@ -1,5 +1,5 @@
 import type { Time } from '../../sim/index.ts';
-import { listed } from '../../sim/listed.ts';
+import { listed } from '../../lib/text/format-list.ts';
 
 /** What a few actors hold over time. It can be drawn, printed and read aloud. */
 export interface Lanes {

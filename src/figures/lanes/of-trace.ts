@@ -1,5 +1,5 @@
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
-import type { Cell } from '../../sim/trace/head.ts';
+import type { Cell } from '../../sim/trace/node-summary.ts';
 import { spansOf } from '../../sim/trace/spans.ts';
 import { serverOf } from '../server.ts';
 import { headOf } from '../run/heads.ts';

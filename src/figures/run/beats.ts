@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import { momentAt } from '../playhead.ts';
 import type { Frames, Step } from '../trace-index.ts';
 

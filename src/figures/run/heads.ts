@@ -1,7 +1,7 @@
 import { aeronHead } from '../../systems/aeron/head.ts';
 import { orderingHead } from '../../systems/ordering/head.ts';
 import { shopHead } from '../../systems/shop/head.ts';
-import { inShort, type Cell, type Head } from '../../sim/trace/head.ts';
+import { inShort, type Cell, type Head } from '../../sim/trace/node-summary.ts';
 import type { Entry } from '../../systems/raft/types.ts';
 import { nodeRole, serverOf, type ServerFrame } from '../server.ts';
 

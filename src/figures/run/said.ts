@@ -1,4 +1,4 @@
-import { inShort } from '../../sim/trace/head.ts';
+import { inShort } from '../../sim/trace/node-summary.ts';
 import type { Flight } from '../cluster-state.ts';
 import { inFewWords } from '../message-summary.ts';
 

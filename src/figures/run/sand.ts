@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import type { Sand } from './lives.ts';
 import { along, type Plan } from './plan.ts';
 import type { Point } from './room.ts';

@@ -1,5 +1,5 @@
 import type { NodeId, TraceEvent } from '../../sim/index.ts';
-import { inShort } from '../../sim/trace/head.ts';
+import { inShort } from '../../sim/trace/node-summary.ts';
 import { sentenceOf } from '../sentences.ts';
 import { serverOf, type ServerFrame } from '../server.ts';
 import { stateAfter } from '../trace-index.ts';

@@ -1,6 +1,6 @@
 import { getLineInfo, parse, type Program } from 'acorn';
 import { transform } from 'sucrase';
-import { isOfRecursion } from '../../sim/engine.ts';
+import { isOfRecursion } from '../../lib/text/normalize-js-errors.ts';
 import { codeFrame } from './code-frame.ts';
 import { applyEdits, lineCounter, type Edit } from './edits.ts';
 import { elsewhere } from './guard.ts';

@@ -1,4 +1,4 @@
-import { inOneWording } from '../../sim/engine.ts';
+import { inOneWording } from '../../lib/text/normalize-js-errors.ts';
 import { aboutCharacter, findStrange } from './characters.ts';
 import type { Guard } from './guard.ts';
 import { newer } from './confine.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { readTrace } from '../../sim/trace/read.ts';
-import { createScale } from '../../sim/weigh.ts';
+import { createScale } from '../../lib/data/estimate-size.ts';
 import type { Plain } from '../verdict/plain.ts';
 import type { Failure } from '../verdict/verdict.ts';
 import { truncate } from './limit-output.ts';

@@ -1,4 +1,4 @@
-import { distance } from '../../sim/nearest.ts';
+import { distance } from '../../lib/text/did-you-mean.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 
 /**

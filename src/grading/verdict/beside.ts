@@ -1,4 +1,4 @@
-import { isOfFrozen } from '../../sim/engine.ts';
+import { isOfFrozen } from '../../lib/text/normalize-js-errors.ts';
 import { copyOf, freezeAll, isSameData, natureOf } from './data.ts';
 
 /** What a module exports: functions, values, and objects with functions. */

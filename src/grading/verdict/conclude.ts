@@ -1,4 +1,4 @@
-import { inOneWording } from '../../sim/engine.ts';
+import { inOneWording } from '../../lib/text/normalize-js-errors.ts';
 import { differenceInWords, matcherInWords } from './wording.ts';
 import { answerLine } from './answer-file.ts';
 import { lineOfAnswer } from './line-of-answer.ts';

@@ -1,6 +1,6 @@
 import { seededRandom, type Random } from '../../sim/random.ts';
 import { ddmin } from '../../sim/shrink/ddmin.ts';
-import type { Steps } from '../../sim/shrink/steps.ts';
+import type { Steps } from '../../lib/data/generator-task.ts';
 import type { Guard } from '../program/guard.ts';
 import type { Exports, Seen } from './beside.ts';
 import { isSameData } from './data.ts';

@@ -1,7 +1,7 @@
 import { TestRunner } from 'vitest';
 import type { File, Task, Test } from '@vitest/runner';
 import { getNames, getTests } from '@vitest/runner/utils';
-import { framesOf } from '../../sim/engine.ts';
+import { framesOf } from '../../lib/text/normalize-js-errors.ts';
 import type { Guard } from '../program/guard.ts';
 import { cut, showBriefly } from '../program/print.ts';
 import { asError, asUncaught } from '../program/thrown.ts';

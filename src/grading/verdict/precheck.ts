@@ -1,6 +1,6 @@
 import type { Program } from 'acorn';
-import { listed } from '../../sim/listed.ts';
-import { nearest } from '../../sim/nearest.ts';
+import { listed } from '../../lib/text/format-list.ts';
+import { nearest } from '../../lib/text/did-you-mean.ts';
 import { asCompileError, parseModule, stripTypes } from '../program/compile.ts';
 import { courseModules } from '../program/course-modules.ts';
 import { exportedNames, nameOf } from '../program/tree.ts';

@@ -1,4 +1,4 @@
-import { inOneWording } from '../../sim/engine.ts';
+import { inOneWording } from '../../lib/text/normalize-js-errors.ts';
 import type { Guard } from '../program/guard.ts';
 import { showBriefly } from '../program/print.ts';
 import { asError } from '../program/thrown.ts';

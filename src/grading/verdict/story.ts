@@ -1,4 +1,4 @@
-import { listed } from '../../sim/listed.ts';
+import { listed } from '../../lib/text/format-list.ts';
 import { isAlike, isIndex, partsOfCall, spoiltBy, wrongIn, type CallParts, type Wrong } from './call.ts';
 import { isList, isRecord, isSame, lengthOf, showPlain, type Plain, type PlainRecord } from './plain.ts';
 import type { Argument, Call } from './verdict.ts';

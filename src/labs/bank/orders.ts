@@ -1,6 +1,6 @@
 import { inMoney } from '../../systems/bank/line.ts';
 import type { Random } from '../../sim/index.ts';
-import { randomStream } from '../../sim/streams.ts';
+import { randomStream } from '../../sim/random-streams.ts';
 
 /** A line for the bank, and the device or clock that sends it. */
 export interface Sent {

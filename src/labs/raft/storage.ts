@@ -1,4 +1,4 @@
-import { hash32 } from '../../sim/hash.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { Disk } from '../../sim/index.ts';
 import { changesBetween, makeChange, type Change } from './changes.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { StateMachine } from '../machine.ts';
-import { sameState } from '../same-state.ts';
+import type { StateMachine } from '../state-machine.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
 import { checkLinearizable } from './check.ts';
 import type { History, Operation } from './history.ts';
 import type { SequentialModel } from './search.ts';

@@ -1,4 +1,4 @@
-import { kept, together, type Judgement } from '../judgement.ts';
+import { kept, together, type Judgement } from '../check-result.ts';
 import { explain, upToWrong, type Find, type WrongAnswer } from './explain.ts';
 import type { History, Operation } from './history.ts';
 import { search, type SequentialModel } from './search.ts';

@@ -1,9 +1,9 @@
-import { run, type StateMachine } from '../machine.ts';
-import { sameState } from '../same-state.ts';
-import { describe } from '../describe.ts';
-import type { Judgement } from '../judgement.ts';
-import { listed } from '../listed.ts';
-import { countWhere } from '../trace/count-where.ts';
+import { run, type StateMachine } from '../state-machine.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
+import { describe } from '../../lib/text/describe-value.ts';
+import type { Judgement } from '../check-result.ts';
+import { listed } from '../../lib/text/format-list.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import { nameOperation, type History, type Operation } from './history.ts';
 import { asAnswered, type Accepts, type Found, type SequentialModel } from './search.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { system } from '../demo/naive-register.ts';
+import { system } from '../fixtures/naive-register.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario } from '../scenario/run.ts';
 import { historyOf, nameOperation } from './history.ts';

@@ -1,4 +1,4 @@
-import { describe } from '../describe.ts';
+import { describe } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Trace } from '../trace/trace.ts';

@@ -1,5 +1,5 @@
-import { sameState } from '../same-state.ts';
-import type { StateMachine } from '../machine.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
+import type { StateMachine } from '../state-machine.ts';
 import type { History, Operation } from './history.ts';
 import { createTimeline } from './timeline.ts';
 

@@ -1,5 +1,5 @@
 import type { Intervention, Link } from '../intervention.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../lib/text/did-you-mean.ts';
 import { placeholders, type Placeholders } from './placeholders.ts';
 
 /** A command of the scenario language: its pattern, and the intervention that it means. */

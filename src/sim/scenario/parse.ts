@@ -1,6 +1,6 @@
 import type { ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { flawOfIntervention, flawOfNames, flawOfWords } from '../world/sense.ts';
+import { flawOfIntervention, flawOfNames, flawOfWords } from '../world/validate.ts';
 import { readIntervention } from './commands.ts';
 import { readTime, timePattern } from './placeholders.ts';
 import { ScenarioError, type Problem, type Scenario } from './scenario.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { send, setTimer } from '../effects.ts';
-import { keptUnless } from '../judgement.ts';
+import { keptUnless } from '../check-result.ts';
 import type { Effect } from '../program.ts';
 import { logger, type Log } from '../world/testing.ts';
 import { parseScenario } from './parse.ts';

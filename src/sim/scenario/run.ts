@@ -1,6 +1,6 @@
 import type { SomeFaults } from '../faults.ts';
 import type { Script } from '../intervention.ts';
-import { kept, type Judgement } from '../judgement.ts';
+import { kept, type Judgement } from '../check-result.ts';
 import type { NodeId, Program } from '../program.ts';
 import type { Time } from '../time.ts';
 import { mostNames, type Trace } from '../trace/trace.ts';

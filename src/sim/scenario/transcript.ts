@@ -1,5 +1,5 @@
-import { tellJudgement } from '../judgement.ts';
-import { tellTrace } from '../trace/tell.ts';
+import { tellJudgement } from '../check-result.ts';
+import { tellTrace } from '../trace/format.ts';
 import type { ScenarioRun } from './run.ts';
 
 /** The text of the `.out` file next to a scenario: a sentence for each event, and whether every promise was kept. */

@@ -1,4 +1,4 @@
-import type { Steps } from './steps.ts';
+import type { Steps } from '../../lib/data/generator-task.ts';
 
 /**
  * Reduces a list that fails until no single item can be left out (Zeller and Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing

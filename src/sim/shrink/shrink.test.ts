@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { system } from '../demo/naive-register.ts';
-import { system as pingAck } from '../demo/ping-ack.ts';
+import { system } from '../fixtures/naive-register.ts';
+import { system as pingAck } from '../fixtures/ping-ack.ts';
 import { send } from '../effects.ts';
-import { keptUnless } from '../judgement.ts';
+import { keptUnless } from '../check-result.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
 import { logger, type Log } from '../world/testing.ts';
-import { pinChance } from './pin.ts';
-import { holdOverSeeds } from './seeds.ts';
+import { pinChance } from './pin-randomness.ts';
+import { holdOverSeeds } from './check-seeds.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
-import { tellStory } from './story.ts';
+import { tellStory } from './describe-failure.ts';
 
 /** A storm, while three clients write and read two keys of a register. */
 const busy = parseScenario(

@@ -4,9 +4,9 @@ import { runScenario, type Failure, type ScenarioRun, type System } from '../sce
 import type { Scenario } from '../scenario/scenario.ts';
 import { WorldError } from '../world/errors.ts';
 import { ddmin } from './ddmin.ts';
-import { pinChance } from './pin.ts';
-import { simplerLines } from './simpler.ts';
-import { atOnce, type Steps } from './steps.ts';
+import { pinChance } from './pin-randomness.ts';
+import { simplerLines } from './simplify-line.ts';
+import { atOnce, type Steps } from '../../lib/data/generator-task.ts';
 
 /** The shortest scenario that was found to fail in the same way. */
 export interface Shrunk {

@@ -1,4 +1,4 @@
-import { hash32 } from '../hash.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { Trace } from './trace.ts';
 
 /** A hash of every event of a run, as eight hexadecimal digits. Runs with different hashes are different. */

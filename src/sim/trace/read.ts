@@ -1,7 +1,7 @@
 import type { Intervention } from '../intervention.ts';
-import { tellIntervention } from '../scenario/tell.ts';
+import { tellIntervention } from '../scenario/describe.ts';
 import { isTime } from '../time.ts';
-import { createScale } from '../weigh.ts';
+import { createScale } from '../../lib/data/estimate-size.ts';
 import { mostNames, traceVersion, type Trace, type TraceEvent } from './trace.ts';
 
 /** As much as a page can copy and draw without freezing. */

@@ -8,7 +8,7 @@ import { messagesOf } from './messages.ts';
 import { isTrace, readTrace } from './read.ts';
 import { spansOf } from './spans.ts';
 import { stateOf, statesAround } from './states.ts';
-import { tellTrace, teller } from './tell.ts';
+import { tellTrace, teller } from './format.ts';
 
 const traceOf = (script: readonly ScriptLine[] = []) => {
   const world = createWorld({

@@ -3,7 +3,7 @@ import { append, note, persist, send, setTimer, sync } from '../effects.ts';
 import type { DiskFaults } from '../faults.ts';
 import type { ScriptLine } from '../intervention.ts';
 import type { Effect } from '../program.ts';
-import { tellTrace } from '../trace/tell.ts';
+import { tellTrace } from '../trace/format.ts';
 import { isTorn } from './disk.ts';
 import { atStart, logger, tenMs } from './testing.ts';
 import { createWorld } from './world.ts';

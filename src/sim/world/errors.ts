@@ -1,7 +1,7 @@
-import { describe } from '../describe.ts';
-import { framesOf, isOfFrozen } from '../engine.ts';
+import { describe } from '../../lib/text/describe-value.ts';
+import { framesOf, isOfFrozen } from '../../lib/text/normalize-js-errors.ts';
 import { effectKinds } from '../intervention.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../lib/text/did-you-mean.ts';
 import type { Input, NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Waiting } from './core.ts';

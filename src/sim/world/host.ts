@@ -1,6 +1,6 @@
 import type { Faults } from '../faults.ts';
 import type { NodeId } from '../program.ts';
-import { randomStream } from '../streams.ts';
+import { randomStream } from '../random-streams.ts';
 import { createClock } from './clock.ts';
 import type { AnyProgram, Host } from './core.ts';
 import { createDisk } from './disk.ts';

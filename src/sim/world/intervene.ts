@@ -1,6 +1,6 @@
 import type { Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { drawStorm } from '../storm.ts';
+import { drawStorm } from '../random-faults.ts';
 import type { createClients } from './clients.ts';
 import { task, type Core, type Waiting } from './core.ts';
 import type { Host } from './core.ts';

@@ -2,7 +2,7 @@ import type { Faults, LinkFaults } from '../faults.ts';
 import type { Link, OneMessage } from '../intervention.ts';
 import { drawLatency } from '../latency.ts';
 import type { NodeId } from '../program.ts';
-import { randomStream } from '../streams.ts';
+import { randomStream } from '../random-streams.ts';
 import type { Loss, Role } from '../trace/trace.ts';
 import type { Core, Envelope, LinkState, Order } from './core.ts';
 

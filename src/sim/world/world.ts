@@ -5,7 +5,7 @@ import { createQueue } from '../queue.ts';
 import type { Time } from '../time.ts';
 import { traceVersion } from '../trace/trace.ts';
 import type { NodeView, World, WorldOptions } from './api.ts';
-import { createArrivals } from './arrivals.ts';
+import { createArrivals } from './dispatch.ts';
 import { createClients, type ClientOptions } from './clients.ts';
 import { task, type Core, type Waiting } from './core.ts';
 import { createEffects } from './effects.ts';
@@ -14,9 +14,9 @@ import { createHost } from './host.ts';
 import type { AnyProgram, Host } from './core.ts';
 import { createInterventions } from './intervene.ts';
 import { createNetwork, inFlight } from './network.ts';
-import { flawOfData } from './plain.ts';
+import { flawOfData } from './validate-data.ts';
 import { createKeeper } from './recorder.ts';
-import { flawOfFaults, flawOfIntervention, flawOfNames, flawOfSeed, flawOfWords } from './sense.ts';
+import { flawOfFaults, flawOfIntervention, flawOfNames, flawOfSeed, flawOfWords } from './validate.ts';
 import { createSteps } from './steps.ts';
 
 /** Few enough that a run that never ends is reported before the page considers it hung. */

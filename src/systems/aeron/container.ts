@@ -1,4 +1,4 @@
-import { describe as inWords } from '../../sim/describe.ts';
+import { describe as inWords } from '../../lib/text/describe-value.ts';
 import { seededRandom, WorldError, withFakeGlobals } from '../../sim/index.ts';
 import { ExpandableArrayBuffer, lengthOf, type Bytes } from './buffer.ts';
 import { callbackFor, deliver } from './callbacks.ts';

@@ -1,4 +1,4 @@
-import { inShort, type Cell, type Head } from '../../sim/trace/head.ts';
+import { inShort, type Cell, type Head } from '../../sim/trace/node-summary.ts';
 import type { ClusterState } from './cluster.ts';
 import type { MemberState } from './consensus/state.ts';
 import type { LogEntry } from './log.ts';

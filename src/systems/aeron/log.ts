@@ -1,4 +1,4 @@
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import { lengthOf, type Bytes } from './buffer.ts';
 import type { CloseReason } from './service.ts';
 

@@ -1,4 +1,4 @@
-import type { Rules, Situation } from '../../sim/explore/situation.ts';
+import type { Rules, Situation } from '../../sim/model-check/global-state.ts';
 import type { Exports } from './answer-system.ts';
 
 export type { Situation };

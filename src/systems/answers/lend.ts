@@ -1,7 +1,7 @@
 import { freeze, NotDeterministic, sealed } from '../events/sealed.ts';
-import { describe } from '../../sim/describe.ts';
+import { describe } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
-import { sameState } from '../../sim/same-state.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
 import type { Exports } from './answer-system.ts';
 
 /**

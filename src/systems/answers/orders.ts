@@ -1,7 +1,7 @@
-import { findShortestInSteps, type Found } from '../../sim/explore/search.ts';
-import type { Move, Packet, Situation } from '../../sim/explore/situation.ts';
-import { spaceOf, type Space } from '../../sim/explore/space.ts';
-import { waysOf } from '../../sim/explore/ways.ts';
+import { findShortestInSteps, type Found } from '../../sim/model-check/bfs.ts';
+import type { Move, Packet, Situation } from '../../sim/model-check/global-state.ts';
+import { spaceOf, type Space } from '../../sim/model-check/state-space.ts';
+import { waysOf } from '../../sim/model-check/count-paths.ts';
 import { atOnce, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
 import { everyOrder } from './brought.ts';
 import { onlyOnce } from './lend.ts';

@@ -1,5 +1,5 @@
-import type { Move, Packet, Rules, Situation } from '../../sim/explore/situation.ts';
-import type { Space } from '../../sim/explore/space.ts';
+import type { Move, Packet, Rules, Situation } from '../../sim/model-check/global-state.ts';
+import type { Space } from '../../sim/model-check/state-space.ts';
 import {
   createWorld,
   WorldError,

@@ -1,4 +1,4 @@
-import type { Situation } from '../../sim/explore/situation.ts';
+import type { Situation } from '../../sim/model-check/global-state.ts';
 import {
   persist,
   send,

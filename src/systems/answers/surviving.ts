@@ -1,5 +1,5 @@
-import { describe } from '../../sim/describe.ts';
-import type { Rules, Situation } from '../../sim/explore/situation.ts';
+import { describe } from '../../lib/text/describe-value.ts';
+import type { Rules, Situation } from '../../sim/model-check/global-state.ts';
 import type { Program } from '../../sim/index.ts';
 import { stumbling } from './lend.ts';
 import type { OrderedWorld } from './answer-orders.ts';

@@ -1,6 +1,6 @@
 import { firstDifference } from '../aeron/difference.ts';
 import { freeze, NotDeterministic, sealed } from '../events/sealed.ts';
-import { describe } from '../../sim/describe.ts';
+import { describe } from '../../lib/text/describe-value.ts';
 import { WorldError } from '../../sim/index.ts';
 import type { Bank, BankMachine, Transition } from './types.ts';
 

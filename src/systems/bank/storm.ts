@@ -1,4 +1,4 @@
-import { randomStream } from '../../sim/streams.ts';
+import { randomStream } from '../../sim/random-streams.ts';
 import type { Intervention, NodeId, Random, Scenario, ScriptLine, Time } from '../../sim/index.ts';
 import { between, line, over, times } from '../raft/storm/draw.ts';
 import { crashesWithinSteps, lateMessages, settings, troubles } from '../raft/storm/faults.ts';

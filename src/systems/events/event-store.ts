@@ -1,5 +1,5 @@
 import type { DomainEvent, NewEvent, RecordedEvent } from './event.ts';
-import { sameState } from '../../sim/same-state.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
 
 /**
  * An append-only store of events in one total order. Each event belongs to a stream. A store is an immutable value:

@@ -1,6 +1,6 @@
 import { decideOn, fold, type Decider } from './decider.ts';
 import type { DomainEvent } from './event.ts';
-import { sameState } from '../../sim/same-state.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
 
 /**
  * Tests a decider in the form “given these events, when this command arrives, then these events follow”, like Emmett's

@@ -1,4 +1,4 @@
-import { hash32 } from '../../sim/hash.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
 
 const colours =
   'red blue green white black grey brown golden silver yellow old new small tall round quiet long narrow empty warm cold early late heavy light open broken wooden distant hidden famous tiny'.split(

@@ -1,4 +1,4 @@
-import { listed } from '../../sim/listed.ts';
+import { listed } from '../../lib/text/format-list.ts';
 
 /** Five servers store the payments of a bank, and something is wrong. A night is one file in `nights`. */
 export interface Night extends Cause {

@@ -1,4 +1,4 @@
-import { inShort, type Cell, type Head, type HeadRow } from '../../sim/trace/head.ts';
+import { inShort, type Cell, type Head, type HeadRow } from '../../sim/trace/node-summary.ts';
 import type { BrokerState } from './kafka/broker.ts';
 import type { MemberState } from './quorum/member.ts';
 import type { ReplicaState } from './sequenced/replica.ts';

@@ -1,4 +1,4 @@
-import { describe } from '../../sim/describe.ts';
+import { describe } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { origin } from './log.ts';
 import type { Entry, Log, LogIndex, Role, Server, Term } from './types.ts';

@@ -1,4 +1,4 @@
-import type { Cell, Head } from '../../sim/trace/head.ts';
+import type { Cell, Head } from '../../sim/trace/node-summary.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,4 @@
-import { nearest } from '../../sim/nearest.ts';
+import { nearest } from '../../lib/text/did-you-mean.ts';
 import { printCents, readCents } from './domain/money.ts';
 import { taxRates, type Country, type DeletedBy, type ShopQuery, type ShopRequest } from './story.ts';
 

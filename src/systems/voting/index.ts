@@ -1,4 +1,4 @@
-export { run, type StateMachine, type Transition } from '../../sim/machine.ts';
+export { run, type StateMachine, type Transition } from '../../sim/state-machine.ts';
 export {
   reportsAfter,
   type Lagging,
@@ -7,5 +7,5 @@ export {
   type SkippedInput,
   type WrongValue,
 } from './replicas.ts';
-export { sameState } from '../../sim/same-state.ts';
+export { sameState } from '../../lib/data/deep-equal.ts';
 export { vote, type Decision, type Report } from './vote.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StateMachine } from '../../sim/machine.ts';
+import type { StateMachine } from '../../sim/state-machine.ts';
 import { reportsAfter, type ReplicaGroup } from './replicas.ts';
 
 const adder: StateMachine<number, number, null> = {

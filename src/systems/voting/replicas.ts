@@ -1,4 +1,4 @@
-import type { StateMachine } from '../../sim/machine.ts';
+import type { StateMachine } from '../../sim/state-machine.ts';
 import type { Report } from './vote.ts';
 
 /** A fault in one replica, or in `all` of them, such as a bug that they share. */

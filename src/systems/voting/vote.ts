@@ -3,7 +3,7 @@ import {
   type Decision as DecisionOnBalances,
   type Report as ReportOfBalances,
 } from '#solution/state-machines/majority-vote';
-import { sameState } from '../../sim/same-state.ts';
+import { sameState } from '../../lib/data/deep-equal.ts';
 
 /** What a replica reports, and what a voter concludes: as in the exercise, but its machine may have any kind of state. */
 export interface Report<State> extends WithState<ReportOfBalances, State> {}

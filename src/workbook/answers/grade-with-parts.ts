@@ -3,7 +3,7 @@ import type { Parts } from '../../grading/verdict/parts.ts';
 import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
 import { isFinal, type ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';
-import { hash32 } from '../../sim/hash.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { ExerciseFiles } from './load-exercise.ts';
 

@@ -1,6 +1,6 @@
 import type { LabReport } from '../../labs/report.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { hash32 } from '../../sim/hash.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
 import { reconnect, type DevServer } from './dev-server.ts';
 
 /**

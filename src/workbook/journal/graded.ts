@@ -1,6 +1,6 @@
 import { storyOf } from '../../grading/verdict/story.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
-import { hash32 } from '../../sim/hash.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
 
 /** A verdict as it is stored. */
 export interface Graded {

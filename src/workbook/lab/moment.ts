@@ -1,6 +1,6 @@
 import { momentAfter, type Moment } from '../../figures/playhead.ts';
 import type { Intervention, Recording, TraceEvent } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import { isBetweenSteps } from '../../sim/trace/steps.ts';
 
 /** How many steps the world had taken by a moment. A manual action at that moment comes after the last of them. */

@@ -1,6 +1,6 @@
 import type { Moment } from '../../figures/playhead.ts';
 import type { Intervention, Recording, Scenario, Script, ScriptLine } from '../../sim/index.ts';
-import { countWhere } from '../../sim/trace/count-where.ts';
+import { countWhere } from '../../lib/data/partition-point.ts';
 import { happenedBy } from './moment.ts';
 
 /** A scenario, its recording, and the moment of a manual action. */

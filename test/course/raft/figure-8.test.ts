@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { journal } from '../../../src/systems/ordering/index.ts';
 import { raftServer, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import { reachedByMajority } from '../../../src/systems/raft/majority.ts';
-import { findShortest } from '../../../src/sim/explore/search.ts';
-import type { Move, Situation } from '../../../src/sim/explore/situation.ts';
-import { spaceOf, type Space } from '../../../src/sim/explore/space.ts';
+import { findShortest } from '../../../src/sim/model-check/bfs.ts';
+import type { Move, Situation } from '../../../src/sim/model-check/global-state.ts';
+import { spaceOf, type Space } from '../../../src/sim/model-check/state-space.ts';
 import { proven } from '../proven.ts';
 
 type Node = Server<readonly string[], string>;

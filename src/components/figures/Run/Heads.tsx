@@ -8,8 +8,8 @@ import type { Plan } from '../../../figures/run/plan.ts';
 import type { Lane, Story } from '../../../figures/run/scenes.ts';
 import { latestStep, stateAfter } from '../../../figures/trace-index.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { listed } from '../../../sim/listed.ts';
-import type { HeadRow } from '../../../sim/trace/head.ts';
+import { listed } from '../../../lib/text/format-list.ts';
+import type { HeadRow } from '../../../sim/trace/node-summary.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import styles from './Heads.module.css';
 

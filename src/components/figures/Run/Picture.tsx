@@ -7,7 +7,7 @@ import { along, firstScene, planOf, sceneAt } from '../../../figures/run/plan.ts
 import type { Story } from '../../../figures/run/scenes.ts';
 import { tellStep } from '../../../figures/run/tell.ts';
 import type { Intervention, NodeId, Time } from '../../../sim/index.ts';
-import { countWhere } from '../../../sim/trace/count-where.ts';
+import { countWhere } from '../../../lib/data/partition-point.ts';
 import { Announcer } from '../stage/Announcer.tsx';
 import { useSettled, type Clock } from '../stage/live.ts';
 import { useSize } from '../stage/useSize.ts';

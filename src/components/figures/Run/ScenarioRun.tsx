@@ -7,7 +7,7 @@ import {
   type Time,
   type Trace,
 } from '../../../sim/index.ts';
-import { tellJudgement, type Judgement } from '../../../sim/judgement.ts';
+import { tellJudgement, type Judgement } from '../../../sim/check-result.ts';
 import { Run, type RunPanel } from './Run.tsx';
 import styles from './Run.module.css';
 

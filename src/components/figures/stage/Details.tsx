@@ -17,7 +17,7 @@ import { sentenceOf } from '../../../figures/sentences.ts';
 import type { ServerFrame } from '../../../figures/server.ts';
 import { stepOf, type Frames } from '../../../figures/trace-index.ts';
 import { wordsOf } from '../../../systems/raft/observed.ts';
-import { describe } from '../../../sim/describe.ts';
+import { describe } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Details.module.css';

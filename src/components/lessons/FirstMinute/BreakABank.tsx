@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react';
 import type { Condition, Message } from '../../../puzzles/payment.ts';
 import { ownLine, ownLineWithPlug, paymentPuzzle } from '../../../puzzles/payment-puzzle.ts';
-import type { Move } from '../../../sim/explore/situation.ts';
+import type { Move } from '../../../sim/model-check/global-state.ts';
 import { LinkedPuzzle } from '../Puzzle/LinkedPuzzle.tsx';
 import { PuzzleView } from '../Puzzle/PuzzleView.tsx';
 import { Button } from '../../ui/Button.tsx';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { movesOf } from '../../../puzzles/played.ts';
-import { spaceOf } from '../../../sim/explore/space.ts';
+import { spaceOf } from '../../../sim/model-check/state-space.ts';
 import { gameName, linkedGame } from './linked-game.ts';
 import { PuzzleView, type PuzzleViewProps } from './PuzzleView.tsx';
 

@@ -1,8 +1,8 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { count, tellMoves } from '../../../puzzles/tell.ts';
-import { spaceOf } from '../../../sim/explore/space.ts';
-import { waysOf } from '../../../sim/explore/ways.ts';
+import { spaceOf } from '../../../sim/model-check/state-space.ts';
+import { waysOf } from '../../../sim/model-check/count-paths.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Squares } from './Squares.tsx';
 import type { PuzzleGame } from './usePuzzle.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
 import type { Face, Puzzle } from '../../../puzzles/puzzle.ts';
-import type { Move, Packet, Situation } from '../../../sim/explore/situation.ts';
+import type { Move, Packet, Situation } from '../../../sim/model-check/global-state.ts';
 import { Button } from '../../ui/Button.tsx';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { arrive, leave } from './flight.ts';

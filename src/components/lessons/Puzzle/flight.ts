@@ -1,4 +1,4 @@
-import type { Move } from '../../../sim/explore/situation.ts';
+import type { Move } from '../../../sim/model-check/global-state.ts';
 
 const isStill = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import type { Move, Situation } from '../../../sim/explore/situation.ts';
-import { spaceOf } from '../../../sim/explore/space.ts';
-import { isOver, waysOf } from '../../../sim/explore/ways.ts';
+import type { Move, Situation } from '../../../sim/model-check/global-state.ts';
+import { spaceOf } from '../../../sim/model-check/state-space.ts';
+import { isOver, waysOf } from '../../../sim/model-check/count-paths.ts';
 
 /** One move of the reader, with what it did in a sentence. */
 interface Made {

@@ -1,5 +1,5 @@
 import { useEffect, useId, useState } from 'react';
-import { tellJudgement, type Judgement } from '../../../sim/judgement.ts';
+import { tellJudgement, type Judgement } from '../../../sim/check-result.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import { TextArea } from '../../ui/Field.tsx';

@@ -12,7 +12,7 @@ import { runText } from '../../../systems/named.ts';
 import { sentenceOf } from '../../../figures/sentences.ts';
 import { framesOf } from '../../../figures/trace-index.ts';
 import { storyOf } from '../../../figures/run/story.ts';
-import { tellJudgement } from '../../../sim/judgement.ts';
+import { tellJudgement } from '../../../sim/check-result.ts';
 import { comparedBy } from '../../../workbook/shop/comparison.ts';
 import { firstFault, opening, switchesOf } from '../../../workbook/shop/setting.ts';
 import { PuzzleView } from '../Puzzle/PuzzleView.tsx';

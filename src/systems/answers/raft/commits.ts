@@ -7,7 +7,7 @@ import {
   type Observed,
   type Server as AnyServer,
 } from '../../raft/index.ts';
-import type { Rules, Situation } from '../../../sim/explore/situation.ts';
+import type { Rules, Situation } from '../../../sim/model-check/global-state.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
 type Server = AnyServer<unknown, unknown>;

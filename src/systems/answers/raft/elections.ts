@@ -1,4 +1,4 @@
-import type { Rules, Situation } from '../../../sim/explore/situation.ts';
+import type { Rules, Situation } from '../../../sim/model-check/global-state.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
 /** What a server shows of itself, whether it is the course's or an answer's. */

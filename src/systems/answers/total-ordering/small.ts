@@ -1,6 +1,6 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import type { ReplicaState, SequencerMessage, SequencerState } from '../../ordering/index.ts';
-import type { Situation } from '../../../sim/explore/situation.ts';
+import type { Situation } from '../../../sim/model-check/global-state.ts';
 import type { NodeId, Program, System } from '../../../sim/index.ts';
 import type { OrderedWorld } from '../answer-orders.ts';
 import { client, served, startingFrom, worldIn } from '../small-world.ts';

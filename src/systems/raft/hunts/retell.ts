@@ -1,5 +1,5 @@
 import type { Trace } from '../../../sim/index.ts';
-import { listed } from '../../../sim/listed.ts';
+import { listed } from '../../../lib/text/format-list.ts';
 import { observe, type Observed } from '../index.ts';
 import { entryAt } from '../log.ts';
 

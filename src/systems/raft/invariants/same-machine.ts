@@ -1,5 +1,5 @@
 import { sameState } from '../../voting/index.ts';
-import { describe } from '../../../sim/describe.ts';
+import { describe } from '../../../lib/text/describe-value.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import type { LogIndex } from '../types.ts';
 import type { Change, Invariant } from './change.ts';

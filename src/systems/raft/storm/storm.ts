@@ -1,4 +1,4 @@
-import { randomStream } from '../../../sim/streams.ts';
+import { randomStream } from '../../../sim/random-streams.ts';
 import type { NodeId, Scenario, Script, ScriptLine, Time } from '../../../sim/index.ts';
 import type { ClusterOptions } from '../cluster.ts';
 import { line, over } from './draw.ts';

@@ -1,4 +1,4 @@
-import { randomStream } from '../../../sim/streams.ts';
+import { randomStream } from '../../../sim/random-streams.ts';
 import type { Random } from '../../../sim/index.ts';
 import { agreement } from './agreement.ts';
 import { crashes } from './crashes.ts';

@@ -1,7 +1,7 @@
 import type { ClockFaults, DiskFaults, Faults, LinkFaults } from '../faults.ts';
 import type { Intervention, Storm } from '../intervention.ts';
 import type { Latency } from '../latency.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../lib/text/did-you-mean.ts';
 import type { NodeId } from '../program.ts';
 import { isSpan, isTime } from '../time.ts';
 

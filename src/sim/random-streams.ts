@@ -1,4 +1,4 @@
-import { hash32 } from './hash.ts';
+import { hash32 } from '../lib/data/fnv1a.ts';
 import { seededRandom, type Random } from './random.ts';
 
 /**

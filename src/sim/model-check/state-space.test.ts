@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { append, persist, send, setTimer, sync, type Effect, type Program } from '../index.ts';
-import { findShortest } from './search.ts';
-import type { Move, Rules } from './situation.ts';
-import { spaceOf } from './space.ts';
-import { waysOf } from './ways.ts';
+import { findShortest } from './bfs.ts';
+import type { Move, Rules } from './global-state.ts';
+import { spaceOf } from './state-space.ts';
+import { waysOf } from './count-paths.ts';
 
 /** Sends `what` to `to` when it starts. */
 const sender = (to: string, ...what: readonly string[]): Program<null, string> => ({

@@ -1,4 +1,4 @@
-import type { Judgement } from '../judgement.ts';
+import type { Judgement } from '../check-result.ts';
 import type { Trace } from '../trace/trace.ts';
 import { checkLinearizable } from './check.ts';
 import { historyOf } from './history.ts';

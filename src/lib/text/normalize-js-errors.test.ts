@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { framesOf, inOneWording, isOfFrozen, isOfRecursion } from './engine.ts';
+import { framesOf, inOneWording, isOfFrozen, isOfRecursion } from './normalize-js-errors.ts';
 
 it.each([
   // V8, SpiderMonkey, JavaScriptCore

@@ -1,4 +1,4 @@
-import { describe } from '../describe.ts';
+import { describe } from '../../lib/text/describe-value.ts';
 import type { CrashPoint, Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { printIntervention, printTime } from './print.ts';

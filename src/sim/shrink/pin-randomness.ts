@@ -3,7 +3,7 @@ import type { NodeId } from '../program.ts';
 import { messagesOf } from '../trace/messages.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { drawStorm } from '../storm.ts';
+import { drawStorm } from '../random-faults.ts';
 
 /**
  * Returns a scenario with the same run, in which only latencies are still random. Its script has a line for everything else that the seed drew,

@@ -3,7 +3,7 @@ import { send, setTimer } from '../effects.ts';
 import { logger, tenMs, type Log } from '../world/testing.ts';
 import { parseScenario } from './parse.ts';
 import { runScenario, type System } from './run.ts';
-import { watchScenario } from './watch.ts';
+import { watchScenario } from './incremental-run.ts';
 
 const ticking: System<Log, string> = {
   nodes: ['a', 'b'],

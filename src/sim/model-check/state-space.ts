@@ -1,5 +1,5 @@
 import type { Disk, Effect, Input, NodeId } from '../program.ts';
-import type { Faults, Move, NodeNow, Packet, Rules, Situation } from './situation.ts';
+import type { Faults, Move, NodeNow, Packet, Rules, Situation } from './global-state.ts';
 
 /** All situations that a world can be in, and the moves between them. */
 export interface Space<At = Situation, By = Move> {

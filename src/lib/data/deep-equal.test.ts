@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sameState } from './same-state.ts';
+import { sameState } from './deep-equal.ts';
 
 describe('sameState', () => {
   it.each([

@@ -1,5 +1,5 @@
-import { atOnce, type Steps } from '../shrink/steps.ts';
-import type { Space } from './space.ts';
+import { atOnce, type Steps } from '../../lib/data/generator-task.ts';
+import type { Space } from './state-space.ts';
 
 export interface Found<By> {
   /** The shortest way to something broken, and what is broken then. Null if there is none within the limit. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Storm } from './intervention.ts';
-import { drawStorm } from './storm.ts';
+import { drawStorm } from './random-faults.ts';
 import { logger } from './world/testing.ts';
 import { createWorld } from './world/world.ts';
 

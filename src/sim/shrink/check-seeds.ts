@@ -1,8 +1,8 @@
-import { tellJudgement } from '../judgement.ts';
+import { tellJudgement } from '../check-result.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { shrink } from './shrink.ts';
-import { tellStory } from './story.ts';
+import { tellStory } from './describe-failure.ts';
 
 /**
  * Runs a scenario with many seeds. If one fails, it throws an error with the shortest scenario that it found to fail in the same way.

@@ -1,5 +1,5 @@
-import { describe } from '../describe.ts';
-import { tellIntervention } from '../scenario/tell.ts';
+import { describe } from '../../lib/text/describe-value.ts';
+import { tellIntervention } from '../scenario/describe.ts';
 import { messagesOf } from './messages.ts';
 import type { Loss, Trace, TraceEvent } from './trace.ts';
 

@@ -2,7 +2,7 @@ import type { Intervention, Script, ScriptLine, Storm } from './intervention.ts'
 import { exponential } from './latency.ts';
 import type { NodeId } from './program.ts';
 import type { Random } from './random.ts';
-import { randomStream } from './streams.ts';
+import { randomStream } from './random-streams.ts';
 import type { Time } from './time.ts';
 
 /** The faults of a storm that begins at a given time, as a script that the seed determines. */

@@ -1,5 +1,5 @@
-import type { NodeNow, Situation } from './situation.ts';
-import { timeoutsOf, type Space } from './space.ts';
+import type { NodeNow, Situation } from './global-state.ts';
+import { timeoutsOf, type Space } from './state-space.ts';
 
 /** Every way to play from one situation until nothing is under way. */
 export interface Ways {
