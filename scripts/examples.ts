@@ -6,7 +6,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Demo } from '../src/demos/demo.ts';
 import { madeOf } from '../src/demos/nights.ts';
-import { recordNights } from '../src/systems/nights/record.ts';
+import { recordNights } from '../src/systems/alert-data/record.ts';
 import { transcript } from '../src/grading/sandbox/transcript.ts';
 import { demoFiles } from '../test/course/demos.ts';
 import { readExamples } from '../test/course/examples.ts';
@@ -20,7 +20,7 @@ import { readText } from '../src/grading/terminal/text.ts';
 const filters = process.argv.slice(2);
 const isSelected = (path: string) => filters.length === 0 || filters.some((part) => path.includes(part));
 
-const recorded = 'src/systems/nights/recorded.json';
+const recorded = 'src/systems/alert-data/recorded.json';
 if (isSelected(recorded)) write(recorded, recordNights(), 'The data for the alert exercise');
 for (const { name, source, made } of demoFiles()) {
   if (!isSelected(source)) continue;

@@ -1,7 +1,7 @@
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { cqrs } from '../systems/shop/cqrs.ts';
-import type { ShopReply } from '../systems/shop/story.ts';
+import type { ShopReply } from '../systems/shop/protocol.ts';
 import type { Demo } from './demo.ts';
 import made from './old-list.json' with { type: 'json' };
 

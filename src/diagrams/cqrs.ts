@@ -7,8 +7,8 @@ import { reader, type Reading } from '../systems/shop/cqrs/reader.ts';
 import { userList, type Homes } from '../systems/shop/cqrs/views.ts';
 import { writeSide, type Tables, type TablesMessage } from '../systems/shop/cqrs/write-side.ts';
 import { userTable, type UserRow } from '../systems/shop/domain/tables.ts';
-import type { Running } from '../systems/shop/shell.ts';
-import type { ShopReply, ShopRequest } from '../systems/shop/story.ts';
+import type { Running } from '../systems/shop/service-runtime.ts';
+import type { ShopReply, ShopRequest } from '../systems/shop/protocol.ts';
 
 const system = systemOf({
   services: {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runAnswer, systems, usualOf } from '../systems/answers/index.ts';
+import { runAnswer, systems, usualOf } from '../systems/harness/index.ts';
 import { readTrace } from '../sim/trace/read.ts';
 import type { Trace } from '../sim/trace/trace.ts';
 import { momentAfter } from './playhead.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runAnswer, scenarioOf, systems } from '../systems/answers/index.ts';
+import { runAnswer, scenarioOf, systems } from '../systems/harness/index.ts';
 import { inProse } from './prose.ts';
 import { sentenceOf } from './sentences.ts';
 import { framesOf } from './trace-index.ts';

@@ -1,4 +1,4 @@
-import { observe, type Observed } from '../systems/raft/observed.ts';
+import { observe, type Observed } from '../systems/raft/server-view.ts';
 import type { LogIndex } from '../systems/raft/types.ts';
 import type { NodeId } from '../sim/index.ts';
 

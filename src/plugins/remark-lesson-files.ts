@@ -5,7 +5,7 @@ import { visit } from 'unist-util-visit';
 import { filesOf, type FrontMatter } from '../grading/terminal/catalogue.ts';
 import { root } from '../grading/terminal/root.ts';
 import { readText } from '../grading/terminal/text.ts';
-import { runText, sentencesOf } from '../systems/named.ts';
+import { runText, sentencesOf } from '../systems/registry.ts';
 import { hunts } from '../systems/raft/hunts/index.ts';
 import { compileProgram } from '../grading/program/program.ts';
 import { lessonPath } from '../workbook/course/catalogue.ts';

@@ -62,7 +62,7 @@ describe('an import', () => {
     'src/systems/aeron/of-types.ts': ["import type { late } from './late.ts';", 'circle'],
     'src/systems/aeron/late.ts': ["import { types } from './of-types.ts';", 'circle'],
     'src/systems/raft/of-types.ts': ["import type { turn } from './turn.ts';", undefined],
-    'src/systems/raft/turn.ts': ["import { types } from './of-types.ts';", undefined],
+    'src/systems/raft/step-context.ts': ["import { types } from './of-types.ts';", undefined],
     'src/systems/aeron/below.ts': ["import { seededRandom } from '../../sim/index.ts';", undefined],
     'src/sim/index.ts': ['', undefined],
     'src/systems/raft/index.ts': ['', undefined],

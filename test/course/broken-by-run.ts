@@ -1,4 +1,4 @@
-import { everyOrder, systems, tryOrders } from '../../src/systems/answers/index.ts';
+import { everyOrder, systems, tryOrders } from '../../src/systems/harness/index.ts';
 import { exerciseOf } from '../../src/workbook/review/card.ts';
 import { exportsOf, firstFaultsOf, tryOut } from './own.ts';
 

@@ -9,7 +9,7 @@ import { proven } from './proven.ts';
 it('a run shows how the code of these cards breaks its promise, and no other', () =>
   proven(
     'broken-by-run',
-    ['src/systems/answers', 'src/sim', 'src/workbook/review', 'test/exercises', 'test/course/own.ts'],
+    ['src/systems/harness', 'src/sim', 'src/workbook/review', 'test/exercises', 'test/course/own.ts'],
     async () => {
       const found: string[] = [];
       for (const answer of Object.entries(readWrongAnswers(root, chosen)))

@@ -5,7 +5,7 @@ import { stepsOf, withAction } from '../../src/figures/diagram/steps.ts';
 import { readSolution, readStub } from '../../src/grading/terminal/catalogue.ts';
 import { readMistakes, readVariants } from '../../src/grading/terminal/changed-answers.ts';
 import { root } from '../../src/grading/terminal/root.ts';
-import { runInDiagram } from '../../src/systems/answers/index.ts';
+import { runInDiagram } from '../../src/systems/harness/index.ts';
 import type { RunProgram } from '../../src/workbook/answers/answers.ts';
 import { runSolution, type SolutionResult } from '../../src/workbook/answers/diagram.ts';
 import { openRunner } from '../../src/workbook/terminal/runner.ts';

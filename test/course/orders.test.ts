@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { causesIn } from '../../src/figures/causes.ts';
-import { everyOrder, spaceIn, tryOrders } from '../../src/systems/answers/orders.ts';
-import { replay } from '../../src/systems/answers/replay.ts';
+import { everyOrder, spaceIn, tryOrders } from '../../src/systems/harness/model-check.ts';
+import { replay } from '../../src/systems/harness/replay.ts';
 import { readMistakes, readVariants } from '../../src/grading/terminal/changed-answers.ts';
 import { readSolution, readStub } from '../../src/grading/terminal/catalogue.ts';
 import { root } from '../../src/grading/terminal/root.ts';

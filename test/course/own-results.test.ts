@@ -1,6 +1,6 @@
 import { tellJudgement } from '../../src/sim/index.ts';
 import { describe, expect, it } from 'vitest';
-import { answerSystemOf, runAnswer, scenarioOf, systems } from '../../src/systems/answers/index.ts';
+import { answerSystemOf, runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
 import { startAnswer, type AnswerRuns } from '../../src/workbook/answers/run.ts';
 import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
 import { readSolution } from '../../src/grading/terminal/catalogue.ts';

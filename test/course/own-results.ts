@@ -1,4 +1,4 @@
-import type { Exports, AnswerSystem } from '../../src/systems/answers/answer-system.ts';
+import type { Exports, AnswerSystem } from '../../src/systems/harness/exercise-system.ts';
 import { readSolution, readStub } from '../../src/grading/terminal/catalogue.ts';
 import { root } from '../../src/grading/terminal/root.ts';
 import { WorldError } from '../../src/sim/index.ts';

@@ -1,9 +1,9 @@
 import { pathToFileURL } from 'node:url';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { Exports, FaultSwitch, AnswerSystem } from '../../src/systems/answers/answer-system.ts';
+import type { Exports, FaultSwitch, AnswerSystem } from '../../src/systems/harness/exercise-system.ts';
 import { readSolution } from '../../src/grading/terminal/catalogue.ts';
 import { root } from '../../src/grading/terminal/root.ts';
-import { systemWith } from '../../src/systems/answers/index.ts';
+import { systemWith } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/program/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
 

@@ -1,9 +1,9 @@
-import { runAnswer, scenarioOf, systems } from '../../src/systems/answers/index.ts';
+import { runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { readSolution } from '../../src/grading/terminal/catalogue.ts';
 import { root } from '../../src/grading/terminal/root.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
-import { runText } from '../../src/systems/named.ts';
+import { runText } from '../../src/systems/registry.ts';
 import type { Time, Trace } from '../../src/sim/index.ts';
 import { exerciseOf } from '../../src/workbook/lab/hunt.ts';
 import { readExamples } from './examples.ts';

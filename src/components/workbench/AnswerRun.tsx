@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { everyOrder, scenarioOf, systems, usualOf } from '../../systems/answers/index.ts';
+import { everyOrder, scenarioOf, systems, usualOf } from '../../systems/harness/index.ts';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
 import type { Case } from '../../workbook/answers/case.ts';
 import { caseOfProof, caseOfRun } from '../../workbook/answers/case-of-run.ts';

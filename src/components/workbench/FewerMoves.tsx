@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { huntNamed } from '../../systems/raft/hunts/hunts.ts';
-import { movesNeeded, tellMoves } from '../../systems/raft/hunts/moves.ts';
+import { movesNeeded, tellMoves } from '../../systems/raft/hunts/minimize.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import styles from './FewerMoves.module.css';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { answerSystemOf, scenarioOf } from '../../systems/answers/index.ts';
+import { answerSystemOf, scenarioOf } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { Button } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';

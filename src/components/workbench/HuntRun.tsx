@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useRef } from 'react';
-import type { Run as ScenarioRun } from '../../systems/run-on.ts';
-import { runText } from '../../systems/named.ts';
+import type { Run as ScenarioRun } from '../../systems/run-scenario-text.ts';
+import { runText } from '../../systems/registry.ts';
 import type { Case } from '../../workbook/answers/case.ts';
 import { Run } from '../figures/Run/Run.tsx';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { scenarioOf, type AnswerSystem } from '../../systems/answers/index.ts';
+import { scenarioOf, type AnswerSystem } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { stageName } from '../../grading/verdict/stage-link.ts';
 import type { Answers } from '../../workbook/answers/answers.ts';

@@ -22,7 +22,7 @@ export interface Diagram extends Architecture {
 
 /** Where the learner's solution to an exercise fits into a diagram. */
 export interface SolutionSlot {
-  /** An exercise that src/systems/answers/diagrams.ts has a system for. */
+  /** An exercise that src/systems/harness/diagrams.ts has a system for. */
   readonly exercise: string;
   /** The IDs of the boxes that run the learner's code. */
   readonly boxes: readonly string[];

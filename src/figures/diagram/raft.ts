@@ -1,7 +1,7 @@
 import { inShort } from '../../sim/trace/node-summary.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
-import { wordsOf } from '../../systems/raft/observed.ts';
+import { wordsOf } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
 import { serverOf, type ServerFrame } from '../server.ts';
 import type { Content, Label } from './diagram.ts';

@@ -13,8 +13,8 @@ import {
   type Member,
   type ShopEvent,
 } from '../../systems/shop/on-a-bus/member.ts';
-import type { Answer, Question } from '../../systems/shop/shell.ts';
-import type { ShopRequest } from '../../systems/shop/story.ts';
+import type { Answer, Question } from '../../systems/shop/service-runtime.ts';
+import type { ShopRequest } from '../../systems/shop/protocol.ts';
 import { list } from './describe.ts';
 import { onDisk, type Box, type Diagram, type Section } from './diagram.ts';
 import type { Snapshot } from './snapshot.ts';

@@ -168,7 +168,7 @@ export const systems: readonly AnswerSystem[] = ${listOf('system', 'System')}
 
 export const everyOrder: readonly AnswerOrders[] = ${listOf('orders', 'Orders')}
 `;
-  return { path: `${root}/src/systems/answers/brought.ts`, text };
+  return { path: `${root}/src/systems/harness/registry.generated.ts`, text };
 }
 
 /** Paths from the root, in reading order: the number prefixes sort them. */

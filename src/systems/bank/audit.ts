@@ -1,11 +1,11 @@
 import { sameState } from '../voting/index.ts';
 import type { Committed } from '../raft/invariants/committed.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { applyCarefully } from './careful.ts';
+import { applyCarefully } from './guarded-apply.ts';
 import { feeRules, inMoney, readLine, type Line } from './line.ts';
 import { machineOf } from './parts.ts';
 import { balanceOf, reference, total } from './reference.ts';
-import { deed, matter, twice } from './tell.ts';
+import { deed, matter, twice } from './format.ts';
 import type { Bank, BankMachine, Entry, Order } from './types.ts';
 
 /** What the bank promises, in the order in which a broken promise is told. */

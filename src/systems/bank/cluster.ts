@@ -1,12 +1,12 @@
 import { patientClients } from '../raft/index.ts';
 import { keptUnless, type System, type Trace, type World } from '../../sim/index.ts';
-import { flawOfAnswers, flawOfSilence, isCalm } from './answers.ts';
+import { flawOfAnswers, flawOfSilence, isCalm } from './response-checks.ts';
 import type { Audit, BankPromise, Flaw } from './audit.ts';
 import { memberProgram } from './members.ts';
 import type { BankParts } from './parts.ts';
 import { flawOfRelease } from './release.ts';
 import { statementNode, statementProgram } from './statement.ts';
-import { createWatch, flawOfMembers, flawOfStatement, type Watch } from './watch.ts';
+import { createWatch, flawOfMembers, flawOfStatement, type Watch } from './invariants.ts';
 
 export interface BankSystem extends System {
   /** The promise that this run broke, if it broke one. */

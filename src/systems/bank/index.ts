@@ -10,7 +10,7 @@ export { bankSystem, type BankSystem } from './cluster.ts';
 export { drawBankStorm } from './storm.ts';
 export { reference } from './reference.ts';
 export { reportOf } from './report.ts';
-export { brokenBy, stormInSteps, type BrokenStorm } from './trial.ts';
+export { brokenBy, stormInSteps, type BrokenStorm } from './check-bank.ts';
 export {
   recordStorm,
   type AccountRecord,

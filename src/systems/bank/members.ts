@@ -1,6 +1,6 @@
 import { raftServer, type AnyServer } from '../raft/index.ts';
 import { send, type Disk, type NodeId } from '../../sim/index.ts';
-import { applyExplained, explained } from './careful.ts';
+import { applyExplained, explained } from './guarded-apply.ts';
 import { feeRules } from './line.ts';
 import { machineOf, type BankParts } from './parts.ts';
 import { statementNode, type TrailMessage } from './statement.ts';

@@ -1,5 +1,5 @@
 import { persist, reply, send, setTimer, type NodeId, type Program } from '../../sim/index.ts';
-import { explained } from './careful.ts';
+import { explained } from './guarded-apply.ts';
 import type { BankParts, View } from './parts.ts';
 import type { Entry } from './types.ts';
 

@@ -1,8 +1,8 @@
 import { randomStream } from '../../sim/random-streams.ts';
 import type { Intervention, NodeId, Random, Scenario, ScriptLine, Time } from '../../sim/index.ts';
-import { between, line, over, times } from '../raft/storm/draw.ts';
-import { crashesWithinSteps, lateMessages, settings, troubles } from '../raft/storm/faults.ts';
-import { makePeace } from '../raft/storm/storm.ts';
+import { between, line, over, times } from '../raft/fuzz/random.ts';
+import { crashesWithinSteps, lateMessages, settings, troubles } from '../raft/fuzz/faults.ts';
+import { makePeace } from '../raft/fuzz/storm.ts';
 import { feesAccount } from './reference.ts';
 import { inMoney } from './line.ts';
 import { statementNode } from './statement.ts';

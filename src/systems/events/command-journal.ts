@@ -1,4 +1,4 @@
-import { sealed } from './sealed.ts';
+import { sealed } from './determinism-guard.ts';
 
 /**
  * A log of commands. Each command is recorded before it is executed. State and effects are computed by executing the

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decideOn, fold, rebuild } from './decider.ts';
-import { NotDeterministic } from './sealed.ts';
+import { NotDeterministic } from './determinism-guard.ts';
 import { paidIn, paidOut, payIn, payOut, recorded, till, type TillEvent } from './till.fixture.ts';
 
 const history = [paidIn(500), paidOut(200), paidIn(30)];

@@ -1,5 +1,5 @@
 import type { DomainEvent, RecordedEvent } from './event.ts';
-import { sealed } from './sealed.ts';
+import { sealed } from './determinism-guard.ts';
 
 /**
  * A model that records only events: a command leads to events, and the state is computed from them. This is Chassaing's

@@ -1,5 +1,5 @@
 import type { DomainEvent, RecordedEvent } from './event.ts';
-import { sealed } from './sealed.ts';
+import { sealed } from './determinism-guard.ts';
 
 /**
  * Derives a view from the events to answer one question. No decision is based on a view, and it can be deleted and

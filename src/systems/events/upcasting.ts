@@ -1,5 +1,5 @@
 import type { DomainEvent, NewEvent } from './event.ts';
-import { sealed } from './sealed.ts';
+import { sealed } from './determinism-guard.ts';
 
 /**
  * For each type of event, the functions that convert its data from one schema to the next. The first one converts

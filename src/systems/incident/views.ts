@@ -1,5 +1,5 @@
-import { deeds, servers, type Decision, type Deed, type Night, type Role } from './night.ts';
-import { lostIn, round, type Second } from './second.ts';
+import { deeds, servers, type Decision, type Deed, type Night, type Role } from './incident.ts';
+import { lostIn, round, type Second } from './sample.ts';
 
 /** What a role sees, and nobody else. */
 export interface View {

@@ -3,7 +3,7 @@ import { becomeLeader, checkQuorum } from './leader.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import { hasLeft } from './membership.ts';
 import { othersOf } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Candidacy, Server, Term, VoteReply } from './types.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { cancelTimer, reply, send, type NodeId } from '../../sim/index.ts';
 import { lastIndex } from './log.ts';
-import { applyUpTo } from './machine.ts';
+import { applyUpTo } from './apply.ts';
 import { membersAt } from './membership.ts';
 import { setLog } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { AppendEntries, InstallSnapshot, Term } from './types.ts';
 
 /**

@@ -12,7 +12,7 @@
 export { raftServer, type RaftServer } from './step.ts';
 export type { RaftOptions } from './options.ts';
 export { figure2, type Ballot, type Rules } from './rules.ts';
-export type { Effects } from './turn.ts';
+export type { Effects } from './step-context.ts';
 export type { Voter } from './election.ts';
 export type { Appended } from './append-entries.ts';
 export type { Outcome, Progress } from './progress.ts';
@@ -52,7 +52,7 @@ export {
   type KeyValues,
 } from './key-value.ts';
 export { patientClients, raftPromises, raftSystem, type Cluster, type ClusterOptions } from './cluster.ts';
-export { observe, wordsOf, type Observed } from './observed.ts';
+export { observe, wordsOf, type Observed } from './server-view.ts';
 export {
   createChecker,
   watch,
@@ -63,7 +63,12 @@ export {
 export { findBroken, lookAt } from './invariants/trace.ts';
 export { labHash, type LabLink } from './lab-link.ts';
 export { oneMachine } from './linearizable.ts';
-export { checkClusterInSteps, checkCluster, type AnyServer, type TrialOptions } from './trial/hold.ts';
-export type { Asked, NamedTrial, Trial } from './trial/trial.ts';
-export { trialRandom, trials } from './trial/trials.ts';
-export type { Traffic } from './trial/traffic.ts';
+export {
+  checkClusterInSteps,
+  checkCluster,
+  type AnyServer,
+  type TrialOptions,
+} from './conformance/check-cluster.ts';
+export type { Asked, NamedTrial, Trial } from './conformance/trial.ts';
+export { trialRandom, trials } from './conformance/trials.ts';
+export type { Traffic } from './conformance/traffic.ts';

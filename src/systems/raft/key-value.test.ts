@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '../voting/index.ts';
-import { isAdministration } from './administration.ts';
+import { isAdministration } from './admin-commands.ts';
 import { isRead, keyOf, keyValues, readCommand, type KeyValueCommand } from './key-value.ts';
 
 const outputs = (...commands: KeyValueCommand[]) => run(keyValues, commands).map(({ output }) => output);

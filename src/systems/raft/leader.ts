@@ -1,15 +1,15 @@
 import { reply, type NodeId } from '../../sim/index.ts';
 import { becomeFollower } from './follower.ts';
-import { continueHandover } from './handover.ts';
+import { continueHandover } from './leadership-transfer.ts';
 import { append, lastIndex } from './log.ts';
-import { applyUpTo } from './machine.ts';
+import { applyUpTo } from './apply.ts';
 import { ofEachMember } from './majority.ts';
 import { hasLeft } from './membership.ts';
 import type { Outcome } from './progress.ts';
 import { answerReads, confirmedRound } from './reads.ts';
 import { beginRound, sendLastEntry, sendTo } from './replication.ts';
 import { draftLeader, othersOf, refused, setLog, withValue } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Entry, Leader, LogIndex } from './types.ts';
 
 /**

@@ -10,7 +10,7 @@ import {
   type Trace,
   type WrongAnswer,
 } from '../../sim/index.ts';
-import { isAdministration } from './administration.ts';
+import { isAdministration } from './admin-commands.ts';
 import type { ClusterLog } from './invariants/checker.ts';
 import {
   isRead,

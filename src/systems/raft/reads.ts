@@ -3,7 +3,7 @@ import { lastIndex, termAt } from './log.ts';
 import { ofEachMember, reachedByMajority } from './majority.ts';
 import { beginRound } from './replication.ts';
 import { draftLeader } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Leader, Log, LogIndex, PendingRead, Server, Term } from './types.ts';
 
 /**

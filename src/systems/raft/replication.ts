@@ -1,7 +1,7 @@
 import { send, type NodeId } from '../../sim/index.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
 import { draftLeader, othersOf } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Leader, LogIndex, Message } from './types.ts';
 
 /**

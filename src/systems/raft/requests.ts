@@ -1,9 +1,9 @@
 import { reply, type Request } from '../../sim/index.ts';
-import { isAdministration, onAdministration } from './administration.ts';
+import { isAdministration, onAdministration } from './admin-commands.ts';
 import { appendEntry } from './leader.ts';
 import { onRead } from './reads.ts';
 import { notLeader } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Administration } from './types.ts';
 
 /**

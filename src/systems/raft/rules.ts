@@ -9,7 +9,7 @@ import { progressAfter, type Outcome, type Progress } from './progress.ts';
 import { isReadReady, readIndex } from './reads.ts';
 import { takeOnce, type Replicated, type Taken } from './sessions.ts';
 import { installSnapshot } from './snapshot.ts';
-import type { Effects } from './turn.ts';
+import type { Effects } from './step-context.ts';
 import type {
   AppendEntries,
   Candidacy,

@@ -7,7 +7,7 @@ import { onAnswer, onHeartbeatTimeout } from './leader.ts';
 import { setUp, type RaftOptions } from './options.ts';
 import { onRequest } from './requests.ts';
 import { draftServer, isSame, newServer } from './server.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Administration, Message, Reply, Server } from './types.ts';
 import { onPreVote, onRequestVote } from './voter.ts';
 

@@ -1,5 +1,5 @@
 import { send, type NodeId } from '../../sim/index.ts';
-import type { Turn } from './turn.ts';
+import type { Turn } from './step-context.ts';
 import type { Candidacy } from './types.ts';
 
 /**

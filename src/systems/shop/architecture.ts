@@ -1,5 +1,5 @@
 import type { NodeId, SomeFaults, System, Time } from '../../sim/index.ts';
-import type { Country, Release, ShopQuery, ShopReply, ShopRequest } from './story.ts';
+import type { Country, Release, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
 export const architectures = [
   'notification',

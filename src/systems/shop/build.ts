@@ -9,9 +9,9 @@ import type {
 } from './architecture.ts';
 import { owners } from './domain/requests.ts';
 import { linesOf, rates, type Row } from './domain/rows.ts';
-import { runService, type Running, type Service } from './shell.ts';
-import type { Release, ShopReply, ShopRequest } from './story.ts';
-import { printRequest, readRequest } from './words.ts';
+import { runService, type Running, type Service } from './service-runtime.ts';
+import type { Release, ShopReply, ShopRequest } from './protocol.ts';
+import { printRequest, readRequest } from './request-syntax.ts';
 
 // oxlint-disable-next-line @typescript-eslint/no-explicit-any -- each service has a state and messages of its own
 type AnyService = Service<any, any>;

@@ -4,11 +4,11 @@ import { commandSourcing } from './command-sourcing.ts';
 import { orderBook, type Book, type OrderRequest } from './command-sourcing/rules.ts';
 import { reopen, type Journaled } from './command-sourcing/service.ts';
 import type { Order } from './domain/orders.ts';
-import { journalOf } from './history/record.ts';
+import { journalOf } from './replay/record.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
-import type { Running } from './shell.ts';
-import { tell } from './stories.ts';
+import type { Running } from './service-runtime.ts';
+import { tell } from './workloads.ts';
 import { flawsOf, shortStory, storm } from './testing.ts';
 
 const { nodes } = commandSourcing.system();

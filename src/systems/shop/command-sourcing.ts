@@ -10,7 +10,7 @@ import type { Invoice } from './domain/external-effects.ts';
 import { orderRows } from './domain/orders.ts';
 import { recordLine } from './domain/rows.ts';
 import { userRows } from './domain/users.ts';
-import { isAnswer, type Answer } from './shell.ts';
+import { isAnswer, type Answer } from './service-runtime.ts';
 
 /**
  * Users and orders **store** every command in a journal before they execute it, including the commands that they

@@ -7,7 +7,7 @@ import type { Writing } from './cqrs/write-side.ts';
 import type { OrderRow, UserRow } from './domain/tables.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
-import type { Running } from './shell.ts';
+import type { Running } from './service-runtime.ts';
 import { flawsOf } from './testing.ts';
 
 const play = (...lines: readonly string[]) => {

@@ -8,8 +8,8 @@ import { writeSide, type Change, type Writing } from './cqrs/write-side.ts';
 import { owners } from './domain/requests.ts';
 import { recordLine } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
-import type { Running } from './shell.ts';
-import type { Release, ShopRequest } from './story.ts';
+import type { Running } from './service-runtime.ts';
+import type { Release, ShopRequest } from './protocol.ts';
 
 const list = { model: orderList, of: 'orders', answers: 'list-shipped' } as const;
 

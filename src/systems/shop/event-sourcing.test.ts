@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedEvent } from '../events/event.ts';
 import { eventSourcing } from './event-sourcing.ts';
-import { eventsOf } from './history/record.ts';
+import { eventsOf } from './replay/record.ts';
 import { runShop } from './run.ts';
 import { flawsOf } from './testing.ts';
 

@@ -2,7 +2,7 @@ import { persist, send, type Disk, type NodeId } from '../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../events/event.ts';
 import { readAll, type EventStore } from '../events/event-store.ts';
 import { catchUp, type CaughtUp, type Projected, type Projection } from '../events/projection.ts';
-import type { Letter } from './shell.ts';
+import type { Letter } from './service-runtime.ts';
 
 /** A catch-up subscription: an owner sends its records directly to its followers, without a broker. */
 export type FeedMessage<Event extends DomainEvent = DomainEvent> = Follow | Taken | Facts<Event>;

@@ -2,9 +2,9 @@
 export type { Architecture, FaultSwitch } from './architecture.ts';
 export { allShops, shops } from './shops.ts';
 export { runShop, type ShopRun } from './run.ts';
-export { deployFix } from './history/deploy-fix.ts';
-export { rebuild as rebuildPast } from './history/rebuild.ts';
+export { deployFix } from './replay/deploy-fix.ts';
+export { rebuild as rebuildPast } from './replay/rebuild.ts';
 export type { Outcome } from './outcome/outcome.ts';
-export { tell } from './stories.ts';
+export { tell } from './workloads.ts';
 export { printCents } from './domain/money.ts';
-export { totalOf, type Release } from './story.ts';
+export { totalOf, type Release } from './protocol.ts';

@@ -4,8 +4,8 @@ import { notification } from './notification.ts';
 import type { Member } from './on-a-bus/member.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
-import type { Running } from './shell.ts';
-import { tell } from './stories.ts';
+import type { Running } from './service-runtime.ts';
+import { tell } from './workloads.ts';
 
 describe.each([notification, carriedState])('The shop by $name', (shop) => {
   it('cannot tell who deleted a user, because the rows do not contain it', () => {

@@ -9,8 +9,8 @@ import {
 } from '../../sim/index.ts';
 import type { Architecture, FaultSwitch } from './architecture.ts';
 import { outcomeOf, type Outcome } from './outcome/outcome.ts';
-import { standardStory } from './stories.ts';
-import type { Release, Story } from './story.ts';
+import { standardStory } from './workloads.ts';
+import type { Release, Story } from './protocol.ts';
 
 export interface ShopRunOptions {
   readonly seed?: number;

@@ -2,7 +2,7 @@ import type { NodeId, ScriptLine, Time, Trace } from '../../sim/index.ts';
 import type { Architecture } from './architecture.ts';
 import { brokenInvariants } from './outcome/invariants.ts';
 import { runShop, type ShopRun, type ShopRunOptions } from './run.ts';
-import { tell } from './stories.ts';
+import { tell } from './workloads.ts';
 
 /** One user and two orders: short enough to run once for every point at which a node can crash. */
 export const shortStory = tell(

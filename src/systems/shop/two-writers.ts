@@ -20,8 +20,8 @@ import { requestId, type ShopSystem } from './architecture.ts';
 import { systemOf } from './build.ts';
 import { orders, type OrderCommand, type OrderEvent } from './domain/orders.ts';
 import { notMine } from './domain/requests.ts';
-import type { Client } from './shell.ts';
-import type { ShopReply, ShopRequest } from './story.ts';
+import type { Client } from './service-runtime.ts';
+import type { ShopReply, ShopRequest } from './protocol.ts';
 
 /**
  * Two tills that take payments for one shop, with a shared event store.

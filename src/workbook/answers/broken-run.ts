@@ -1,4 +1,4 @@
-import { answerSystemOf, usualOf } from '../../systems/answers/index.ts';
+import { answerSystemOf, usualOf } from '../../systems/harness/index.ts';
 import { runLink } from '../../grading/verdict/stage-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { Answers, RunProgram } from './answers.ts';

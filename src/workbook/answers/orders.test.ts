@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { causesIn } from '../../figures/causes.ts';
-import { tryOrders } from '../../systems/answers/index.ts';
+import { tryOrders } from '../../systems/harness/index.ts';
 import type { RunEvent } from '../../grading/sandbox/runner.ts';
 import { startOrders, type OrdersResult } from './orders.ts';
 

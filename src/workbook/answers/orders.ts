@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { causesIn } from '../../figures/causes.ts';
-import type { Again, BrokenOrder, TriedOrders } from '../../systems/answers/index.ts';
+import type { Again, BrokenOrder, TriedOrders } from '../../systems/harness/index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 import { run as runProgram } from '../../grading/sandbox/client.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
-import type { Again, AnswerRun } from '../../systems/answers/index.ts';
+import type { Again, AnswerRun } from '../../systems/harness/index.ts';
 import { kept, type Judgement } from '../../sim/check-result.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { collectAnswers, type Answers, type WrongPlace } from './answers.ts';

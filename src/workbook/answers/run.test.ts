@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runAnswer, scenarioOf, answerSystemOf } from '../../systems/answers/index.ts';
+import { runAnswer, scenarioOf, answerSystemOf } from '../../systems/harness/index.ts';
 import type { RunEvent, RunRequest } from '../../grading/sandbox/runner.ts';
 import { startAnswer, type AnswerRuns } from './run.ts';
 

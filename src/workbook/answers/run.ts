@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { AnswerRun, ShortestRun } from '../../systems/answers/index.ts';
+import type { AnswerRun, ShortestRun } from '../../systems/harness/index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { Judgement, Trace } from '../../sim/index.ts';

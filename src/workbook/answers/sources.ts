@@ -37,7 +37,7 @@ export interface ExerciseSource extends ExerciseCardSource {
   readonly suite: string;
   readonly stub: string;
   readonly blanks: readonly Blank[];
-  /** Whether the answer can run in a system of the simulated world: see src/systems/answers. */
+  /** Whether the answer can run in a system of the simulated world: see src/systems/harness. */
   readonly hasSystem: boolean;
   /** Whether every order of what can happen is tried with it. */
   readonly hasOrders: boolean;

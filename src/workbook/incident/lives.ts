@@ -1,5 +1,5 @@
-import type { Life } from '../../systems/incident/second.ts';
-import type { Cause, Decision } from '../../systems/incident/night.ts';
+import type { Life } from '../../systems/incident/sample.ts';
+import type { Cause, Decision } from '../../systems/incident/incident.ts';
 
 /** The arguments of `live`. */
 export type Asked = readonly [cause: Cause, decided: readonly Decision[], until: number];

@@ -1,6 +1,6 @@
 import { nights } from '../../systems/incident/index.ts';
-import { rounds } from '../../systems/incident/second.ts';
-import { decisions, roles, type Decision, type Night, type Role } from '../../systems/incident/night.ts';
+import { rounds } from '../../systems/incident/sample.ts';
+import { decisions, roles, type Decision, type Night, type Role } from '../../systems/incident/incident.ts';
 
 /** Where somebody is in a night. The address of the page holds all of it, so a link is enough to come late. */
 export interface Place {

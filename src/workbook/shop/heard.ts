@@ -1,4 +1,4 @@
-import type { ShopReply, ShopRequest } from '../../systems/shop/story.ts';
+import type { ShopReply, ShopRequest } from '../../systems/shop/protocol.ts';
 import type { NodeId, Time, Trace } from '../../sim/index.ts';
 
 /** A request by a client of the story, and the answer. */

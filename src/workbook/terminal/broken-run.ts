@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { answerSystemOf } from '../../systems/answers/index.ts';
+import { answerSystemOf } from '../../systems/harness/index.ts';
 import { filesOf, readStub } from '../../grading/terminal/catalogue.ts';
 import { readText } from '../../grading/terminal/text.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';

@@ -1,4 +1,4 @@
-import { checkCluster } from '../../../src/systems/raft/trial/hold.ts';
+import { checkCluster } from '../../../src/systems/raft/conformance/check-cluster.ts';
 import {
   isRead,
   keyValues,
@@ -7,7 +7,7 @@ import {
   trials,
   type NamedTrial,
 } from '../../../src/systems/raft/index.ts';
-import { snapshotAfter, snapshots } from '../../../src/systems/raft/trial/snapshots.ts';
+import { snapshotAfter, snapshots } from '../../../src/systems/raft/conformance/snapshots.ts';
 
 export const seedsOfEach = 100;
 export const allTrials: readonly NamedTrial[] = [...trials, ...snapshots];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/wrong-server.ts';
+import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { createChecker, oneMachine, watch } from '../../../src/systems/raft/index.ts';
-import { drawRaftStorm } from '../../../src/systems/raft/storm/storm.ts';
+import { drawRaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
 import { kept, runScenario, type Judgement } from '../../../src/sim/index.ts';
 import { clients } from './planted-bugs/clients.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { root } from '../../../src/grading/terminal/root.ts';
 import { readText } from '../../../src/grading/terminal/text.ts';
 import { parseScenario, runScenario } from '../../../src/sim/index.ts';
-import { clusterWith } from '../../../src/systems/raft/hunts/wrong-server.ts';
+import { clusterWith } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { clusterFor } from '../../../src/systems/raft/setup.ts';
 import { echoesEveryRound } from './planted-bugs/clients.ts';
 

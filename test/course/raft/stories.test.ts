@@ -10,7 +10,7 @@ import {
   type NamedTrial,
 } from '../../../src/systems/raft/index.ts';
 import { readMistakes, type Mistake } from '../../../src/grading/terminal/changed-answers.ts';
-import { mostEvents } from '../../../src/systems/raft/trial/tell.ts';
+import { mostEvents } from '../../../src/systems/raft/conformance/failure-message.ts';
 
 /** Clusters with these mistakes keep all invariants under the tested seeds: another test catches each. */
 const harmless = [

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../src/systems/raft/cluster.ts';
-import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/wrong-server.ts';
-import { recovered } from '../../../src/systems/raft/storm/recovered.ts';
-import { drawRaftStorm, soonCalm, type RaftStorm } from '../../../src/systems/raft/storm/storm.ts';
+import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { recovered } from '../../../src/systems/raft/fuzz/liveness.ts';
+import { drawRaftStorm, soonCalm, type RaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
 import {
   keptUnless,
   printScenario,

@@ -16,7 +16,7 @@ import { eventAt, type Moment } from '../../../figures/playhead.ts';
 import { sentenceOf } from '../../../figures/sentences.ts';
 import type { ServerFrame } from '../../../figures/server.ts';
 import { stepOf, type Frames } from '../../../figures/trace-index.ts';
-import { wordsOf } from '../../../systems/raft/observed.ts';
+import { wordsOf } from '../../../systems/raft/server-view.ts';
 import { describe } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';

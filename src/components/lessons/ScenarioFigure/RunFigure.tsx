@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState, type ComponentType } from 'react';
-import type { Run } from '../../../systems/run-on.ts';
+import type { Run } from '../../../systems/run-scenario-text.ts';
 import { Boundary } from '../../ui/Boundary.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';

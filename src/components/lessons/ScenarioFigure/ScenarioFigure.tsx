@@ -16,7 +16,7 @@ const load = () =>
 async function withSystems(picture: Promise<ComponentType<RunPictureProps>>): Promise<Parts> {
   const [Picture, { runText, sentencesOf }] = await Promise.all([
     picture,
-    import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/named.ts'),
+    import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/registry.ts'),
   ]);
   return { Picture, runText, sentencesOf };
 }

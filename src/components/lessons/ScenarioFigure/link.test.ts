@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runText, sentencesOf } from '../../../systems/named.ts';
+import { runText, sentencesOf } from '../../../systems/registry.ts';
 import { readRunHash, runHash } from './link.ts';
 
 const text = 'system quorum\nseed 3\nlatency 10ms\nat 10ms client A sends A to n1\nuntil 200ms\n';

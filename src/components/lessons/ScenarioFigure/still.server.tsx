@@ -8,7 +8,7 @@ import type { Scene } from '../../../scenes/scene.ts';
 import { runShop } from '../../../systems/shop/run.ts';
 import { allShops } from '../../../systems/shop/shops.ts';
 import { openingAt } from '../../../figures/playhead.ts';
-import { runText } from '../../../systems/named.ts';
+import { runText } from '../../../systems/registry.ts';
 import { sentenceOf } from '../../../figures/sentences.ts';
 import { framesOf } from '../../../figures/trace-index.ts';
 import { storyOf } from '../../../figures/run/story.ts';

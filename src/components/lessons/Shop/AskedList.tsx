@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import { printRequest } from '../../../systems/shop/words.ts';
+import { printRequest } from '../../../systems/shop/request-syntax.ts';
 import type { Asked } from '../../../workbook/shop/heard.ts';
 import { keepInSight } from '../../figures/stage/EventList.tsx';
 import styles from './AskedList.module.css';

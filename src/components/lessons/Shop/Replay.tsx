@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
-import { deployFix } from '../../../systems/shop/history/deploy-fix.ts';
-import { fixProjection } from '../../../systems/shop/history/fix-projection.ts';
-import { rebuild } from '../../../systems/shop/history/rebuild.ts';
+import { deployFix } from '../../../systems/shop/replay/deploy-fix.ts';
+import { fixProjection } from '../../../systems/shop/replay/fix-projection.ts';
+import { rebuild } from '../../../systems/shop/replay/rebuild.ts';
 import type { ShopRun } from '../../../systems/shop/run.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';

@@ -1,5 +1,5 @@
 /* oxlint-disable jsx-a11y/no-redundant-roles, jsx-a11y/no-interactive-element-to-noninteractive-role -- on a phone nothing of it is displayed as a table, and some browsers take that for its meaning */
-import type { SideBySide } from '../../../systems/shop/history/deploy-fix.ts';
+import type { SideBySide } from '../../../systems/shop/replay/deploy-fix.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import styles from './Replay.module.css';
 

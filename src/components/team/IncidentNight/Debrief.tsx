@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { nights } from '../../../systems/incident/index.ts';
-import { lostIn, rounds } from '../../../systems/incident/second.ts';
+import { lostIn, rounds } from '../../../systems/incident/sample.ts';
 import {
   decisions,
   deedOf,
@@ -8,7 +8,7 @@ import {
   tellDecision,
   type Decision,
   type Night,
-} from '../../../systems/incident/night.ts';
+} from '../../../systems/incident/incident.ts';
 import type { Lives } from '../../../workbook/incident/lives.ts';
 import { hashOf } from '../../../workbook/incident/place.ts';
 import { Decided } from './Decide.tsx';

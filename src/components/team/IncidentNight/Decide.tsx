@@ -6,7 +6,7 @@ import {
   tellDecision,
   type Decision,
   type Deed,
-} from '../../../systems/incident/night.ts';
+} from '../../../systems/incident/incident.ts';
 import { mostDecisions, type Place } from '../../../workbook/incident/place.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { go } from './shown.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { round, type Life } from '../../../systems/incident/second.ts';
+import { round, type Life } from '../../../systems/incident/sample.ts';
 import type { Lives } from '../../../workbook/incident/lives.ts';
 import { hashOf, mostDecisions, readPlace, type Place } from '../../../workbook/incident/place.ts';
 import { Notice } from '../../ui/Notice.tsx';

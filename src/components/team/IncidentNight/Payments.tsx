@@ -1,5 +1,5 @@
-import { countOf, lostIn, round, rounds, type Second } from '../../../systems/incident/second.ts';
-import type { Decision, Night } from '../../../systems/incident/night.ts';
+import { countOf, lostIn, round, rounds, type Second } from '../../../systems/incident/sample.ts';
+import type { Decision, Night } from '../../../systems/incident/incident.ts';
 import { clockAt } from '../../../systems/incident/views.ts';
 import styles from './IncidentNight.module.css';
 

@@ -1,4 +1,4 @@
-import { roleNames, roles, type Role } from '../../../systems/incident/night.ts';
+import { roleNames, roles, type Role } from '../../../systems/incident/incident.ts';
 import { clockAt, duties } from '../../../systems/incident/views.ts';
 import { hashOf, mostDecisions, type Place } from '../../../workbook/incident/place.ts';
 import { Decide, Decided, TakeBack } from './Decide.tsx';

@@ -1,5 +1,5 @@
-import { countOf, lostIn, round } from '../../../systems/incident/second.ts';
-import { roleNames, roles, tellDecision } from '../../../systems/incident/night.ts';
+import { countOf, lostIn, round } from '../../../systems/incident/sample.ts';
+import { roleNames, roles, tellDecision } from '../../../systems/incident/incident.ts';
 import { clockAt } from '../../../systems/incident/views.ts';
 import { mostDecisions } from '../../../workbook/incident/place.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';

@@ -1,5 +1,5 @@
-import type { Second } from '../../../systems/incident/second.ts';
-import type { Decision, Night, Role } from '../../../systems/incident/night.ts';
+import type { Second } from '../../../systems/incident/sample.ts';
+import type { Decision, Night, Role } from '../../../systems/incident/incident.ts';
 import { viewOf } from '../../../systems/incident/views.ts';
 import styles from './IncidentNight.module.css';
 

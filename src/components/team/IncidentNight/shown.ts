@@ -1,4 +1,4 @@
-import type { Life } from '../../../systems/incident/second.ts';
+import type { Life } from '../../../systems/incident/sample.ts';
 import type { LessonSummary } from '../../../workbook/course/catalogue.ts';
 import type { Lives } from '../../../workbook/incident/lives.ts';
 import { hashOf, type Place } from '../../../workbook/incident/place.ts';

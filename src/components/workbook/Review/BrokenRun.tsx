@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.late.json';
-import { everyOrder, systems, usualOf } from '../../../systems/answers/index.ts';
+import { everyOrder, systems, usualOf } from '../../../systems/harness/index.ts';
 import { exerciseOf, mistakeOf } from '../../../workbook/review/card.ts';
 import { Run } from '../../figures/Run/Run.tsx';
 import { perform, searchCrime, type Shown } from '../../../workbook/answers/perform.ts';

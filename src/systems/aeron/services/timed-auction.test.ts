@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drill } from '../drill.ts';
+import { drill } from '../determinism-check.ts';
 import { ran } from '../testing.ts';
 import { EXTENSION } from '#solution/aeron-cluster/auction-timers';
 import { timedAuction, timedAuctionProtocol } from './timed-auction.ts';

@@ -1,5 +1,5 @@
 import type { ClusterOptions } from '../index.ts';
-import type { WrongServer } from './wrong-server.ts';
+import type { WrongServer } from './inject-bug.ts';
 
 /** A cluster with a hidden bug. The learner looks for a scenario in which it violates a guarantee. */
 export interface Hunt {

@@ -12,7 +12,7 @@ import { ticketOffice } from './ticket-office.ts';
 import { tideTable } from './tide-table.ts';
 import { tollBridge } from './toll-bridge.ts';
 import { warehouse } from './warehouse.ts';
-import { clusterWith } from './wrong-server.ts';
+import { clusterWith } from './inject-bug.ts';
 
 /** In order of difficulty. */
 export const hunts: readonly Hunt[] = [

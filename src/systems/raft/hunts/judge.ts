@@ -10,7 +10,7 @@ import { labAddress } from '../lab-link.ts';
 import type { Hunt } from './hunt.ts';
 import { huntSystemName, mostClients, systemOf } from './hunts.ts';
 import { limits, readAnswer, type Flaw } from './read.ts';
-import { retell } from './retell.ts';
+import { retell } from './summarize-run.ts';
 
 /** One run of an answer. */
 interface Trial {

@@ -1,6 +1,6 @@
 import type { KeyValues, Snapshot } from '../index.ts';
 import type { Hunt } from './hunt.ts';
-import { hears, type KeyValueInput } from './wrong-server.ts';
+import { hears, type KeyValueInput } from './inject-bug.ts';
 
 /** Changes a snapshot that arrives from another server. */
 export const snapshotArrives = (change: (snapshot: Snapshot<KeyValues>) => Snapshot<KeyValues>) =>

@@ -1,7 +1,7 @@
 import { reply } from '../../../sim/index.ts';
 import { keyValues } from '../index.ts';
 import type { Hunt } from './hunt.ts';
-import type { KeyValueServer } from './wrong-server.ts';
+import type { KeyValueServer } from './inject-bug.ts';
 
 /** Answers some requests immediately, from the server's own state machine. */
 export const answersAtOnce =

@@ -1,7 +1,7 @@
 import type { NodeId, Time } from '../../../sim/index.ts';
 import { sameState } from '../../voting/index.ts';
 import { lastIndex } from '../log.ts';
-import type { Observed } from '../observed.ts';
+import type { Observed } from '../server-view.ts';
 import type { Entry, LogIndex } from '../types.ts';
 
 /** How one event changed one server. */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../sim/index.ts';
 import { lastIndex, termAt } from '../log.ts';
-import { observe, type Observed } from '../observed.ts';
+import { observe, type Observed } from '../server-view.ts';
 import type { Entry } from '../types.ts';
 import { createChecker, type Broken } from './checker.ts';
 

@@ -1,5 +1,5 @@
 import type { NodeId, Time, World } from '../../../sim/index.ts';
-import { observe, type Observed } from '../observed.ts';
+import { observe, type Observed } from '../server-view.ts';
 import type { Entry, Leader } from '../types.ts';
 import { acknowledgedRounds } from './acknowledged-rounds.ts';
 import { changeOf, type Invariant } from './change.ts';
@@ -9,9 +9,9 @@ import { electionSafety } from './election-safety.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
-import { neverBack } from './never-back.ts';
+import { neverBack } from './monotonicity.ts';
 import { oneVote } from './one-vote.ts';
-import { sameMachine } from './same-machine.ts';
+import { sameMachine } from './replica-consistency.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 
 /** The first invariant that a run broke, and a sentence that says how. */

@@ -1,5 +1,5 @@
 import { lastIndex, termAt } from '../log.ts';
-import { wordsOf } from '../observed.ts';
+import { wordsOf } from '../server-view.ts';
 import type { LogIndex } from '../types.ts';
 import { sameEntry, type Change, type Invariant } from './change.ts';
 import type { Entries } from './entries.ts';

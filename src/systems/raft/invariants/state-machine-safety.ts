@@ -1,5 +1,5 @@
 import { emptyLog, entryAt, lastIndex } from '../log.ts';
-import { wordsOf, type Observed } from '../observed.ts';
+import { wordsOf, type Observed } from '../server-view.ts';
 import type { Entry, LogIndex } from '../types.ts';
 import { sameEntry, type Change, type Invariant } from './change.ts';
 import type { Commit, Committed } from './committed.ts';

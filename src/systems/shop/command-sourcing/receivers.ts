@@ -1,6 +1,6 @@
 import { append, send } from '../../../sim/index.ts';
 import { handOver, post, type Invoice, type Parcel } from '../domain/external-effects.ts';
-import type { Service } from '../shell.ts';
+import type { Service } from '../service-runtime.ts';
 import type { DirectedMessage, Directive, Report } from './rules.ts';
 
 export interface Shipping {

@@ -6,7 +6,7 @@ import { invoiceFor, parcelFor, type Invoice, type Parcel } from '../domain/exte
 import { orders, type Order, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
 import type { Reference } from '../domain/rows.ts';
 import { users, type User, type UserCommand } from '../domain/users.ts';
-import type { Country } from '../story.ts';
+import type { Country } from '../protocol.ts';
 
 /** The commands of the orders service: requests from clients, and answers from the services that it has asked. */
 export type OrderRequest =

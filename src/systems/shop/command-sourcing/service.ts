@@ -8,10 +8,10 @@ import {
   type RuleBook,
 } from '../../events/command-journal.ts';
 import type { Envelope } from '../../events/handle.ts';
-import { sealed } from '../../events/sealed.ts';
+import { sealed } from '../../events/determinism-guard.ts';
 import type { Row } from '../domain/rows.ts';
-import { ask, type Answer, type Letter, type Question, type Service } from '../shell.ts';
-import type { Release, ShopReply } from '../story.ts';
+import { ask, type Answer, type Letter, type Question, type Service } from '../service-runtime.ts';
+import type { Release, ShopReply } from '../protocol.ts';
 import type { DirectedMessage, OutgoingRequest } from './rules.ts';
 
 export interface Journaled<State, Command> {

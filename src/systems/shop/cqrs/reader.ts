@@ -4,8 +4,8 @@ import { requestId } from '../architecture.ts';
 import { notMine } from '../domain/requests.ts';
 import type { Rows } from '../domain/tables.ts';
 import { onFacts, subscriptions, type Facts, type Following, type Processed } from '../feed.ts';
-import type { Client, Service } from '../shell.ts';
-import type { ShopQuery, ShopReply } from '../story.ts';
+import type { Client, Service } from '../service-runtime.ts';
+import type { ShopQuery, ShopReply } from '../protocol.ts';
 import type { ReadModel } from './views.ts';
 import type { AnyRow, Copy, RowChanged, TablesMessage } from './write-side.ts';
 

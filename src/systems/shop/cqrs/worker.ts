@@ -12,7 +12,7 @@ import {
 import type { TaxRate } from '../domain/rows.ts';
 import type { OrderRow, Progress } from '../domain/tables.ts';
 import { subscriptions, type Following } from '../feed.ts';
-import { ask, isAnswer, type Answer, type Letter, type Question, type Service } from '../shell.ts';
+import { ask, isAnswer, type Answer, type Letter, type Question, type Service } from '../service-runtime.ts';
 import { listen } from './reader.ts';
 import type { Note, RowChanged, TablesMessage } from './write-side.ts';
 

@@ -11,8 +11,8 @@ import {
   type FeedMessage,
   type Followers,
 } from '../feed.ts';
-import type { Command, Service } from '../shell.ts';
-import type { ShopReply } from '../story.ts';
+import type { Command, Service } from '../service-runtime.ts';
+import type { ShopReply } from '../protocol.ts';
 
 export type AnyRow = UserRow | OrderRow;
 

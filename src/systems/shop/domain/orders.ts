@@ -1,7 +1,7 @@
 import { Refused, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
 import type { KnownUser } from '../architecture.ts';
-import { totalOf, type Country, type Release, type ShopCommand } from '../story.ts';
+import { totalOf, type Country, type Release, type ShopCommand } from '../protocol.ts';
 import { noSuchOrder, noSuchUser, orderExists, paidAlready } from './requests.ts';
 import type { OrderRow } from './rows.ts';
 

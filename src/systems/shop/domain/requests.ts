@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import type { ShopQuery, ShopRequest } from '../story.ts';
+import type { ShopQuery, ShopRequest } from '../protocol.ts';
 
 /** The node that decides on a command, or that answers a query in an architecture without separate readers. */
 export const owners: Readonly<Record<ShopRequest['kind'], NodeId>> = {

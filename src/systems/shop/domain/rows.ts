@@ -1,5 +1,5 @@
 import type { KnownOrder, KnownUser } from '../architecture.ts';
-import { taxRates, type Country, type ShopQuery } from '../story.ts';
+import { taxRates, type Country, type ShopQuery } from '../protocol.ts';
 import type { Invoice } from './external-effects.ts';
 import { printCents } from './money.ts';
 

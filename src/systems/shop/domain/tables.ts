@@ -1,6 +1,6 @@
 import type { KnownUser } from '../architecture.ts';
-import type { Command } from '../shell.ts';
-import { totalOf, type Release } from '../story.ts';
+import type { Command } from '../service-runtime.ts';
+import { totalOf, type Release } from '../protocol.ts';
 import { nameIsTaken, noSuchOrder, noSuchUser, orderExists, paidAlready } from './requests.ts';
 import type { Row } from './rows.ts';
 import type { UserCommand } from './users.ts';

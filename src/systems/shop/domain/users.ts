@@ -1,7 +1,7 @@
 import { Refused, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
 import type { KnownUser } from '../architecture.ts';
-import type { Country, DeletedBy, ShopCommand } from '../story.ts';
+import type { Country, DeletedBy, ShopCommand } from '../protocol.ts';
 import { nameIsTaken, noSuchUser } from './requests.ts';
 
 export type UserEvent =

@@ -20,8 +20,8 @@ import {
   type Followers,
   type Following,
 } from '../feed.ts';
-import { ask, isAnswer, type Service, type Step } from '../shell.ts';
-import type { Country } from '../story.ts';
+import { ask, isAnswer, type Service, type Step } from '../service-runtime.ts';
+import type { Country } from '../protocol.ts';
 import { handleCommand, openLog, stateOf, statesOf, type Log } from './log.ts';
 
 export type ShopEvent = UserEvent | OrderEvent | ShipmentEvent | InvoiceEvent;

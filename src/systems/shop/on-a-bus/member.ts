@@ -5,8 +5,8 @@ import type { Invoice, Parcel } from '../domain/external-effects.ts';
 import { customerOf } from '../domain/orders.ts';
 import { refer, type Reference, type Row, type RowOf, type TaxRate } from '../domain/rows.ts';
 import type { Rows, Table, UserRow } from '../domain/tables.ts';
-import { ask, isAnswer, type Command, type Service, type Step } from '../shell.ts';
-import type { ShopReply } from '../story.ts';
+import { ask, isAnswer, type Command, type Service, type Step } from '../service-runtime.ts';
+import type { ShopReply } from '../protocol.ts';
 
 /**
  * How much data an event contains. A thin event says what happened, and to which row: a service that needs more asks

@@ -2,7 +2,7 @@ import type { KnownUser } from '../architecture.ts';
 import { percentOf, printCents } from '../domain/money.ts';
 import { linesOf } from '../domain/rows.ts';
 import type { ShopRun } from '../run.ts';
-import { taxRates, type ShopQuery, type ShopRequest } from '../story.ts';
+import { taxRates, type ShopQuery, type ShopRequest } from '../protocol.ts';
 import type { OrderOutcome } from './orders.ts';
 import type { RequestOutcome } from './requests.ts';
 import { lastStates } from './states.ts';

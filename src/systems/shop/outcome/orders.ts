@@ -2,7 +2,7 @@ import type { NodeId, Time, Trace } from '../../../sim/index.ts';
 import type { Architecture, KnownOrder } from '../architecture.ts';
 import type { Invoice, Parcel } from '../domain/external-effects.ts';
 import { orderOfLine } from '../domain/rows.ts';
-import type { ShopQuery } from '../story.ts';
+import type { ShopQuery } from '../protocol.ts';
 import type { RequestOutcome } from './requests.ts';
 import { heldSince, statesOf, type StateChange } from './states.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { notification } from '../notification.ts';
 import { runShop } from '../run.ts';
-import { tell } from '../stories.ts';
+import { tell } from '../workloads.ts';
 import { brokenInvariants } from './invariants.ts';
 
 const paid = tell(

@@ -1,6 +1,6 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
 import type { Architecture, StoreView } from '../architecture.ts';
-import type { DeletedBy } from '../story.ts';
+import type { DeletedBy } from '../protocol.ts';
 import { ordersOf, type OrderOutcome } from './orders.ts';
 import { requestsOf, type RequestOutcome } from './requests.ts';
 import { lastStates } from './states.ts';

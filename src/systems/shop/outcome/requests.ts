@@ -1,7 +1,7 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
 import { requestId, type Architecture } from '../architecture.ts';
-import type { ShopReply, ShopRequest } from '../story.ts';
-import { printRequest } from '../words.ts';
+import type { ShopReply, ShopRequest } from '../protocol.ts';
+import { printRequest } from '../request-syntax.ts';
 
 export interface RequestOutcome {
   /** `ana/3` is ana's third request. */

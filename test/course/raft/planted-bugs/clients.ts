@@ -2,7 +2,7 @@ import { answersAtOnce, ticketOffice } from '../../../../src/systems/raft/hunts/
 import { tideTable } from '../../../../src/systems/raft/hunts/tide-table.ts';
 import { tollBridge } from '../../../../src/systems/raft/hunts/toll-bridge.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
-import type { KeyValueServer } from '../../../../src/systems/raft/hunts/wrong-server.ts';
+import type { KeyValueServer } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import type { PlantedBug } from './planted.ts';
 
 /** Every reply echoes the round of its request, even if the request is from an earlier term. */

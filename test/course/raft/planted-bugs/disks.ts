@@ -1,5 +1,5 @@
 import { lighthouse } from '../../../../src/systems/raft/hunts/lighthouse.ts';
-import { hears } from '../../../../src/systems/raft/hunts/wrong-server.ts';
+import { hears } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { lastIndex } from '../../../../src/systems/raft/log.ts';
 import { writes, type LogRecord } from '../../../../src/systems/raft/disk.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';

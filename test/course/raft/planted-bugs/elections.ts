@@ -1,7 +1,7 @@
 import { customs } from '../../../../src/systems/raft/hunts/customs.ts';
 import { ferry } from '../../../../src/systems/raft/hunts/ferry.ts';
 import { sluice } from '../../../../src/systems/raft/hunts/sluice.ts';
-import { hears } from '../../../../src/systems/raft/hunts/wrong-server.ts';
+import { hears } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { lastIndex } from '../../../../src/systems/raft/log.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { PlantedBug } from './planted.ts';

@@ -1,5 +1,5 @@
 import { dryDock } from '../../../../src/systems/raft/hunts/dry-dock.ts';
-import { hears } from '../../../../src/systems/raft/hunts/wrong-server.ts';
+import { hears } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { termAt } from '../../../../src/systems/raft/log.ts';
 import { majorityOf } from '../../../../src/systems/ordering/quorum/quorum.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';

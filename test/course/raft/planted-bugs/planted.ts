@@ -1,4 +1,4 @@
-import type { WrongServer } from '../../../../src/systems/raft/hunts/wrong-server.ts';
+import type { WrongServer } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 
 /** A plausible wrong decision, and a run in which it breaks an invariant. Some of them are the bugs of hunts. */
 export type PlantedBug = WrongServer & (FoundByScenario | FoundByStorm);

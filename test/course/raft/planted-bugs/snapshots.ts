@@ -1,5 +1,5 @@
 import { pilotBoat, snapshotArrives } from '../../../../src/systems/raft/hunts/pilot-boat.ts';
-import { hears } from '../../../../src/systems/raft/hunts/wrong-server.ts';
+import { hears } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { discardUpTo, lastIndex } from '../../../../src/systems/raft/log.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { PlantedBug } from './planted.ts';

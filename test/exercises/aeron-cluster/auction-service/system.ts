@@ -1,8 +1,8 @@
 import { AuctionClusteredService } from '#solution/aeron-cluster/auction-service';
 import type { Protocol } from '#systems/aeron/client';
 import { auctionProtocol } from '#systems/aeron/services/auction';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { memberFaults, serviceOf } from '#systems/answers/aeron-cluster/service';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { memberFaults, serviceOf } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction, and the leader responds to each bidder.',

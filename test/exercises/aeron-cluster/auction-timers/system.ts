@@ -1,7 +1,7 @@
 import { AuctionHouse } from '#solution/aeron-cluster/auction-timers';
 import { timedAuctionProtocol as protocol } from '#systems/aeron/services/timed-auction';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { memberFaults, serviceOf } from '#systems/answers/aeron-cluster/service';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { memberFaults, serviceOf } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',

@@ -1,7 +1,7 @@
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
 import type { Protocol } from '#systems/aeron/client';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { memberFaults, serviceOf } from '#systems/answers/aeron-cluster/service';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { memberFaults, serviceOf } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members sell seats. A member that restarts has only your snapshot, and the log after it.',

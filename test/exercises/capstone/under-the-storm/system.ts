@@ -1,7 +1,7 @@
 import { bankSystem, reference, type BankParts } from '#course/bank';
 import { parseScenario, runScenario } from '#course/sim';
-import { onlyOnce, withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { onlyOnce, withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'Three of your Raft servers run your bank, and another node builds the customer statements.',

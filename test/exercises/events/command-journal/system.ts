@@ -24,8 +24,8 @@ import {
   type Trace,
   type World,
 } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'Your shop journals every command, and a bank charges the cards.',

@@ -9,9 +9,9 @@ import {
   type Step,
 } from '#solution/events/local-copy';
 import { keptUnless, persist, send, type Program, type System } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { source, type FromSource, type Source, type ToSource } from '#systems/answers/events/source';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { source, type FromSource, type Source, type ToSource } from '#systems/harness/events/source';
 
 export const system: ExerciseSystem = {
   about:

@@ -6,9 +6,9 @@ import {
   type Said,
 } from '#solution/events/order-shipping';
 import { keptUnless, persist, reply, send, type Program, type System, type Trace } from '#course/sim';
-import { onlyOnce, withReference } from '#systems/answers/lend';
-import type { ExerciseSystem, Exports } from '#systems/answers/answer-system';
-import { source, type Source } from '#systems/answers/events/source';
+import { onlyOnce, withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
+import { source, type Source } from '#systems/harness/events/source';
 
 export const system: ExerciseSystem = {
   about: 'OrderPaid has only an order ID. Your shipping service queries two other services for the address.',

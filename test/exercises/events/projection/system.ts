@@ -20,8 +20,8 @@ import {
   type Program,
   type System,
 } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'An event store records a shop’s events, and your read model subscribes to it.',

@@ -11,8 +11,8 @@ import {
   type Step,
 } from '#solution/events/read-your-writes';
 import { keptUnless, reply, send, setTimer, type Program, type System, type Trace } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'A read model lags behind the event store. Your code decides when to respond to each query.',

@@ -10,8 +10,8 @@ import {
   type Term,
 } from '#solution/in-production/fencing';
 import { persist, send, WorldError, type NodeId, type Program, type Step } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/answers/answer-orders';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
 
 const reference = { handle, begin, nextRequest, onReply };
 

@@ -1,7 +1,7 @@
 import { apply, type Account, type Command, type Outcome } from '#solution/payments/holds';
 import { reply, type Program, type System, type World } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 const reference = { apply };
 

@@ -1,9 +1,9 @@
 import { advanceCommitIndex, type Leader } from '#solution/raft/advance-commit';
 import { lastIndex, type Rules } from '#course/raft';
 import type { NodeId } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { clusterOf, crashes, serverWith } from '#systems/answers/raft/cluster';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { clusterOf, crashes, serverWith } from '#systems/harness/raft/cluster';
 
 const reference = { advanceCommitIndex };
 

@@ -1,13 +1,13 @@
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/answers/answer-orders';
+import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
 import {
   beginningWith,
   serverWith,
   type Beginning,
   type Program,
   type Server,
-} from '#systems/answers/raft/cluster';
-import { committed, lostEntry, missingEntry, wrongCommit } from '#systems/answers/raft/commits';
-import { client, muted, served } from '#systems/answers/small-world';
+} from '#systems/harness/raft/cluster';
+import { committed, lostEntry, missingEntry, wrongCommit } from '#systems/harness/raft/commits';
+import { client, muted, served } from '#systems/harness/small-model';
 import { system } from './system.ts';
 
 /** n4 and n5 are not there: n3 was elected with their votes, and n4 has whatever n3 has. */

@@ -13,8 +13,8 @@ import {
   type Snapshot,
 } from '#solution/raft/exactly-once';
 import { persist, send, type NodeId, type Program } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/answers/answer-orders';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
 
 const reference = { openSession, executeOnce, takeSnapshot, restore };
 

@@ -1,14 +1,14 @@
 import { isUpToDate } from '#solution/raft/grant-vote';
-import { muted } from '#systems/answers/small-world';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/answers/answer-orders';
-import { beginningWith, type Program, type Server } from '#systems/answers/raft/cluster';
+import { muted } from '#systems/harness/small-model';
+import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
+import { beginningWith, type Program, type Server } from '#systems/harness/raft/cluster';
 import {
   elected,
   latestElection,
   nobodyLeads,
   twoLeaders,
   wrongElection,
-} from '#systems/answers/raft/elections';
+} from '#systems/harness/raft/elections';
 import { system } from './system.ts';
 
 /** The terms of the entries in a log. */

@@ -1,6 +1,6 @@
 import { handleRequestVote } from '#solution/raft/grant-vote';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem, Exports } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
 import type { Timing } from '#systems/raft/slow-timing';
 import {
   clusterOf,
@@ -10,7 +10,7 @@ import {
   type Program,
   serverWith,
   type WithCommands,
-} from '#systems/answers/raft/cluster';
+} from '#systems/harness/raft/cluster';
 
 const solution = { handleRequestVote };
 const reference = solution as unknown as WithCommands<typeof solution>;

@@ -9,8 +9,8 @@ import {
   type Server as Own,
 } from '#solution/raft/persist-before-reply';
 import { append, apply, persist, send } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/answers/answer-orders';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
 import {
   beginningWith,
   logOf,
@@ -19,10 +19,10 @@ import {
   type Message,
   type Program,
   type Server,
-} from '#systems/answers/raft/cluster';
-import { lostEntry } from '#systems/answers/raft/commits';
-import { elected, twoLeaders, wrongElection } from '#systems/answers/raft/elections';
-import { client, muted, served, startingFrom } from '#systems/answers/small-world';
+} from '#systems/harness/raft/cluster';
+import { lostEntry } from '#systems/harness/raft/commits';
+import { elected, twoLeaders, wrongElection } from '#systems/harness/raft/elections';
+import { client, muted, served, startingFrom } from '#systems/harness/small-model';
 
 const reference = { effectsOf, entriesInCommon, restart };
 

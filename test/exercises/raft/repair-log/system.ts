@@ -1,7 +1,7 @@
 import { beginToLead, handleAppendEntriesReply, nextAppendEntries } from '#solution/raft/repair-log';
 import { type Rules } from '#course/raft';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import {
   clusterOf,
   crashes,
@@ -11,7 +11,7 @@ import {
   type Server,
   serverWith,
   type WithCommands,
-} from '#systems/answers/raft/cluster';
+} from '#systems/harness/raft/cluster';
 
 const solution = { beginToLead, nextAppendEntries, handleAppendEntriesReply };
 const reference = solution as unknown as WithCommands<typeof solution>;

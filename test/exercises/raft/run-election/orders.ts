@@ -10,9 +10,9 @@ import {
   type Step,
 } from '#solution/raft/run-election';
 import { send, setTimer, type Program } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseOrders, Situation } from '#systems/answers/answer-orders';
-import { muted } from '#systems/answers/small-world';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseOrders, Situation } from '#systems/harness/model-spec';
+import { muted } from '#systems/harness/small-model';
 import {
   deposedItself,
   elected,
@@ -20,7 +20,7 @@ import {
   twoLeaders,
   unknownLeader,
   wrongElection,
-} from '#systems/answers/raft/elections';
+} from '#systems/harness/raft/elections';
 
 const reference = { observeTerm, countVotes, handleTimeout, handleRequestVoteReply, handleHeartbeat };
 

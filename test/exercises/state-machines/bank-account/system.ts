@@ -2,9 +2,9 @@ import { apply, type Account, type Command } from '#solution/state-machines/bank
 import { run, vote, type StateMachine } from '#course/machines';
 import type { ReplicaState } from '#course/ordering';
 import type { System } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { votedSystem } from '#systems/answers/state-machines/voted';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { votedSystem } from '#systems/harness/state-machines/voted';
 
 const reference = { apply };
 

@@ -1,9 +1,9 @@
 import { sameState, vote, type Balances, type Decision } from '#solution/state-machines/majority-vote';
 import type { StateMachine } from '#course/machines';
 import type { System } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { votedSystem, type VoterState } from '#systems/answers/state-machines/voted';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { votedSystem, type VoterState } from '#systems/harness/state-machines/voted';
 
 /** A command names an account, and what it gets: `ana -200`. */
 const bank: StateMachine<Balances, string, number> = {

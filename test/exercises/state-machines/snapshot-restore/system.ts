@@ -12,9 +12,9 @@ import { run, type StateMachine } from '#course/machines';
 import { sequencedReplica, sequencer, type ReplicaState } from '#course/ordering';
 import { keptUnless, note, persist, send, type NodeId, type Program, type World } from '#course/sim';
 import type { Sequencer } from '#solution/total-ordering/sequencer';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { voterWith, type VoterState } from '#systems/answers/state-machines/voted';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { voterWith, type VoterState } from '#systems/harness/state-machines/voted';
 
 const replicas = ['r1', 'r2', 'r3'];
 

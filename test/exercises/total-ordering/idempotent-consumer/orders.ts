@@ -1,7 +1,7 @@
 import type { PaymentRecord, Saved } from '#solution/total-ordering/idempotent-consumer';
 import { WorldError, type Program } from '#course/sim';
-import type { ExerciseOrders, OrderedWorld } from '#systems/answers/answer-orders';
-import { worldIn } from '#systems/answers/small-world';
+import type { ExerciseOrders, OrderedWorld } from '#systems/harness/model-spec';
+import { worldIn } from '#systems/harness/small-model';
 import { system } from './system.ts';
 
 const record = (partition: number, offset: number, paymentId: string, cents: number): PaymentRecord => ({

@@ -15,8 +15,8 @@ import {
   type Program,
   type World,
 } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 const reference = { resumeAt, onRecord };
 

@@ -1,9 +1,9 @@
 import { WorldError, type Program } from '#course/sim';
 import type { ReplicaState, SequencerMessage } from '#course/ordering';
-import type { ExerciseOrders, OrderedWorld } from '#systems/answers/answer-orders';
-import { sequencedWith } from '#systems/answers/total-ordering/sequenced';
-import { neverApplied, sequencedOrders } from '#systems/answers/total-ordering/small';
-import { worldIn } from '#systems/answers/small-world';
+import type { ExerciseOrders, OrderedWorld } from '#systems/harness/model-spec';
+import { sequencedWith } from '#systems/harness/total-ordering/sequenced';
+import { neverApplied, sequencedOrders } from '#systems/harness/total-ordering/small';
+import { worldIn } from '#systems/harness/small-model';
 
 export const orders: ExerciseOrders = {
   of: 'three sequenced messages',

@@ -1,5 +1,5 @@
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { requests, sequencedWith } from '#systems/answers/total-ordering/sequenced';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { requests, sequencedWith } from '#systems/harness/total-ordering/sequenced';
 
 export const system: ExerciseSystem = {
   also: ['total-ordering/sequencer'],

@@ -19,9 +19,9 @@ import {
   type Trace,
   type World,
 } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { unanswered } from '#systems/answers/unanswered';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { unanswered } from '#systems/harness/liveness';
 
 const partitioner = { partitionFor };
 

@@ -1,8 +1,8 @@
 import { oneOrder, quorumSolution, quorumSystem } from '#course/ordering';
 import { keptUnless, together } from '#course/sim';
-import { withReference } from '#systems/answers/lend';
-import type { ExerciseSystem } from '#systems/answers/answer-system';
-import { unanswered } from '#systems/answers/unanswered';
+import { withReference } from '#systems/harness/reference-fallback';
+import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { unanswered } from '#systems/harness/liveness';
 
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

@@ -1,7 +1,7 @@
-import type { ExerciseOrders } from '#systems/answers/answer-orders';
-import { worldIn } from '#systems/answers/small-world';
-import { sequencedWith } from '#systems/answers/total-ordering/sequenced';
-import { neverApplied, sequencedOrders, takenNumber } from '#systems/answers/total-ordering/small';
+import type { ExerciseOrders } from '#systems/harness/model-spec';
+import { worldIn } from '#systems/harness/small-model';
+import { sequencedWith } from '#systems/harness/total-ordering/sequenced';
+import { neverApplied, sequencedOrders, takenNumber } from '#systems/harness/total-ordering/small';
 
 export const orders: ExerciseOrders = {
   of: 'three requests',

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { bytesOf, ExpandableArrayBuffer } from './buffer.ts';
+import { timedAuction } from './services/index.ts';
+import { createSolo } from './single-member.ts';
+
+it('a service alone hears, answers, keeps its timers, and starts again from its snapshot', () => {
+  const solo = createSolo({ service: timedAuction.service, refusals: 1 });
+  const ask = (words: string, timestamp: number) => {
+    const buffer = new ExpandableArrayBuffer();
+    const length = timedAuction.protocol.encode(words, 1, buffer);
+    const payload = { bytes: bytesOf(buffer, 0, length), says: words };
+    return Object.keys(solo.take({ kind: 'SessionMessage', clusterSessionId: 2, payload }, timestamp));
+  };
+  expect(ask('open 1 for 500ms', 100)).toEqual(['session 2 receives']);
+  expect([...solo.timers]).toEqual([[1, 600]]);
+  solo.restart();
+  expect(Object.keys(solo.take({ kind: 'TimerEvent', correlationId: 1 }, 600))).toHaveLength(3);
+  expect([...solo.timers]).toEqual([]);
+});

@@ -1,0 +1,68 @@
+import { followerWith } from '../../../test/exercises/raft/append-entries/system.ts';
+import { voterWith } from '../../../test/exercises/raft/grant-vote/system.ts';
+import { runScenario, type Scenario, type System, type Trace } from '../../sim/index.ts';
+import { receiverSolution } from '../ordering/index.ts';
+import { replicas, sequencedCounter } from '../ordering/sequenced/counter.ts';
+import { slowTiming } from '../raft/slow-timing.ts';
+import type { ExerciseSystem, Exports } from './exercise-system.ts';
+import { isUnfinished, trusting, withReference } from './reference-fallback.ts';
+import { clusterOf } from './raft/cluster.ts';
+import { brokenOrder } from './total-ordering/sequenced.ts';
+
+const servers = ['n1', 'n2', 'n3'];
+
+/** The systems of the live diagrams with a learner's code in them, by exercise. */
+const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
+  'raft/grant-vote': (own, lent) => clusterOf(servers, () => voterWith(own, lent, slowTiming)),
+  'raft/append-entries': (own, lent) => clusterOf(servers, () => followerWith(own, lent, slowTiming)),
+  'total-ordering/in-order-delivery': (own, lent): System => ({
+    ...sequencedCounter(withReference(own, receiverSolution, lent)),
+    always: (world) => brokenOrder(replicas, world),
+  }),
+};
+
+export interface DiagramRun {
+  readonly trace: Trace;
+  /** The functions that the run needed and the solution doesn't implement. The reference stood in for them. */
+  readonly unfinished: readonly string[];
+  /** The invariant violation that ended the run. */
+  readonly violation: string | undefined;
+  /** The invalid result that ended the run. */
+  readonly error: string | undefined;
+}
+
+/**
+ * Runs a diagram's scenario with a learner's exports. Call it only in the sandbox.
+ *
+ * @throws whatever the solution throws, so that the sandbox can report its line and recognize an endless loop
+ */
+export function runInDiagram(exercise: string, own: Exports, scenario: Scenario): DiagramRun {
+  const unfinished = new Set<string>();
+  const thrown: unknown[] = [];
+  const watched = Object.fromEntries(
+    Object.entries(own).map(([name, value]) => [name, recordingErrors(value, thrown)]),
+  );
+  // Checks at the end would blame the solution for requests that the reader's crashes left unanswered.
+  const { inTheEnd: _, ...system } = trusting(builders[exercise]!(watched, (name) => unfinished.add(name)));
+  const { trace, failure } = runScenario(system, scenario);
+  if (failure?.of === 'rule' && thrown.length > 0) throw thrown[0];
+  return {
+    trace,
+    unfinished: [...unfinished],
+    violation: failure?.of === 'always' ? failure.sentence : undefined,
+    error: failure?.of === 'rule' ? failure.sentence : undefined,
+  };
+}
+
+/** The simulator turns an exception into a sentence, which has no stack. */
+const recordingErrors = (value: unknown, thrown: unknown[]): unknown =>
+  typeof value !== 'function'
+    ? value
+    : (...inputs: unknown[]): unknown => {
+        try {
+          return value(...inputs);
+        } catch (error) {
+          if (!isUnfinished(error)) thrown.push(error);
+          throw error;
+        }
+      };

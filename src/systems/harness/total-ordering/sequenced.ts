@@ -1,0 +1,99 @@
+import {
+  receiverSolution,
+  sequencedSystem,
+  sequencerSolution,
+  type ReplicaState,
+} from '../../ordering/index.ts';
+import { keptUnless, type NodeId, type System, type Trace, type World } from '../../../sim/index.ts';
+import { withReference } from '../reference-fallback.ts';
+import type { Exports } from '../exercise-system.ts';
+import { unanswered } from '../liveness.ts';
+
+type Lent = (name: string) => void;
+
+/** A sequencer and replicas that run both answers. Each `lent` hears what the reference does for one of them. */
+export function sequencedWith(
+  own: Exports,
+  lent: { readonly sequencer?: Lent; readonly receiver?: Lent },
+  replicas: readonly NodeId[] = ['r1', 'r2', 'r3'],
+): System {
+  return {
+    ...sequencedSystem({
+      replicas,
+      // With a single answer, clients often miss it, and repeat a request.
+      answering: replicas.slice(0, 1),
+      sequencer: withReference(own, sequencerSolution, lent.sequencer ?? (() => {})),
+      receiver: withReference(own, receiverSolution, lent.receiver ?? (() => {})),
+    }),
+    clients: { retryAfter: 150, insists: true, tries: 40 },
+    always: (world) => brokenNumbers(replicas, world) ?? brokenOrder(replicas, world),
+    inTheEnd: (trace, world) => keptUnless(neverApplied(replicas, trace, world) ?? unanswered(trace)),
+  };
+}
+
+type Replica = ReplicaState<unknown, unknown>;
+
+const nameOf = (client: string, id: number): string => `request ${id} of ${client}`;
+
+const replicaIn = (world: World, name: string) => world.state(name) as Replica;
+
+/** What the sequencer promises: one number for each request, and one request for each number. */
+function brokenNumbers(replicas: readonly NodeId[], world: World): string | undefined {
+  const byNumber = new Map<number, string>();
+  const byRequest = new Map<string, number>();
+  for (const { sequence, client, id } of replicas.flatMap((name) => replicaIn(world, name).heard)) {
+    const request = nameOf(client, id);
+    const other = byNumber.get(sequence) ?? request;
+    if (other !== request)
+      return `The sequencer assigned sequence number ${sequence} to two requests: ${other} and ${request}.`;
+    const first = byRequest.get(request) ?? sequence;
+    if (first !== sequence)
+      return `The sequencer assigned two sequence numbers to ${request}: ${first} and ${sequence}.`;
+    byNumber.set(sequence, request);
+    byRequest.set(request, sequence);
+  }
+  return undefined;
+}
+
+/** What a receiver promises: every number once, in order, without gaps. */
+export function brokenOrder(replicas: readonly NodeId[], world: World): string | undefined {
+  for (const name of replicas) {
+    const { applied } = replicaIn(world, name);
+    const at = applied.findIndex(({ sequence }, index) => sequence !== index + 1);
+    if (at < 0) continue;
+    const { sequence } = applied[at]!;
+    return sequence <= at
+      ? `${name} applied sequence number ${sequence} twice.`
+      : `${name} applied sequence number ${sequence} before ${at + 1}.`;
+  }
+  return undefined;
+}
+
+function neverApplied(replicas: readonly NodeId[], { events }: Trace, world: World): string | undefined {
+  for (const event of events) {
+    if (event.kind !== 'invoke') continue;
+    const without = replicas.find((name) => {
+      const { heard, applied } = replicaIn(world, name);
+      const entry = heard.find(({ client, id }) => client === event.node && id === event.request);
+      return !applied.some(({ sequence }) => sequence === entry?.sequence);
+    });
+    if (without !== undefined) return `${without} never applied ${nameOf(event.node, event.request)}.`;
+  }
+  return undefined;
+}
+
+/** Both clients send some commands twice: these are different requests. */
+export const requests = `
+at 10ms client Ana sends deposit 5 to sequencer
+at 15ms client Bob sends deposit 3 to sequencer
+at 20ms client Ana sends deposit 5 to sequencer
+at 100ms client Bob sends withdraw 1 to sequencer
+at 105ms client Ana sends withdraw 2 to sequencer
+at 110ms client Bob sends deposit 3 to sequencer
+at 220ms client Ana sends deposit 7 to sequencer
+at 230ms client Bob sends withdraw 4 to sequencer
+at 450ms client Ana sends deposit 1 to sequencer
+at 460ms client Bob sends deposit 6 to sequencer
+at 620ms client Ana sends withdraw 3 to sequencer
+at 630ms client Bob sends withdraw 2 to sequencer
+until 2s`;

@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { send } from '../../../sim/index.ts';
+import { isRead, keyValues, raftServer } from '../index.ts';
+import { figure2, type Rules } from '../rules.ts';
+import { checkCluster, type AnyServer } from './check-cluster.ts';
+import { storyOf } from './testing.ts';
+import { trialRandom, trials } from './trials.ts';
+
+const core = (rules: Partial<Rules> = {}): AnyServer =>
+  raftServer(keyValues, { isRead, preVote: false, rules });
+
+describe('a trial finds', () => {
+  it.each<[bug: string, found: RegExp, rules: Partial<Rules>]>([
+    ['two votes of one server', /whichever minority/, { grantVote: () => true }],
+    [
+      'a leader that backs up one by one',
+      /one term at a time/,
+      {
+        progressAfter: (log, before, outcome) =>
+          outcome.success
+            ? figure2.progressAfter(log, before, outcome)
+            : { ...before, nextIndex: Math.max(before.matchIndex + 1, before.nextIndex - 1) },
+      },
+    ],
+    ['an answer before the write', /power fails/, { persistFirst: (_before, _after, effects) => effects }],
+  ])('%s', (_, title, rules) => {
+    expect(storyOf(trials, title, core(rules))).not.toBe('');
+  });
+});
+
+it('a run that cannot be judged is neither right nor wrong', () => {
+  // A single server appends, commits and compacts an entry in one step, so nobody sees its log. Each read of this one adds 1.
+  const odd: AnyServer = raftServer(
+    {
+      ...keyValues,
+      apply(values, command) {
+        const { state, output } = keyValues.apply(values, command);
+        return { state: isRead(command) ? keyValues.apply(state, 'add x 1').state : state, output };
+      },
+    },
+    { snapshotAfter: 1 },
+  );
+  const judgement = checkCluster(odd, { servers: 1, seed: 1, again: '' }, (trial) => {
+    const askAll = (command: (nth: number) => string, count: number) =>
+      Array.from({ length: count }, (_, nth) => trial.ask(command(nth), { client: `c${nth}` }));
+    trial.answered(askAll((nth) => `set x ${nth * 10}`, 12));
+    trial.answered(askAll(() => 'get x', 2));
+  });
+  expect(judgement).toEqual({
+    kind: 'unknown',
+    sentence: expect.stringContaining('Send fewer concurrent commands'),
+  });
+});
+
+describe('a failure message', () => {
+  it('contains the shortest run that fails in the same way, and a link to it', () => {
+    const story = storyOf(trials, /repeated server failures$/, core({ grantVote: () => true }), 40);
+    expect(story).toMatch(
+      /^With seed \d+: .+\nMinimal reproduction \(\d+ of \d+ lines, found in \d+ runs\):\n( +\d+ms .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
+    );
+  });
+
+  it('contains the original script if something did not happen, and none if the script is empty', () => {
+    const story = storyOf(trials, /keeps it while/, core({ hasWon: () => false }));
+    expect(story).toMatch(
+      /^With seed 1: After 2000 ms there is no leader, although a majority is connected\.\nAgain\.\nOpen in/,
+    );
+  });
+
+  it('appears before a flood of messages takes too long', () => {
+    const server = core();
+    const echoing: AnyServer = {
+      ...server,
+      step(state, input) {
+        const { state: after, effects } = server.step(state, input);
+        const echo = input.kind === 'message' ? [send(input.from, input.message)] : [];
+        return { state: after, effects: [...effects, ...echo, ...echo] };
+      },
+    };
+    expect(storyOf(trials, /keeps it while/, echoing)).toMatch(
+      /^With seed 1: The run exceeded 5000 events by \d+ ms/,
+    );
+  });
+
+  it('contains the error that the program threw', () => {
+    const broken: AnyServer = {
+      init: () => ({ role: 'follower', currentTerm: 0, log: [], commitIndex: 0 }),
+      step() {
+        throw new RangeError('no such term');
+      },
+    };
+    const { drive, ...trial } = trials[0]!;
+    const run = () =>
+      checkCluster(broken, { ...trial, seed: 3, again: '' }, (it) => drive(it, trialRandom(3)));
+    expect(run).toThrow(/^With seed 3: n\d threw while handling its start event: RangeError: no such term/);
+    expect(run).toThrow(expect.objectContaining({ cause: expect.anything() }));
+  });
+});

@@ -1,0 +1,20 @@
+import { basename } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { root } from '../grading/terminal/root.ts';
+import { readText } from '../grading/terminal/text.ts';
+import { scenarioPaths } from '../plugins/scenario-files.ts';
+import { runText } from './registry.ts';
+
+const paths = scenarioPaths();
+
+describe('a figure', () => {
+  it.each(paths)('can be made from %s', (path) => {
+    const { trace } = runText(readText(`${root}/${path}`));
+    expect(trace.events.length).toBeGreaterThan(10);
+    expect(trace.omitted).toBe(0);
+  });
+
+  it('names its scenario without a folder, so no two scenarios have the same name', () => {
+    expect(new Set(paths.map((path) => basename(path))).size).toBe(paths.length);
+  });
+});

@@ -1,0 +1,57 @@
+import { clusterNames, readClusterName, systemFor as clusterFor } from './aeron/setup.ts';
+import { system as carriedState } from './shop/scenarios/carried-state.ts';
+import { system as commandSourcing } from './shop/scenarios/command-sourcing.ts';
+import { system as cqrs } from './shop/scenarios/cqrs.ts';
+import { system as eventSourcing } from './shop/scenarios/event-sourcing.ts';
+import { system as notification } from './shop/scenarios/notification.ts';
+import { system as twoTillsBlind } from './shop/scenarios/two-tills-blind.ts';
+import { system as twoTills } from './shop/scenarios/two-tills.ts';
+import { system as gating } from './ordering/scenarios/gating.ts';
+import { system as kafkaAcks1 } from './ordering/scenarios/kafka-acks-1.ts';
+import { system as kafkaTwoPartitions } from './ordering/scenarios/kafka-two-partitions.ts';
+import { system as kafkaUnclean } from './ordering/scenarios/kafka-unclean.ts';
+import { system as kafka } from './ordering/scenarios/kafka.ts';
+import { system as nonGating } from './ordering/scenarios/non-gating.ts';
+import { system as quorum } from './ordering/scenarios/quorum.ts';
+import { system as sequencer } from './ordering/scenarios/sequencer.ts';
+import { huntSystem } from './raft/hunts/hunts.ts';
+import { readSystemName } from './raft/setup.ts';
+import { systemFor } from './raft/systems.ts';
+import type { Scenario, System } from '../sim/index.ts';
+import { runOn, type Run } from './run-scenario-text.ts';
+
+export { sentencesOf } from './run-scenario-text.ts';
+
+const systems: Readonly<Record<string, System>> = {
+  'carried-state': carriedState,
+  gating: gating,
+  kafka: kafka,
+  'kafka-acks-1': kafkaAcks1,
+  'kafka-two-partitions': kafkaTwoPartitions,
+  'kafka-unclean': kafkaUnclean,
+  'non-gating': nonGating,
+  notification: notification,
+  quorum: quorum,
+  sequencer: sequencer,
+  'command-sourcing': commandSourcing,
+  cqrs: cqrs,
+  'event-sourcing': eventSourcing,
+  'two-tills': twoTills,
+  'two-tills-blind': twoTillsBlind,
+};
+
+/**
+ * The system that a figure runs, according to the line `system` of its scenario. For a cluster of Raft or Aeron, the
+ * name also contains its options.
+ */
+function systemOf(scenario: Pick<Scenario, 'system' | 'nodes'>): System | undefined {
+  const { system: name } = scenario;
+  if (name !== '' && readSystemName(name)) return systemFor(scenario);
+  if (readClusterName(name)) return clusterFor(scenario);
+  return huntSystem(name) ?? (Object.hasOwn(systems, name) ? systems[name] : undefined);
+}
+
+const names: readonly string[] = [...Object.keys(systems), ...clusterNames, 'raft'];
+
+/** @throws Error with a sentence for each wrong line */
+export const runText = (text: string): Run => runOn({ of: systemOf, names }, text);

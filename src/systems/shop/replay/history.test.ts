@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest';
+import type { Time, Trace } from '../../../sim/index.ts';
+import { commandSourcing } from '../command-sourcing.ts';
+import type { Book } from '../command-sourcing/rules.ts';
+import type { Journaled } from '../command-sourcing/service.ts';
+import { cqrs } from '../cqrs.ts';
+import type { Order } from '../domain/orders.ts';
+import type { User } from '../domain/users.ts';
+import { eventSourcing } from '../event-sourcing.ts';
+import type { Sourced } from '../event-sourcing/service.ts';
+import { lastStates } from '../outcome/states.ts';
+import { runShop, type ShopRun } from '../run.ts';
+import type { Running } from '../service-runtime.ts';
+import { allShops, shops } from '../shops.ts';
+import { storm } from '../testing.ts';
+import { deployFix } from './deploy-fix.ts';
+import { fixProjection } from './fix-projection.ts';
+import { rebuild } from './rebuild.ts';
+import { orderLines, userLines } from './record.ts';
+
+/** The users and orders that their owners knew, from the trace. Null while one of the owners was down. */
+function lived({ architecture, trace }: ShopRun, at: Time) {
+  const states = lastStates(trace, eventsUpTo(trace, at));
+  const [ofUsers, ofOrders] = [states.get('users'), states.get('orders')];
+  if (!ofUsers || !ofOrders) return null;
+  if (architecture.name === 'event-sourcing')
+    return {
+      users: userLines(Object.values((ofUsers as Running<Sourced<User>>).state.states)),
+      orders: orderLines(Object.values((ofOrders as Running<Sourced<Order>>).state.states)),
+    };
+  return {
+    users: userLines(Object.values((ofUsers as Running<Journaled<Book<User>, unknown>>).state.state)),
+    orders: orderLines(Object.values((ofOrders as Running<Journaled<Book<Order>, unknown>>).state.state)),
+  };
+}
+
+const eventsUpTo = ({ events }: Trace, at: Time): number => {
+  const next = events.findIndex((event) => event.at > at);
+  return next === -1 ? events.length : next;
+};
+
+describe.each([eventSourcing, commandSourcing])('the record of a shop by $name', (shop) => {
+  it('gives every past state as it was', () => {
+    const past = runShop(shop);
+    for (let at = 0; at <= 1_600; at += 25)
+      expect(rebuild(past, at), `${at} ms`).toMatchObject(lived(past, at)!);
+  });
+
+  it('does so after crashes and on a bad network, too', () => {
+    const { nodes } = shop.system();
+    for (let seed = 1; seed <= 5; seed++) {
+      const past = runShop(shop, { seed, script: storm(nodes, 1_500) });
+      for (let at = 0; at <= 2_500; at += 100) {
+        const known = lived(past, at);
+        if (known) expect(rebuild(past, at), `seed ${seed}, ${at} ms`).toMatchObject(known);
+      }
+    }
+  });
+});
+
+describe('a record that is overwritten', () => {
+  it.each(['notification', 'carried-state', 'cqrs'] as const)('cannot give a past state: %s', (name) => {
+    expect(rebuild(runShop(shops[name]), 500)).toMatchObject({
+      kind: 'impossible',
+      sentence: expect.stringContaining('500 ms') as string,
+    });
+  });
+});
+
+describe('a fix of the discount', () => {
+  it('does not change the history of event sourcing, with or without a gate', () => {
+    const past = runShop(eventSourcing);
+    for (const gate of [true, false]) {
+      const deployed = deployFix(past, { gate });
+      if (deployed.kind !== 'replayed') throw new Error(deployed.sentence);
+      expect(deployed.history.length).toBeGreaterThan(10);
+      expect([...deployed.history, ...deployed.orders].filter(({ differs }) => differs)).toEqual([]);
+      expect(deployed.contradictions).toEqual([]);
+    }
+  });
+
+  it('rewrites the history of command sourcing, and contradicts an invoice that was sent', () => {
+    const deployed = deployFix(runShop(commandSourcing), { gate: false });
+    if (deployed.kind !== 'replayed') throw new Error(deployed.sentence);
+    const changed = deployed.history.filter(({ differs }) => differs);
+    expect(changed[0]).toMatchObject({
+      before: expect.stringMatching(/place-order 2 → placed, 100\.00$/) as string,
+      after: expect.stringMatching(/place-order 2 → placed, 90\.00$/) as string,
+    });
+    expect(changed.every(({ before }) => / 2 → /.test(before))).toBe(true);
+    expect(deployed.orders.filter(({ differs }) => differs)).toHaveLength(1);
+    expect(deployed.contradictions).toEqual(['Order 2 was invoiced at 100.00, but the replay says 90.00.']);
+  });
+
+  it('does not change that history when a gate selects the rules that were in force at the time', () => {
+    const deployed = deployFix(runShop(commandSourcing), { gate: true });
+    if (deployed.kind !== 'replayed') throw new Error(deployed.sentence);
+    expect([...deployed.history, ...deployed.orders].filter(({ differs }) => differs)).toEqual([]);
+    expect(deployed.contradictions).toEqual([]);
+  });
+
+  it('changes nothing that was recorded under the fixed release', () => {
+    const deployed = deployFix(runShop(commandSourcing, { release: 2 }), { gate: false });
+    if (deployed.kind !== 'replayed') throw new Error(deployed.sentence);
+    expect(deployed.history.filter(({ differs }) => differs)).toEqual([]);
+  });
+
+  it.each(['notification', 'carried-state', 'cqrs'] as const)('finds nothing to replay: %s', (name) => {
+    expect(deployFix(runShop(shops[name]), { gate: false }).kind).toBe('nothing-to-replay');
+  });
+});
+
+describe('a fix of a projection', () => {
+  it.each([eventSourcing, cqrs])(
+    'corrects later events when it continues, and all events when it rebuilds the view: $name',
+    (shop) => {
+      const mended = fixProjection(runShop(shop), 935);
+      if (mended.kind !== 'mended') throw new Error(mended.sentence);
+      const names = (lines: readonly string[]) => lines.map((line) => line.split(':')[0]);
+      expect(names(mended.wrong)).toEqual(['ana', 'bob', 'cem']);
+      expect(names(mended.readOn)).toEqual(['ana', 'bob']);
+      expect(mended.rebuilt).toEqual(['ana: Bonn, DE']);
+    },
+  );
+
+  it('has nothing to correct in a shop without projections', () => {
+    for (const shop of allShops.filter(({ name }) => name !== 'event-sourcing' && name !== 'cqrs'))
+      expect(fixProjection(runShop(shop), 935).kind).toBe('nothing-to-rebuild');
+  });
+});
