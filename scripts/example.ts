@@ -1,6 +1,6 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
-import { inProse } from '../src/figures/prose.ts';
-import { sentenceOf } from '../src/figures/sentences.ts';
+import { inProse } from '../src/lib/text/value-in-prose.ts';
+import { sentenceOf } from '../src/figures/describe-event.ts';
 import { framesOf } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
 import { readArguments } from '../src/grading/terminal/arguments.ts';

@@ -5,7 +5,7 @@
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Demo } from '../src/demos/demo.ts';
-import { madeOf } from '../src/demos/nights.ts';
+import { madeOf } from '../src/demos/seeds.ts';
 import { recordNights } from '../src/systems/alert-data/record.ts';
 import { transcript } from '../src/grading/sandbox/transcript.ts';
 import { demoFiles } from '../test/course/demos.ts';

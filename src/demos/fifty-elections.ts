@@ -1,5 +1,5 @@
 import { lanesOf } from '../figures/lanes/of-trace.ts';
-import { leadsIn, sandOf } from '../figures/lanes/sand.ts';
+import { leadsIn, sandOf } from '../figures/lanes/timer-level.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';

@@ -1,4 +1,4 @@
-import { beside } from '../figures/lanes/beside.ts';
+import { beside } from '../figures/lanes/mirror.ts';
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';

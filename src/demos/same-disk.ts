@@ -1,4 +1,4 @@
-import { beside } from '../figures/lanes/beside.ts';
+import { beside } from '../figures/lanes/mirror.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import {
   parseScenario,

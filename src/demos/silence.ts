@@ -1,4 +1,4 @@
-import { beside } from '../figures/lanes/beside.ts';
+import { beside } from '../figures/lanes/mirror.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, send, sendAll, setTimer, startScenario, type Program } from '../sim/index.ts';
 import type { Cell } from '../sim/trace/node-summary.ts';

@@ -1,5 +1,5 @@
 import type { Band, Lane, Lanes, Message } from '../figures/lanes/lanes.ts';
-import { livesOf } from '../figures/run/lives.ts';
+import { livesOf } from '../figures/timeline/node-activity.ts';
 import { framesOf } from '../figures/trace-index.ts';
 import { historyOf, parseScenario, startScenario, type Time, type Trace } from '../sim/index.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';

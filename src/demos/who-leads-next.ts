@@ -1,6 +1,6 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
-import { leadsIn, sandOf } from '../figures/lanes/sand.ts';
+import { leadsIn, sandOf } from '../figures/lanes/timer-level.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { isUpToDate } from '../systems/raft/election.ts';
 import { raftSystem, type Candidacy, type Server } from '../systems/raft/index.ts';

@@ -8,7 +8,7 @@ import {
   serverName,
   showServer,
 } from '../figures/diagram/raft.ts';
-import { serverOf } from '../figures/server.ts';
+import { serverOf } from '../figures/raft-state.ts';
 import { raftSystem } from '../systems/raft/cluster.ts';
 import { slowTiming } from '../systems/raft/slow-timing.ts';
 

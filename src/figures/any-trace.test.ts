@@ -4,11 +4,11 @@ import { runAnswer, systems, usualOf } from '../systems/harness/index.ts';
 import { readTrace } from '../sim/trace/read.ts';
 import type { Trace } from '../sim/trace/trace.ts';
 import { momentAfter } from './playhead.ts';
-import { drawingOf } from './run/drawing.ts';
-import { along, planOf } from './run/plan.ts';
-import { storyOf } from './run/story.ts';
-import { tellStep } from './run/tell.ts';
-import { sentenceOf } from './sentences.ts';
+import { drawingOf } from './timeline/drawing.ts';
+import { along, planOf } from './timeline/layout.ts';
+import { storyOf } from './timeline/view-model.ts';
+import { tellStep } from './timeline/describe-step.ts';
+import { sentenceOf } from './describe-event.ts';
 import { framesOf } from './trace-index.ts';
 
 /** What a program could put into a trace in place of what belongs there. */

@@ -1,6 +1,6 @@
 import type { Trace, TraceEvent } from '../sim/index.ts';
-import { inProse } from './prose.ts';
-import { sentenceOf } from './sentences.ts';
+import { inProse } from '../lib/text/value-in-prose.ts';
+import { sentenceOf } from './describe-event.ts';
 import { framesOf } from './trace-index.ts';
 
 /** What the network, the clocks and the power did in a short run, and what came of it: a sentence for each move. */

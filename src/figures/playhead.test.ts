@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { countWhere } from '../lib/data/partition-point.ts';
 import { beginning, eventAt, momentAt, openingAt } from './playhead.ts';
-import { sentenceOf } from './sentences.ts';
+import { sentenceOf } from './describe-event.ts';
 import { calm, film } from './testing.ts';
 
 const frames = film(3, `${calm}until 400ms`);

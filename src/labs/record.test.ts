@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { storyOf } from '../figures/run/story.ts';
+import { storyOf } from '../figures/timeline/view-model.ts';
 import { framesOf } from '../figures/trace-index.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { History } from './replica.ts';

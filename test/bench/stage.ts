@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { frameAt } from '../../src/figures/cluster/frame.ts';
 import { momentAfter } from '../../src/figures/playhead.ts';
-import { lastSentence } from '../../src/figures/sentences.ts';
+import { lastSentence } from '../../src/figures/describe-event.ts';
 import { run } from '../../src/figures/testing.ts';
 import { framesOf } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/grading/terminal/root.ts';

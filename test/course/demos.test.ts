@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
-import { madeOf, manyNights, nightsAt, placesOf, runNights } from '../../src/demos/nights.ts';
+import { madeOf, manyNights, nightsAt, placesOf, runNights } from '../../src/demos/seeds.ts';
 import { labelsOf, meet } from '../../src/figures/lanes/labels.ts';
 import { isAlike, partsOf, until, type Lane } from '../../src/figures/lanes/lanes.ts';
-import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/places.ts';
+import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout.ts';
 import { root } from '../../src/grading/terminal/root.ts';
 import { readText } from '../../src/grading/terminal/text.ts';
 import { demoFiles } from './demos.ts';
@@ -67,7 +67,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
   );
 
   it('has up-to-date stored runs, all of which pass with the fix', async () => {
-    await proven(`nights-of-${name}`, [source, made, 'src/demos/nights.ts', 'src/systems', 'src/sim'], () => {
+    await proven(`nights-of-${name}`, [source, made, 'src/demos/seeds.ts', 'src/systems', 'src/sim'], () => {
       expect(madeOf(demo, read(source)), 'Run npm run examples, and read the difference').toBe(read(made));
       if (hasCode)
         for (const [at, fails] of Object.entries(runNights(demo, true)))

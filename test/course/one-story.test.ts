@@ -4,7 +4,7 @@ import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
 import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
 import { root } from '../../src/grading/terminal/root.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
-import { drawFailure } from '../../src/figures/call.ts';
+import { drawFailure } from '../../src/figures/failed-call.ts';
 import { firstCase } from '../../src/workbook/answers/case.ts';
 import { proven } from './proven.ts';
 

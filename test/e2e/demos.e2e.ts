@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
-import { placesOf } from '../../src/demos/nights.ts';
+import { placesOf } from '../../src/demos/seeds.ts';
 import { lessonFiles } from '../../src/grading/terminal/catalogue.ts';
 import { root } from '../../src/grading/terminal/root.ts';
 import { readText } from '../../src/grading/terminal/text.ts';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { sentenceOf } from '../../src/figures/sentences.ts';
+import { sentenceOf } from '../../src/figures/describe-event.ts';
 import { framesOf } from '../../src/figures/trace-index.ts';
 import { readText } from '../../src/grading/terminal/text.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { momentAt } from '../../figures/playhead.ts';
-import { storyOf } from '../../figures/run/story.ts';
+import { storyOf } from '../../figures/timeline/view-model.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import type { Intervention, Time } from '../../sim/index.ts';
 import { shownOf, type Which } from '../../workbook/lab/lab.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type KeyboardEvent as ReactKeyboardEvent } from 'react';
 import { shortcutKey } from '../../workbook/course/shortcut-key.ts';
-import { keyMove } from '../../figures/run/moves.ts';
+import { keyMove } from '../../figures/timeline/keyboard-navigation.ts';
 import { machineActions, messageActions, serverActions, type Action } from '../../workbook/lab/actions.ts';
 import type { Violation } from '../../workbook/lab/invariant-monitor.ts';
 import { singleKeysAreOn } from '../ui/Shortcuts/useShortcuts.ts';

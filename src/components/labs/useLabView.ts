@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { frameAt } from '../../figures/cluster/frame.ts';
 import { momentAfter } from '../../figures/playhead.ts';
-import { storyOf } from '../../figures/run/story.ts';
+import { storyOf } from '../../figures/timeline/view-model.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import { tellIntervention, type Intervention } from '../../sim/index.ts';
 import type { Selection } from '../figures/stage/Details.tsx';

@@ -1,4 +1,4 @@
-import type { Cell, DrawnCall, Outcome } from '../../figures/call.ts';
+import type { Cell, DrawnCall, Outcome } from '../../figures/failed-call.ts';
 import styles from './CallPicture.module.css';
 
 /** A state, what was asked, and what came of it. Below stands what should. Only the difference is red. */

@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
-import { drawFailure } from '../../figures/call.ts';
+import { drawFailure } from '../../figures/failed-call.ts';
 import { storyOf } from '../../grading/verdict/story.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
 import { leadingOn } from '../../grading/verdict/wording.ts';

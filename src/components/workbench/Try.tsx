@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { run } from '../../grading/sandbox/client.ts';
-import type { DrawnCall } from '../../figures/call.ts';
+import type { DrawnCall } from '../../figures/failed-call.ts';
 import { loadExercise } from '../../workbook/answers/load-exercise.ts';
 import { answersNow, startWith } from '../../workbook/answers/now.ts';
 import type { ExerciseSource } from '../../workbook/answers/sources.ts';

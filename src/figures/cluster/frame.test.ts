@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { messagesOf, spansOf, stateOf, type Trace } from '../../sim/index.ts';
 import { beginning, momentAfter, momentAt } from '../playhead.ts';
 import { calm, film, run, stormy } from '../testing.ts';
-import { storyOf } from '../run/story.ts';
+import { storyOf } from '../timeline/view-model.ts';
 import { framesOf, type Frames } from '../trace-index.ts';
 import { frameAt, nodeOf, type Frame } from './frame.ts';
 

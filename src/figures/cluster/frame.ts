@@ -2,7 +2,7 @@ import type { NodeId, Time } from '../../sim/index.ts';
 import { countWhere } from '../../lib/data/partition-point.ts';
 import type { Asked, ClusterState, Cut, Flight, NodeState, Timer } from '../cluster-state.ts';
 import type { Moment } from '../playhead.ts';
-import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../server.ts';
+import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../raft-state.ts';
 import { stateAfter, type Frames } from '../trace-index.ts';
 import { placed, type FlightFrame } from './flights.ts';
 

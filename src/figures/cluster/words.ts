@@ -1,6 +1,6 @@
 import type { Flight } from '../cluster-state.ts';
 import { nameInWords, summarize } from '../message-summary.ts';
-import type { ServerFrame } from '../server.ts';
+import type { ServerFrame } from '../raft-state.ts';
 import type { FlightFrame } from './flights.ts';
 import type { NodeFrame } from './frame.ts';
 

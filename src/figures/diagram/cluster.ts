@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { Moment } from '../playhead.ts';
-import { serverOf } from '../server.ts';
+import { serverOf } from '../raft-state.ts';
 import type { Frames } from '../trace-index.ts';
 import { widths, type Architecture, type Content, type Layout, type Point, type Rect } from './diagram.ts';
 import { frameOf, type Frame } from './frame.ts';

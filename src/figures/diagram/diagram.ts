@@ -1,5 +1,5 @@
 import type { Disk, NodeId, System, Time } from '../../sim/index.ts';
-import type { NodeRole } from '../server.ts';
+import type { NodeRole } from '../raft-state.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** An architecture diagram whose boxes and messages come from a simulated run. See "A live diagram" in CONTRIBUTING.md. */

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
 import { wordsOf } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
-import { serverOf, type ServerFrame } from '../server.ts';
+import { serverOf, type ServerFrame } from '../raft-state.ts';
 import type { Content, Label } from './diagram.ts';
 import { sentencesOf } from './describe.ts';
 import type { Snapshot } from './snapshot.ts';

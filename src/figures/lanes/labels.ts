@@ -1,5 +1,5 @@
 import type { Time } from '../../sim/index.ts';
-import { widthOf, wrap } from '../run/letters.ts';
+import { widthOf, wrap } from '../timeline/text-metrics.ts';
 import { isDownAt, labelOf, saidAt, type Band, type Lanes } from './lanes.ts';
 import {
   arrowsOf,
@@ -11,7 +11,7 @@ import {
   type CutLine,
   type Places,
   type Point,
-} from './places.ts';
+} from './layout.ts';
 
 /** One line of text, in a box that no other label overlaps. */
 export interface Label extends Box {

@@ -4,7 +4,7 @@ import { raftSystem } from '../../systems/raft/index.ts';
 import { differing, logsAt, tellLane, timeIn, until, type Band } from './lanes.ts';
 import { labelsOf } from './labels.ts';
 import { lanesOf } from './of-trace.ts';
-import { cutLinesOf, placesOf, zoomedTo } from './places.ts';
+import { cutLinesOf, placesOf, zoomedTo } from './layout.ts';
 
 const system = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const { trace } = runScenario(

@@ -1,12 +1,12 @@
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
 import type { Cell } from '../../sim/trace/node-summary.ts';
 import { spansOf } from '../../sim/trace/spans.ts';
-import { serverOf } from '../server.ts';
-import { headOf } from '../run/heads.ts';
-import { hueOf } from '../run/hues.ts';
+import { serverOf } from '../raft-state.ts';
+import { headOf } from '../timeline/node-summaries.ts';
+import { hueOf } from '../timeline/colors.ts';
 import type { Flight } from '../cluster-state.ts';
-import type { Arrow, Story } from '../run/scenes.ts';
-import { storyOf } from '../run/story.ts';
+import type { Arrow, Story } from '../timeline/segments.ts';
+import { storyOf } from '../timeline/view-model.ts';
 import { flightAt, framesOf, stepOf } from '../trace-index.ts';
 import type { Band, Hue, Lane, Lanes, Message, Span } from './lanes.ts';
 

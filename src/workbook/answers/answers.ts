@@ -2,7 +2,7 @@ import { editorPath } from '../../grading/verdict/answer-file.ts';
 import type { Difference, ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { Files, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner.ts';
 import * as v from 'valibot';
-import { changesBetween } from '../../figures/changes.ts';
+import { changesBetween } from '../../lib/data/diff.ts';
 import { showBriefly } from '../../grading/program/print.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 

@@ -1,5 +1,5 @@
-import { changesBetween } from '../../figures/changes.ts';
-import { drawCall, type DrawnCall } from '../../figures/call.ts';
+import { changesBetween } from '../../lib/data/diff.ts';
+import { drawCall, type DrawnCall } from '../../figures/failed-call.ts';
 import { showBriefly } from '../../grading/program/print.ts';
 import { createCopier } from '../../grading/verdict/plain.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';

@@ -1,4 +1,4 @@
-import { sentenceOf } from '../../figures/sentences.ts';
+import { sentenceOf } from '../../figures/describe-event.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import { sameState } from '../../systems/voting/index.ts';
 

@@ -1,4 +1,4 @@
-import { diffLists } from '../../figures/changes.ts';
+import { diffLists } from '../../lib/data/diff.ts';
 import type { Architecture, StoreKind, StoreView } from '../../systems/shop/architecture.ts';
 import type { NodeId, Time, Trace } from '../../sim/index.ts';
 import { beginsStep } from '../../sim/trace/steps.ts';

@@ -1,7 +1,7 @@
 import type { Chosen } from '../../../workbook/lab/actions.ts';
 import { electionTimer, machineActions, messageActions, type Action } from '../../../workbook/lab/actions.ts';
-import { headOf } from '../../../figures/run/heads.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
+import { headOf } from '../../../figures/timeline/node-summaries.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
 import { stateAfter } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';

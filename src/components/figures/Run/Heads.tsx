@@ -1,11 +1,11 @@
 import clsx from 'clsx';
 import { memo, type CSSProperties } from 'react';
 import type { NodeState } from '../../../figures/cluster-state.ts';
-import { headOf, type Read } from '../../../figures/run/heads.ts';
-import { hueOf } from '../../../figures/run/hues.ts';
-import { widthOf, wrap } from '../../../figures/run/letters.ts';
-import type { Plan } from '../../../figures/run/plan.ts';
-import type { Lane, Story } from '../../../figures/run/scenes.ts';
+import { headOf, type Read } from '../../../figures/timeline/node-summaries.ts';
+import { hueOf } from '../../../figures/timeline/colors.ts';
+import { widthOf, wrap } from '../../../figures/timeline/text-metrics.ts';
+import type { Plan } from '../../../figures/timeline/layout.ts';
+import type { Lane, Story } from '../../../figures/timeline/segments.ts';
 import { latestStep, stateAfter } from '../../../figures/trace-index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { listed } from '../../../lib/text/format-list.ts';

@@ -1,9 +1,9 @@
 import type { Moment } from '../../../figures/playhead.ts';
-import { pointOn, rowsOf, type Line as Way } from '../../../figures/run/drawing.ts';
-import { hueOf } from '../../../figures/run/hues.ts';
-import { along, type Plan } from '../../../figures/run/plan.ts';
-import type { Arrow, Story } from '../../../figures/run/scenes.ts';
-import { lineOf } from '../../../figures/run/strokes.ts';
+import { pointOn, rowsOf, type Line as Way } from '../../../figures/timeline/drawing.ts';
+import { hueOf } from '../../../figures/timeline/colors.ts';
+import { along, type Plan } from '../../../figures/timeline/layout.ts';
+import type { Arrow, Story } from '../../../figures/timeline/segments.ts';
+import { lineOf } from '../../../figures/timeline/shapes.ts';
 import { useTime, type Source } from '../stage/live.ts';
 import rows from './rows.module.css';
 import styles from './now.module.css';

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { momentAfter, type Moment } from '../../../figures/playhead.ts';
-import { pairOf, type Other } from '../../../figures/run/behind.ts';
-import { partOf } from '../../../figures/run/drawing.ts';
-import { faultsIn, nextFault } from '../../../figures/run/moves.ts';
-import { along, firstScene, planOf, sceneAt } from '../../../figures/run/plan.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
-import { tellStep } from '../../../figures/run/tell.ts';
+import { pairOf, type Other } from '../../../figures/timeline/overlay.ts';
+import { partOf } from '../../../figures/timeline/drawing.ts';
+import { faultsIn, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
+import { along, firstScene, planOf, sceneAt } from '../../../figures/timeline/layout.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
+import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import type { Intervention, NodeId, Time } from '../../../sim/index.ts';
 import { countWhere } from '../../../lib/data/partition-point.ts';
 import { Announcer } from '../stage/Announcer.tsx';

@@ -1,10 +1,10 @@
 import { memo } from 'react';
-import type { Behind } from '../../../figures/run/behind.ts';
-import type { Drawing } from '../../../figures/run/drawing.ts';
-import { hueOf } from '../../../figures/run/hues.ts';
-import type { Plan } from '../../../figures/run/plan.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
-import { strokesOf } from '../../../figures/run/strokes.ts';
+import type { Behind } from '../../../figures/timeline/overlay.ts';
+import type { Drawing } from '../../../figures/timeline/drawing.ts';
+import { hueOf } from '../../../figures/timeline/colors.ts';
+import type { Plan } from '../../../figures/timeline/layout.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
+import { strokesOf } from '../../../figures/timeline/shapes.ts';
 import styles from './rows.module.css';
 
 interface RowsProps {

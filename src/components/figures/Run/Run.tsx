@@ -1,9 +1,9 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { eventAt, isOver, momentAfter, momentAt, openingAt, type Moment } from '../../../figures/playhead.ts';
-import { storyOf } from '../../../figures/run/story.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
-import { sentenceOf } from '../../../figures/sentences.ts';
+import { storyOf } from '../../../figures/timeline/view-model.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
+import { sentenceOf } from '../../../figures/describe-event.ts';
 import { framesOf } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId, Time, Trace } from '../../../sim/index.ts';
 import { late } from '../../ui/late.ts';

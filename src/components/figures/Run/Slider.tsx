@@ -9,12 +9,12 @@ import {
   type RefObject,
 } from 'react';
 import type { Moment } from '../../../figures/playhead.ts';
-import type { DrawnArrow } from '../../../figures/run/drawing.ts';
-import { faultsIn, keyMove, nextFault } from '../../../figures/run/moves.ts';
-import { along, momentThere, type Plan } from '../../../figures/run/plan.ts';
-import type { Point } from '../../../figures/run/room.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
-import { lineOf } from '../../../figures/run/strokes.ts';
+import type { DrawnArrow } from '../../../figures/timeline/drawing.ts';
+import { faultsIn, keyMove, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
+import { along, momentThere, type Plan } from '../../../figures/timeline/layout.ts';
+import type { Point } from '../../../figures/timeline/label-placement.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
+import { lineOf } from '../../../figures/timeline/shapes.ts';
 import type { Intervention, Time } from '../../../sim/index.ts';
 import { useSettled, type Clock } from '../stage/live.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';

@@ -1,8 +1,8 @@
 import type { Moment } from '../../../figures/playhead.ts';
-import { drawingOf } from '../../../figures/run/drawing.ts';
-import { firstScene, planOf } from '../../../figures/run/plan.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
-import { tellStep } from '../../../figures/run/tell.ts';
+import { drawingOf } from '../../../figures/timeline/drawing.ts';
+import { firstScene, planOf } from '../../../figures/timeline/layout.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
+import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import { Heads } from './Heads.tsx';
 import { Line, Now } from './Now.tsx';
 import { headsWidth, lastTold } from './Picture.tsx';

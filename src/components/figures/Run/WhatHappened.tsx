@@ -1,5 +1,5 @@
-import type { Story } from '../../../figures/run/scenes.ts';
-import { tellStep } from '../../../figures/run/tell.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
+import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import styles from './Run.module.css';
 
 interface WhatHappenedProps {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { beginning, isOver, momentAfter } from '../../../figures/playhead.ts';
-import { createPlayer, type Plan } from '../../../figures/run/plan.ts';
-import type { Story } from '../../../figures/run/scenes.ts';
+import { createPlayer, type Plan } from '../../../figures/timeline/layout.ts';
+import type { Story } from '../../../figures/timeline/segments.ts';
 import type { Clock } from '../stage/live.ts';
 import { useSettled } from '../stage/live.ts';
 import { useReducedMotion } from '../stage/useReducedMotion.ts';

@@ -7,14 +7,14 @@ import {
   shortened,
   unchangedFields,
   type Change,
-} from '../../../figures/changes.ts';
+} from '../../../lib/data/diff.ts';
 import { frameAt, nodeOf, type NodeFrame } from '../../../figures/cluster/frame.ts';
 import { roleInWords } from '../../../figures/cluster/words.ts';
 import type { Flight } from '../../../figures/cluster-state.ts';
 import { allInWords, summarize } from '../../../figures/message-summary.ts';
 import { eventAt, type Moment } from '../../../figures/playhead.ts';
-import { sentenceOf } from '../../../figures/sentences.ts';
-import type { ServerFrame } from '../../../figures/server.ts';
+import { sentenceOf } from '../../../figures/describe-event.ts';
+import type { ServerFrame } from '../../../figures/raft-state.ts';
 import { stepOf, type Frames } from '../../../figures/trace-index.ts';
 import { wordsOf } from '../../../systems/raft/server-view.ts';
 import { describe } from '../../../lib/text/describe-value.ts';

@@ -1,5 +1,5 @@
 import { memo, useLayoutEffect, useRef, useState } from 'react';
-import { sentenceOf } from '../../../figures/sentences.ts';
+import { sentenceOf } from '../../../figures/describe-event.ts';
 import { latestStep, type Frames, type Step } from '../../../figures/trace-index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import styles from './panels.module.css';

@@ -1,8 +1,8 @@
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import type { Made, Move } from '../../../demos/demo.ts';
-import { diffOf } from '../../../demos/tell.ts';
-import type { Places } from '../../../figures/lanes/places.ts';
-import { widthOf } from '../../../figures/run/letters.ts';
+import { diffOf } from '../../../demos/describe.ts';
+import type { Places } from '../../../figures/lanes/layout.ts';
+import { widthOf } from '../../../figures/timeline/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Demo.module.css';

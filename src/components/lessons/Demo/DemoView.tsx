@@ -1,10 +1,10 @@
 import { Fragment, useMemo, useRef, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
 import type { Demo, Run, Setting } from '../../../demos/demo.ts';
-import { nightsAt } from '../../../demos/nights.ts';
-import { sentence, tell } from '../../../demos/tell.ts';
+import { nightsAt } from '../../../demos/seeds.ts';
+import { sentence, tell } from '../../../demos/describe.ts';
 import { logsAt, partsOf, tellLane, timeIn, until, type Lanes } from '../../../figures/lanes/lanes.ts';
-import { placesOf, zoomedTo } from '../../../figures/lanes/places.ts';
+import { placesOf, zoomedTo } from '../../../figures/lanes/layout.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Announcer } from '../../figures/stage/Announcer.tsx';
 import { useSize } from '../../figures/stage/useSize.ts';

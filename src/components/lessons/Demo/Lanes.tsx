@@ -15,7 +15,7 @@ import {
   type Arrow,
   type Places,
   type Point,
-} from '../../../figures/lanes/places.ts';
+} from '../../../figures/lanes/layout.ts';
 import type { Time } from '../../../sim/index.ts';
 import styles from './Lanes.module.css';
 

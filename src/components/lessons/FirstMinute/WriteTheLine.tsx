@@ -10,7 +10,7 @@ import {
 import { judge, type Game, type Judged } from '../../../puzzles/judge.ts';
 import { bounds } from '../../../puzzles/payment-puzzle.ts';
 import { payments, paysAlways, paysOnce, type Condition, type Message } from '../../../puzzles/payment.ts';
-import { count } from '../../../puzzles/tell.ts';
+import { count } from '../../../puzzles/describe-moves.ts';
 import { run } from '../../../grading/sandbox/late-client.ts';
 import type { Move } from '../../../sim/model-check/global-state.ts';
 import { spaceOf } from '../../../sim/model-check/state-space.ts';

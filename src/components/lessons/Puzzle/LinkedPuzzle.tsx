@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { movesOf } from '../../../puzzles/played.ts';
+import { movesOf } from '../../../puzzles/encode-game.ts';
 import { spaceOf } from '../../../sim/model-check/state-space.ts';
 import { gameName, linkedGame } from './linked-game.ts';
 import { PuzzleView, type PuzzleViewProps } from './PuzzleView.tsx';

@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { count, tellMoves } from '../../../puzzles/tell.ts';
+import { count, tellMoves } from '../../../puzzles/describe-moves.ts';
 import { spaceOf } from '../../../sim/model-check/state-space.ts';
 import { waysOf } from '../../../sim/model-check/count-paths.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';

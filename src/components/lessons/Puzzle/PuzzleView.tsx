@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { codeOf } from '../../../puzzles/played.ts';
-import { count, tellMoves } from '../../../puzzles/tell.ts';
+import { codeOf } from '../../../puzzles/encode-game.ts';
+import { count, tellMoves } from '../../../puzzles/describe-moves.ts';
 import type { Move } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';

@@ -1,5 +1,5 @@
 import clsx from 'clsx';
-import type { Told } from '../../../demos/tell.ts';
+import type { Told } from '../../../demos/describe.ts';
 import styles from './Words.module.css';
 
 /** What a picture has come to, above it. */

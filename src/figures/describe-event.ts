@@ -3,7 +3,7 @@ import { nameMessage, tellEvent } from '../sim/trace/format.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { Flight } from './cluster-state.ts';
 import { entriesInWords, nameInWords, summarize } from './message-summary.ts';
-import { serverOf, type ServerFrame } from './server.ts';
+import { serverOf, type ServerFrame } from './raft-state.ts';
 import { flightAt, latestStep, stateAfter, type Frames } from './trace-index.ts';
 
 /** The latest step in a sentence or, in the middle of one, its latest event. Empty before the first. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { leadsIn, sandOf } from './sand.ts';
+import { leadsIn, sandOf } from './timer-level.ts';
 
 it('sand runs until the timer is set again, and is gone after a crash', () => {
   const events: TraceEvent[] = [

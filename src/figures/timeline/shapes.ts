@@ -1,9 +1,9 @@
-import type { Behind } from './behind.ts';
+import type { Behind } from './overlay.ts';
 import { pointOn, rowsOf, type Drawing, type Line } from './drawing.ts';
-import { hueOf } from './hues.ts';
-import type { Plan } from './plan.ts';
-import { isFramed, type Box, type Point } from './room.ts';
-import type { Story } from './scenes.ts';
+import { hueOf } from './colors.ts';
+import type { Plan } from './layout.ts';
+import { isFramed, type Box, type Point } from './label-placement.ts';
+import type { Story } from './segments.ts';
 
 /** One path of the picture. What looks the same is one path, so that thousands of messages are few elements. */
 export interface Stroke {

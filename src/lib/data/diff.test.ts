@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changesBetween, diffLists, inOneLine, linesOf, maxChanges, unchangedFields } from './changes.ts';
+import { changesBetween, diffLists, inOneLine, linesOf, maxChanges, unchangedFields } from './diff.ts';
 
 describe('what changed between two states', () => {
   it('is listed place by place', () => {

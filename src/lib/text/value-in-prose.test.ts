@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { runAnswer, scenarioOf, systems } from '../systems/harness/index.ts';
-import { inProse } from './prose.ts';
-import { sentenceOf } from './sentences.ts';
-import { framesOf } from './trace-index.ts';
+import { runAnswer, scenarioOf, systems } from '../../systems/harness/index.ts';
+import { inProse } from './value-in-prose.ts';
+import { sentenceOf } from '../../figures/describe-event.ts';
+import { framesOf } from '../../figures/trace-index.ts';
 
 it.each<[unknown, string]>([
   ['deposit 5', 'deposit 5'],

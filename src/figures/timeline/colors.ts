@@ -1,4 +1,4 @@
-import type { Lives } from './lives.ts';
+import type { Lives } from './node-activity.ts';
 
 const many = 6;
 

@@ -1,7 +1,7 @@
 import { partsOfCall, spoiltBy, wrongIn } from '../grading/verdict/call.ts';
 import { isList, isRecord, showPlain, standIn, type Plain } from '../grading/verdict/plain.ts';
 import type { Call, Difference, Failure } from '../grading/verdict/verdict.ts';
-import { shortened } from './changes.ts';
+import { shortened } from '../lib/data/diff.ts';
 
 /** A value in a picture, with its name if that says something. */
 export interface Cell {

@@ -1,12 +1,12 @@
 import type { Time } from '../../sim/index.ts';
 import { countWhere } from '../../lib/data/partition-point.ts';
 import { listed } from '../../lib/text/format-list.ts';
-import { beatOf, type Beat, type Caption } from './beats.ts';
+import { beatOf, type Beat, type Caption } from './time-points.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
 import type { Frames } from '../trace-index.ts';
-import type { Lives } from './lives.ts';
-import type { Said } from './said.ts';
+import type { Lives } from './node-activity.ts';
+import type { Said } from './message-labels.ts';
 
 /** A run as its picture tells it: who took part, which messages matter, and the scenes that they form. */
 export interface Story extends Lives {

@@ -2,12 +2,12 @@ import type { NodeId } from '../../sim/index.ts';
 import { countWhere } from '../../lib/data/partition-point.ts';
 import type { Head } from '../../sim/trace/node-summary.ts';
 import { lostWay } from '../cluster-state.ts';
-import type { Request, Spell, Turn } from './lives.ts';
-import { widthOf, wrap } from './letters.ts';
-import { along, type PlacedScene, type Plan } from './plan.ts';
-import { createRoom, isIn, type Box, type Point, type Room } from './room.ts';
-import { hillsOf, type Hill } from './sand.ts';
-import type { Arrow, Story } from './scenes.ts';
+import type { Request, Spell, Turn } from './node-activity.ts';
+import { widthOf, wrap } from './text-metrics.ts';
+import { along, type PlacedScene, type Plan } from './layout.ts';
+import { createRoom, isIn, type Box, type Point, type Room } from './label-placement.ts';
+import { hillsOf, type Hill } from './timer-areas.ts';
+import type { Arrow, Story } from './segments.ts';
 
 /** Everything in the picture that does not depend on the moment, with its place in pixels. */
 export interface Drawing {

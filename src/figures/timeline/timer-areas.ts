@@ -1,9 +1,9 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { countWhere } from '../../lib/data/partition-point.ts';
-import type { Sand } from './lives.ts';
-import { along, type Plan } from './plan.ts';
-import type { Point } from './room.ts';
-import type { Story } from './scenes.ts';
+import type { Sand } from './node-activity.ts';
+import { along, type Plan } from './layout.ts';
+import type { Point } from './label-placement.ts';
+import type { Story } from './segments.ts';
 
 /** The patience of a node, as sand on its row: it runs to the right, or down on a narrow page. */
 export interface Hill {

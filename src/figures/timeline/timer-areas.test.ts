@@ -3,7 +3,7 @@ import { root } from '../../grading/terminal/root.ts';
 import { readText } from '../../grading/terminal/text.ts';
 import { runText } from '../../systems/registry.ts';
 import { framesOf } from '../trace-index.ts';
-import { storyOf } from './story.ts';
+import { storyOf } from './view-model.ts';
 
 const tell = (path: string) =>
   storyOf(framesOf(runText(readText(`${root}/src/systems/${path}.scenario`)).trace));

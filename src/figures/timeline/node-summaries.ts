@@ -3,7 +3,7 @@ import { orderingHead } from '../../systems/ordering/head.ts';
 import { shopHead } from '../../systems/shop/head.ts';
 import { inShort, type Cell, type Head } from '../../sim/trace/node-summary.ts';
 import type { Entry } from '../../systems/raft/types.ts';
-import { nodeRole, serverOf, type ServerFrame } from '../server.ts';
+import { nodeRole, serverOf, type ServerFrame } from '../raft-state.ts';
 
 /** A head, and the same as a text: two equal digests show the reader the same. */
 export interface Read extends Head {

@@ -1,8 +1,8 @@
 import { momentAt } from '../playhead.ts';
 import { drawingOf, pointOn, type Drawing, type DrawnArrow, type Line } from './drawing.ts';
-import { along, type Plan } from './plan.ts';
-import type { Box, Point, Room } from './room.ts';
-import type { Arrow, Story } from './scenes.ts';
+import { along, type Plan } from './layout.ts';
+import type { Box, Point, Room } from './label-placement.ts';
+import type { Arrow, Story } from './segments.ts';
 
 /** Another run, and its name in a word: `before`. */
 export interface Other {

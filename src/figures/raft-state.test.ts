@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeRole } from './server.ts';
+import { nodeRole } from './raft-state.ts';
 
 describe('the role of a node', () => {
   it.each([

@@ -1,13 +1,13 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
 import { flightAt, stepOf, type Frames } from '../trace-index.ts';
-import { beatOf, beatsOf, withOthers } from './beats.ts';
-import { headOf } from './heads.ts';
-import { commandsIn } from './hues.ts';
-import { livesOf } from './lives.ts';
-import { messagesThatMatter } from './matters.ts';
-import { isOutdated, saidBy, type Said } from './said.ts';
-import { scenesOf, type Arrow, type Lane, type Story } from './scenes.ts';
+import { beatOf, beatsOf, withOthers } from './time-points.ts';
+import { headOf } from './node-summaries.ts';
+import { commandsIn } from './colors.ts';
+import { livesOf } from './node-activity.ts';
+import { messagesThatMatter } from './relevant-messages.ts';
+import { isOutdated, saidBy, type Said } from './message-labels.ts';
+import { scenesOf, type Arrow, type Lane, type Story } from './segments.ts';
 
 /** In a learner’s scenario, this comment stands before the lines to write: it says nothing about the run. */
 const task = /^(?:To do|BEGIN SOLUTION)\b/;

@@ -1,9 +1,9 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { countWhere } from '../../lib/data/partition-point.ts';
 import { isOver, momentAt, type Moment } from '../playhead.ts';
-import { wrap } from './letters.ts';
-import { lengthOf, wayBetween, type Scene } from './scenes.ts';
-import type { Lane, Story } from './scenes.ts';
+import { wrap } from './text-metrics.ts';
+import { lengthOf, wayBetween, type Scene } from './segments.ts';
+import type { Lane, Story } from './segments.ts';
 
 /**
  * Where everything is drawn, in pixels. Time runs along the picture: to the right, or down on a narrow page. The nodes stand across it.

@@ -1,7 +1,7 @@
 import type { Frames } from '../trace-index.ts';
 import { stepOf } from '../trace-index.ts';
 import type { Flight } from '../cluster-state.ts';
-import { isOutdated, isRefusal, isVote, saidBy } from './said.ts';
+import { isOutdated, isRefusal, isVote, saidBy } from './message-labels.ts';
 
 /** Which messages a reader must see to understand the run. The others are folded. */
 export function messagesThatMatter(

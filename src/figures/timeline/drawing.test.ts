@@ -3,10 +3,10 @@ import { momentAfter } from '../playhead.ts';
 import { run } from '../testing.ts';
 import { framesOf } from '../trace-index.ts';
 import { drawingOf, partOf } from './drawing.ts';
-import { faultsIn, keyMove, nextFault } from './moves.ts';
-import { planOf } from './plan.ts';
-import { storyOf } from './story.ts';
-import { strokesOf } from './strokes.ts';
+import { faultsIn, keyMove, nextFault } from './keyboard-navigation.ts';
+import { planOf } from './layout.ts';
+import { storyOf } from './view-model.ts';
+import { strokesOf } from './shapes.ts';
 
 /** Fifteen servers that all want to lead, again and again, on slow links that lose a message now and then. */
 const riot = framesOf(run(15, 'latency 20ms to 200ms\nloss 3%\nuntil 1s', { electionTimeout: [60, 90] }));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Demo } from './demo.ts';
-import { codeIn, nightsAt, placesOf, runNights } from './nights.ts';
-import { diffOf } from './tell.ts';
+import { codeIn, nightsAt, placesOf, runNights } from './seeds.ts';
+import { diffOf } from './describe.ts';
 
 it('the code of a demo is shown without the condition that applies the fix', () => {
   const source = `const x = 1;

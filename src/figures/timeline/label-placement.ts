@@ -1,4 +1,4 @@
-import { widthOf } from './letters.ts';
+import { widthOf } from './text-metrics.ts';
 
 export interface Point {
   readonly x: number;

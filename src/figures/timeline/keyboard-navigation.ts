@@ -1,6 +1,6 @@
 import { momentAfter, momentAt, type Moment } from '../playhead.ts';
 import { stepOf } from '../trace-index.ts';
-import type { Story } from './scenes.ts';
+import type { Story } from './segments.ts';
 
 /** Where a key leads, from one step that matters to the next; undefined for all other keys. */
 export function keyMove(key: string, { frames, steps }: Story, now: Moment): Moment | undefined {

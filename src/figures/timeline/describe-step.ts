@@ -1,11 +1,11 @@
 import type { NodeId, TraceEvent } from '../../sim/index.ts';
 import { inShort } from '../../sim/trace/node-summary.ts';
-import { sentenceOf } from '../sentences.ts';
-import { serverOf, type ServerFrame } from '../server.ts';
+import { sentenceOf } from '../describe-event.ts';
+import { serverOf, type ServerFrame } from '../raft-state.ts';
 import { stateAfter } from '../trace-index.ts';
-import { headOf, type Read } from './heads.ts';
-import { saidBy } from './said.ts';
-import type { Story } from './scenes.ts';
+import { headOf, type Read } from './node-summaries.ts';
+import { saidBy } from './message-labels.ts';
+import type { Story } from './segments.ts';
 
 const numbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lastSentence } from './sentences.ts';
+import { lastSentence } from './describe-event.ts';
 import { film } from './testing.ts';
 
 const story = (count: number, lines: string, options?: object): string[] => {

@@ -2,7 +2,7 @@ import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { inShort, type Cell } from '../../sim/trace/node-summary.ts';
 import { momentAfter, type Moment } from '../playhead.ts';
 import { stepOf, type Frames } from '../trace-index.ts';
-import { headOf, type Read } from './heads.ts';
+import { headOf, type Read } from './node-summaries.ts';
 
 /** What happened to each node and each client: the marks on the rows, from one pass through the trace. */
 export interface Lives {

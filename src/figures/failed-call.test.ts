@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Call } from '../grading/verdict/verdict.ts';
-import { drawCall, drawFailure, type Cell } from './call.ts';
+import { drawCall, drawFailure, type Cell } from './failed-call.ts';
 
 const words = (cells: readonly Cell[]) =>
   cells.map(({ name, text, isWrong }) => [isWrong && '✗', name, text].filter(Boolean).join(' '));
