@@ -68,7 +68,7 @@ export default {
     {
       name: 'model-in-grader',
       comment:
-        'The runtime must not import a model. Enter the module in src/grading/program/course-modules.ts: a program that imports it will get it.',
+        'The runtime must not import a model. Enter the module in src/grading/compiler/course-modules.ts: a program that imports it will get it.',
       severity: 'error',
       from: { path: within(['grading']) },
       to: { path: within(models) },

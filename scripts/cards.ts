@@ -4,9 +4,9 @@ import { blindRules, shareLongest, shareMostLikeCode, shareRight } from '../src/
 import { choose } from '../src/workbook/review/choose.ts';
 import chosen from '../src/workbook/review/chosen.json' with { type: 'json' };
 import { readCandidates, readWrongAnswers } from '../src/workbook/review/read-cards.ts';
-import { readArguments } from '../src/grading/terminal/arguments.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { say } from '../src/grading/terminal/terminal.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { say } from '../src/lib/node/terminal.ts';
 import { isBrokenByRun } from '../test/course/broken-by-run.ts';
 import { commandLine } from './command-line.ts';
 

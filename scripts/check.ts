@@ -4,9 +4,9 @@
  */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { root } from '../src/grading/terminal/root.ts';
+import { root } from '../src/lib/node/repo-root.ts';
 import { proveCourse } from './own-tests.ts';
-import { say } from '../src/grading/terminal/terminal.ts';
+import { say } from '../src/lib/node/terminal.ts';
 
 /** What was found and what to do about it; undefined when all is well. */
 type Finding = string | undefined;

@@ -1,9 +1,9 @@
 import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { helpOf, type Command } from '../src/grading/terminal/arguments.ts';
-import { refusalInWords } from '../src/grading/terminal/refusal.ts';
-import { columns, warn } from '../src/grading/terminal/terminal.ts';
-import { readText } from '../src/grading/terminal/text.ts';
+import { helpOf, type Command } from '../src/lib/node/arguments.ts';
+import { refusalInWords } from '../src/lib/node/fs-error.ts';
+import { columns, warn } from '../src/lib/node/terminal.ts';
+import { readText } from '../src/lib/node/read-text.ts';
 
 /** Answers `--help`, or reads the rest of the command line. An error that `read` throws says what to write instead. */
 export function commandLine<Read>(command: Command, read: () => Read): Read {

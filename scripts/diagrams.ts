@@ -7,8 +7,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type { Mermaid } from 'mermaid';
-import { root } from '../src/grading/terminal/root.ts';
-import { filesUnder } from '../src/grading/terminal/catalogue.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { filesUnder } from '../src/grading/cli/catalogue.ts';
 import { readDiagrams, readDrawing, widest } from '../src/plugins/diagrams.ts';
 import { launch } from '../test/e2e/browser.ts';
 

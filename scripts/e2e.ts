@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { root } from '../src/grading/terminal/root.ts';
+import { root } from '../src/lib/node/repo-root.ts';
 
 const lanes = ['acting', 'reading'];
 const words = process.argv.slice(2);

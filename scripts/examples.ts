@@ -13,9 +13,9 @@ import { readExamples } from '../test/course/examples.ts';
 import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
 import { parseScenario, runScenario, tellRun } from '../src/sim/index.ts';
 import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
-import { lessonFiles } from '../src/grading/terminal/catalogue.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { readText } from '../src/grading/terminal/text.ts';
+import { lessonFiles } from '../src/grading/cli/catalogue.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { readText } from '../src/lib/node/read-text.ts';
 
 const filters = process.argv.slice(2);
 const isSelected = (path: string) => filters.length === 0 || filters.some((part) => path.includes(part));

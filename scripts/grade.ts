@@ -2,30 +2,25 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import colours from 'picocolors';
 import { scenarioLines } from '../src/components/workbench/lines.ts';
-import { readArguments } from '../src/grading/terminal/arguments.ts';
-import { unlessRefused } from '../src/grading/terminal/cache-file.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
+import { unlessRefused } from '../src/lib/node/cache-file.ts';
 import {
   exerciseIds,
   filesOf,
   readCatalogue,
   readStub,
   type CatalogueExercise,
-} from '../src/grading/terminal/catalogue.ts';
-import { findExercises, namedInFull } from '../src/grading/terminal/exercise-names.ts';
-import { gradeAnswers, type Graded } from '../src/grading/terminal/grade.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { siteAddress } from '../src/grading/terminal/site.ts';
-import { readText } from '../src/grading/terminal/text.ts';
-import { columns, link, say, sayNow } from '../src/grading/terminal/terminal.ts';
-import { tidyVerdicts } from '../src/grading/terminal/verdict-store.ts';
+} from '../src/grading/cli/catalogue.ts';
+import { findExercises, namedInFull } from '../src/grading/cli/exercise-names.ts';
+import { gradeAnswers, type Graded } from '../src/grading/cli/grade.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { siteAddress } from '../src/grading/cli/site.ts';
+import { readText } from '../src/lib/node/read-text.ts';
+import { columns, link, say, sayNow } from '../src/lib/node/terminal.ts';
+import { tidyVerdicts } from '../src/grading/cli/verdict-store.ts';
 import { isScenario } from '../src/grading/verdict/answer-file.ts';
 import { hasRun } from '../src/grading/verdict/hint.ts';
-import {
-  scoreboard,
-  type Help,
-  type Paint,
-  type ScoreboardChapter,
-} from '../src/grading/verdict/scoreboard.ts';
+import { scoreboard, type Help, type Paint, type ScoreboardChapter } from '../src/grading/cli/reporter.ts';
 import { staysSolved, untouched, type ExerciseId, type Verdict } from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/disk/changes.ts';
 import { exerciseFiles } from '../src/plugins/disk/files.ts';

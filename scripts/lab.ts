@@ -12,7 +12,7 @@ import { mine } from '../src/labs/mine/cli.ts';
 import { labCommand, readOptions } from '../src/labs/options.ts';
 import { setpriv, strace } from '../src/labs/programs.ts';
 import { slowLeader } from '../src/labs/slow-leader.ts';
-import { columns, say, warn } from '../src/grading/terminal/terminal.ts';
+import { columns, say, warn } from '../src/lib/node/terminal.ts';
 import { commandLine, here } from './command-line.ts';
 
 if (process.argv[2] === 'mine') {

@@ -3,13 +3,13 @@
  * notices. Each is either a hole in the suite or a change without effect. The latter belongs in the exercise's
  * `variants.diff`, with the reason.
  */
-import { readArguments } from '../src/grading/terminal/arguments.ts';
-import { partsOf, readSolution } from '../src/grading/terminal/catalogue.ts';
-import { findExercises } from '../src/grading/terminal/exercise-names.ts';
-import { gradeAnswers } from '../src/grading/terminal/grade.ts';
-import { root } from '../src/grading/terminal/root.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
+import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
+import { findExercises } from '../src/grading/cli/exercise-names.ts';
+import { gradeAnswers } from '../src/grading/cli/grade.ts';
+import { root } from '../src/lib/node/repo-root.ts';
 import type { Verdict } from '../src/grading/verdict/verdict.ts';
-import { readVariants, sameCode } from '../src/grading/terminal/changed-answers.ts';
+import { readVariants, sameCode } from '../src/grading/cli/solution-patches.ts';
 import { mutantsOf, programs } from '../test/course/mutants.ts';
 import { commandLine } from './command-line.ts';
 

@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildCache } from '../src/grading/terminal/build-cache.ts';
-import { prepareGrading } from '../src/grading/terminal/grade.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { sayNow } from '../src/grading/terminal/terminal.ts';
+import { buildCache } from '../src/grading/cli/build-cache.ts';
+import { prepareGrading } from '../src/grading/cli/grade.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { sayNow } from '../src/lib/node/terminal.ts';
 import { tally } from './tally.ts';
 
 export interface OwnTests {

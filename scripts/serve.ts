@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { keepOneAddress } from '../src/plugins/one-address.ts';
-import { readArguments } from '../src/grading/terminal/arguments.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { say } from '../src/grading/terminal/terminal.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { say } from '../src/lib/node/terminal.ts';
 import { commandLine, refuse } from './command-line.ts';
 import { serveFolder } from './serve-folder.ts';
 

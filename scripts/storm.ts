@@ -5,7 +5,7 @@
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { readArguments } from '../src/grading/terminal/arguments.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
 import type { Judgement } from '../src/sim/index.ts';
 import { commandLine } from './command-line.ts';
 

@@ -1,11 +1,11 @@
 /** `npm run reset` restores the stubs of single exercises, and `npm run stubs` cuts all of them. */
 import { existsSync } from 'node:fs';
-import { readArguments } from '../src/grading/terminal/arguments.ts';
-import { exerciseIds, filesOf, listOfExercises, readStub } from '../src/grading/terminal/catalogue.ts';
-import { findOneByOne } from '../src/grading/terminal/exercise-names.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { say } from '../src/grading/terminal/terminal.ts';
-import { readText } from '../src/grading/terminal/text.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
+import { exerciseIds, filesOf, listOfExercises, readStub } from '../src/grading/cli/catalogue.ts';
+import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { say } from '../src/lib/node/terminal.ts';
+import { readText } from '../src/lib/node/read-text.ts';
 import { replaceFiles } from '../src/workbook/terminal/replace-file.ts';
 import { saveBeside } from '../src/workbook/terminal/save-beside.ts';
 import { commandLine } from './command-line.ts';

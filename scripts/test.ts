@@ -2,7 +2,7 @@
  * `npm test`: grades the learner's exercises. When the code of the course has changed, its own quick tests run as well,
  * unless the command names an exercise.
  */
-import { say, warn } from '../src/grading/terminal/terminal.ts';
+import { say, warn } from '../src/lib/node/terminal.ts';
 import { grade, readOptions, show, watch } from './grade.ts';
 import { proveCourse } from './own-tests.ts';
 

@@ -3,14 +3,14 @@
  * variants are solved.
  */
 import { readFileSync } from 'node:fs';
-import { readArguments } from '../src/grading/terminal/arguments.ts';
-import { partsOf, readSolution } from '../src/grading/terminal/catalogue.ts';
-import { readMistakes, readVariants } from '../src/grading/terminal/changed-answers.ts';
-import { findExercises } from '../src/grading/terminal/exercise-names.ts';
-import { gradeAnswers } from '../src/grading/terminal/grade.ts';
-import { root } from '../src/grading/terminal/root.ts';
-import { storyOf } from '../src/grading/verdict/story.ts';
-import { troubleInWords } from '../src/grading/verdict/wording.ts';
+import { readArguments } from '../src/lib/node/arguments.ts';
+import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
+import { readMistakes, readVariants } from '../src/grading/cli/solution-patches.ts';
+import { findExercises } from '../src/grading/cli/exercise-names.ts';
+import { gradeAnswers } from '../src/grading/cli/grade.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { storyOf } from '../src/grading/verdict/explain-failure.ts';
+import { troubleInWords } from '../src/grading/verdict/messages.ts';
 import { programs } from '../test/course/mutants.ts';
 import { commandLine, here } from './command-line.ts';
 

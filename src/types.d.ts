@@ -61,7 +61,7 @@ declare module '@generated/lockstep-language/default/service.json' {
 }
 
 declare module 'lockstep:library' {
-  import type { Library } from './grading/language/checker.ts';
+  import type { Library } from './grading/typecheck/checker.ts';
   const library: Library;
   export default library;
 }

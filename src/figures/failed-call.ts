@@ -1,5 +1,5 @@
 import { partsOfCall, spoiltBy, wrongIn } from '../grading/verdict/call.ts';
-import { isList, isRecord, showPlain, standIn, type Plain } from '../grading/verdict/plain.ts';
+import { isList, isRecord, showPlain, standIn, type Plain } from '../grading/verdict/serialize-value.ts';
 import type { Call, Difference, Failure } from '../grading/verdict/verdict.ts';
 import { shortened } from '../lib/data/diff.ts';
 

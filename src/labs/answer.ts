@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { printable } from '../grading/verdict/printable.ts';
+import { printable } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { carryOut } from '../grading/sandbox/process/carry-out.ts';
+import { carryOut } from '../grading/sandbox/process/execute.ts';
 import { openSandbox, type SandboxCode } from '../grading/sandbox/process/sandbox.ts';
-import type { Program } from '../grading/program/program.ts';
+import type { Program } from '../grading/compiler/program.ts';
 
 /**
  * An answer that is compiled, and the code of its sandbox. It is plain data, because replicas and servers are processes

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import * as v from 'valibot';
-import { printable } from '../grading/verdict/printable.ts';
+import { printable } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { filesOf, readSolution } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { filesOf, readSolution } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { expected, withAnswer, type CompiledAnswer } from './answer.ts';
 import type { Findings } from './bank/audit.ts';
 import { businessOf, type Sent } from './bank/orders.ts';

@@ -1,12 +1,12 @@
-import { lentInWords } from '../grading/verdict/lend.ts';
+import { lentInWords } from '../grading/verdict/reference-fallback.ts';
 import { limits } from '../grading/verdict/limits.ts';
-import type { Imports, Parts } from '../grading/verdict/parts.ts';
+import type { Imports, Parts } from '../grading/verdict/dependencies.ts';
 import { precheck } from '../grading/verdict/precheck.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { importsOf } from '../grading/terminal/catalogue.ts';
-import { lendFromDisk } from '../grading/terminal/grade.ts';
-import { root } from '../grading/terminal/root.ts';
-import { withTimeLimit } from '../grading/terminal/time-limit.ts';
+import { importsOf } from '../grading/cli/catalogue.ts';
+import { lendFromDisk } from '../grading/cli/grade.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { withTimeLimit } from '../grading/cli/time-limit.ts';
 import { sandboxCode } from '../grading/sandbox/process/sandbox-code.ts';
 import { answerProgram } from '../grading/sandbox/prepare.ts';
 import { compileTimedOut } from '../grading/sandbox/slow-compile.ts';

@@ -1,4 +1,4 @@
-import { inColumns, wrap } from '../grading/verdict/wrap.ts';
+import { inColumns, wrap } from '../lib/text/word-wrap.ts';
 import {
   aeronJar,
   etcdServer,

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
-import { unlessRefused, writeWhole } from '../grading/terminal/cache-file.ts';
-import { siteAddress } from '../grading/terminal/site.ts';
-import { workFolder } from '../grading/terminal/work-folder.ts';
+import { unlessRefused, writeWhole } from '../lib/node/cache-file.ts';
+import { siteAddress } from '../grading/cli/site.ts';
+import { workFolder } from '../lib/node/work-folder.ts';
 import type { Findings } from './bank/audit.ts';
 import { servers, type EngineModule, type Site } from './engine.ts';
 import type { EngineAbout } from './engines.ts';

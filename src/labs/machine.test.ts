@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { filesOf, readStub } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { filesOf, readStub } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { withAnswer } from './answer.ts';
 import { commandsOf } from './commands.ts';
 import { compileAnswer } from './compile.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { printable } from '../grading/verdict/printable.ts';
+import { printable } from '../lib/text/escape-control.ts';
 import { expected, Unfinished, withAnswer, type CompiledAnswer, type RunningAnswer } from './answer.ts';
 
 /** A state machine that is running. It applies one batch of commands after the other. */

@@ -1,4 +1,4 @@
-import { readArguments } from '../grading/terminal/arguments.ts';
+import { readArguments } from '../lib/node/arguments.ts';
 import { kills, type Kill } from './report.ts';
 import type { Plan } from './run.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
-import { root } from '../grading/terminal/root.ts';
+import { root } from '../lib/node/repo-root.ts';
 import { until } from './wait.ts';
 
 /** A process that starts a server as a lab does, and then runs `then`. */

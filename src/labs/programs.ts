@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, dirname } from 'node:path';
-import { root } from '../grading/terminal/root.ts';
+import { root } from '../lib/node/repo-root.ts';
 
 /** Something that an engine needs, and that is not in this repository. */
 export interface Program {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { workFolder } from '../grading/terminal/work-folder.ts';
+import { workFolder } from '../lib/node/work-folder.ts';
 import { servers, type Site } from './engine.ts';
 import { call, commandOf, leaderOf, type Status } from './engines/etcd.ts';
 import { openProcesses } from './processes.ts';

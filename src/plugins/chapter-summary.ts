@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { readLessons } from './glossary.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { lessonFiles } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 
 /** A Mermaid fence of a lesson, and its drawing. */
 export interface Diagram {

@@ -1,11 +1,11 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { LoadContext, Plugin } from '@docusaurus/types';
-import { exerciseIds } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { workFolder } from '../grading/terminal/work-folder.ts';
+import { exerciseIds } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { workFolder } from '../lib/node/work-folder.ts';
 import { devServerMeta } from '../workbook/journal/dev-server.ts';
-import { announceSite } from '../grading/terminal/site.ts';
+import { announceSite } from '../grading/cli/site.ts';
 import { isOwnSocket } from './disk/authorize.ts';
 import { createDiskHandler } from './disk/handler.ts';
 import { keepOneAddress } from './one-address.ts';

@@ -1,6 +1,6 @@
-import { frontMatterIn, lessonFiles } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { frontMatterIn, lessonFiles } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours, type LessonSummary } from '../workbook/course/catalogue.ts';
 import { minutesOfCore, minutesOfExercise, minutesOfLesson } from './minutes.ts';
 

@@ -11,12 +11,12 @@ import {
   readStub,
   readWay,
   titleOf,
-} from '../grading/terminal/catalogue.ts';
-import { fingerprint } from '../grading/terminal/fingerprint.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readSuite } from '../grading/terminal/suite.ts';
-import { taskOf } from '../grading/terminal/task.ts';
-import { readText } from '../grading/terminal/text.ts';
+} from '../grading/cli/catalogue.ts';
+import { fingerprint } from '../grading/cli/fingerprint.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readSuite } from '../grading/cli/suite.ts';
+import { taskOf } from '../grading/cli/task.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { editorPath, isScenario } from '../grading/verdict/answer-file.ts';
 import { withoutMarks } from '../grading/verdict/stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';

@@ -1,6 +1,6 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
-import { readCatalogue } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
+import { readCatalogue } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
 import { exercisePath, lessonPath, type ChapterSummary } from '../workbook/course/catalogue.ts';
 import type { ExerciseSource } from '../workbook/answers/sources.ts';
 import { minutesOfCourse, readHours, readLessons } from './durations.ts';

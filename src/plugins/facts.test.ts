@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { facts } from '../../docs/engines/facts.ts';
-import { lessonFiles } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { withFacts } from './facts.ts';
 
 it('a table has a row for each engine, the month of the oldest check, and the sources', () => {

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { createRequire } from 'node:module';
 import type { HtmlTags, Plugin, LoadContext } from '@docusaurus/types';
 import subset from 'subset-font';
-import { buildCache } from '../grading/terminal/build-cache.ts';
+import { buildCache } from '../grading/cli/build-cache.ts';
 import { isDevServer } from './late.ts';
 import { staticFolder } from './static-folder.ts';
 

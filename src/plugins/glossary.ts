@@ -1,7 +1,7 @@
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { frontMatterIn, lessonFiles } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { frontMatterIn, lessonFiles } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../workbook/course/catalogue.ts';
 
 /** A word of a text that is a term, in whatever form. */

@@ -1,6 +1,6 @@
 import type { Plugin } from '@docusaurus/types';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { presetIds, presetOf, type Preset } from '../workbook/lab/presets.ts';
 import { readScenario } from '../workbook/lab/read-scenario.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';

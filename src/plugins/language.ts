@@ -3,24 +3,24 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin as EsbuildPlugin } from 'esbuild';
 import type { LoadContext, Plugin } from '@docusaurus/types';
-import { courseModules } from '../grading/program/course-modules.ts';
-import { buildCache } from '../grading/terminal/build-cache.ts';
-import { readLibrary } from '../grading/terminal/library.ts';
+import { courseModules } from '../grading/compiler/course-modules.ts';
+import { buildCache } from '../grading/cli/build-cache.ts';
+import { readLibrary } from '../grading/cli/library.ts';
 import { isDevServer, lateFile } from './late.ts';
 import { staticFolder } from './static-folder.ts';
 import { exportedNames, trimTypeScript } from './trim-typescript.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { readText } from '../lib/node/read-text.ts';
 
-const source = fileURLToPath(new URL('../grading/language/', import.meta.url));
+const source = fileURLToPath(new URL('../grading/typecheck/', import.meta.url));
 
 const notice =
   '/*! With TypeScript (Apache License 2.0, © Microsoft) and declarations of Vitest (MIT License). */';
 
-/** The complete script of the language worker: the reduced TypeScript, the libraries, and src/grading/language. */
+/** The complete script of the language worker: the reduced TypeScript, the libraries, and src/grading/typecheck. */
 export async function buildLanguageWorker(): Promise<string> {
   const cache = buildCache('language-worker', [
     'src/plugins/language.ts',
-    'src/grading/language/worker.entry.ts',
+    'src/grading/typecheck/worker.entry.ts',
     ...courseModules,
   ]);
   const before = cache.read();
@@ -69,7 +69,7 @@ const withTrimmedTypeScript: EsbuildPlugin = {
   },
 };
 
-/** The names that src/grading/language uses from TypeScript, found by searching its source for `ts.` and a name. */
+/** The names that src/grading/typecheck uses from TypeScript, found by searching its source for `ts.` and a name. */
 function namesUsed(exported: ReadonlySet<string>): string[] {
   const files = ['checker.ts', 'options.ts'].map((file) => readText(source + file));
   const used = files.flatMap((text) => [...text.matchAll(/(?<=\bts\s*\.)\w+/g)].map(([name]) => name));

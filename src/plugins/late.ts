@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from '@docusaurus/types';
-import { fingerprint } from '../grading/terminal/fingerprint.ts';
-import { root } from '../grading/terminal/root.ts';
+import { fingerprint } from '../grading/cli/fingerprint.ts';
+import { root } from '../lib/node/repo-root.ts';
 
 /** Not NODE_ENV: `docusaurus build --dev` is a build too. */
 export const isDevServer = process.argv.includes('start');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { lessonFiles } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
+import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
 import { minutesOfExercise, minutesOfLesson } from './minutes.ts';
 
 it('no lesson takes longer than 20 minutes without its exercises', () => {

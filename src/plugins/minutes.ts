@@ -1,9 +1,9 @@
 import { dirname } from 'node:path';
 import { isScenario } from '../grading/verdict/answer-file.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { exerciseIds, lessonFiles, readAbout, readStub, readWay } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { exerciseIds, lessonFiles, readAbout, readStub, readWay } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../workbook/course/catalogue.ts';
 import { coreExercises, coreLessons } from '../workbook/course/core.ts';
 import { corePath } from '../workbook/course/core-page.ts';

@@ -3,7 +3,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
-import { filesUnder } from '../grading/terminal/catalogue.ts';
+import { filesUnder } from '../grading/cli/catalogue.ts';
 import type { Edition } from '../offline/edition.ts';
 import { redirects } from '../workbook/course/renamed.ts';
 import { searchIndex } from '../workbook/course/search.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
-import { root } from '../grading/terminal/root.ts';
+import { root } from '../lib/node/repo-root.ts';
 import { isDevServer, lateFile } from './late.ts';
 import { staticFolder } from './static-folder.ts';
 import { readLessons } from './durations.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exerciseIds, readSolution } from '../grading/terminal/catalogue.ts';
-import { readVariants } from '../grading/terminal/changed-answers.ts';
+import { exerciseIds, readSolution } from '../grading/cli/catalogue.ts';
+import { readVariants } from '../grading/cli/solution-patches.ts';
 import { withoutMarks } from '../grading/verdict/stub.ts';
-import { root } from '../grading/terminal/root.ts';
+import { root } from '../lib/node/repo-root.ts';
 import { otherAnswers } from './other-answers.ts';
 
 const shown = exerciseIds(root).map((id) => ({ id, others: otherAnswers(id, root) }));

@@ -1,5 +1,5 @@
-import { readSolution, readStub, readWay } from '../grading/terminal/catalogue.ts';
-import { isLeftOpen, readVariants, type Variant } from '../grading/terminal/changed-answers.ts';
+import { readSolution, readStub, readWay } from '../grading/cli/catalogue.ts';
+import { isLeftOpen, readVariants, type Variant } from '../grading/cli/solution-patches.ts';
 import { withoutMarks } from '../grading/verdict/stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { blanksIn, functionIn } from '../workbook/course/blanks.ts';

@@ -5,9 +5,9 @@ import {
   readAbout,
   type About,
   type FrontMatter,
-} from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+} from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { anchorOf, lessonPath } from '../workbook/course/catalogue.ts';
 import { withFacts } from './facts.ts';
 import { withGlossary } from './glossary.ts';

@@ -1,8 +1,8 @@
 import { build } from 'esbuild';
 import type { Demo } from '../demos/demo.ts';
-import { lessonFiles } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../workbook/course/catalogue.ts';
 import { lessonOf } from '../workbook/journal/reading.ts';
 import type { CourseQuestion } from '../workbook/team/hour.ts';

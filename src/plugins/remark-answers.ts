@@ -1,6 +1,6 @@
 import type { Node, Parent } from 'unist';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 
 interface Element extends Parent {
   readonly name?: string | null;

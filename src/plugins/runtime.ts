@@ -3,9 +3,9 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from '@docusaurus/types';
 import * as esbuild from 'esbuild';
 import packageJson from '../../package.json' with { type: 'json' };
-import { courseModules, type CourseModule } from '../grading/program/course-modules.ts';
-import { root } from '../grading/terminal/root.ts';
-import type { ProgramModule } from '../grading/program/program.ts';
+import { courseModules, type CourseModule } from '../grading/compiler/course-modules.ts';
+import { root } from '../lib/node/repo-root.ts';
+import type { ProgramModule } from '../grading/compiler/program.ts';
 import { lateData, lateKey } from './late.ts';
 import { notInLessons } from './page-template.ts';
 

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { root } from '../grading/terminal/root.ts';
+import { root } from '../lib/node/repo-root.ts';
 
 /**
  * The folders with the scenarios of figures. Figures name a scenario without its folder, so no two may have the same

@@ -1,4 +1,4 @@
-import { workFolder } from '../grading/terminal/work-folder.ts';
+import { workFolder } from '../lib/node/work-folder.ts';
 
 /**
  * Files made by plugins that the site serves as they are. The site's configuration lists this folder beside `static`.

@@ -1,6 +1,6 @@
 import type { Plugin } from '@docusaurus/types';
-import { exerciseIds, readAbout } from '../grading/terminal/catalogue.ts';
-import { root } from '../grading/terminal/root.ts';
+import { exerciseIds, readAbout } from '../grading/cli/catalogue.ts';
+import { root } from '../lib/node/repo-root.ts';
 import type { CourseData } from '../workbook/team/hour.ts';
 import { lateData, lateKey } from './late.ts';
 import { readQuestions } from './questions.ts';

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root } from '../grading/terminal/root.ts';
-import { readText } from '../grading/terminal/text.ts';
+import { root } from '../lib/node/repo-root.ts';
+import { readText } from '../lib/node/read-text.ts';
 import { scenarioPaths } from '../plugins/scenario-files.ts';
 import { runText } from './registry.ts';
 

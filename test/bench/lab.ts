@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { labAddress, labHash, plainly } from '../../src/systems/raft/lab-link.ts';
-import { stageName } from '../../src/grading/verdict/stage-link.ts';
+import { stageName } from '../../src/grading/verdict/run-link.ts';
 import { exercisePath } from '../../src/workbook/course/catalogue.ts';
 import { framesIn, median } from './frames.ts';
 

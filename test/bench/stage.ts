@@ -11,7 +11,7 @@ import { momentAfter } from '../../src/figures/playhead.ts';
 import { lastSentence } from '../../src/figures/describe-event.ts';
 import { run } from '../../src/figures/testing.ts';
 import { framesOf } from '../../src/figures/trace-index.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { launch } from '../e2e/browser.ts';
 import { bundleStage, crowd, openStage } from '../e2e/stage-browser.ts';
 import { framesIn, median } from './frames.ts';

@@ -5,7 +5,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { launch } from '../e2e/browser.ts';
 import { lessonPaths } from './lesson-scripts.ts';
 

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { launch } from '../e2e/browser.ts';
 import { readExamples } from '../course/examples.ts';
 import { lessonPath } from '../e2e/paths.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { isTypeError } from '../../src/grading/verdict/type-problems.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { badInputs, rightAnswer, type BadInput } from './bad-input.ts';

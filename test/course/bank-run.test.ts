@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { StormRecord } from '../../src/systems/bank/index.ts';
-import { partsOf, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import type { Answers } from '../../src/workbook/answers/answers.ts';
 import { bankExercise, startStorm } from '../../src/workbook/answers/bank-run.ts';
 import { openRunner } from '../../src/workbook/terminal/runner.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import brokenByRun from '../../src/workbook/review/broken-by-run.json' with { type: 'json' };
 import chosen from '../../src/workbook/review/chosen.json' with { type: 'json' };
 import { readWrongAnswers } from '../../src/workbook/review/read-cards.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { isBrokenByRun } from './broken-by-run.ts';
 import { proven } from './proven.ts';
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
 import { editorPath } from '../../src/grading/verdict/answer-file.ts';
-import { readCatalogue } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { nothingKept, progressFile } from '../../src/workbook/journal/progress-file.ts';
 
 /** Runs a command of package.json without npm. */

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { lessonFiles, lessonsOfExercises } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import { minutesOfCore } from '../../src/plugins/minutes.ts';
 import { lessonPath } from '../../src/workbook/course/catalogue.ts';
 import { coreExercises, coreLessons, coreSections } from '../../src/workbook/course/core.ts';

@@ -1,8 +1,8 @@
 import { build } from 'esbuild';
 import type * as Hunts from '../../src/systems/raft/hunts/index.ts';
-import { filesUnder } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import type { Decision } from '../../src/workbook/answers/load-exercise.ts';
 
 /** The text of the servers of Raft, file by file. */

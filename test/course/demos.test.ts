@@ -4,8 +4,8 @@ import { madeOf, manyNights, nightsAt, placesOf, runNights } from '../../src/dem
 import { labelsOf, meet } from '../../src/figures/lanes/labels.ts';
 import { isAlike, partsOf, until, type Lane } from '../../src/figures/lanes/lanes.ts';
 import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
 import { proven } from './proven.ts';
 

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 
 const folder = 'src/demos';
 const library = new Set(['demo', 'index', 'nights', 'tell']);

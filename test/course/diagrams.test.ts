@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { filesUnder } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { readDiagrams, readDrawing, widest } from '../../src/plugins/diagrams.ts';
 
 const diagrams = readDiagrams();

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { designs } from '../../docs/02-total-ordering/07-choosing-an-ordering-design/designs.ts';
 import { drills, run, worstOf } from '../../docs/02-total-ordering/07-choosing-an-ordering-design/drills.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 /** The last lesson of chapter 2 draws conclusions from a table of ten seeds. They must hold for more seeds. */
 const seeds = Array.from({ length: 25 }, (_, index) => index + 1);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { lessonFiles } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 /** Words that STYLE.md replaces and that have no other use in a lesson, with what to write instead. */
 const replaced: readonly (readonly [words: string, instead: string])[] = [

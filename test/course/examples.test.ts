@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openTypeCheck } from '../../src/grading/terminal/checker.ts';
+import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { lineToChange } from '../../src/workbook/course/example-task.ts';
 import { shownLines } from '../../src/workbook/course/shown-lines.ts';
 import { readExamples } from './examples.ts';
 import { proven } from './proven.ts';
 import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 let workers: Workers;
 beforeAll(async () => {
@@ -35,7 +35,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
   it('has nothing that the editor would underline', () =>
     proven(
       `types-of-${sources[0]}`,
-      [...sources, 'src/grading/language', 'test/course/examples.test.ts'],
+      [...sources, 'src/grading/typecheck', 'test/course/examples.test.ts'],
       async () => {
         const diagnose = await openTypeCheck();
         for (const path of Object.keys(files)) expect(diagnose(files, path), path).toEqual([]);
@@ -43,7 +43,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
     ));
 
   it.runIf(task)('has a task that the right line solves, and no other', () =>
-    proven(`task-of-${sources[0]}`, [lesson, ...sources, 'src/grading/language', ...runner], async () => {
+    proven(`task-of-${sources[0]}`, [lesson, ...sources, 'src/grading/typecheck', ...runner], async () => {
       const { file, change, prints, answer, wrong } = task!;
       const changed = (line: string) => ({
         ...files,

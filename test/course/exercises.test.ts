@@ -11,21 +11,21 @@ import {
   readCatalogue,
   readSolution,
   readStub,
-} from '../../src/grading/terminal/catalogue.ts';
-import { gradeAnswers, type Graded } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
-import { partFiles } from '../../src/grading/verdict/parts.ts';
+} from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers, type Graded } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import { partFiles } from '../../src/grading/verdict/dependencies.ts';
 import { exportedNames } from '../../src/grading/verdict/precheck.ts';
 import { editorPath, isScenario, solutionFile } from '../../src/grading/verdict/answer-file.ts';
 import { stagesOf } from '../../src/grading/verdict/hint.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
-import { openTypeCheck } from '../../src/grading/terminal/checker.ts';
-import { parseModule, stripTypes } from '../../src/grading/program/compile.ts';
-import { taskOf } from '../../src/grading/terminal/task.ts';
+import { openTypeCheck } from '../../src/grading/cli/checker.ts';
+import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
+import { taskOf } from '../../src/grading/cli/task.ts';
 import { partsOfTask, testsOfPoints } from '../../src/workbook/course/task.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { readMistakes, readVariants } from '../../src/grading/terminal/changed-answers.ts';
+import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 
 /** The requirements for every exercise. Each failure says what to do. */
 const ids = exerciseIds(root);

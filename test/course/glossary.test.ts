@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 const contributing = readText(`${root}/CONTRIBUTING.md`);
 const words = [...contributing.matchAll(/^\| \[`(\w+)`\]\((.+?)\)/gm)].map(([, word, path]) => ({

@@ -1,4 +1,4 @@
-import { buildCache } from '../../src/grading/terminal/build-cache.ts';
+import { buildCache } from '../../src/grading/cli/build-cache.ts';
 import { hashRuns } from './hash-runs.ts';
 import { loadSystem, type ScenarioFile } from './scenarios.ts';
 

@@ -1,7 +1,7 @@
 import { hunts, isSolved, judge, type Hunt } from '../../src/systems/raft/hunts/index.ts';
 import { fewestServers, serversOf } from '../../src/systems/raft/setup.ts';
-import { readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, seededRandom, type Random } from '../../src/sim/index.ts';
 
 export const solutionOf = ({ name }: Hunt): string => readSolution(`hunts/${name}`, root);

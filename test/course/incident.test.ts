@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { lessonFiles } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { nights } from '../../src/systems/incident/index.ts';
 import { live } from '../../src/systems/incident/simulate.ts';
 import { decisions, roles, type Cause, type Decision } from '../../src/systems/incident/incident.ts';

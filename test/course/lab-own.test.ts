@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { collectAnswers, type Answers } from '../../src/workbook/answers/answers.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';
 import type { NoRun, Run } from '../../src/workbook/lab/engine.ts';

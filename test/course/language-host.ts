@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
-import { createLanguage, type Language, type LanguageWorker } from '../../src/grading/language/language.ts';
-import type { WorkerMessage } from '../../src/grading/language/protocol.ts';
+import { createLanguage, type Language, type LanguageWorker } from '../../src/grading/typecheck/language.ts';
+import type { WorkerMessage } from '../../src/grading/typecheck/protocol.ts';
 import { buildLanguageWorker } from '../../src/plugins/language.ts';
 
 /** The page's own language worker, the same script that the site serves, in a Node worker thread. */

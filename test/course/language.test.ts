@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { exerciseIds, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { exerciseIds, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { editorPath, isScenario } from '../../src/grading/verdict/answer-file.ts';
-import type { Language } from '../../src/grading/language/language.ts';
-import { createChecker } from '../../src/grading/language/checker.ts';
-import { readLibrary } from '../../src/grading/terminal/library.ts';
-import { answer, type Kind, type Questions } from '../../src/grading/language/protocol.ts';
+import type { Language } from '../../src/grading/typecheck/language.ts';
+import { createChecker } from '../../src/grading/typecheck/checker.ts';
+import { readLibrary } from '../../src/grading/cli/library.ts';
+import { answer, type Kind, type Questions } from '../../src/grading/typecheck/protocol.ts';
 import type { Files } from '../../src/grading/sandbox/runner.ts';
 import { exportedNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
 import packageJson from '../../package.json' with { type: 'json' };
@@ -31,7 +31,7 @@ const same = async <K extends Kind>(ask: K, question: Questions[K]) =>
 
 /** Everything in the worker, apart from the packages. */
 const language = [
-  'src/grading/language',
+  'src/grading/typecheck',
   'src/plugins/language.ts',
   'test/course/language.test.ts',
   ...Object.keys(packageJson.imports).filter((name) => name.startsWith('#course/')),

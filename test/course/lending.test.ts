@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { exerciseIds, partsOf, readAbout, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import type { Parts } from '../../src/grading/verdict/parts.ts';
+import { exerciseIds, partsOf, readAbout, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import type { Parts } from '../../src/grading/verdict/dependencies.ts';
 import { lending, lendingCases } from './lending.ts';
 
 const course = `${root}/test/course/fixture`;

@@ -1,4 +1,4 @@
-import type { Parts } from '../../src/grading/verdict/parts.ts';
+import type { Parts } from '../../src/grading/verdict/dependencies.ts';
 import type { Lent } from '../../src/grading/verdict/verdict.ts';
 
 /** An exercise that lends: its answer imports a price, which imports a rate. */

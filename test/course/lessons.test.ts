@@ -3,9 +3,9 @@ import { dirname, join } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
-import { frontMatterIn, lessonFiles, readAbout, readStub } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { frontMatterIn, lessonFiles, readAbout, readStub } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 const read = (file: string) => readText(`${root}/${file}`);
 const pages = lessonFiles(root);

@@ -16,7 +16,7 @@ import { actionsIn, scenarioOf, traceOf, type Fault } from '../../src/figures/di
 import { snapshotAt } from '../../src/figures/diagram/snapshot.ts';
 import { stepsOf, withAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { framesOf } from '../../src/figures/trace-index.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 
 /** The texts in a box, or on a link such as `n1>n2`. */
 function textsAt({ boxes, messages }: Frame, place: string): readonly string[] {

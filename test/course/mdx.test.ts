@@ -2,10 +2,10 @@ import { compile } from '@mdx-js/mdx';
 import type { Node } from 'unist';
 import { visit } from 'unist-util-visit';
 import { describe, expect, it } from 'vitest';
-import { lessonFiles } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import remarkAnswers from '../../src/plugins/remark-answers.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 /**
  * Problems that would otherwise end the build of the site minutes later, with a stack trace and without the line. One

@@ -1,8 +1,8 @@
 import ts from 'typescript';
-import { exerciseIds, filesOf } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { exerciseIds, filesOf } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
-import { options } from '../../src/grading/language/options.ts';
+import { options } from '../../src/grading/typecheck/options.ts';
 
 /** A solution with one small fault. */
 export interface Mutant {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exerciseIds, partsOf, readAbout, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { exerciseIds, partsOf, readAbout, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
 import { drawFailure } from '../../src/figures/failed-call.ts';
 import { firstCase } from '../../src/workbook/answers/case.ts';

@@ -1,6 +1,6 @@
 import type { Exports, AnswerSystem } from '../../src/systems/harness/exercise-system.ts';
-import { readSolution, readStub } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { WorldError } from '../../src/sim/index.ts';
 import { exportsOf, firstFaultsOf, tryOut } from './own.ts';
 

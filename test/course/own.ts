@@ -1,10 +1,10 @@
 import { pathToFileURL } from 'node:url';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { Exports, FaultSwitch, AnswerSystem } from '../../src/systems/harness/exercise-system.ts';
-import { readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { systemWith } from '../../src/systems/harness/index.ts';
-import { compile, wrapModule } from '../../src/grading/program/compile.ts';
+import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
 
 /** Evaluates the text of an answer, as the page does. The answers that it imports are the reference solutions. */

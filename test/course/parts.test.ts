@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { partsOf, readSolution, readStub } from '../../src/grading/terminal/catalogue.ts';
-import { readVariants } from '../../src/grading/terminal/changed-answers.ts';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { partsOf, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 
 /** An answer may import answers to other exercises: here, the comparison of two logs. */

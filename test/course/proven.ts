@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { relative } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { buildCache } from '../../src/grading/terminal/build-cache.ts';
-import { fingerprint } from '../../src/grading/terminal/fingerprint.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { buildCache } from '../../src/grading/cli/build-cache.ts';
+import { fingerprint } from '../../src/grading/cli/fingerprint.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 
 declare module 'vitest' {
   interface TaskMeta {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { partsOf, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { storyOf } from '../../src/grading/verdict/story.ts';
+import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { storyOf } from '../../src/grading/verdict/explain-failure.ts';
 
 const log = 'sorted(it.log, "term")';
 const logOfTerm = `${log} && (it.log ?? []).every(({ term }) => !(term > it.currentTerm))`;

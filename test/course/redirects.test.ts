@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { exerciseIds, lessonFiles } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { exerciseIds, lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { exercisePath, lessonPath } from '../../src/workbook/course/catalogue.ts';
 import { redirects } from '../../src/workbook/course/renamed.ts';
 import publishedPages from './published-pages.json' with { type: 'json' };

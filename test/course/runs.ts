@@ -1,7 +1,7 @@
 import { runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
-import { readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { runText } from '../../src/systems/registry.ts';
 import type { Time, Trace } from '../../src/sim/index.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenario, printScenario, runScenario, tellRun } from '../../src/sim/index.ts';
 import { loadSystem, readScenarios } from './scenarios.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 describe.each(readScenarios())('$path', (file) => {
   it('gives the run in the transcript beside it', async () => {

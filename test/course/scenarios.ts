@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { filesUnder } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, type System } from '../../src/sim/index.ts';
 import { systemIn, type SystemModule } from './system-in.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 export interface ScenarioFile {
   /** From the root. */

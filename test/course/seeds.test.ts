@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
 
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';

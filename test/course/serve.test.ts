@@ -14,7 +14,7 @@ import { text } from 'node:stream/consumers';
 import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveFolder, type Served } from '../../scripts/serve-folder.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { keepOneAddress } from '../../src/plugins/one-address.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-serve-'));

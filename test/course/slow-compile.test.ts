@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { compileTimedOut } from '../../src/grading/sandbox/slow-compile.ts';
-import { openTypeCheck } from '../../src/grading/terminal/checker.ts';
+import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { limits } from '../../src/grading/verdict/limits.ts';
 import { compileAnswer } from '../../src/labs/compile.ts';
 

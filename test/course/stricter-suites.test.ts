@@ -2,11 +2,11 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { readAbout, readStub } from '../../src/grading/terminal/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readAbout, readStub } from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { editorPath } from '../../src/grading/verdict/answer-file.ts';
-import { scoreboard } from '../../src/grading/verdict/scoreboard.ts';
+import { scoreboard } from '../../src/grading/cli/reporter.ts';
 import { concludeVerdict, staysSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
 import { nameOfText } from '../../src/workbook/journal/graded.ts';
 import { createJournal } from '../../src/workbook/journal/journal.ts';

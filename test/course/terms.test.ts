@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessons, termFinder, withGlossary } from '../../src/plugins/glossary.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 const find = termFinder(glossary);
 const lessons = readLessons().map(({ name, file }) => ({ name, file, text: wordsOf(file) }));

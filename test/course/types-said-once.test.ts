@@ -1,8 +1,8 @@
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { filesUnder } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 /** Types of src that have the fields of a solution's type and mean something else, and the difference. */
 const different: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
 import { placesOf } from '../../src/demos/seeds.ts';
-import { lessonFiles } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import { expectTidy, widths } from './axe.ts';
 import { newReader, often, ownBrowser } from './browser.ts';
 import { site, taken } from './learner.ts';

@@ -2,7 +2,7 @@
 import { build } from 'esbuild';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { hashesInNode, seedsOfEach } from '../course/hash-cache.ts';
 import { readScenarios, scenariosModule } from '../course/scenarios.ts';
 import { launch } from './browser.ts';

@@ -6,13 +6,13 @@ import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { traceOf } from '../../src/labs/record.ts';
 import type { LabReport } from '../../src/labs/report.ts';
-import { filesUnder, readCatalogue } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { filesUnder, readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { overflow, seriousViolations } from './axe.ts';
 import { often, ownBrowser } from './browser.ts';
 import { editorOf, phone, site, type, workbench } from './learner.ts';
 import { exercisePath } from './paths.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 const { id } = readCatalogue(root).flatMap((chapter) => chapter.exercises)[0]!;
 const stub = readText(`${root}/exercises/${id}.ts`);

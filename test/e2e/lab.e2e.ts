@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { readStub } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readStub } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { createJournal } from '../../src/workbook/journal/journal.ts';
 import { createProgress } from '../../src/workbook/journal/progress.ts';
 import { memoryStorage } from '../../src/workbook/journal/storage.ts';

@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { readCatalogue } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { coreLessons } from '../../src/workbook/course/core.ts';
 import { newReader, ownBrowser } from './browser.ts';
 import { site, taken } from './learner.ts';

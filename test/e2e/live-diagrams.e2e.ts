@@ -1,10 +1,10 @@
 import type { Locator } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { diagrams } from '../../src/diagrams/index.ts';
-import { lessonFiles, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { lessonFiles, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import { createJournal } from '../../src/workbook/journal/journal.ts';
 import { createProgress } from '../../src/workbook/journal/progress.ts';
 import { memoryStorage } from '../../src/workbook/journal/storage.ts';

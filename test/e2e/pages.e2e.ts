@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { filesUnder } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { redirects } from '../../src/workbook/course/renamed.ts';
 import { overflow, seriousViolations, themes, turn } from './axe.ts';
 import { newReader, often, ownBrowser } from './browser.ts';

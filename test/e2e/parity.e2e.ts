@@ -2,7 +2,7 @@
 import { createServer, type Server } from 'node:http';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { courseModules } from '../../src/grading/program/course-modules.ts';
+import { courseModules } from '../../src/grading/compiler/course-modules.ts';
 import {
   exerciseIds,
   filesOf,
@@ -10,12 +10,12 @@ import {
   partsOf,
   readSolution,
   readStub,
-} from '../../src/grading/terminal/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/terminal/grade.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readSuite } from '../../src/grading/terminal/suite.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
-import type { Parts } from '../../src/grading/verdict/parts.ts';
+} from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readSuite } from '../../src/grading/cli/suite.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import type { Parts } from '../../src/grading/verdict/dependencies.ts';
 import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
 import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
 import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
@@ -24,7 +24,7 @@ import { buildLanguageWorker } from '../../src/plugins/language.ts';
 import { buildCourseModule, buildRuntime } from '../../src/plugins/runtime.ts';
 import { badInputs } from '../course/bad-input.ts';
 import { lending, lendingCases } from '../course/lending.ts';
-import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
 import { launch } from './browser.ts';
 import { openWebKit, type AnyPage } from './webkit.ts';
 
@@ -51,8 +51,8 @@ beforeAll(async () => {
       contents: `
         import { editorPath, isScenario } from './src/grading/verdict/answer-file.ts';
         import { joinTypes } from './src/grading/verdict/type-problems.ts';
-        import { partFiles } from './src/grading/verdict/parts.ts';
-        import { createLanguage } from './src/grading/language/language.ts';
+        import { partFiles } from './src/grading/verdict/dependencies.ts';
+        import { createLanguage } from './src/grading/typecheck/language.ts';
         import { createRunner } from './src/grading/sandbox/create-runner.ts';
         import { gradeWithParts } from './src/workbook/answers/grade-with-parts.ts';
         const parts = ${JSON.stringify({ frame, compiler, core, full })};

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
-import { readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readMistakes, readVariants } from '../../src/grading/terminal/changed-answers.ts';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { ownBrowser } from './browser.ts';
 import { editorOf, openPage, site, type, workbench } from './learner.ts';
 import { exercisePath } from './paths.ts';

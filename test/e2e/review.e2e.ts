@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readDecks } from '../../src/workbook/review/read-cards.ts';
 import { hashOf } from '../../src/workbook/review/card.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { seriousViolations } from './axe.ts';
 import { newReader, ownBrowser } from './browser.ts';
 import { phone, site } from './learner.ts';

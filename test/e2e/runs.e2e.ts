@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { sentenceOf } from '../../src/figures/describe-event.ts';
 import { framesOf } from '../../src/figures/trace-index.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import type { Trace } from '../../src/sim/trace/trace.ts';
 import { readExamples } from '../course/examples.ts';

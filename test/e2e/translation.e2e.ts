@@ -1,7 +1,7 @@
 import { build } from 'esbuild';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../src/grading/terminal/root.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { often, ownBrowser } from './browser.ts';
 import { editorOf, openPage, taken, workbench } from './learner.ts';
 import { exercisePath } from './paths.ts';

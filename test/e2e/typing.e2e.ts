@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
-import { readCatalogue } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import { often, ownBrowser } from './browser.ts';
 import { editorOf, openPage, phone, site, taken, type, workbench } from './learner.ts';

@@ -5,15 +5,15 @@ import type { BrowserContext, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { serveFolder, type Served } from '../../scripts/serve-folder.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
-import { filesUnder, readCatalogue, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { filesUnder, readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { writeServiceWorker } from '../../src/plugins/offline.ts';
 import { anchorOf } from '../../src/workbook/course/catalogue.ts';
 import type { Place } from '../../src/workbook/course/search.ts';
 import { often, onePage, ownBrowser, touchEachPage } from './browser.ts';
 import { editorOf, openPage, press, site, taken, type, workbench } from './learner.ts';
 import { exercisePath, lessonPath } from './paths.ts';
-import { readText } from '../../src/grading/terminal/text.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
 
 const browser = await ownBrowser();
 

@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { readCatalogue, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
-import { readMistakes } from '../../src/grading/terminal/changed-answers.ts';
+import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
 import { expectTidy } from './axe.ts';
 import { newReader, often, ownBrowser } from './browser.ts';
 import { editorOf, openPage, phone, press, site, taken, type, workbench } from './learner.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { partsOf, readSolution } from '../../src/grading/terminal/catalogue.ts';
-import { root } from '../../src/grading/terminal/root.ts';
+import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
 import { concludeVerdict } from '../../src/grading/verdict/verdict.ts';
 import { bankExercise } from '../../src/workbook/answers/bank-run.ts';
 import { journalPrefix } from '../../src/workbook/journal/journal.ts';

@@ -1,6 +1,6 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
-import { language } from '../../grading/language/client.ts';
+import { language } from '../../grading/typecheck/client.ts';
 import { offers } from './offers.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 import { drawType } from './typeTips.ts';

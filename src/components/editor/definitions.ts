@@ -1,6 +1,6 @@
 import { EditorSelection, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
-import { language } from '../../grading/language/client.ts';
+import { language } from '../../grading/typecheck/client.ts';
 import { say } from './say.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 

@@ -2,7 +2,7 @@ import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { TypeProblem } from '../../grading/verdict/type-problems.ts';
-import { language } from '../../grading/language/client.ts';
+import { language } from '../../grading/typecheck/client.ts';
 import { foundIn, problems } from './problems.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 

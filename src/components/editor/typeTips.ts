@@ -9,8 +9,8 @@ import {
   type EditorView,
   type Tooltip,
 } from '@codemirror/view';
-import type { Hover } from '../../grading/language/checker.ts';
-import { language } from '../../grading/language/client.ts';
+import type { Hover } from '../../grading/typecheck/checker.ts';
+import { language } from '../../grading/typecheck/client.ts';
 import { say } from './say.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 

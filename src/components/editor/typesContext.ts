@@ -1,5 +1,5 @@
 import type { EditorView } from '@codemirror/view';
-import type { Answers } from '../../grading/language/protocol.ts';
+import type { Answers } from '../../grading/typecheck/protocol.ts';
 import type { Files } from '../../grading/sandbox/runner.ts';
 
 /** The type checker's result for the files, or why there is none. */

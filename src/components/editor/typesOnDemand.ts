@@ -12,7 +12,7 @@ const loading: { types?: Promise<Help>; scenario?: Promise<Help> } = {};
 const load: Readonly<Record<keyof typeof loading, () => Promise<Help>>> = {
   types() {
     // Fetch the worker's script while the editor's part loads.
-    void import(/* webpackChunkName: "lockstep-language" */ '../../grading/language/client.ts').then(
+    void import(/* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/client.ts').then(
       ({ language }) => language.warmUp(),
       () => {},
     );

@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
-import { lentInWords } from '../../grading/verdict/lend.ts';
+import { lentInWords } from '../../grading/verdict/reference-fallback.ts';
 import type { Lent, TestVerdict } from '../../grading/verdict/verdict.ts';
 import { bankExercise } from '../../workbook/answers/bank-run.ts';
 import type { ExerciseFiles } from '../../workbook/answers/load-exercise.ts';

@@ -1,9 +1,9 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
 import { drawFailure } from '../../figures/failed-call.ts';
-import { storyOf } from '../../grading/verdict/story.ts';
+import { storyOf } from '../../grading/verdict/explain-failure.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
-import { leadingOn } from '../../grading/verdict/wording.ts';
+import { leadingOn } from '../../grading/verdict/messages.ts';
 import type { Case } from '../../workbook/answers/case.ts';
 import type { Blank } from '../../workbook/course/blanks.ts';
 import { Button } from '../ui/Button.tsx';

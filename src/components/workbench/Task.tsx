@@ -1,6 +1,6 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
-import { stateInWords } from '../../grading/verdict/wording.ts';
+import { stateInWords } from '../../grading/verdict/messages.ts';
 import type { ExerciseSource } from '../../workbook/answers/sources.ts';
 import { partsOfTask } from '../../workbook/course/task.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';

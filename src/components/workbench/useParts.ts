@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import { partFiles, type Parts } from '../../grading/verdict/parts.ts';
+import { partFiles, type Parts } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId, Lent } from '../../grading/verdict/verdict.ts';
 import type { Files } from '../../grading/sandbox/runner.ts';
 import { loadExercise } from '../../workbook/answers/load-exercise.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { scenarioOf, type AnswerSystem } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { stageName } from '../../grading/verdict/stage-link.ts';
+import { stageName } from '../../grading/verdict/run-link.ts';
 import type { Answers } from '../../workbook/answers/answers.ts';
 import { readStageHash, type SharedStage } from '../../workbook/answers/stage-link.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { root } from '../../grading/terminal/root.ts';
-import { readText } from '../../grading/terminal/text.ts';
+import { root } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
 import { runText } from '../../systems/registry.ts';
 import { framesOf } from '../trace-index.ts';
 import { storyOf } from './view-model.ts';

@@ -1,7 +1,7 @@
 import frame from '@generated/lockstep-runtime/default/frame.late.json';
 import { createRunner } from './create-runner.ts';
 import { markRunning } from './unfinished-runs.ts';
-import type { ProgramModule } from '../program/program.ts';
+import type { ProgramModule } from '../compiler/program.ts';
 
 /**
  * The page runs and grades code through this module. src/plugins/runtime.ts builds the scripts, which load when they

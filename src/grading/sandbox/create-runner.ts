@@ -1,9 +1,9 @@
-import { courseModules, courseModulesIn, type CourseModule } from '../program/course-modules.ts';
-import { conclude, killed } from '../verdict/conclude.ts';
-import { printedEntry, type Ending, type JournalEntry } from '../verdict/journal.ts';
+import { courseModules, courseModulesIn, type CourseModule } from '../compiler/course-modules.ts';
+import { conclude, killed } from '../verdict/build-verdict.ts';
+import { printedEntry, type Ending, type JournalEntry } from '../verdict/test-events.ts';
 import { limits } from '../verdict/limits.ts';
 import { concludeVerdict, type Verdict } from '../verdict/verdict.ts';
-import type { ProgramModule } from '../program/program.ts';
+import type { ProgramModule } from '../compiler/program.ts';
 import type { FrameCommand, FrameMessage, Job, Order, RuntimeKind, RuntimePart } from './protocol.ts';
 import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner.ts';
 import { createFrame, findFrame, frameLoaded } from './frame-element.ts';

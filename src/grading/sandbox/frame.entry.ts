@@ -1,4 +1,4 @@
-import { startFrame } from './frame.ts';
+import { startFrame } from './iframe-host.ts';
 import type { Limits } from './protocol.ts';
 
 // The policy of the frame forbids every connection but these.

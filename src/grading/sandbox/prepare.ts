@@ -8,11 +8,11 @@ import {
   unfinishedPath,
   type Imports,
   type Parts,
-} from '../verdict/parts.ts';
+} from '../verdict/dependencies.ts';
 import { answerModules, contractOf, precheck, type Contract } from '../verdict/precheck.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
-import type { CompileError } from '../program/compile.ts';
-import { compileModule, compileProgram, type Program, type ProgramModule } from '../program/program.ts';
+import type { CompileError } from '../compiler/compile.ts';
+import { compileModule, compileProgram, type Program, type ProgramModule } from '../compiler/program.ts';
 import type { Job, Order, WorkerMessage } from './protocol.ts';
 import type { CompiledSuite, GradeRequest } from './runner.ts';
 

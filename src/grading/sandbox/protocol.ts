@@ -1,8 +1,8 @@
 import type { limits } from '../verdict/limits.ts';
-import type { JournalEntry } from '../verdict/journal.ts';
+import type { JournalEntry } from '../verdict/test-events.ts';
 import type { ExerciseId, Failure } from '../verdict/verdict.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import type { Program } from '../program/program.ts';
+import type { Program } from '../compiler/program.ts';
 import type { ConsoleEntry, Files, GradeRequest } from './runner.ts';
 
 /** A request from the page. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { traceVersion, type Trace } from '../../sim/trace/trace.ts';
-import type { JournalEntry } from '../verdict/journal.ts';
+import type { JournalEntry } from '../verdict/test-events.ts';
 import type { FrameMessage } from './protocol.ts';
 import { readMessage } from './read-message.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { readTrace } from '../../sim/trace/read.ts';
 import { createScale } from '../../lib/data/estimate-size.ts';
-import type { Plain } from '../verdict/plain.ts';
+import type { Plain } from '../verdict/serialize-value.ts';
 import type { Failure } from '../verdict/verdict.ts';
 import { truncate } from './limit-output.ts';
 import type { FrameMessage } from './protocol.ts';

@@ -1,6 +1,6 @@
-import type { Parts } from '../verdict/parts.ts';
+import type { Parts } from '../verdict/dependencies.ts';
 import type { Contract } from '../verdict/precheck.ts';
-import type { Files, Program, ProgramModule } from '../program/program.ts';
+import type { Files, Program, ProgramModule } from '../compiler/program.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { ExerciseId, Failure, Verdict } from '../verdict/verdict.ts';
 

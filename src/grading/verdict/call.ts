@@ -1,5 +1,5 @@
-import { isList, isRecord, standIn, type Plain } from './plain.ts';
-import { placeInWords, type Step } from './place.ts';
+import { isList, isRecord, standIn, type Plain } from './serialize-value.ts';
+import { placeInWords, type Step } from './value-path.ts';
 import type { Argument, Call } from './verdict.ts';
 import type { Difference } from './verdict.ts';
 

@@ -1,6 +1,6 @@
 import { equals, iterableEquality, subsetEquality } from '@vitest/expect';
-import { showBriefly } from '../program/print.ts';
-import { placeInWords, type Step } from './place.ts';
+import { showBriefly } from '../compiler/print.ts';
+import { placeInWords, type Step } from './value-path.ts';
 import type { Difference } from './verdict.ts';
 
 /** More would hide the first one. */

@@ -1,4 +1,4 @@
-import type { Blame } from './recorder.ts';
+import type { Blame } from '../differential/call-recorder.ts';
 
 /** The line from which a wrong answer came, or the field of it at `at`, such as `voter.votedFor`. */
 export function lineOfAnswer(

@@ -1,11 +1,11 @@
 import type { Program } from 'acorn';
 import { listed } from '../../lib/text/format-list.ts';
 import { nearest } from '../../lib/text/did-you-mean.ts';
-import { asCompileError, parseModule, stripTypes } from '../program/compile.ts';
-import { courseModules } from '../program/course-modules.ts';
-import { exportedNames, nameOf } from '../program/tree.ts';
+import { asCompileError, parseModule, stripTypes } from '../compiler/compile.ts';
+import { courseModules } from '../compiler/course-modules.ts';
+import { exportedNames, nameOf } from '../compiler/ast.ts';
 import { answerPath, isScenario } from './answer-file.ts';
-import { partOf, type Imports, type Parts } from './parts.ts';
+import { partOf, type Imports, type Parts } from './dependencies.ts';
 import type { ExerciseId, Failure } from './verdict.ts';
 
 export { exportedNames };

@@ -1,7 +1,7 @@
 import { afterEach, expect, inject, it, type TestContext } from 'vitest';
 import { unfinished } from './unfinished.ts';
 
-export type { Play } from './game.ts';
+export type { Play } from '../differential/stateful-test.ts';
 
 /**
  * Skips whole runs while a test of a single step fails, because they would teach nothing more. While a step is still
@@ -96,4 +96,4 @@ export function unnamedIn<Value extends string | number>(
 export const alone = (exercise: string, seed: number): string =>
   `To run only this seed: npm test -- ${exercise} --seed ${seed}`;
 
-export { runLink } from './stage-link.ts';
+export { runLink } from './run-link.ts';

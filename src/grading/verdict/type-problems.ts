@@ -1,4 +1,4 @@
-import { codeFrame } from '../program/code-frame.ts';
+import { codeFrame } from '../compiler/code-frame.ts';
 import { concludeVerdict, type Failure, type Verdict } from './verdict.ts';
 
 /** A problem that TypeScript finds in a file. Lines and columns are 1-based; the end is exclusive. */

@@ -1,4 +1,4 @@
-import type { Plain } from './plain.ts';
+import type { Plain } from './serialize-value.ts';
 
 /** The result of grading one answer to one exercise. Plain data, the same in the page and on the command line. */
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { partsOf, readSolution } from '../../grading/terminal/catalogue.ts';
-import { root } from '../../grading/terminal/root.ts';
+import { partsOf, readSolution } from '../../grading/cli/catalogue.ts';
+import { root } from '../../lib/node/repo-root.ts';
 import { withAnswer, type CompiledAnswer } from '../answer.ts';
 import { auditBank } from '../choose-task.ts';
 import { compileAnswer } from '../compile.ts';

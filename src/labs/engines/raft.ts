@@ -2,7 +2,7 @@
  * The embedded default: three servers of the course’s own Raft, or of the learner’s, in processes of their own. There is
  * nothing to install.
  */
-import { say } from '../../grading/terminal/terminal.ts';
+import { say } from '../../lib/node/terminal.ts';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
 import { openClient } from '../raft/client.ts';
 import { openLink } from '../raft/network.ts';

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { helpOf, readArguments } from '../../grading/terminal/arguments.ts';
-import { columns, say, sayNow, warn } from '../../grading/terminal/terminal.ts';
+import { helpOf, readArguments } from '../../lib/node/arguments.ts';
+import { columns, say, sayNow, warn } from '../../lib/node/terminal.ts';
 import { experiments } from './experiments.ts';
 import { templates } from './files.ts';
 import { describeService, type Question } from './questions.ts';

@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { expect, it, vi } from 'vitest';
-import { root } from '../../grading/terminal/root.ts';
+import { root } from '../../lib/node/repo-root.ts';
 import { until } from '../wait.ts';
 import { openBack, reach } from './back.ts';
 import { connectionsOf, readLsof } from './connections.ts';

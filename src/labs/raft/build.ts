@@ -2,9 +2,9 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { build } from 'esbuild';
 import * as v from 'valibot';
-import { printable } from '../../grading/verdict/printable.ts';
-import { root } from '../../grading/terminal/root.ts';
-import { readText } from '../../grading/terminal/text.ts';
+import { printable } from '../../lib/text/escape-control.ts';
+import { root } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
 import { expected, Unfinished, withAnswer, type CompiledAnswer } from '../answer.ts';
 import { compileWithParts } from '../compile.ts';
 

@@ -1,5 +1,5 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import { frameOf, NoFrame, readFrames } from '../../grading/sandbox/process/frames.ts';
+import { frameOf, NoFrame, readFrames } from '../../grading/sandbox/process/framing.ts';
 
 /** One end of a connection. */
 export interface Connection {

@@ -3,7 +3,7 @@ import type { Difference, ExerciseId, Failure } from '../../grading/verdict/verd
 import type { Files, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner.ts';
 import * as v from 'valibot';
 import { changesBetween } from '../../lib/data/diff.ts';
-import { showBriefly } from '../../grading/program/print.ts';
+import { showBriefly } from '../../grading/compiler/print.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 
 /** A learner's current answers, by exercise: one, and those that it imports. */

@@ -1,5 +1,5 @@
 import { answerSystemOf, usualOf } from '../../systems/harness/index.ts';
-import { runLink } from '../../grading/verdict/stage-link.ts';
+import { runLink } from '../../grading/verdict/run-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { Answers, RunProgram } from './answers.ts';
 import { startAnswer, type AnswerRuns } from './run.ts';

@@ -1,5 +1,5 @@
 import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
-import { differenceInNote } from '../../grading/verdict/wording.ts';
+import { differenceInNote } from '../../grading/verdict/messages.ts';
 import type { WrongPlace } from './answers.ts';
 import type { Case } from './case.ts';
 import type { Shown, Tried } from './perform.ts';

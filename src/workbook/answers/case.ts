@@ -1,7 +1,7 @@
-import { headlineOf } from '../../grading/verdict/story.ts';
+import { headlineOf } from '../../grading/verdict/explain-failure.ts';
 import { isTypeError } from '../../grading/verdict/type-problems.ts';
 import type { Failure, TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { differenceInNote } from '../../grading/verdict/wording.ts';
+import { differenceInNote } from '../../grading/verdict/messages.ts';
 import type { Blank } from '../course/blanks.ts';
 
 /**

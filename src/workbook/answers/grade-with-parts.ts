@@ -1,5 +1,5 @@
-import { lendParts, troubleIn, withLent, type Lending } from '../../grading/verdict/lend.ts';
-import type { Parts } from '../../grading/verdict/parts.ts';
+import { lendParts, troubleIn, withLent, type Lending } from '../../grading/verdict/reference-fallback.ts';
+import type { Parts } from '../../grading/verdict/dependencies.ts';
 import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
 import { isFinal, type ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';

@@ -1,5 +1,5 @@
 import { editorPath, isScenario } from '../../grading/verdict/answer-file.ts';
-import { partFiles, type Parts } from '../../grading/verdict/parts.ts';
+import { partFiles, type Parts } from '../../grading/verdict/dependencies.ts';
 import { joinTypes, type TypedVerdict, type TypeProblem } from '../../grading/verdict/type-problems.ts';
 import * as client from '../../grading/sandbox/client.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';
@@ -30,7 +30,7 @@ export const pageGrader = (grade: Grader['grade'] = gradeWithTypes): Grader => (
 
 async function typeProblems(path: string, answer: string, parts: Parts): Promise<readonly TypeProblem[]> {
   const { language } = await import(
-    /* webpackChunkName: "lockstep-language" */ '../../grading/language/client.ts'
+    /* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/client.ts'
   ).catch(() => {
     throw new Error('The type checker could not be loaded. Check your connection.');
   });

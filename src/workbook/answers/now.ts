@@ -1,4 +1,4 @@
-import type { Lending } from '../../grading/verdict/lend.ts';
+import type { Lending } from '../../grading/verdict/reference-fallback.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { Answers } from './answers.ts';
 import { lendInPage } from './grade-with-parts.ts';

@@ -1,6 +1,6 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { ExampleTask } from '../../grading/terminal/catalogue.ts';
-import type { Program } from '../../grading/program/program.ts';
+import type { ExampleTask } from '../../grading/cli/catalogue.ts';
+import type { Program } from '../../grading/compiler/program.ts';
 import type { Blank } from '../course/blanks.ts';
 
 /** What the build adds to a lesson's page about the code it shows (src/plugins/remark-lesson-files.ts). */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runLink, stageName } from '../../grading/verdict/stage-link.ts';
+import { runLink, stageName } from '../../grading/verdict/run-link.ts';
 import { readStageHash } from './stage-link.ts';
 
 it('a link that a test prints opens its run with the reader’s own answer', async () => {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { stageName } from '../../grading/verdict/stage-link.ts';
+import { stageName } from '../../grading/verdict/run-link.ts';
 import type { Answers } from './answers.ts';
 import { recordOf } from '../journal/record-of.ts';
 import { readHash, writeHash, type HashFormat } from '../journal/url-hash.ts';

@@ -1,5 +1,5 @@
 import { editorPath } from '../../grading/verdict/answer-file.ts';
-import type { Parts } from '../../grading/verdict/parts.ts';
+import type { Parts } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { reading } from '../journal/reading.ts';
 import { collectAnswers, type Answers } from './answers.ts';

@@ -1,7 +1,7 @@
 import { changesBetween } from '../../lib/data/diff.ts';
 import { drawCall, type DrawnCall } from '../../figures/failed-call.ts';
-import { showBriefly } from '../../grading/program/print.ts';
-import { createCopier } from '../../grading/verdict/plain.ts';
+import { showBriefly } from '../../grading/compiler/print.ts';
+import { createCopier } from '../../grading/verdict/serialize-value.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { importAnswers, runAnswers, type Answers, type RunProgram, type Told } from './answers.ts';
 

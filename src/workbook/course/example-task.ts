@@ -1,4 +1,4 @@
-import type { ExampleTask } from '../../grading/terminal/catalogue.ts';
+import type { ExampleTask } from '../../grading/cli/catalogue.ts';
 
 /**
  * Finds the line to change in a text, counted from 1, also after the reader has changed it.

@@ -1,4 +1,4 @@
-import { storyOf } from '../../grading/verdict/story.ts';
+import { storyOf } from '../../grading/verdict/explain-failure.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
 

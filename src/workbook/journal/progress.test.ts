@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { storyOf } from '../../grading/verdict/story.ts';
+import { storyOf } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { createJournal } from './journal.ts';
 import { createProgress } from './progress.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { storyOf } from '../../grading/verdict/story.ts';
+import { storyOf } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { leadingOn, troubleInWords, verdictSentence } from '../../grading/verdict/wording.ts';
+import { leadingOn, troubleInWords, verdictSentence } from '../../grading/verdict/messages.ts';
 import { createJournal } from './journal.ts';
 import { drawMap, nextStep, standingInWords } from '../course/map.ts';
 import { createProgress } from './progress.ts';

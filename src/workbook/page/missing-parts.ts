@@ -1,4 +1,4 @@
-import { workerIsMissing } from '../../grading/language/watched.ts';
+import { workerIsMissing } from '../../grading/typecheck/worker-load-error.ts';
 import { offerReload } from './reload-notice.ts';
 import { wasReloaded } from './touch.ts';
 

@@ -1,11 +1,11 @@
-import { readAbout, readSolution, readStub, type About } from '../../grading/terminal/catalogue.ts';
+import { readAbout, readSolution, readStub, type About } from '../../grading/cli/catalogue.ts';
 import {
   isLeftOpen,
   readMistakes,
   readVariants,
   type Mistake,
   type Variant,
-} from '../../grading/terminal/changed-answers.ts';
+} from '../../grading/cli/solution-patches.ts';
 import { stagesOf } from '../../grading/verdict/hint.ts';
 import { withoutMarks } from '../../grading/verdict/stub.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';

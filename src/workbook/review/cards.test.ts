@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { readCatalogue } from '../../grading/terminal/catalogue.ts';
-import { root } from '../../grading/terminal/root.ts';
+import { readCatalogue } from '../../grading/cli/catalogue.ts';
+import { root } from '../../lib/node/repo-root.ts';
 import { blindRules, shareLongest, shareMostLikeCode, shareRight } from './blind.ts';
 import { tooWide } from './candidates.ts';
 import { promisesOf } from './card.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { isScenario } from '../../grading/verdict/answer-file.ts';
-import { filesOf, readCatalogue, readStub, titleOf } from '../../grading/terminal/catalogue.ts';
-import { readMistakes } from '../../grading/terminal/changed-answers.ts';
-import { taskOf } from '../../grading/terminal/task.ts';
+import { filesOf, readCatalogue, readStub, titleOf } from '../../grading/cli/catalogue.ts';
+import { readMistakes } from '../../grading/cli/solution-patches.ts';
+import { taskOf } from '../../grading/cli/task.ts';
 import { lessonPath } from '../course/catalogue.ts';
 import { partsOfTask } from '../course/task.ts';
 import { candidatesOf, type Candidates } from './candidates.ts';

@@ -1,7 +1,7 @@
 import { hasRun, type Hint } from '../../grading/verdict/hint.ts';
-import type { Help } from '../../grading/verdict/scoreboard.ts';
+import type { Help } from '../../grading/cli/reporter.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
-import { readCached, writeCached } from '../../grading/terminal/cache-file.ts';
+import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { hintsShown, nextHint } from '../course/hints.ts';
 
 /**

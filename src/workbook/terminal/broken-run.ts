@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { answerSystemOf } from '../../systems/harness/index.ts';
-import { filesOf, readStub } from '../../grading/terminal/catalogue.ts';
-import { readText } from '../../grading/terminal/text.ts';
+import { filesOf, readStub } from '../../grading/cli/catalogue.ts';
+import { readText } from '../../lib/node/read-text.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { collectAnswers, type Answers } from '../answers/answers.ts';
 import { brokenRun } from '../answers/broken-run.ts';

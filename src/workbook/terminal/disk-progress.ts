@@ -1,9 +1,9 @@
 import { existsSync, renameSync, rmSync, statSync } from 'node:fs';
-import { unlessRefused } from '../../grading/terminal/cache-file.ts';
-import { exerciseIds, filesOf, partsOf, readStub } from '../../grading/terminal/catalogue.ts';
-import { refusalInWords } from '../../grading/terminal/refusal.ts';
-import { warn } from '../../grading/terminal/terminal.ts';
-import { readText } from '../../grading/terminal/text.ts';
+import { unlessRefused } from '../../lib/node/cache-file.ts';
+import { exerciseIds, filesOf, partsOf, readStub } from '../../grading/cli/catalogue.ts';
+import { refusalInWords } from '../../lib/node/fs-error.ts';
+import { warn } from '../../lib/node/terminal.ts';
+import { readText } from '../../lib/node/read-text.ts';
 import { editorPath } from '../../grading/verdict/answer-file.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { gradedAfter, hasAccepted, type Graded } from '../journal/graded.ts';

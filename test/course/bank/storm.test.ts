@@ -1,6 +1,6 @@
 import { it } from 'vitest';
-import { partsOf } from '../../../src/grading/terminal/catalogue.ts';
-import { root } from '../../../src/grading/terminal/root.ts';
+import { partsOf } from '../../../src/grading/cli/catalogue.ts';
+import { root } from '../../../src/lib/node/repo-root.ts';
 import { provenOfSeeds } from '../proven.ts';
 import { runStorm, storyOf } from './storms.ts';
 

@@ -5,8 +5,8 @@ import {
   stormInSteps,
   type BankParts,
 } from '../../../src/systems/bank/index.ts';
-import { readSolution } from '../../../src/grading/terminal/catalogue.ts';
-import { root } from '../../../src/grading/terminal/root.ts';
+import { readSolution } from '../../../src/grading/cli/catalogue.ts';
+import { root } from '../../../src/lib/node/repo-root.ts';
 import { atOnce, keptUnless, printScenario, runScenario, tellRun } from '../../../src/sim/index.ts';
 import { exportsOf } from '../own.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { root } from '../../../src/grading/terminal/root.ts';
-import { readText } from '../../../src/grading/terminal/text.ts';
+import { root } from '../../../src/lib/node/repo-root.ts';
+import { readText } from '../../../src/lib/node/read-text.ts';
 import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { clusterFor } from '../../../src/systems/raft/setup.ts';
 import { parseScenario, runScenario, type Judgement } from '../../../src/sim/index.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../../src/grading/terminal/root.ts';
+import { root } from '../../../src/lib/node/repo-root.ts';
 import {
   checkClusterInSteps,
   trialRandom,
@@ -9,7 +9,7 @@ import {
   type AnyServer,
   type NamedTrial,
 } from '../../../src/systems/raft/index.ts';
-import { readMistakes, type Mistake } from '../../../src/grading/terminal/changed-answers.ts';
+import { readMistakes, type Mistake } from '../../../src/grading/cli/solution-patches.ts';
 import { mostEvents } from '../../../src/systems/raft/conformance/failure-message.ts';
 
 /** Clusters with these mistakes keep all invariants under the tested seeds: another test catches each. */

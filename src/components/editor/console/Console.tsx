@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import clsx from 'clsx';
 import type { TypeErrorsInWords } from '../../../grading/verdict/type-problems.ts';
-import { kindInWords } from '../../../grading/verdict/wording.ts';
+import { kindInWords } from '../../../grading/verdict/messages.ts';
 import type { ConsoleEntry, RunEnd } from '../../../grading/sandbox/runner.ts';
 import type { ConsoleState } from '../../../workbook/page/console-rows.ts';
 import { Button } from '../../ui/Button.tsx';

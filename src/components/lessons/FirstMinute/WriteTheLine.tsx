@@ -11,7 +11,7 @@ import { judge, type Game, type Judged } from '../../../puzzles/judge.ts';
 import { bounds } from '../../../puzzles/payment-puzzle.ts';
 import { payments, paysAlways, paysOnce, type Condition, type Message } from '../../../puzzles/payment.ts';
 import { count } from '../../../puzzles/describe-moves.ts';
-import { run } from '../../../grading/sandbox/late-client.ts';
+import { run } from '../../../grading/sandbox/lazy-client.ts';
 import type { Move } from '../../../sim/model-check/global-state.ts';
 import { spaceOf } from '../../../sim/model-check/state-space.ts';
 import { waysOf } from '../../../sim/model-check/count-paths.ts';

@@ -1,8 +1,8 @@
 import { Suspense, useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { isDrawnLine } from '../../../grading/program/drawn.ts';
-import type { ExampleTask } from '../../../grading/terminal/catalogue.ts';
-import { run as runProgram } from '../../../grading/sandbox/late-client.ts';
+import { isDrawnLine } from '../../../grading/compiler/trace-placeholder.ts';
+import type { ExampleTask } from '../../../grading/cli/catalogue.ts';
+import { run as runProgram } from '../../../grading/sandbox/lazy-client.ts';
 import type { Files, RunEvent, RunHandle, RunRequest } from '../../../grading/sandbox/runner.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import {

@@ -1,5 +1,5 @@
 import { pageTurns } from '../../../workbook/lab/engine.ts';
-import { watched } from '../../../grading/language/watched.ts';
+import { watched } from '../../../grading/typecheck/worker-load-error.ts';
 import { architectureNamed, allShops } from '../../../systems/shop/shops.ts';
 import { compare, type Compared, type Inputs } from '../../../workbook/shop/comparison.ts';
 import type { Ask, Told } from '../../../workbook/shop/protocol.ts';

@@ -2,7 +2,7 @@ import Head from '@docusaurus/Head';
 import { useBaseUrlUtils } from '@docusaurus/useBaseUrl';
 import lessons from '@generated/lockstep-exercises/default/lessons.json';
 import type { LessonSummary } from '../../../workbook/course/catalogue.ts';
-import { watched } from '../../../grading/language/watched.ts';
+import { watched } from '../../../grading/typecheck/worker-load-error.ts';
 import { createLives } from '../../../workbook/incident/lives.ts';
 import { IncidentNight } from './IncidentNight.tsx';
 

@@ -1,7 +1,7 @@
-import { courseModules } from '../../program/course-modules.ts';
+import { courseModules } from '../../compiler/course-modules.ts';
 import type { Builtins } from '../worker/modules.ts';
-import { buildCache } from '../../terminal/build-cache.ts';
-import { root } from '../../terminal/root.ts';
+import { buildCache } from '../../cli/build-cache.ts';
+import { root } from '../../../lib/node/repo-root.ts';
 import { openSandbox, type SandboxCode } from './sandbox.ts';
 
 /**

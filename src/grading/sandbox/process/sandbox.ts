@@ -1,6 +1,6 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { frameOf, NoFrame, readFrames } from './frames.ts';
+import { frameOf, NoFrame, readFrames } from './framing.ts';
 
 /**
  * A process that runs code which the learner may have from a stranger. It has no rights: no files, programs, network,

@@ -1,9 +1,9 @@
-import { carryOut } from './carry-out.ts';
+import { carryOut } from './execute.ts';
 import { sandboxCode } from './sandbox-code.ts';
 import { openSandbox } from './sandbox.ts';
-import { withTimeLimit } from '../../terminal/time-limit.ts';
-import { killed } from '../../verdict/conclude.ts';
-import type { Ending } from '../../verdict/journal.ts';
+import { withTimeLimit } from '../../cli/time-limit.ts';
+import { killed } from '../../verdict/build-verdict.ts';
+import type { Ending } from '../../verdict/test-events.ts';
 import { limits } from '../../verdict/limits.ts';
 import { createOutputLimiter } from '../limit-output.ts';
 import { prepare } from '../prepare.ts';

@@ -3,7 +3,7 @@ import { createWorld } from '../../../sim/index.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import { atStart, logger } from '../../../sim/world/testing.ts';
 import { send } from '../../../sim/effects.ts';
-import { isDrawnLine } from '../../program/drawn.ts';
+import { isDrawnLine } from '../../compiler/trace-placeholder.ts';
 import type { ConsoleEntry } from '../runner.ts';
 import { installConsole } from './console.ts';
 

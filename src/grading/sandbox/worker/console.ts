@@ -1,8 +1,8 @@
 import { isTrace, readTrace } from '../../../sim/trace/read.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
-import { drawnLine } from '../../program/drawn.ts';
-import { messageOf, print, show } from '../../program/print.ts';
-import { withPaths } from '../../program/script.ts';
+import { drawnLine } from '../../compiler/trace-placeholder.ts';
+import { messageOf, print, show } from '../../compiler/print.ts';
+import { withPaths } from '../../compiler/script.ts';
 import type { ConsoleEntry } from '../runner.ts';
 
 export interface ConsoleSink {

@@ -1,6 +1,6 @@
-import type { Guard } from '../../program/guard.ts';
-import type { Program } from '../../program/program.ts';
-import { evaluate } from '../../program/script.ts';
+import type { Guard } from '../../compiler/loop-guard.ts';
+import type { Program } from '../../compiler/program.ts';
+import { evaluate } from '../../compiler/script.ts';
 
 export type Exports = Record<string, unknown>;
 

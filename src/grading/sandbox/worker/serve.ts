@@ -1,14 +1,14 @@
 import { readTrace } from '../../../sim/trace/read.ts';
-import { failureFrom } from '../../verdict/conclude.ts';
+import { failureFrom } from '../../verdict/build-verdict.ts';
 import { limits } from '../../verdict/limits.ts';
 import { unfinished } from '../../verdict/unfinished.ts';
-import { codeFrame } from '../../program/code-frame.ts';
-import { confine } from '../../program/confine.ts';
-import { createGuard, type Guard } from '../../program/guard.ts';
+import { codeFrame } from '../../compiler/code-frame.ts';
+import { confine } from '../../compiler/restrict-globals.ts';
+import { createGuard, type Guard } from '../../compiler/loop-guard.ts';
 import type { Order, Port, WorkerFailure, WorkerMessage } from '../protocol.ts';
-import type { Program } from '../../program/program.ts';
-import { asError, asUncaught } from '../../program/thrown.ts';
-import { onUncaught } from '../../program/uncaught.ts';
+import type { Program } from '../../compiler/program.ts';
+import { asError, asUncaught } from '../../compiler/to-error.ts';
+import { onUncaught } from '../../compiler/uncaught.ts';
 import { installConsole } from './console.ts';
 import { asModule, createModules, type Builtins } from './modules.ts';
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { vi } from 'vitest';
-import { root } from '../../../../src/grading/terminal/root.ts';
+import { root } from '../../../../src/lib/node/repo-root.ts';
 import type { MemberState } from '../../../../src/systems/aeron/consensus/state.ts';
 import type { Program, runStorm } from '../storms.ts';
 

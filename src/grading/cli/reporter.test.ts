@@ -1,0 +1,223 @@
+import { expect, it } from 'vitest';
+import { scoreboard, type Paint } from './reporter.ts';
+import { withTypeProblems } from '../verdict/type-problems.ts';
+import { concludeVerdict, staysSolved, type TestVerdict } from '../verdict/verdict.ts';
+
+const plain = (text: string) => text;
+const paint: Paint = { good: plain, bad: plain, doing: plain, quiet: plain, strong: plain };
+const row = (id: string, tests: TestVerdict[]) => ({
+  verdict: concludeVerdict(`state-machines/${id}`, tests),
+  total: tests.length,
+});
+
+it('shows every exercise with its state, what is to do, what is wrong, and what comes next', () => {
+  const text = scoreboard(
+    [
+      {
+        title: 'State machines',
+        exercises: [
+          row('bank-account', [{ name: 'opens', state: 'passed' }]),
+          row('transition-table', [
+            { name: 'steps', state: 'passed' },
+            { name: 'runs', state: 'todo', todo: 'run the inputs' },
+          ]),
+          row('majority-vote', [
+            {
+              name: 'agrees',
+              state: 'failed',
+              failure: {
+                kind: 'wrong',
+                name: 'AssertionError',
+                message: 'reply.term: expected 2, received 1.',
+                differences: [{ at: 'reply.term', expected: '2', received: '1' }],
+                line: 4,
+                frame: '> 4 | return 1;',
+              },
+            },
+          ]),
+        ],
+      },
+    ],
+    paint,
+  );
+  expect(text).toContain('● bank-account             solved       1 of 1');
+  expect(text).toContain('◐ transition-table         in progress  1 of 2\n      to do: run the inputs');
+  expect(text).toContain(
+    '✗ agrees\n        wrong: Expected `reply.term` to be `2`, but received `1`.\n        exercises/state-machines/majority-vote.ts:4',
+  );
+  expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/transition-table.ts');
+});
+
+it('names a type error, with its place, before the results of the tests', () => {
+  const problem = { line: 4, column: 7, endLine: 4, endColumn: 8, code: 2322, severity: 'error' } as const;
+  const verdict = withTypeProblems(
+    concludeVerdict('state-machines/majority-vote', [{ name: 'agrees', state: 'passed' }]),
+    [{ ...problem, message: "Type 'string' is not assignable to type 'number'." }],
+    '\n\n\nconst n: number = "1";\n',
+  );
+  const text = scoreboard([{ title: 'State machines', exercises: [{ verdict, total: 1 }] }], paint);
+  expect(text).toContain('✗ majority-vote            failed       1 of 1');
+  expect(text).toContain(
+    "type error: Type 'string' is not assignable to type 'number'.\n        exercises/state-machines/majority-vote.ts:4:7",
+  );
+});
+
+it('names the parts that are not the learner’s', () => {
+  const solved = row('bank', [{ name: 'adds up', state: 'passed' }]);
+  const lent = [{ part: 'raft/raft-node', why: 'is not finished' }];
+  const exercises = [{ ...solved, verdict: { ...solved.verdict, lent } }];
+  expect(scoreboard([{ title: 'Capstone', exercises }], paint)).toContain(
+    '1 of 1\n      Using the reference solution for raft/raft-node, because yours is not\n        finished.\n',
+  );
+});
+
+it('prints the link that a failure carries, whole', () => {
+  const address = `/lab/#lab=0.${'%7B'.repeat(40)}`;
+  const message = `n1 and n2 both lead.\nOpen in the cluster lab: ${address}`;
+  const failure = { kind: 'wrong', name: 'AssertionError', message } as const;
+  const tests = [{ name: 'elects one', state: 'failed', failure }] as const;
+  const chapters = [{ title: 'Raft', exercises: [row('raft-node', [...tests])] }];
+  const before = `
+        wrong: n1 and n2 both lead.`;
+  expect(scoreboard(chapters, paint)).toContain(`${before}
+        Open in the cluster lab (needs npm start):
+        http://localhost:3000${address}
+`);
+  const link = (text: string, address: string) => `[${text}](${address})`;
+  expect(scoreboard(chapters, { ...paint, link }, 300)).toContain(`${before}
+        [Open in the cluster lab](http://localhost:3000${address}) (needs npm start)
+`);
+});
+
+it('ends the first failure with the run of the answer in its system', () => {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
+  const tests = ['one', 'two'].map((name): TestVerdict => ({ name, state: 'failed', failure }));
+  const run = 'In the simulation: n2 voted twice.\nSee this run on a timeline: /exercises/x/#stage=0.7';
+  const exercises = [{ ...row('majority-vote', tests), run }];
+  expect(scoreboard([{ title: 'State machines', exercises }], paint)).toContain(`
+        wrong: It is wrong.
+
+        In the simulation: n2 voted twice.
+        See this run on a timeline (needs npm start):
+        http://localhost:3000/exercises/x/#stage=0.7
+
+      ✗ two
+`);
+});
+
+it('prints the hints that were asked for, and says how to ask', () => {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
+  const failed = row('majority-vote', [{ name: 'agrees', state: 'failed', failure }]);
+  const help = { hints: [{ test: 'agrees', says: ['Count.', 'Twice.'] }], refusal: 'There is no other.' };
+  const text = scoreboard([{ title: 'State machines', exercises: [{ ...failed, help }] }], paint);
+  expect(text).toContain(`
+      ? agrees
+        hint: Count.
+        hint: Twice.
+
+      There is no other.
+`);
+  expect(text).toMatch(/\nFor a hint: npm test -- state-machines\/majority-vote --hint$/);
+});
+
+it('offers no hint for an answer that cannot be read', () => {
+  const failure = {
+    kind: 'wrong',
+    name: 'AssertionError',
+    message: '“restrt” is no command.',
+    line: 3,
+  } as const;
+  const verdict = concludeVerdict('hunts/sluice', [{ name: 'breaks', state: 'failed', failure }]);
+  expect(scoreboard([{ title: 'Hunts', exercises: [{ verdict, total: 1 }] }], paint)).not.toContain('hint');
+});
+
+it('breaks sentences at the width of the terminal, and cuts code off', () => {
+  const failure = {
+    kind: 'wrong',
+    name: 'AssertionError',
+    message: 'The follower has to answer with the index of its last entry.',
+    line: 1,
+    frame: `> 1 | return ${'x'.repeat(40)};\n    |        ^`,
+  } as const;
+  const exercises = [row('raft-node', [{ name: 'answers', state: 'failed', failure }])];
+  expect(scoreboard([{ title: 'Raft', exercises }], paint, 48)).toContain(`
+        wrong: The follower has to answer with
+          the index of its last entry.
+        exercises/state-machines/raft-node.ts:1
+        > 1 | return xxxxxxxxxxxxxxxxxxxxxxxxxx…
+            |        ^
+`);
+});
+
+it('shows no control characters, which could write to the clipboard of the terminal', () => {
+  const failure = { kind: 'threw', name: 'Error', message: '\u001b]52;c;cm0=\u0007a\tb\u009b2J' } as const;
+  expect(
+    scoreboard([{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'failed', failure }])] }], paint),
+  ).toContain('threw: Error: �]52;c;cm0=�a\tb�2J');
+});
+
+it('says what new tests find in an answer that stays solved', () => {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'The vote was lost.' } as const;
+  const { verdict, ...more } = row('raft-node', [{ name: 'votes', state: 'failed', failure }]);
+  const exercises = [{ verdict: staysSolved(verdict), ...more }];
+  const text = scoreboard([{ title: 'Raft', exercises }], paint, 200);
+  expect(text).toContain('● raft-node                solved ');
+  expect(text).toMatch(/so it stays solved\. .* a new requirement:\n +! votes\n +The vote was lost\./);
+  expect(text).toContain('1 of 1 exercise solved.');
+});
+
+it('names the next exercise of the course when these are solved, and praises only at the end', () => {
+  const chapters = [{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'passed' }])] }];
+  expect(
+    scoreboard(chapters, paint, 80, { id: 'hunts/crane', lesson: 'docs/09-hunts/03-crane/index.mdx' }),
+  ).toMatch(
+    /\n1 of 1 exercise solved\. Next: exercises\/hunts\/crane\.scenario \(lesson:\ndocs\/09-hunts\/03-crane\/index\.mdx\)$/,
+  );
+  expect(scoreboard(chapters, paint)).toMatch(/ You have solved all of them\. Well done!$/);
+});
+
+it('says what a scenario can say', () => {
+  const words = [['heal everything', 'All links work again.']] as const;
+  const exercises = [row('a', [{ name: 'x', state: 'todo' }])];
+  expect(scoreboard([{ title: 'Hunts', words, exercises }], paint)).toContain(
+    '\nHunts\n  You can use these commands in a scenario:\n    `heal everything`: All links work again.\n',
+  );
+});
+
+it('puts failures first, and combines the other tests into a line for each state and reason', () => {
+  const failed = (name: string): TestVerdict => ({
+    name,
+    state: 'failed',
+    failure: { kind: 'threw', name: 'RangeError', message: `${name} threw\nand more` },
+  });
+  const tests: TestVerdict[] = [
+    { name: 'opens', state: 'passed' },
+    ...['a', 'b', 'c', 'd'].map(failed),
+    { name: 'closes', state: 'passed', printed: ['seen'] },
+    { name: 'elects', state: 'not-run', why: 'Steps come first.' },
+    { name: 'commits', state: 'not-run', why: 'Steps come first.' },
+  ];
+  const text = scoreboard([{ title: 'Raft', exercises: [row('raft-node', tests)] }], paint);
+  expect(text.slice(text.indexOf('✗ a'))).toBe(`✗ a
+        threw: RangeError: a threw
+        and more
+
+      ✗ b
+        threw: RangeError: b threw
+        and more
+
+      ✗ c
+        threw: RangeError: c threw
+        and more
+
+      ✗ d: d threw
+
+      – not run: 2 tests. Steps come first.
+      ✓ passed: 2 tests
+        console output:
+        │ seen
+
+
+0 of 1 exercise solved. Next: exercises/state-machines/raft-node.ts
+For a hint: npm test -- state-machines/raft-node --hint`);
+});

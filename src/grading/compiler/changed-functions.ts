@@ -1,0 +1,52 @@
+import type { Program } from 'acorn';
+import { children, type AnyNode } from './ast.ts';
+
+/**
+ * The functions in an answer that differ from the stub: those that the learner wrote or changed. Only they can have
+ * caused a wrong result, because the given code is correct.
+ */
+export function writtenFunctions(
+  program: Program,
+  code: string,
+  stub: Program,
+  stubCode: string,
+): Set<AnyNode> {
+  const given = new Set(namedFunctions(stub).map((node) => ownText(node, stubCode)));
+  return new Set(namedFunctions(program).filter((node) => !given.has(ownText(node, code))));
+}
+
+const isFunction = (node: AnyNode) =>
+  /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type);
+
+/** Functions with a name, however deeply nested; a callback belongs to the function around it. */
+function namedFunctions(program: Program): AnyNode[] {
+  const found: AnyNode[] = [];
+  const visit = (node: AnyNode, parent: AnyNode) => {
+    if (isFunction(node) && isNamed(node, parent)) found.push(node);
+    for (const child of children(node)) visit(child, node);
+  };
+  visit(program as unknown as AnyNode, program as unknown as AnyNode);
+  return found;
+}
+
+const isNamed = (node: AnyNode, parent: AnyNode): boolean =>
+  node.type === 'FunctionDeclaration' ||
+  /^(VariableDeclarator|MethodDefinition|PropertyDefinition|Property|ExportDefaultDeclaration)$/.test(
+    parent.type,
+  );
+
+/** Its text without the named functions in it, and without anything that does not change the program. */
+function ownText(node: AnyNode, code: string): string {
+  let text = '';
+  let from = node.start;
+  const visit = (inner: AnyNode, parent: AnyNode) => {
+    if (inner !== node && isFunction(inner) && isNamed(inner, parent)) {
+      text += code.slice(from, inner.start);
+      from = inner.end;
+      return;
+    }
+    for (const child of children(inner)) visit(child, inner);
+  };
+  visit(node, node);
+  return (text + code.slice(from, node.end)).replace(/\/\/.*|\/\*[\s\S]*?\*\/|[\s;,]+/g, '');
+}

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest';
+import { conclude } from './build-verdict.ts';
+import type { JournalEntry, RawResult } from './test-events.ts';
+
+describe('a journal', () => {
+  const tests = ['opens', 'closes', 'a cluster'];
+  const journal: JournalEntry[] = [
+    { at: 'printed', lines: ['loaded'], dropped: 0 },
+    { at: 'collected', tests },
+    { at: 'start', test: 'opens' },
+    { at: 'printed', lines: Array.from({ length: 21 }, (_, nth) => `line ${nth + 1}`), dropped: 4 },
+    { at: 'end', test: 'opens', result: { state: 'pass' } },
+    { at: 'end', test: 'a cluster', result: { state: 'skip', skipped: 'Steps come first.' } },
+  ];
+
+  it('reports for each test its result, why it was skipped, and what it printed', () => {
+    const verdict = conclude('c/e', '', journal, 'completed');
+    expect(verdict.printed).toEqual(['loaded']);
+    expect(verdict.tests).toEqual([
+      { name: 'opens', state: 'passed', printed: expect.arrayContaining(['line 20', '… and 5 more lines']) },
+      { name: 'closes', state: 'not-run' },
+      { name: 'a cluster', state: 'not-run', why: 'Steps come first.' },
+    ]);
+    expect(verdict.tests[0]!.printed).toHaveLength(21);
+  });
+
+  const failureOf = (result: Partial<RawResult>) =>
+    conclude(
+      'c/e',
+      '',
+      [
+        { at: 'collected', tests: ['opens'] },
+        { at: 'end', test: 'opens', result: { state: 'fail', ...result } },
+      ],
+      'completed',
+    ).tests[0]!.failure!;
+
+  it('says how long a test waited, whatever its error says', () => {
+    expect(failureOf({ waited: 3_000 })).toMatchObject({
+      kind: 'timed-out',
+      message: 'The test waited 3 seconds for a promise that never settled.',
+    });
+    const error = { name: 'Error', message: 'Test timed out in 500ms', stack: '' };
+    expect(failureOf({ error }).kind).toBe('threw');
+  });
+
+  it('says that an answer is nondeterministic, and why', () => {
+    expect(failureOf({ drawn: { what: 'Math.random()', line: 3 } })).toMatchObject({
+      kind: 'nondeterministic',
+      line: 3,
+    });
+    expect(failureOf({ isUnsteady: true }).kind).toBe('nondeterministic');
+  });
+});
