@@ -5,12 +5,12 @@
  * With `--slow-disk` it slows the leader instead, and 0 says that another leader has helped.
  */
 import { accountTask, bankTask } from '../src/labs/choose-task.ts';
-import { installClients } from '../src/labs/clients.ts';
+import { installClients } from '../src/labs/install-client-packages.ts';
 import { engines, listEngines, requirePrograms } from '../src/labs/engines.ts';
 import { runLab } from '../src/labs/lab.ts';
-import { mine } from '../src/labs/mine/cli.ts';
+import { mine } from '../src/labs/service-tester/cli.ts';
 import { labCommand, readOptions } from '../src/labs/options.ts';
-import { setpriv, strace } from '../src/labs/programs.ts';
+import { setpriv, strace } from '../src/labs/prerequisites.ts';
 import { slowLeader } from '../src/labs/slow-leader.ts';
 import { columns, say, warn } from '../src/lib/node/terminal.ts';
 import { commandLine, here } from './command-line.ts';

@@ -92,7 +92,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      - run: npx vitest run src/labs/mine
+      - run: npx vitest run src/labs/service-tester
       - run: npm run build
 
   publish:

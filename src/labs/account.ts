@@ -1,6 +1,6 @@
 import inspect from 'object-inspect';
 import type { Applied } from './machine.ts';
-import type { LoadedAnswer, Orders } from './answer.ts';
+import type { LoadedAnswer, Orders } from './sandboxed-solution.ts';
 
 /** The exports of the learner's file that the labs use. */
 interface BankAccount {

@@ -5,13 +5,13 @@ import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { filesOf, readSolution } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { expected, withAnswer, type CompiledAnswer } from './answer.ts';
+import { expected, withAnswer, type CompiledAnswer } from './sandboxed-solution.ts';
 import type { Findings } from './bank/audit.ts';
 import { businessOf, type Sent } from './bank/orders.ts';
 import { commandOf, commandsOf } from './commands.ts';
 import { compileWithParts } from './compile.ts';
 import { rehearse } from './machine.ts';
-import type { Task } from './task.ts';
+import type { Task } from './workload.ts';
 
 /** How many commands a machine gets before the servers start. */
 const rehearsed = 1_000;

@@ -10,7 +10,7 @@ import { withTimeLimit } from '../grading/cli/time-limit.ts';
 import { sandboxCode } from '../grading/sandbox/process/sandbox-code.ts';
 import { answerProgram } from '../grading/sandbox/prepare.ts';
 import { compileTimedOut } from '../grading/sandbox/slow-compile.ts';
-import type { CompiledAnswer } from './answer.ts';
+import type { CompiledAnswer } from './sandboxed-solution.ts';
 
 /** The exports of each answer that the labs use. */
 const wanted: Readonly<Record<ExerciseId, readonly string[]>> = {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, it, vi } from 'vitest';
 import { engines, listEngines, requirePrograms } from './engines.ts';
-import { find, natsServer } from './programs.ts';
+import { find, natsServer } from './prerequisites.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -8,7 +8,7 @@ import {
   natsServer,
   thisSystem,
   type Program,
-} from './programs.ts';
+} from './prerequisites.ts';
 
 export interface EngineAbout {
   /** Its name on the command line, and that of its file in `engines/`. */

@@ -8,7 +8,7 @@ import { root } from '../lib/node/repo-root.ts';
 import { commandsOf } from './commands.ts';
 import { compileAnswer } from './compile.ts';
 import { rehearse } from './machine.ts';
-import { chooseRaft } from './raft/build.ts';
+import { chooseRaft } from './raft-server/build.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-harm-'));
 const file = join(folder, 'written');

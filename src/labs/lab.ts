@@ -9,12 +9,12 @@ import type { EngineAbout } from './engines.ts';
 import { runHash } from './link.ts';
 import { measure } from './measure.ts';
 import { openProcesses } from './processes.ts';
-import { traceOf } from './record.ts';
+import { traceOf } from './to-trace.ts';
 import { startReplicas } from './replicas.ts';
 import type { LabReport } from './report.ts';
 import { run, seconds, type Plan, type Run } from './run.ts';
-import { openSite } from './site.ts';
-import type { Task } from './task.ts';
+import { openSite } from './run-environment.ts';
+import type { Task } from './workload.ts';
 import { judge, summaryLine, type Verdict } from './verdict.ts';
 
 export interface Lab {

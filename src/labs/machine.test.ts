@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { filesOf, readStub } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { withAnswer } from './answer.ts';
+import { withAnswer } from './sandboxed-solution.ts';
 import { commandsOf } from './commands.ts';
 import { compileAnswer } from './compile.ts';
 import { machineOf, rehearse as rehearseCompiled } from './machine.ts';

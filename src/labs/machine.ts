@@ -1,6 +1,12 @@
 import * as v from 'valibot';
 import { printable } from '../lib/text/escape-control.ts';
-import { expected, Unfinished, withAnswer, type CompiledAnswer, type RunningAnswer } from './answer.ts';
+import {
+  expected,
+  Unfinished,
+  withAnswer,
+  type CompiledAnswer,
+  type RunningAnswer,
+} from './sandboxed-solution.ts';
 
 /** A state machine that is running. It applies one batch of commands after the other. */
 export type Machine = (commands: readonly unknown[]) => Promise<readonly Applied[]>;

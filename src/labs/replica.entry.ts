@@ -1,7 +1,7 @@
 /** The process of one replica: it applies the log to the learner's state machine, and reports at the end. */
 import { readFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
-import { openAnswer, type CompiledAnswer } from './answer.ts';
+import { openAnswer, type CompiledAnswer } from './sandboxed-solution.ts';
 import type { EngineModule, Site } from './engine.ts';
 import { machineOf } from './machine.ts';
 import { createReplica, type History } from './replica.ts';

@@ -8,9 +8,9 @@ import { createGuard } from '../grading/compiler/loop-guard.ts';
 import { asError } from '../grading/compiler/to-error.ts';
 import { asModule, createModules } from '../grading/sandbox/worker/modules.ts';
 import { accountOrders } from './account.ts';
-import type { CompiledAnswer, LoadedAnswer, Orders, Told } from './answer.ts';
+import type { CompiledAnswer, LoadedAnswer, Orders, Told } from './sandboxed-solution.ts';
 import { bankOrders } from './bank/machine.ts';
-import { raftOrders } from './raft/raft.ts';
+import { raftOrders } from './raft-server/raft.ts';
 
 const ordersOf: Readonly<Record<ExerciseId, (answer: LoadedAnswer) => Orders>> = {
   'state-machines/bank-account': accountOrders,

@@ -5,9 +5,9 @@ import { workFolder } from '../lib/node/work-folder.ts';
 import { servers, type Site } from './engine.ts';
 import { call, commandOf, leaderOf, type Status } from './engines/etcd.ts';
 import { openProcesses } from './processes.ts';
-import { pathOf, setpriv, strace } from './programs.ts';
+import { pathOf, setpriv, strace } from './prerequisites.ts';
 import { folderOf, nameOf, openServers } from './servers.ts';
-import { openSite } from './site.ts';
+import { openSite } from './run-environment.ts';
 import { pause, until } from './wait.ts';
 
 /** A write that was answered, and the server that it asked. Times are in milliseconds. */

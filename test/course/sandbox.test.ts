@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { withAnswer } from '../../src/labs/answer.ts';
+import { withAnswer } from '../../src/labs/sandboxed-solution.ts';
 import { compileAnswer } from '../../src/labs/compile.ts';
 import { machineOf } from '../../src/labs/machine.ts';
 import { openSandbox } from '../../src/grading/sandbox/process/sandbox.ts';

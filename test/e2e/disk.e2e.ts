@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { traceOf } from '../../src/labs/record.ts';
+import { traceOf } from '../../src/labs/to-trace.ts';
 import type { LabReport } from '../../src/labs/report.ts';
 import { filesUnder, readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';

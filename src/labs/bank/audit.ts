@@ -3,7 +3,7 @@ import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { feeRules, inMoney, readLine } from '../../systems/bank/line.ts';
 import { machineOf } from '../../systems/bank/parts.ts';
 import { balanceOf, feesAccount, reference, total } from '../../systems/bank/reference.ts';
-import type { LoadedAnswer } from '../answer.ts';
+import type { LoadedAnswer } from '../sandboxed-solution.ts';
 import type { Sent } from './orders.ts';
 
 /** The bank of the learner's last exercise, and its statements. */

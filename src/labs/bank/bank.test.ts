@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { partsOf, readSolution } from '../../grading/cli/catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
-import { withAnswer, type CompiledAnswer } from '../answer.ts';
+import { withAnswer, type CompiledAnswer } from '../sandboxed-solution.ts';
 import { auditBank } from '../choose-task.ts';
 import { compileAnswer } from '../compile.ts';
 import { machineOf } from '../machine.ts';

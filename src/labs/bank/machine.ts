@@ -1,7 +1,7 @@
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { inMoney } from '../../systems/bank/line.ts';
 import type { Applied } from '../machine.ts';
-import type { LoadedAnswer, Orders } from '../answer.ts';
+import type { LoadedAnswer, Orders } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
 import type { Sent } from './orders.ts';
 

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
-import { aeronJar, java, pathOf } from '../programs.ts';
+import { aeronJar, java, pathOf } from '../prerequisites.ts';
 import { folderOf, openServers } from '../servers.ts';
 import { now, pause, until } from '../wait.ts';
 

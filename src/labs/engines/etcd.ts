@@ -2,7 +2,7 @@ import { Agent, request, type IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
-import { etcdServer, pathOf } from '../programs.ts';
+import { etcdServer, pathOf } from '../prerequisites.ts';
 import { folderOf, nameOf, openServers } from '../servers.ts';
 import { pause, until } from '../wait.ts';
 

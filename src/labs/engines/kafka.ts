@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import kafkajs, { type Admin, type Kafka, type Producer } from 'kafkajs';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
-import { java, kafkaLibraries, pathOf } from '../programs.ts';
+import { java, kafkaLibraries, pathOf } from '../prerequisites.ts';
 import { folderOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
 

@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
-import { natsServer, pathOf } from '../programs.ts';
+import { natsServer, pathOf } from '../prerequisites.ts';
 import { folderOf, nameOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
 

@@ -4,10 +4,10 @@
  */
 import { say } from '../../lib/node/terminal.ts';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
-import { openClient } from '../raft/client.ts';
-import { openLink } from '../raft/network.ts';
-import type { FromServer, Status, ToServer } from '../raft/protocol.ts';
-import type { ServerPlan } from '../raft/server.ts';
+import { openClient } from '../raft-server/client.ts';
+import { openLink } from '../raft-server/network.ts';
+import type { FromServer, Status, ToServer } from '../raft-server/protocol.ts';
+import type { ServerPlan } from '../raft-server/server.ts';
 import { nameOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
 
@@ -19,7 +19,7 @@ export const open: Open = (site, processes) => {
   const client = openClient(Object.entries(ports).map(([name, port]) => ({ name, port })));
   const monitors = servers.map((server) => openMonitor(portOf(site, server)));
   // The replicas import this file, too, and do not need the compiler.
-  const built = import('../raft/build.ts').then(({ buildServer }) => buildServer(site.folder));
+  const built = import('../raft-server/build.ts').then(({ buildServer }) => buildServer(site.folder));
   const started = built.then(({ program, raft, sentence }) => {
     say(sentence);
     return openServers(site, processes, (server) => {

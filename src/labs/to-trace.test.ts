@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest';
+import { storyOf } from '../figures/timeline/view-model.ts';
+import { framesOf } from '../figures/trace-index.ts';
+import type { TraceEvent } from '../sim/trace/trace.ts';
+import type { History } from './replica.ts';
+import { measure } from './measure.ts';
+import { traceOf } from './to-trace.ts';
+import type { Run } from './run.ts';
+
+/**
+ * A hundred commands, one each 10 ms. After the 50th, n2 is killed, and nothing is acknowledged for 3 seconds. Each
+ * replica applies a command 1 ms before its acknowledgement.
+ */
+const begun = 1_000_000;
+const killed = begun + 495;
+const acknowledged = Array.from({ length: 100 }, (_, id) => {
+  const sent = begun + 10 * id + (id > 50 ? 3_000 : 0);
+  return {
+    id,
+    command: id,
+    sent: id === 50 ? begun + 500 : sent,
+    at: (id === 50 ? begun + 3_500 : sent) + 5,
+  };
+});
+const history: History = {
+  repeated: 0,
+  steps: acknowledged.map(({ id, at }) => ({ id, position: id + 1, at: at - 1, outcome: 'done', state: '' })),
+};
+const run: Run = {
+  acknowledged,
+  histories: [history, history, history],
+  happenings: [
+    { kind: 'lead', server: 2, at: begun },
+    { kind: 'kill', servers: [2], at: killed },
+    { kind: 'lead', server: 3, at: killed + 3_100 },
+    { kind: 'start', servers: [2], at: begun + 3_700 },
+    { kind: 'level', servers: [2], at: begun + 3_800 },
+  ],
+};
+
+const trace = traceOf(run);
+const { events } = trace;
+const pick = <Kind extends TraceEvent['kind']>(kind: Kind) =>
+  events.filter((event): event is Extract<TraceEvent, { kind: Kind }> => event.kind === kind);
+
+it('shows the first and the last commands, and those around every event', () => {
+  expect(pick('invoke').map(({ request }) => request - 1)).toEqual([
+    ...[0, 1, 2, 3],
+    ...[48, 49, 50, 51],
+    ...[58, 59, 60, 61],
+    ...[68, 69, 70, 71],
+    ...[78, 79, 80, 81],
+    ...[96, 97, 98, 99],
+  ]);
+});
+
+it('sends each command to the server that led when it was stored', () => {
+  const to = Object.fromEntries(pick('invoke').map(({ request, to }) => [request - 1, to]));
+  expect(to).toMatchObject({ 49: 'n2', 50: 'n3', 51: 'n3' });
+});
+
+it('shows a command that waits for a new leader', () => {
+  const asked = pick('invoke').find(({ request }) => request === 51)!;
+  const answered = pick('return').find(({ request }) => request === 51)!;
+  expect([asked.at, answered.at]).toEqual([500, 3_505]);
+});
+
+it('keeps events in the order of time, and lets every message arrive once, after it was sent', () => {
+  expect(events.map(({ at }) => at)).toEqual(events.map(({ at }) => at).toSorted((a, b) => a - b));
+  const sent = pick('send').map(({ id }) => id);
+  expect(
+    pick('deliver')
+      .map(({ id }) => id)
+      .toSorted((a, b) => a - b),
+  ).toEqual(sent.toSorted((a, b) => a - b));
+  for (const { id } of pick('send')) {
+    const place = (kind: string) =>
+      events.findIndex((event) => event.kind === kind && 'id' in event && event.id === id);
+    expect(place('send')).toBeLessThan(place('deliver'));
+  }
+});
+
+it('shows when a server dies, leads and returns', () => {
+  expect(pick('crash')).toMatchObject([{ node: 'n2', at: 495 }]);
+  expect(pick('start').at(-1)).toMatchObject({ node: 'n2', at: 3_700 });
+  // The lab saw the new leader at 3,595 ms, but a command was stored before.
+  const { spells, frames } = storyOf(framesOf(trace));
+  const told = spells
+    .filter(({ node }) => node.startsWith('n'))
+    .map(({ node, from, status, head }) => ({
+      at: frames.steps[from]!.at,
+      is: `${node} ${status === 'up' ? (head.says ?? head.role) : status}`,
+    }))
+    .toSorted((one, other) => one.at - other.at);
+  expect(told).toEqual([
+    { at: 0, is: 'n2 leader' },
+    { at: 0, is: 'n3 follows' },
+    { at: 0, is: 'n1 follows' },
+    { at: 495, is: 'n2 down' },
+    { at: 3_504, is: 'n3 leader' },
+    { at: 3_700, is: 'n2 follows' },
+  ]);
+});
+
+it('measures the silence after the kill, and the speed without it', () => {
+  expect(measure(run)).toEqual({ silence: 3_010, perSecond: 102 });
+});
