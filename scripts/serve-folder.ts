@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import compression from 'compression';
 import express, { type ErrorRequestHandler, type RequestHandler } from 'express';
-import { refuseRebinding } from '../src/plugins/disk/authorize.ts';
-import { HttpError } from '../src/plugins/disk/http-error.ts';
+import { refuseRebinding } from '../src/plugins/file-sync/authorize.ts';
+import { HttpError } from '../src/plugins/file-sync/http-error.ts';
 
 export interface Served {
   readonly origin: string;

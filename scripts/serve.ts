@@ -1,7 +1,7 @@
 /** Serves the output of `npm run build`, under the same LOCKSTEP_BASE_URL: `npm run serve -- --help`. */
 import { existsSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
-import { keepOneAddress } from '../src/plugins/one-address.ts';
+import { keepOneAddress } from '../src/plugins/canonical-origin.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { say } from '../src/lib/node/terminal.ts';

@@ -6,7 +6,7 @@ if (process.env.NODE_ENV === 'production' && typeof window !== 'undefined' && 's
   const whenIdle = () =>
     setTimeout(
       () =>
-        void import(/* webpackChunkName: "lockstep-offline" */ './keep.ts')
+        void import(/* webpackChunkName: "lockstep-offline" */ './register-service-worker.ts')
           .then(({ keep }) => keep(navigator.serviceWorker))
           .catch(() => {}),
       1_000,

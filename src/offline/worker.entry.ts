@@ -2,7 +2,7 @@ import { clientsClaim, setCacheNameDetails } from 'workbox-core';
 import { matchPrecache, precacheAndRoute } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { CacheFirst } from 'workbox-strategies';
-import { cachePrefix, takeOver, type Edition } from './edition.ts';
+import { cachePrefix, takeOver, type Edition } from './cache-version.ts';
 
 /**
  * The service worker: caches one edition of the site completely, and answers from it. A new edition waits until a

@@ -6,9 +6,9 @@ import { root } from '../lib/node/repo-root.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
 import { devServerMeta } from '../workbook/journal/dev-server.ts';
 import { announceSite } from '../grading/cli/site.ts';
-import { isOwnSocket } from './disk/authorize.ts';
-import { createDiskHandler } from './disk/handler.ts';
-import { keepOneAddress } from './one-address.ts';
+import { isOwnSocket } from './file-sync/authorize.ts';
+import { createDiskHandler } from './file-sync/handler.ts';
+import { keepOneAddress } from './canonical-origin.ts';
 
 /**
  * Under `npm start`, the editor of an exercise is connected to the file in `exercises/`: the dev server reads and

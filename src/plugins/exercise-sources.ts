@@ -27,7 +27,7 @@ import { exercisePath, lessonPath } from '../workbook/course/catalogue.ts';
 import type { Bug, Decision, ExerciseFiles } from '../workbook/answers/load-exercise.ts';
 import type { ExerciseCardSource, ExerciseSource, Way } from '../workbook/answers/sources.ts';
 import { testsOfPoints } from '../workbook/course/task.ts';
-import { minutesOfExercise } from './minutes.ts';
+import { minutesOfExercise } from './reading-time.ts';
 import { otherAnswers } from './other-answers.ts';
 import { linesOf } from './marked-lines.ts';
 

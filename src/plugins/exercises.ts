@@ -4,8 +4,8 @@ import { root } from '../lib/node/repo-root.ts';
 import { exercisePath, lessonPath, type ChapterSummary } from '../workbook/course/catalogue.ts';
 import type { ExerciseSource } from '../workbook/answers/sources.ts';
 import { minutesOfCourse, readHours, readLessons } from './durations.ts';
-import { minutesOfCore } from './minutes.ts';
-import { lateData, lateKey } from './late.ts';
+import { minutesOfCore } from './reading-time.ts';
+import { lateData, lateKey } from './lazy-assets.ts';
 import { readExerciseFiles, readExerciseSources } from './exercise-sources.ts';
 
 /**

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import type { HtmlTags, Plugin, LoadContext } from '@docusaurus/types';
 import subset from 'subset-font';
 import { buildCache } from '../grading/cli/build-cache.ts';
-import { isDevServer } from './late.ts';
+import { isDevServer } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 
 /** Variable fonts for Latin script, from their npm packages. The first three are on every page; lessons load the last one early, too (src/theme/DocItem). */

@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url';
 import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { filesUnder } from '../grading/cli/catalogue.ts';
-import type { Edition } from '../offline/edition.ts';
+import type { Edition } from '../offline/cache-version.ts';
 import { redirects } from '../workbook/course/renamed.ts';
 import { searchIndex } from '../workbook/course/search.ts';
-import { isDevServer, lateFile } from './late.ts';
+import { isDevServer, lateFile } from './lazy-assets.ts';
 import { writeSearchIndex } from './search.ts';
 import { staticFolder } from './static-folder.ts';
 

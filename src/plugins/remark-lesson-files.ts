@@ -12,10 +12,10 @@ import { lessonPath } from '../workbook/course/catalogue.ts';
 import { exerciseOf, quietDay } from '../workbook/lab/hunt.ts';
 import type { ExerciseCardSource, LiveExampleSource } from '../workbook/answers/sources.ts';
 import { readCard } from './exercise-sources.ts';
-import { minutesOf, minutesOfLesson } from './minutes.ts';
+import { minutesOf, minutesOfLesson } from './reading-time.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 import { numberOf } from './sidebar.ts';
-import { readPreset } from './lab.ts';
+import { readPreset } from './cluster-lab-presets.ts';
 
 interface Element extends Parent {
   name: string | null;

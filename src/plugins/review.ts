@@ -1,7 +1,7 @@
 import type { Plugin } from '@docusaurus/types';
 import { readDecks, readWrongAnswers } from '../workbook/review/read-cards.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { lateData, lateKey } from './late.ts';
+import { lateData, lateKey } from './lazy-assets.ts';
 
 const data = { decks: readDecks, 'wrong-answers': (root: string) => readWrongAnswers(root) } as const;
 

@@ -2,7 +2,7 @@ import type { Plugin } from '@docusaurus/types';
 import { exerciseIds, readAbout } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import type { CourseData } from '../workbook/team/hour.ts';
-import { lateData, lateKey } from './late.ts';
+import { lateData, lateKey } from './lazy-assets.ts';
 import { readQuestions } from './questions.ts';
 
 const readCourse = async (): Promise<CourseData> => ({

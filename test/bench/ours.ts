@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { buildLanguageWorker } from '../../src/plugins/language.ts';
-import { buildEarlyScripts, buildRuntime } from '../../src/plugins/runtime.ts';
+import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
+import { buildEarlyScripts, buildRuntime } from '../../src/plugins/sandbox-bundles.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
 import { compileProgram } from '../../src/grading/compiler/program.ts';

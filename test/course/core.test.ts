@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { minutesOfCore } from '../../src/plugins/minutes.ts';
+import { minutesOfCore } from '../../src/plugins/reading-time.ts';
 import { lessonPath } from '../../src/workbook/course/catalogue.ts';
 import { coreExercises, coreLessons, coreSections } from '../../src/workbook/course/core.ts';
 

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import { createLanguage, type Language, type LanguageWorker } from '../../src/grading/typecheck/language.ts';
 import type { WorkerMessage } from '../../src/grading/typecheck/protocol.ts';
-import { buildLanguageWorker } from '../../src/plugins/language.ts';
+import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
 
 /** The page's own language worker, the same script that the site serves, in a Node worker thread. */
 export async function openLanguageHost(): Promise<Language> {

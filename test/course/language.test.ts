@@ -32,7 +32,7 @@ const same = async <K extends Kind>(ask: K, question: Questions[K]) =>
 /** Everything in the worker, apart from the packages. */
 const language = [
   'src/grading/typecheck',
-  'src/plugins/language.ts',
+  'src/plugins/typecheck-worker.ts',
   'test/course/language.test.ts',
   ...Object.keys(packageJson.imports).filter((name) => name.startsWith('#course/')),
 ];

@@ -15,7 +15,7 @@ import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveFolder, type Served } from '../../scripts/serve-folder.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { keepOneAddress } from '../../src/plugins/one-address.ts';
+import { keepOneAddress } from '../../src/plugins/canonical-origin.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-serve-'));
 const build = join(home, 'build');

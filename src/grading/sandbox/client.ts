@@ -4,7 +4,7 @@ import { markRunning } from './unfinished-runs.ts';
 import type { ProgramModule } from '../compiler/program.ts';
 
 /**
- * The page runs and grades code through this module. src/plugins/runtime.ts builds the scripts, which load when they
+ * The page runs and grades code through this module. src/plugins/sandbox-bundles.ts builds the scripts, which load when they
  * are first needed; the names of their chunks keep them out of every page (src/plugins/bundling.ts).
  */
 const parts = {

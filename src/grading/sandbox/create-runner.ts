@@ -10,7 +10,7 @@ import { createFrame, findFrame, frameLoaded } from './frame-element.ts';
 import { loadFailure } from './load-failure.ts';
 import { readMessage, tampered } from './read-message.ts';
 
-/** What the page gives to the frame. Built by src/plugins/runtime.ts, and loaded when it is first needed. */
+/** What the page gives to the frame. Built by src/plugins/sandbox-bundles.ts, and loaded when it is first needed. */
 export interface Loader {
   /** Loads the text of a script: `frame` for the hidden frame, the others for its workers. */
   script(part: 'frame' | RuntimePart): Promise<string>;

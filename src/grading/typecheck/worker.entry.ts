@@ -2,7 +2,7 @@ import library from 'lockstep:library';
 import { createChecker } from './checker.ts';
 import { answer, type Asked, type WorkerMessage } from './protocol.ts';
 
-/** The page's language worker, shared by all editors. Built by src/plugins/language.ts. */
+/** The page's language worker, shared by all editors. Built by src/plugins/typecheck-worker.ts. */
 const say = (message: WorkerMessage) => postMessage(message);
 
 const checker = createChecker(library);

@@ -3,7 +3,7 @@ import { pageJournal } from './reading.ts';
 import { browserStorage } from './storage.ts';
 
 /**
- * Runs in both pages that src/plugins/one-address.ts sends: at http://127.0.0.1:3000 it sends the work along, and at
+ * Runs in both pages that src/plugins/canonical-origin.ts sends: at http://127.0.0.1:3000 it sends the work along, and at
  * http://localhost:3000 it merges what has arrived.
  */
 const brought = document.getElementById('brought')?.textContent;

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createDiskHandler } from '../../plugins/disk/handler.ts';
+import { createDiskHandler } from '../../plugins/file-sync/handler.ts';
 import { connectDisk, type Disk, type LabRuns } from './disk.ts';
 import { findDevServer, type DevServer } from './dev-server.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readPreset } from '../../plugins/lab.ts';
+import { readPreset } from '../../plugins/cluster-lab-presets.ts';
 import { lastIndex, observe } from '../../systems/raft/index.ts';
 import { readSystemName, systemName, type Setup } from '../../systems/raft/setup.ts';
 import { systemFor } from '../../systems/raft/systems.ts';

@@ -10,7 +10,7 @@ import styles from './Lessons.module.css';
 /**
  * The lessons of the chapter that this page introduces, in order, each with its exercises and their status.
  *
- * @param source how many minutes each takes, from src/plugins/minutes.ts
+ * @param source how many minutes each takes, from src/plugins/reading-time.ts
  */
 export function Lessons({ source }: { source: string }) {
   const minutes = useMemo(() => JSON.parse(source) as Readonly<Record<string, number>>, [source]);

@@ -5,7 +5,7 @@ import '../../../css/colours.css';
 import { IncidentNight } from './IncidentNight.tsx';
 import './one-file.css';
 
-// Both come from src/plugins/one-file.ts.
+// Both come from src/plugins/incident-night-bundle.ts.
 declare const WORKER: string;
 declare const LESSONS: readonly LessonSummary[];
 

@@ -6,7 +6,7 @@ import type { LoadContext, Plugin } from '@docusaurus/types';
 import { courseModules } from '../grading/compiler/course-modules.ts';
 import { buildCache } from '../grading/cli/build-cache.ts';
 import { readLibrary } from '../grading/cli/library.ts';
-import { isDevServer, lateFile } from './late.ts';
+import { isDevServer, lateFile } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 import { exportedNames, trimTypeScript } from './trim-typescript.ts';
 import { readText } from '../lib/node/read-text.ts';
@@ -19,7 +19,7 @@ const notice =
 /** The complete script of the language worker: the reduced TypeScript, the libraries, and src/grading/typecheck. */
 export async function buildLanguageWorker(): Promise<string> {
   const cache = buildCache('language-worker', [
-    'src/plugins/language.ts',
+    'src/plugins/typecheck-worker.ts',
     'src/grading/typecheck/worker.entry.ts',
     ...courseModules,
   ]);

@@ -7,7 +7,7 @@ import { createJournal } from '../workbook/journal/journal.ts';
 import { createProgress } from '../workbook/journal/progress.ts';
 import { memoryStorage } from '../workbook/journal/storage.ts';
 import { itemsOf, smallStorage } from '../workbook/journal/testing.ts';
-import { keepOneAddress } from './one-address.ts';
+import { keepOneAddress } from './canonical-origin.ts';
 
 let server: Server;
 let port: number;

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { lateFile } from './late.ts';
+import { lateFile } from './lazy-assets.ts';
 
 interface Served {
   readonly devServer: { setupMiddlewares(all: { middleware: Middleware }[]): void };

@@ -6,7 +6,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { courseModules, type CourseModule } from '../grading/compiler/course-modules.ts';
 import { root } from '../lib/node/repo-root.ts';
 import type { ProgramModule } from '../grading/compiler/program.ts';
-import { lateData, lateKey } from './late.ts';
+import { lateData, lateKey } from './lazy-assets.ts';
 import { notInLessons } from './page-template.ts';
 
 const runner = fileURLToPath(new URL('../grading/sandbox/', import.meta.url));

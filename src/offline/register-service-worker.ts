@@ -1,6 +1,6 @@
 import siteConfig from '@generated/docusaurus.config';
 import { offerReload } from '../workbook/page/reload-notice.ts';
-import { cachePrefix, takeOver } from './edition.ts';
+import { cachePrefix, takeOver } from './cache-version.ts';
 
 const script = `${siteConfig.baseUrl}sw.js`;
 const hour = 3_600_000;

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { root } from '../lib/node/repo-root.ts';
-import { isDevServer, lateFile } from './late.ts';
+import { isDevServer, lateFile } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 import { readLessons } from './durations.ts';
 
