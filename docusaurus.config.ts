@@ -10,7 +10,7 @@ import remarkLessonFiles from './src/plugins/remark-lesson-files.ts';
 import remarkMermaid from './src/plugins/remark-mermaid.ts';
 import remarkTerms from './src/plugins/remark-terms.ts';
 import { numberedSidebar } from './src/plugins/sidebar.ts';
-import { redirects } from './src/workbook/course/renamed.ts';
+import { redirects } from './src/features/course/renamed.ts';
 
 export default {
   title: 'Lockstep',

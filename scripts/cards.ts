@@ -1,9 +1,14 @@
 /** Chooses the cards of `/review/` anew, and says why each of the others was left out: `npm run cards -- --help`. */
 import { writeFileSync } from 'node:fs';
-import { blindRules, shareLongest, shareMostLikeCode, shareRight } from '../src/workbook/review/blind.ts';
-import { choose } from '../src/workbook/review/choose.ts';
-import chosen from '../src/workbook/review/chosen.json' with { type: 'json' };
-import { readCandidates, readWrongAnswers } from '../src/workbook/review/read-cards.ts';
+import {
+  blindRules,
+  shareLongest,
+  shareMostLikeCode,
+  shareRight,
+} from '../src/features/review/guessing-baselines.ts';
+import { choose } from '../src/features/review/choose.ts';
+import chosen from '../src/features/review/chosen.json' with { type: 'json' };
+import { readCandidates, readWrongAnswers } from '../src/features/review/read-cards.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { say } from '../src/lib/node/terminal.ts';
@@ -20,7 +25,7 @@ const { why } = commandLine(usage, () => readArguments(usage)).values;
 const { cards, leftOut } = readCandidates(root);
 const next = choose(cards, count, chosen);
 writeFileSync(
-  `${root}/src/workbook/review/chosen.json`,
+  `${root}/src/features/review/chosen.json`,
   `${JSON.stringify(
     next.map(({ id }) => id),
     null,
@@ -36,7 +41,7 @@ for (const answer of Object.entries(
   ),
 ))
   if (await isBrokenByRun(answer)) broken.push(answer[0]);
-writeFileSync(`${root}/src/workbook/review/broken-by-run.json`, `${JSON.stringify(broken, null, 2)}\n`);
+writeFileSync(`${root}/src/features/review/broken-by-run.json`, `${JSON.stringify(broken, null, 2)}\n`);
 
 const known = new Set<string>(chosen);
 const isNew = next.filter(({ id }) => !known.has(id)).length;

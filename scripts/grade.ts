@@ -24,9 +24,9 @@ import { scoreboard, type Help, type Paint, type ScoreboardChapter } from '../sr
 import { staysSolved, untouched, type ExerciseId, type Verdict } from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/file-sync/changes.ts';
 import { exerciseFiles } from '../src/plugins/file-sync/files.ts';
-import { helpFor } from '../src/workbook/terminal/asked-hints.ts';
-import { recordVerdicts } from '../src/workbook/terminal/disk-progress.ts';
-import { coreExercises } from '../src/workbook/course/core.ts';
+import { helpFor } from '../src/features/cli/asked-hints.ts';
+import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
+import { coreExercises } from '../src/features/course/core.ts';
 import { commandLine, placeFor } from './command-line.ts';
 
 const paint: Paint = {
@@ -150,7 +150,7 @@ const hasFailedInSystem = ({ answer: { exercise }, verdict }: Graded): boolean =
 
 /** Loads the systems only now: all others would wait a second for them. */
 async function runInSystem(exercise: ExerciseId): Promise<string | undefined> {
-  const { brokenRunOnDisk } = await import('../src/workbook/terminal/broken-run.ts');
+  const { brokenRunOnDisk } = await import('../src/features/cli/broken-run.ts');
   return brokenRunOnDisk(exercise, root);
 }
 

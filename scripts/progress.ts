@@ -8,8 +8,8 @@ import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { say } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { changesOnDisk, exportFromDisk, importToDisk } from '../src/workbook/terminal/disk-progress.ts';
-import { replaceFiles } from '../src/workbook/terminal/replace-file.ts';
+import { changesOnDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
+import { replaceFiles } from '../src/features/cli/replace-file.ts';
 import { commandLine, here, placeFor, refuse } from './command-line.ts';
 
 const usage = {

@@ -1,11 +1,11 @@
 /** Five cards in the terminal, the same as on the page: `npm run review -- --help`. */
 import { createInterface } from 'node:readline';
 import colours from 'picocolors';
-import { exerciseOf, promisesOf, type Card } from '../src/workbook/review/card.ts';
-import { questionOf } from '../src/workbook/review/question.ts';
-import { questionKinds } from '../src/workbook/review/questions.ts';
-import { readDecks } from '../src/workbook/review/read-cards.ts';
-import { cardsFor } from '../src/workbook/review/schedule.ts';
+import { exerciseOf, promisesOf, type Card } from '../src/features/review/card.ts';
+import { questionOf } from '../src/features/review/question.ts';
+import { questionKinds } from '../src/features/review/questions.ts';
+import { readDecks } from '../src/features/review/read-cards.ts';
+import { cardsFor } from '../src/features/review/schedule.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
 import { readMistakes } from '../src/grading/cli/solution-patches.ts';
@@ -14,8 +14,8 @@ import { root } from '../src/lib/node/repo-root.ts';
 import { columns, say } from '../src/lib/node/terminal.ts';
 import { storyOf } from '../src/grading/verdict/explain-failure.ts';
 import { inColumns, wrap } from '../src/lib/text/word-wrap.ts';
-import { exportFromDisk, recordReview } from '../src/workbook/terminal/disk-progress.ts';
-import { isSolved } from '../src/workbook/journal/graded.ts';
+import { exportFromDisk, recordReview } from '../src/features/cli/disk-progress.ts';
+import { isSolved } from '../src/features/progress/graded.ts';
 import { commandLine } from './command-line.ts';
 
 const usage = {

@@ -6,8 +6,8 @@ import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { say } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { replaceFiles } from '../src/workbook/terminal/replace-file.ts';
-import { saveBeside } from '../src/workbook/terminal/save-beside.ts';
+import { replaceFiles } from '../src/features/cli/replace-file.ts';
+import { saveBeside } from '../src/features/cli/backup.ts';
 import { commandLine } from './command-line.ts';
 
 const command = {

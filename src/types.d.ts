@@ -12,7 +12,7 @@ declare module '#exercise/hunts/*' {
 }
 
 declare module '@generated/lockstep-exercises/default/loaders' {
-  import type { ExerciseFiles } from './workbook/answers/load-exercise.ts';
+  import type { ExerciseFiles } from './features/exercise/load-exercise.ts';
   export const loaders: Readonly<Record<string, () => Promise<{ default: ExerciseFiles }>>>;
 }
 
@@ -22,7 +22,7 @@ declare module '@generated/lockstep-exercises/default/*.json' {
 }
 
 declare module '@generated/lockstep-lab/default/presets.json' {
-  import type { Preset } from './workbook/lab/presets.ts';
+  import type { Preset } from './features/cluster-lab/presets.ts';
   const presets: readonly Preset[];
   export default presets;
 }

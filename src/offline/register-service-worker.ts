@@ -1,5 +1,5 @@
 import siteConfig from '@generated/docusaurus.config';
-import { offerReload } from '../workbook/page/reload-notice.ts';
+import { offerReload } from '../features/bootstrap/reload-notice.ts';
 import { cachePrefix, takeOver } from './cache-version.ts';
 
 const script = `${siteConfig.baseUrl}sw.js`;

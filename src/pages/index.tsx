@@ -12,9 +12,9 @@ import { ButtonLink } from '../components/ui/ButtonLink.tsx';
 import { FiveCards } from '../components/workbook/Progress/FiveCards.tsx';
 import { GoOn } from '../components/workbook/Progress/GoOn.tsx';
 import { useMap, useNextStep } from '../components/workbook/Progress/useMap.ts';
-import type { CourseHours } from '../workbook/course/catalogue.ts';
-import { corePath } from '../workbook/course/core-page.ts';
-import type { NextStep } from '../workbook/course/map.ts';
+import type { CourseHours } from '../features/course/catalogue.ts';
+import { corePath } from '../features/course/core-page.ts';
+import type { NextStep } from '../features/course/progress-overview.ts';
 import styles from './index.module.css';
 
 const hours = data as CourseHours;

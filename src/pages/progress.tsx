@@ -9,7 +9,7 @@ import { ForTeam } from '../components/workbook/Progress/ForTeam.tsx';
 import { GoOn } from '../components/workbook/Progress/GoOn.tsx';
 import { Transfer } from '../components/workbook/Progress/Transfer.tsx';
 import { useMap, useNextStep } from '../components/workbook/Progress/useMap.ts';
-import { countSolved, solvedInWords } from '../workbook/course/map.ts';
+import { countSolved, solvedInWords } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
 import styles from '../components/workbook/Progress/Progress.module.css';
 

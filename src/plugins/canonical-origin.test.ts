@@ -2,11 +2,11 @@ import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { bring, bringPath, itemsToBring } from '../workbook/journal/bring-along.ts';
-import { createJournal } from '../workbook/journal/journal.ts';
-import { createProgress } from '../workbook/journal/progress.ts';
-import { memoryStorage } from '../workbook/journal/storage.ts';
-import { itemsOf, smallStorage } from '../workbook/journal/testing.ts';
+import { bring, bringPath, itemsToBring } from '../features/progress/migrate-origin.ts';
+import { createJournal } from '../features/progress/versioned-store.ts';
+import { createProgress } from '../features/progress/progress.ts';
+import { memoryStorage } from '../features/progress/storage.ts';
+import { itemsOf, smallStorage } from '../features/progress/testing.ts';
 import { keepOneAddress } from './canonical-origin.ts';
 
 let server: Server;

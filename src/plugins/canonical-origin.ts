@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { build } from 'esbuild';
 import { root } from '../lib/node/repo-root.ts';
-import { bringPath } from '../workbook/journal/bring-along.ts';
+import { bringPath } from '../features/progress/migrate-origin.ts';
 
 /** A name of this machine that is a number, with its port. */
 const numbered = /^(?:127\.\d+\.\d+\.\d+|\[::1\])(:\d+)?$/;
@@ -13,7 +13,7 @@ const maxBodyBytes = 32_000_000;
 /**
  * For a browser, http://127.0.0.1:3000 and http://localhost:3000 are two sites, each with a storage of its own. So a page
  * that is opened at the number leads to localhost, and the learner's work at the number comes along
- * (src/workbook/journal/bring-along.entry.ts). A program that is no browser gets what it asks for.
+ * (src/features/progress/migrate-origin.entry.ts). A program that is no browser gets what it asks for.
  */
 export const keepOneAddress = (request: IncomingMessage, response: ServerResponse, next: () => void) =>
   // The browser may go away while it sends.
@@ -35,7 +35,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, next: 
 
 async function send(response: ServerResponse, data: string): Promise<void> {
   script ??= build({
-    entryPoints: [`${root}/src/workbook/journal/bring-along.entry.ts`],
+    entryPoints: [`${root}/src/features/progress/migrate-origin.entry.ts`],
     bundle: true,
     minify: true,
     format: 'iife',

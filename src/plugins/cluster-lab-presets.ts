@@ -1,8 +1,8 @@
 import type { Plugin } from '@docusaurus/types';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { presetIds, presetOf, type Preset } from '../workbook/lab/presets.ts';
-import { readScenario } from '../workbook/lab/read-scenario.ts';
+import { presetIds, presetOf, type Preset } from '../features/cluster-lab/presets.ts';
+import { readScenario } from '../features/cluster-lab/read-scenario.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 
 /** Makes the presets of the cluster lab available to its page. */

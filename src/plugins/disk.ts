@@ -4,7 +4,7 @@ import type { LoadContext, Plugin } from '@docusaurus/types';
 import { exerciseIds } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
-import { devServerMeta } from '../workbook/journal/dev-server.ts';
+import { devServerMeta } from '../features/progress/dev-server.ts';
 import { announceSite } from '../grading/cli/site.ts';
 import { isOwnSocket } from './file-sync/authorize.ts';
 import { createDiskHandler } from './file-sync/handler.ts';

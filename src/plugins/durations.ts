@@ -1,7 +1,7 @@
 import { frontMatterIn, lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath, type CourseHours, type LessonSummary } from '../workbook/course/catalogue.ts';
+import { lessonPath, type CourseHours, type LessonSummary } from '../features/course/catalogue.ts';
 import { minutesOfCore, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
 
 /** The file of each lesson and bug hunt → its minutes, including its exercises. */

@@ -1,8 +1,8 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { readCatalogue } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { exercisePath, lessonPath, type ChapterSummary } from '../workbook/course/catalogue.ts';
-import type { ExerciseSource } from '../workbook/answers/sources.ts';
+import { exercisePath, lessonPath, type ChapterSummary } from '../features/course/catalogue.ts';
+import type { ExerciseSource } from '../features/exercise/page-data.ts';
 import { minutesOfCourse, readHours, readLessons } from './durations.ts';
 import { minutesOfCore } from './reading-time.ts';
 import { lateData, lateKey } from './lazy-assets.ts';

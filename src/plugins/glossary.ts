@@ -2,7 +2,7 @@ import { glossary, type Term } from '../../docs/glossary/terms.ts';
 import { frontMatterIn, lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath } from '../workbook/course/catalogue.ts';
+import { lessonPath } from '../features/course/catalogue.ts';
 
 /** A word of a text that is a term, in whatever form. */
 export interface Use {

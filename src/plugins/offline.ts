@@ -5,8 +5,8 @@ import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { filesUnder } from '../grading/cli/catalogue.ts';
 import type { Edition } from '../offline/cache-version.ts';
-import { redirects } from '../workbook/course/renamed.ts';
-import { searchIndex } from '../workbook/course/search.ts';
+import { redirects } from '../features/course/renamed.ts';
+import { searchIndex } from '../features/course/search.ts';
 import { isDevServer, lateFile } from './lazy-assets.ts';
 import { writeSearchIndex } from './search.ts';
 import { staticFolder } from './static-folder.ts';
@@ -64,7 +64,7 @@ export async function writeServiceWorker(folder: string): Promise<void> {
   writeFileSync(`${folder}/sw.js`, outputFiles[0]!.text);
 }
 
-/** See src/workbook/page/reload-notice.ts. */
+/** See src/features/bootstrap/reload-notice.ts. */
 const reloadNotice = `<aside data-reload aria-labelledby="reload" hidden><p id="reload" role="status"></p><button type="button">Reload</button><button type="button">Later</button></aside>`;
 
 /**

@@ -2,9 +2,9 @@ import { readSolution, readStub, readWay } from '../grading/cli/catalogue.ts';
 import { isLeftOpen, readVariants, type Variant } from '../grading/cli/solution-patches.ts';
 import { withoutMarks } from '../grading/verdict/stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { blanksIn, functionIn } from '../workbook/course/blanks.ts';
-import type { OtherAnswer } from '../workbook/answers/load-exercise.ts';
-import { unifiedDiff } from '../workbook/journal/unified-diff.ts';
+import { blanksIn, functionIn } from '../features/course/blanks.ts';
+import type { OtherAnswer } from '../features/exercise/load-exercise.ts';
+import { unifiedDiff } from '../features/progress/unified-diff.ts';
 
 const most = 4;
 const mostChangedLines = 8;

@@ -14,7 +14,7 @@ export const notInLessons = 'data-not-in-lessons';
 const isLesson = `it.htmlAttributes.includes('docs-doc-page')`;
 
 /**
- * Docusaurus's own template, except that src/workbook/page/start-bundles.ts decides when its scripts run. A lesson does not
+ * Docusaurus's own template, except that src/features/bootstrap/deferred-hydration.ts decides when its scripts run. A lesson does not
  * fetch them before its text and fonts are there.
  */
 export const pageTemplate = template.default

@@ -8,7 +8,7 @@ import {
 } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { anchorOf, lessonPath } from '../workbook/course/catalogue.ts';
+import { anchorOf, lessonPath } from '../features/course/catalogue.ts';
 import { withFacts } from './facts.ts';
 import { withGlossary } from './glossary.ts';
 

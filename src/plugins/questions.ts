@@ -3,9 +3,9 @@ import type { Demo } from '../demos/demo.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath } from '../workbook/course/catalogue.ts';
-import { lessonOf } from '../workbook/journal/reading.ts';
-import type { CourseQuestion } from '../workbook/team/hour.ts';
+import { lessonPath } from '../features/course/catalogue.ts';
+import { lessonOf } from '../features/progress/read-progress.ts';
+import type { CourseQuestion } from '../features/team/meeting-plan.ts';
 
 /** Every question to which a lesson keeps the reader's answer: those in its text, and the bets on its pictures. */
 export async function readQuestions(): Promise<readonly CourseQuestion[]> {

@@ -4,10 +4,10 @@ import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { exerciseIds, lessonFiles, readAbout, readStub, readWay } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath } from '../workbook/course/catalogue.ts';
-import { coreExercises, coreLessons } from '../workbook/course/core.ts';
-import { corePath } from '../workbook/course/core-page.ts';
-import { shownLines } from '../workbook/course/shown-lines.ts';
+import { lessonPath } from '../features/course/catalogue.ts';
+import { coreExercises, coreLessons } from '../features/course/core.ts';
+import { corePath } from '../features/course/core-page.ts';
+import { shownLines } from '../features/course/shown-lines.ts';
 import { plainLesson } from './plain-lessons.ts';
 
 interface Work {

@@ -1,5 +1,5 @@
 import type { Plugin } from '@docusaurus/types';
-import { journalPrefix } from '../workbook/journal/journal.ts';
+import { journalPrefix } from '../features/progress/versioned-store.ts';
 
 const isOpen = '{--ls-answer:visible;--ls-answer-height:none;--ls-question:hidden;--ls-cover:none}';
 

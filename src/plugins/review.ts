@@ -1,5 +1,5 @@
 import type { Plugin } from '@docusaurus/types';
-import { readDecks, readWrongAnswers } from '../workbook/review/read-cards.ts';
+import { readDecks, readWrongAnswers } from '../features/review/read-cards.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { lateData, lateKey } from './lazy-assets.ts';
 

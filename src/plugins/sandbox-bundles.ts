@@ -62,7 +62,10 @@ export async function buildCourseModule(name: CourseModule): Promise<ProgramModu
 /** The few lines at the end of a page's HTML that run before any bundle has loaded. */
 export async function buildEarlyScripts() {
   const early = async (entry: string, define: Record<string, string> = {}) =>
-    (await bundle(`${root}/src/workbook/page/${entry}`, { define })).replaceAll('</script', '<\\/script');
+    (await bundle(`${root}/src/features/bootstrap/${entry}`, { define })).replaceAll(
+      '</script',
+      '<\\/script',
+    );
   return {
     all: await early('early.entry.ts'),
     exceptLessons: await early('early-frame.entry.ts', {

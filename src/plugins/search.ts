@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { slug } from 'github-slugger';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { searchIndex, type Place } from '../workbook/course/search.ts';
+import { searchIndex, type Place } from '../features/course/search.ts';
 import { plainLessons } from './plain-lessons.ts';
 
 /** Everything that a search can find. */

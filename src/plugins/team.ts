@@ -1,7 +1,7 @@
 import type { Plugin } from '@docusaurus/types';
 import { exerciseIds, readAbout } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
-import type { CourseData } from '../workbook/team/hour.ts';
+import type { CourseData } from '../features/team/meeting-plan.ts';
 import { lateData, lateKey } from './lazy-assets.ts';
 import { readQuestions } from './questions.ts';
 

@@ -1,3 +1,3 @@
-import { survivePageTranslation } from '../workbook/page/survive-translation.ts';
+import { survivePageTranslation } from '../features/bootstrap/survive-translation.ts';
 
 if (typeof document !== 'undefined') survivePageTranslation();

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { labAddress, labHash, plainly } from '../../src/systems/raft/lab-link.ts';
 import { stageName } from '../../src/grading/verdict/run-link.ts';
-import { exercisePath } from '../../src/workbook/course/catalogue.ts';
+import { exercisePath } from '../../src/features/course/catalogue.ts';
 import { framesIn, median } from './frames.ts';
 
 /** Seven servers, and a client with many requests: about two hundred messages on their way at a time. */

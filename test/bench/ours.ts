@@ -6,8 +6,8 @@ import { buildEarlyScripts, buildRuntime } from '../../src/plugins/sandbox-bundl
 import { root } from '../../src/lib/node/repo-root.ts';
 import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
 import { compileProgram } from '../../src/grading/compiler/program.ts';
-import type { ExerciseFiles } from '../../src/workbook/answers/load-exercise.ts';
-import type { ExerciseSource, LiveExampleSource } from '../../src/workbook/answers/sources.ts';
+import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
+import type { ExerciseSource, LiveExampleSource } from '../../src/features/exercise/page-data.ts';
 import { program, vitestSuite } from './program.ts';
 import { serveCounted, type Counted } from './serve.ts';
 

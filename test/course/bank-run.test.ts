@@ -3,9 +3,9 @@ import type { StormRecord } from '../../src/systems/bank/index.ts';
 import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { Answers } from '../../src/workbook/answers/answers.ts';
-import { bankExercise, startStorm } from '../../src/workbook/answers/bank-run.ts';
-import { openRunner } from '../../src/workbook/terminal/runner.ts';
+import type { Answers } from '../../src/features/exercise/answers.ts';
+import { bankExercise, startStorm } from '../../src/features/exercise/bank-run.ts';
+import { openRunner } from '../../src/features/cli/runner.ts';
 
 const run = await openRunner();
 

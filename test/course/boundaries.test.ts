@@ -47,7 +47,7 @@ describe('the pure folders refuse', () => {
 describe('an import', () => {
   const planted = {
     'src/sim/upwards.ts': ["import type { Files } from '../grading/sandbox/runner.ts';", 'upwards'],
-    'src/workbook/upwards.ts': [
+    'src/features/upwards.ts': [
       "import { Exercise } from '../components/workbench/Exercise.tsx';",
       'upwards',
     ],

@@ -1,5 +1,5 @@
 import { everyOrder, systems, tryOrders } from '../../src/systems/harness/index.ts';
-import { exerciseOf } from '../../src/workbook/review/card.ts';
+import { exerciseOf } from '../../src/features/review/card.ts';
 import { exportsOf, firstFaultsOf, tryOut } from './own.ts';
 
 /** Whether the page can show how this wrong answer breaks its promise: with the usual faults, or in some order. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import brokenByRun from '../../src/workbook/review/broken-by-run.json' with { type: 'json' };
-import chosen from '../../src/workbook/review/chosen.json' with { type: 'json' };
-import { readWrongAnswers } from '../../src/workbook/review/read-cards.ts';
+import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
+import chosen from '../../src/features/review/chosen.json' with { type: 'json' };
+import { readWrongAnswers } from '../../src/features/review/read-cards.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isBrokenByRun } from './broken-by-run.ts';
 import { proven } from './proven.ts';
@@ -9,7 +9,7 @@ import { proven } from './proven.ts';
 it('a run shows how the code of these cards breaks its promise, and no other', () =>
   proven(
     'broken-by-run',
-    ['src/systems/harness', 'src/sim', 'src/workbook/review', 'test/exercises', 'test/course/own.ts'],
+    ['src/systems/harness', 'src/sim', 'src/features/review', 'test/exercises', 'test/course/own.ts'],
     async () => {
       const found: string[] = [];
       for (const answer of Object.entries(readWrongAnswers(root, chosen)))

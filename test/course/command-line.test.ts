@@ -6,7 +6,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { editorPath } from '../../src/grading/verdict/answer-file.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { nothingKept, progressFile } from '../../src/workbook/journal/progress-file.ts';
+import { nothingKept, progressFile } from '../../src/features/progress/progress-file.ts';
 
 /** Runs a command of package.json without npm. */
 function run(command: keyof typeof packageJson.scripts, ...words: readonly string[]) {

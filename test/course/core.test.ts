@@ -4,8 +4,8 @@ import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { minutesOfCore } from '../../src/plugins/reading-time.ts';
-import { lessonPath } from '../../src/workbook/course/catalogue.ts';
-import { coreExercises, coreLessons, coreSections } from '../../src/workbook/course/core.ts';
+import { lessonPath } from '../../src/features/course/catalogue.ts';
+import { coreExercises, coreLessons, coreSections } from '../../src/features/course/core.ts';
 
 it('the core module follows the order of the course', () => {
   const all = lessonFiles(root).map((file) => lessonPath(file).slice(1, -1));

@@ -3,7 +3,7 @@ import type * as Hunts from '../../src/systems/raft/hunts/index.ts';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { Decision } from '../../src/workbook/answers/load-exercise.ts';
+import type { Decision } from '../../src/features/exercise/load-exercise.ts';
 
 /** The text of the servers of Raft, file by file. */
 const sources = new Map(

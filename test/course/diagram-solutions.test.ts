@@ -6,9 +6,9 @@ import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { runInDiagram } from '../../src/systems/harness/index.ts';
-import type { RunProgram } from '../../src/workbook/answers/answers.ts';
-import { runSolution, type SolutionResult } from '../../src/workbook/answers/diagram.ts';
-import { openRunner } from '../../src/workbook/terminal/runner.ts';
+import type { RunProgram } from '../../src/features/exercise/answers.ts';
+import { runSolution, type SolutionResult } from '../../src/features/exercise/diagram.ts';
+import { openRunner } from '../../src/features/cli/runner.ts';
 
 /** "Run with my solution", in the same sandbox as in a page. */
 let sandbox: RunProgram;

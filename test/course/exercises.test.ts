@@ -23,7 +23,7 @@ import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
 import { taskOf } from '../../src/grading/cli/task.ts';
-import { partsOfTask, testsOfPoints } from '../../src/workbook/course/task.ts';
+import { partsOfTask, testsOfPoints } from '../../src/features/course/task.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 

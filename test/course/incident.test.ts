@@ -6,7 +6,7 @@ import { live } from '../../src/systems/incident/simulate.ts';
 import { decisions, roles, type Cause, type Decision } from '../../src/systems/incident/incident.ts';
 import { lostIn, rounds } from '../../src/systems/incident/sample.ts';
 import { viewOf } from '../../src/systems/incident/views.ts';
-import { lessonPath } from '../../src/workbook/course/catalogue.ts';
+import { lessonPath } from '../../src/features/course/catalogue.ts';
 import { proven } from './proven.ts';
 
 const sources = ['test/course/incident.test.ts', 'src/systems/incident', 'src/systems/raft', 'src/sim'];

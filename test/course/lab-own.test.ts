@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { collectAnswers, type Answers } from '../../src/workbook/answers/answers.ts';
+import { collectAnswers, type Answers } from '../../src/features/exercise/answers.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';
-import type { NoRun, Run } from '../../src/workbook/lab/engine.ts';
-import type { RunProgram } from '../../src/workbook/answers/answers.ts';
-import { violationsIn } from '../../src/workbook/lab/invariant-monitor.ts';
-import { nodeExercise } from '../../src/workbook/answers/stored.ts';
-import { createAnswerEngine } from '../../src/workbook/lab/answer-engine.ts';
-import { openRunner } from '../../src/workbook/terminal/runner.ts';
+import type { NoRun, Run } from '../../src/features/cluster-lab/engine.ts';
+import type { RunProgram } from '../../src/features/exercise/answers.ts';
+import { violationsIn } from '../../src/features/cluster-lab/invariant-monitor.ts';
+import { nodeExercise } from '../../src/features/exercise/stored.ts';
+import { createAnswerEngine } from '../../src/features/cluster-lab/answer-engine.ts';
+import { openRunner } from '../../src/features/cli/runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
 
 /** The cluster lab runs a learner’s node in the page’s own worker. */

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../src/grading/sandbox/protocol.ts';
 import { hashTrace } from '../../src/sim/index.ts';
-import { openIn, readShareHash, shareHash } from '../../src/workbook/journal/share.ts';
+import { openIn, readShareHash, shareHash } from '../../src/features/progress/share.ts';
 import { readExamples } from './examples.ts';
 import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
 

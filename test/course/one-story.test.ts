@@ -5,7 +5,7 @@ import { gradeAnswers } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
 import { drawFailure } from '../../src/figures/failed-call.ts';
-import { firstCase } from '../../src/workbook/answers/case.ts';
+import { firstCase } from '../../src/features/exercise/feedback.ts';
 import { proven } from './proven.ts';
 
 /** How many mistakes of each exercise are told. */

@@ -7,10 +7,10 @@ import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { Move } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
-import { startOrders, type OrdersResult } from '../../src/workbook/answers/orders.ts';
+import { startOrders, type OrdersResult } from '../../src/features/exercise/model-check.ts';
 import { exportsOf } from './own.ts';
 import { proven } from './proven.ts';
-import { openRunner } from '../../src/workbook/terminal/runner.ts';
+import { openRunner } from '../../src/features/cli/runner.ts';
 
 /** How many planted mistakes some order breaks, and how many situations a right answer has. The other mistakes do no harm within the limits. */
 const figures: Readonly<Record<string, readonly [broken: number, mistakes: number, situations: number]>> = {

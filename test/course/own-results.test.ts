@@ -1,16 +1,16 @@
 import { tellJudgement } from '../../src/sim/index.ts';
 import { describe, expect, it } from 'vitest';
 import { answerSystemOf, runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
-import { startAnswer, type AnswerRuns } from '../../src/workbook/answers/run.ts';
+import { startAnswer, type AnswerRuns } from '../../src/features/exercise/run.ts';
 import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
 import { readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { brokenRun } from '../../src/workbook/answers/broken-run.ts';
-import { readStageHash } from '../../src/workbook/answers/stage-link.ts';
+import { brokenRun } from '../../src/features/exercise/counterexample.ts';
+import { readStageHash } from '../../src/features/exercise/run-link.ts';
 import { exportsOf } from './own.ts';
 import { pathsIn, replaceable, spoil, type Path } from './own-results.ts';
 import { proven } from './proven.ts';
-import { openRunner } from '../../src/workbook/terminal/runner.ts';
+import { openRunner } from '../../src/features/cli/runner.ts';
 
 const misbehaviours: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
   'throws a text': [

@@ -5,7 +5,7 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { runText } from '../../src/systems/registry.ts';
 import type { Time, Trace } from '../../src/sim/index.ts';
-import { exerciseOf } from '../../src/workbook/lab/hunt.ts';
+import { exerciseOf } from '../../src/features/cluster-lab/hunt.ts';
 import { readExamples } from './examples.ts';
 import { readScenarios } from './scenarios.ts';
 

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessons } from '../../src/plugins/glossary.ts';
 import { readPlaces } from '../../src/plugins/search.ts';
-import { createSearch } from '../../src/workbook/course/search.ts';
+import { createSearch } from '../../src/features/course/search.ts';
 import searches from './searches.json' with { type: 'json' };
 
 const lessons = readLessons().filter(({ name }) => !name.startsWith('hunts/'));

@@ -8,12 +8,12 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { editorPath } from '../../src/grading/verdict/answer-file.ts';
 import { scoreboard } from '../../src/grading/cli/reporter.ts';
 import { concludeVerdict, staysSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
-import { nameOfText } from '../../src/workbook/journal/graded.ts';
-import { createJournal } from '../../src/workbook/journal/journal.ts';
-import { createProgress } from '../../src/workbook/journal/progress.ts';
-import { memoryStorage } from '../../src/workbook/journal/storage.ts';
-import { helpFor } from '../../src/workbook/terminal/asked-hints.ts';
-import { importToDisk, recordVerdicts } from '../../src/workbook/terminal/disk-progress.ts';
+import { nameOfText } from '../../src/features/progress/graded.ts';
+import { createJournal } from '../../src/features/progress/versioned-store.ts';
+import { createProgress } from '../../src/features/progress/progress.ts';
+import { memoryStorage } from '../../src/features/progress/storage.ts';
+import { helpFor } from '../../src/features/cli/asked-hints.ts';
+import { importToDisk, recordVerdicts } from '../../src/features/cli/disk-progress.ts';
 
 /** The reference solutions at 29142c4c are in `earlier-solutions`, and never change. Each now fails one test. */
 const stricter = [

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import decodeQR from 'qr/decode.js';
 import { expect, it } from 'vitest';
-import { mostDecisions } from '../../src/workbook/incident/place.ts';
+import { mostDecisions } from '../../src/features/incident-night/url-state.ts';
 import { ownBrowser } from './browser.ts';
 import { openPage, site } from './learner.ts';
 

@@ -399,7 +399,7 @@ describe('an import during which the page dies', () => {
     const { outputFiles } = await build({
       stdin: {
         contents:
-          "import { progress } from './src/workbook/journal/progress.ts'; Object.assign(window, { progress });",
+          "import { progress } from './src/features/progress/progress.ts'; Object.assign(window, { progress });",
         resolveDir: root,
       },
       bundle: true,

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { coreLessons } from '../../src/workbook/course/core.ts';
+import { coreLessons } from '../../src/features/course/core.ts';
 import { newReader, ownBrowser } from './browser.ts';
 import { site, taken } from './learner.ts';
 import { exercisePath, lessonPath } from './paths.ts';

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { redirects } from '../../src/workbook/course/renamed.ts';
+import { redirects } from '../../src/features/course/renamed.ts';
 import { overflow, seriousViolations, themes, turn } from './axe.ts';
 import { newReader, often, ownBrowser } from './browser.ts';
 import { troubles } from './fingers.ts';

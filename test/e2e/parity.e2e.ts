@@ -19,7 +19,7 @@ import type { Parts } from '../../src/grading/verdict/dependencies.ts';
 import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
 import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
 import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
-import type { ExerciseFiles } from '../../src/workbook/answers/load-exercise.ts';
+import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
 import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
 import { buildCourseModule, buildRuntime } from '../../src/plugins/sandbox-bundles.ts';
 import { badInputs } from '../course/bad-input.ts';
@@ -54,7 +54,7 @@ beforeAll(async () => {
         import { partFiles } from './src/grading/verdict/dependencies.ts';
         import { createLanguage } from './src/grading/typecheck/language.ts';
         import { createRunner } from './src/grading/sandbox/create-runner.ts';
-        import { gradeWithParts } from './src/workbook/answers/grade-with-parts.ts';
+        import { gradeWithParts } from './src/features/exercise/grade-with-parts.ts';
         const parts = ${JSON.stringify({ frame, compiler, core, full })};
         const course = ${JSON.stringify(Object.fromEntries(course))};
         const runner = createRunner({

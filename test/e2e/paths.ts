@@ -1,7 +1,7 @@
 import {
   exercisePath as exerciseFromBase,
   lessonPath as lessonFromBase,
-} from '../../src/workbook/course/catalogue.ts';
+} from '../../src/features/course/catalogue.ts';
 
 /** Paths relative to the site's address. */
 export const lessonPath = (lesson: string) => lessonFromBase(lesson).slice(1);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { readDecks } from '../../src/workbook/review/read-cards.ts';
-import { hashOf } from '../../src/workbook/review/card.ts';
+import { readDecks } from '../../src/features/review/read-cards.ts';
+import { hashOf } from '../../src/features/review/card.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { seriousViolations } from './axe.ts';
 import { newReader, ownBrowser } from './browser.ts';

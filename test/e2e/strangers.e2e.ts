@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { stageHash } from '../../src/workbook/answers/stage-link.ts';
+import { stageHash } from '../../src/features/exercise/run-link.ts';
 import { ownBrowser } from './browser.ts';
 import { editorOf, openPage, press, type, workbench } from './learner.ts';
 import { exercisePath } from './paths.ts';

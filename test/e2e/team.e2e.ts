@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { progressFile } from '../../src/workbook/journal/progress-file.ts';
+import { progressFile } from '../../src/features/progress/progress-file.ts';
 import { ownBrowser } from './browser.ts';
 import { openPage } from './learner.ts';
 

@@ -45,7 +45,7 @@ describe('a component whose text is translated after it has rendered', async () 
       contents: `
         import { flushSync } from 'react-dom';
         import { createRoot } from 'react-dom/client';
-        import { survivePageTranslation } from './src/workbook/page/survive-translation.ts';
+        import { survivePageTranslation } from './src/features/bootstrap/survive-translation.ts';
         survivePageTranslation();
         const root = createRoot(document.querySelector('main'));
         window.render = (n) => flushSync(() => root.render(<>

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { concludeVerdict } from '../../src/grading/verdict/verdict.ts';
-import { bankExercise } from '../../src/workbook/answers/bank-run.ts';
-import { journalPrefix } from '../../src/workbook/journal/journal.ts';
+import { bankExercise } from '../../src/features/exercise/bank-run.ts';
+import { journalPrefix } from '../../src/features/progress/versioned-store.ts';
 import { often, ownBrowser } from './browser.ts';
 import { openPage } from './learner.ts';
 

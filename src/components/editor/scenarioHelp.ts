@@ -2,7 +2,7 @@ import type { CompletionContext, CompletionResult } from '@codemirror/autocomple
 import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import { commandExamples } from '../../sim/scenario/commands.ts';
-import { problemsIn } from '../../workbook/lab/hunt.ts';
+import { problemsIn } from '../../features/cluster-lab/hunt.ts';
 import { beginOfCommand } from './code/scenarioWords.ts';
 import { offers } from './offers.ts';
 import { popups } from './popups.ts';

@@ -1,7 +1,7 @@
 import Link from '@docusaurus/Link';
 import hours from '@generated/lockstep-exercises/default/hours.json';
-import type { CourseHours } from '../../workbook/course/catalogue.ts';
-import type { ChapterOnMap } from '../../workbook/course/map.ts';
+import type { CourseHours } from '../../features/course/catalogue.ts';
+import type { ChapterOnMap } from '../../features/course/progress-overview.ts';
 import { Bar } from '../workbook/Progress/Bar.tsx';
 import styles from './Syllabus.module.css';
 

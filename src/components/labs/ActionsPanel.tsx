@@ -2,8 +2,13 @@ import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import type { Cut } from '../../figures/cluster-state.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { readDeed } from '../../workbook/lab/command.ts';
-import { machineActions, messageActions, serverActions, toggleLink } from '../../workbook/lab/actions.ts';
+import { readDeed } from '../../features/cluster-lab/command.ts';
+import {
+  machineActions,
+  messageActions,
+  serverActions,
+  toggleLink,
+} from '../../features/cluster-lab/actions.ts';
 import { Ask, Line } from './AskAndLine.tsx';
 import type { ChosenThing } from './chosen.ts';
 import { Button, ButtonPair, ButtonRow, Select } from '../ui/Button.tsx';

@@ -1,8 +1,8 @@
 import { useId, useState, type FormEvent } from 'react';
 import { systemFor } from '../../systems/raft/systems.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { readDeed } from '../../workbook/lab/command.ts';
-import { asks } from '../../workbook/lab/actions.ts';
+import { readDeed } from '../../features/cluster-lab/command.ts';
+import { asks } from '../../features/cluster-lab/actions.ts';
 import { Button, Select } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import styles from './Lab.module.css';

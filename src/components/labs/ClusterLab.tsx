@@ -10,7 +10,7 @@ const PresetLab = late(
 );
 
 interface ClusterLabProps {
-  /** A file of src/systems/raft/scenarios that is one of the presets (src/workbook/lab/presets.ts). */
+  /** A file of src/systems/raft/scenarios that is one of the presets (src/features/cluster-lab/presets.ts). */
   readonly preset: string;
   /** Its title, and what to watch. From src/plugins/remark-lesson-files.ts. */
   readonly about: string;

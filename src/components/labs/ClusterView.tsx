@@ -13,7 +13,7 @@ import { distance } from '../../figures/diagram/geometry.ts';
 import { actionsIn } from '../../figures/diagram/run.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { electionTimer, machineActions } from '../../workbook/lab/actions.ts';
+import { electionTimer, machineActions } from '../../features/cluster-lab/actions.ts';
 import { FrameView } from '../figures/LiveDiagram/FrameView.tsx';
 import { Legend, LegendEntry } from '../figures/LiveDiagram/Legend.tsx';
 import type { Clock } from '../figures/stage/live.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { partingOf } from '../../workbook/lab/compare.ts';
-import type { Two } from '../../workbook/lab/lab.ts';
+import { partingOf } from '../../features/cluster-lab/compare.ts';
+import type { Two } from '../../features/cluster-lab/lab.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import { nameOf } from './LabPicture.tsx';
 import type { LabController } from './useLab.ts';

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { Frames } from '../../figures/trace-index.ts';
-import { labKeys } from '../../workbook/lab/keys.ts';
+import { labKeys } from '../../features/cluster-lab/keys.ts';
 import { ClusterList } from './ClusterList.tsx';
 import { Details } from '../figures/stage/Details.tsx';
 import { EventList } from '../figures/stage/EventList.tsx';

@@ -1,7 +1,7 @@
 import type { Trace } from '../../sim/index.ts';
 import { listed } from '../../lib/text/format-list.ts';
-import type { Run } from '../../workbook/lab/engine.ts';
-import { violationsIn, type JudgedInvariant } from '../../workbook/lab/invariant-monitor.ts';
+import type { Run } from '../../features/cluster-lab/engine.ts';
+import { violationsIn, type JudgedInvariant } from '../../features/cluster-lab/invariant-monitor.ts';
 import { Button } from '../ui/Button.tsx';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import styles from './Lab.module.css';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Trace } from '../../sim/index.ts';
-import type { Lab as State } from '../../workbook/lab/lab.ts';
-import { storedNode } from '../../workbook/answers/stored.ts';
+import type { Lab as State } from '../../features/cluster-lab/lab.ts';
+import { storedNode } from '../../features/exercise/stored.ts';
 import { framesOf, type Frames } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
 import { useAddress } from './useAddress.ts';

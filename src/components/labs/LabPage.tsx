@@ -5,7 +5,7 @@ import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import { labName } from '../../systems/raft/lab-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { exercisePath } from '../../workbook/course/catalogue.ts';
+import { exercisePath } from '../../features/course/catalogue.ts';
 import { late } from '../ui/late.ts';
 import { useExerciseTitle } from '../workbook/Progress/useMap.ts';
 import type { AboutRun } from './OpenLab.tsx';

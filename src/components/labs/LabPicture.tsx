@@ -3,7 +3,7 @@ import { momentAt } from '../../figures/playhead.ts';
 import { storyOf } from '../../figures/timeline/view-model.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import type { Intervention, Time } from '../../sim/index.ts';
-import { shownOf, type Which } from '../../workbook/lab/lab.ts';
+import { shownOf, type Which } from '../../features/cluster-lab/lab.ts';
 import type { Touched } from '../figures/Run/Deeds.tsx';
 import { Picture } from '../figures/Run/Picture.tsx';
 import { Button } from '../ui/Button.tsx';

@@ -1,8 +1,8 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { freeClient } from '../../workbook/lab/actions.ts';
-import { createInvariantMonitor, violationsIn } from '../../workbook/lab/invariant-monitor.ts';
-import { huntIn } from '../../workbook/lab/hunt.ts';
-import { forks } from '../../workbook/lab/lab.ts';
+import { freeClient } from '../../features/cluster-lab/actions.ts';
+import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
+import { huntIn } from '../../features/cluster-lab/hunt.ts';
+import { forks } from '../../features/cluster-lab/lab.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import { chosenIn, waitingIn } from './chosen.ts';
 import { ActionsPanel } from './ActionsPanel.tsx';

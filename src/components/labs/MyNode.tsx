@@ -1,8 +1,8 @@
 import Link from '@docusaurus/Link';
 import { useEffect, useState } from 'react';
-import { sameFiles } from '../../workbook/journal/same-files.ts';
-import { reading } from '../../workbook/journal/reading.ts';
-import { nodeExercise, storedNode } from '../../workbook/answers/stored.ts';
+import { sameFiles } from '../../features/progress/same-files.ts';
+import { reading } from '../../features/progress/read-progress.ts';
+import { nodeExercise, storedNode } from '../../features/exercise/stored.ts';
 import type { LabController } from './useLab.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import styles from './Lab.module.css';

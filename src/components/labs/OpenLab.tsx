@@ -1,13 +1,13 @@
 import presets from '@generated/lockstep-lab/default/presets.json';
 import { useEffect, useState } from 'react';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { exerciseOf, huntIn } from '../../workbook/lab/hunt.ts';
-import { openAt, scenarioOf, type Lab as State } from '../../workbook/lab/lab.ts';
-import { readLink } from '../../workbook/lab/link.ts';
-import { openLink } from '../../workbook/lab/opening.ts';
-import { readScenario } from '../../workbook/lab/read-scenario.ts';
+import { exerciseOf, huntIn } from '../../features/cluster-lab/hunt.ts';
+import { openAt, scenarioOf, type Lab as State } from '../../features/cluster-lab/lab.ts';
+import { readLink } from '../../features/cluster-lab/link.ts';
+import { openLink } from '../../features/cluster-lab/from-link.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { Lab } from './Lab.tsx';
-import { storedNode } from '../../workbook/answers/stored.ts';
+import { storedNode } from '../../features/exercise/stored.ts';
 import { Boundary } from '../ui/Boundary.tsx';
 import { Notice } from '../ui/Notice.tsx';
 

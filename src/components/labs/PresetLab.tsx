@@ -1,6 +1,6 @@
 import presets from '@generated/lockstep-lab/default/presets.json';
-import { openAt } from '../../workbook/lab/lab.ts';
-import { readScenario } from '../../workbook/lab/read-scenario.ts';
+import { openAt } from '../../features/cluster-lab/lab.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { Lab } from './Lab.tsx';
 
 export function PresetLab({ preset }: { readonly preset: string }) {

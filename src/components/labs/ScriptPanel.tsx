@@ -1,9 +1,9 @@
 import { useEffect, useId, useState } from 'react';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { printScenario, ScenarioError } from '../../sim/index.ts';
-import { packLink } from '../../workbook/lab/link.ts';
-import { linkOf } from '../../workbook/lab/opening.ts';
-import { readScenario } from '../../workbook/lab/read-scenario.ts';
+import { packLink } from '../../features/cluster-lab/link.ts';
+import { linkOf } from '../../features/cluster-lab/from-link.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import type { LabController } from './useLab.ts';
 import { Troubles } from '../lessons/ScenarioFigure/ScenarioPanel.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';

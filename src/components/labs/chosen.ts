@@ -1,7 +1,7 @@
 import { leaderOf, nodeOf, type Frame } from '../../figures/cluster/frame.ts';
 import { messageInWords, roleInWords } from '../../figures/cluster/words.ts';
 import type { Flight } from '../../figures/cluster-state.ts';
-import { electionTimer, freeClient, type Chosen } from '../../workbook/lab/actions.ts';
+import { electionTimer, freeClient, type Chosen } from '../../features/cluster-lab/actions.ts';
 import type { Selection } from '../figures/stage/Details.tsx';
 
 export type ChosenThing =

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import type { Lab } from '../../workbook/lab/lab.ts';
-import { packLink } from '../../workbook/lab/link.ts';
-import { linkOf } from '../../workbook/lab/opening.ts';
+import type { Lab } from '../../features/cluster-lab/lab.ts';
+import { packLink } from '../../features/cluster-lab/link.ts';
+import { linkOf } from '../../features/cluster-lab/from-link.ts';
 
 /** How long the reader must stay at a moment before the address of the page changes to it, in milliseconds. */
 const settle = 500;

@@ -1,14 +1,14 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Intervention, Scenario, Time } from '../../sim/index.ts';
-import type { NoRun, Run } from '../../workbook/lab/engine.ts';
-import * as labs from '../../workbook/lab/lab.ts';
-import type { Lab, Which } from '../../workbook/lab/lab.ts';
+import type { NoRun, Run } from '../../features/cluster-lab/engine.ts';
+import * as labs from '../../features/cluster-lab/lab.ts';
+import type { Lab, Which } from '../../features/cluster-lab/lab.ts';
 import type { Moment } from '../../figures/playhead.ts';
-import type { Answers } from '../../workbook/answers/answers.ts';
+import type { Answers } from '../../features/exercise/answers.ts';
 import { createLive, useSettled, type Clock, type Live } from '../figures/stage/live.ts';
 import { hasUnfinishedRun } from '../../grading/sandbox/unfinished-runs.ts';
-import { engineFor } from '../../workbook/lab/engine-for.ts';
-import { storedNode } from '../../workbook/answers/stored.ts';
+import { engineFor } from '../../features/cluster-lab/engine-for.ts';
+import { storedNode } from '../../features/exercise/stored.ts';
 import { useRuns, type Runs } from './useRuns.ts';
 
 /**

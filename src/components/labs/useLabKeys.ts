@@ -1,8 +1,13 @@
 import { useEffect, useRef, type KeyboardEvent as ReactKeyboardEvent } from 'react';
-import { shortcutKey } from '../../workbook/course/shortcut-key.ts';
+import { shortcutKey } from '../../features/course/shortcut-key.ts';
 import { keyMove } from '../../figures/timeline/keyboard-navigation.ts';
-import { machineActions, messageActions, serverActions, type Action } from '../../workbook/lab/actions.ts';
-import type { Violation } from '../../workbook/lab/invariant-monitor.ts';
+import {
+  machineActions,
+  messageActions,
+  serverActions,
+  type Action,
+} from '../../features/cluster-lab/actions.ts';
+import type { Violation } from '../../features/cluster-lab/invariant-monitor.ts';
 import { singleKeysAreOn } from '../ui/Shortcuts/useShortcuts.ts';
 import type { ChosenThing } from './chosen.ts';
 import type { LabView } from './useLabView.ts';
@@ -18,7 +23,7 @@ interface LabKeys {
 }
 
 /**
- * The keys of the lab (src/workbook/lab/keys.ts), for its own element. On the lab’s own page, they also work before
+ * The keys of the lab (src/features/cluster-lab/keys.ts), for its own element. On the lab’s own page, they also work before
  * anything has the focus.
  */
 export function useLabKeys(lab: LabKeys): (event: ReactKeyboardEvent) => void {

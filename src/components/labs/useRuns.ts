@@ -1,6 +1,6 @@
 import { startTransition, useEffect, useRef, useState } from 'react';
 import type { Scenario, Time } from '../../sim/index.ts';
-import type { Engine, NoRun, Run, Tell } from '../../workbook/lab/engine.ts';
+import type { Engine, NoRun, Run, Tell } from '../../features/cluster-lab/engine.ts';
 
 export type Runs = ReadonlyMap<Scenario, Run | NoRun>;
 

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from '@docusaurus/router';
-import { isVoting, namesIn } from '../../workbook/team/vote.ts';
-import { lessonOf, reading } from '../../workbook/journal/reading.ts';
+import { isVoting, namesIn } from '../../features/team/vote.ts';
+import { lessonOf, reading } from '../../features/progress/read-progress.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './Answer.module.css';
 

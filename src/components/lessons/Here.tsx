@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { useLocation } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { anchorOf } from '../../workbook/course/catalogue.ts';
-import { lastLesson } from '../../workbook/course/last-lesson.ts';
-import type { ChapterOnMap } from '../../workbook/course/map.ts';
+import { anchorOf } from '../../features/course/catalogue.ts';
+import { lastLesson } from '../../features/course/last-lesson.ts';
+import type { ChapterOnMap } from '../../features/course/progress-overview.ts';
 import { useCourseOrder } from './Core/useCourseOrder.ts';
 import { OpenShared } from './LiveExample/OpenShared.tsx';
 import { FiveCards } from '../workbook/Progress/FiveCards.tsx';

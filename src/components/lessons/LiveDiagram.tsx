@@ -22,7 +22,7 @@ const load = (names: readonly string[]) =>
 const site: SiteServices = {
   Link,
   loadRunner: () =>
-    import(/* webpackChunkName: "lockstep-saved-solution" */ '../../workbook/answers/diagram-saved.ts'),
+    import(/* webpackChunkName: "lockstep-saved-solution" */ '../../features/exercise/diagram-saved.ts'),
 };
 
 const buttonsIn = (place: HTMLElement | null) => [...(place?.querySelectorAll('button') ?? [])];

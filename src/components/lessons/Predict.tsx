@@ -9,7 +9,7 @@ import {
   type ReactNode,
 } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { lessonOf } from '../../workbook/journal/reading.ts';
+import { lessonOf } from '../../features/progress/read-progress.ts';
 import { TeamVote } from './Vote/TeamVote.tsx';
 import { preloadProgress, usePrediction } from './usePrediction.tsx';
 import styles from './lesson.module.css';

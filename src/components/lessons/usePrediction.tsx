@@ -1,8 +1,8 @@
 import { Suspense, useEffect, useState } from 'react';
-import type { Saved } from '../../workbook/journal/history.ts';
-import { loadProgress } from '../../workbook/journal/load-progress.ts';
-import { reading } from '../../workbook/journal/reading.ts';
-import { namesIn } from '../../workbook/team/vote.ts';
+import type { Saved } from '../../features/progress/history.ts';
+import { loadProgress } from '../../features/progress/load-progress.ts';
+import { reading } from '../../features/progress/read-progress.ts';
+import { namesIn } from '../../features/team/vote.ts';
 import { late } from '../ui/late.ts';
 import { useStorageWarningOwner } from '../workbook/History/useStorageWarningOwner.ts';
 

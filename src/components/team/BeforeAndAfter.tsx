@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { hashOf } from '../../workbook/team/ten-questions.ts';
+import { hashOf } from '../../features/team/ten-questions.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
 import styles from './Team.module.css';

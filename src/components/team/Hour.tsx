@@ -2,11 +2,16 @@ import { useState } from 'react';
 import Link from '@docusaurus/Link';
 import { usePluginData } from '@docusaurus/useGlobalData';
 import data from '@generated/lockstep-team/default/course.late.json';
-import { exercisePath, type ChapterSummary, type LessonSummary } from '../../workbook/course/catalogue.ts';
-import { planHour, type CourseData, type CourseQuestion, type Split } from '../../workbook/team/hour.ts';
-import type { Member } from '../../workbook/team/member.ts';
-import { countRight } from '../../workbook/team/ten-questions.ts';
-import { addressOf, lessonIn } from '../../workbook/team/vote.ts';
+import { exercisePath, type ChapterSummary, type LessonSummary } from '../../features/course/catalogue.ts';
+import {
+  planHour,
+  type CourseData,
+  type CourseQuestion,
+  type Split,
+} from '../../features/team/meeting-plan.ts';
+import type { Member } from '../../features/team/member.ts';
+import { countRight } from '../../features/team/ten-questions.ts';
+import { addressOf, lessonIn } from '../../features/team/vote.ts';
 import { Select } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';

@@ -1,10 +1,10 @@
 import { Suspense, useState } from 'react';
 import BrowserOnly from '@docusaurus/BrowserOnly';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
-import type { LessonSummary } from '../../workbook/course/catalogue.ts';
-import { addMember, type Member } from '../../workbook/team/member.ts';
-import { readMemberFile } from '../../workbook/team/read-member.ts';
-import { readVoted, tellVoted } from '../../workbook/team/voted.ts';
+import type { LessonSummary } from '../../features/course/catalogue.ts';
+import { addMember, type Member } from '../../features/team/member.ts';
+import { readMemberFile } from '../../features/team/read-member.ts';
+import { readVoted, tellVoted } from '../../features/team/voted.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { FileButton, useDrop } from '../ui/Files.tsx';
 import { late } from '../ui/late.ts';

@@ -1,8 +1,8 @@
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import data from '@generated/lockstep-exercises/default/lessons.json';
-import type { CourseHours, LessonSummary } from '../../workbook/course/catalogue.ts';
-import { corePath } from '../../workbook/course/core-page.ts';
-import { payments } from '../../workbook/team/path.ts';
+import type { CourseHours, LessonSummary } from '../../features/course/catalogue.ts';
+import { corePath } from '../../features/course/core-page.ts';
+import { payments } from '../../features/team/path.ts';
 import { ButtonRow } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { BeforeAndAfter } from './BeforeAndAfter.tsx';

@@ -1,5 +1,5 @@
-import { lastTime } from '../../workbook/journal/progress-file.ts';
-import { relativeTime } from '../../workbook/course/relative-time.ts';
+import { lastTime } from '../../features/progress/progress-file.ts';
+import { relativeTime } from '../../features/course/relative-time.ts';
 
 interface WhenProps {
   /** Both in milliseconds since 1970. A stored time may be beyond the calendar, because early editions imported any. */

@@ -2,7 +2,7 @@ import { lazy, type ComponentType } from 'react';
 
 /**
  * A component that loads with its first use. If that fails, the rest of the page stays as it is, and
- * src/workbook/page/missing-parts.ts says what to do.
+ * src/features/bootstrap/chunk-load-recovery.ts says what to do.
  *
  * @param instead takes its place then
  */

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useState, type RefObject } from 'react';
-import { repeatPress } from '../../workbook/page/first-press.ts';
+import { repeatPress } from '../../features/bootstrap/first-press.ts';
 import { useNearView } from './useNearView.ts';
 
 /**

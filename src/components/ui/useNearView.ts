@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import { isInView } from '../../grading/sandbox/in-view.ts';
-import { onceTouched } from '../../workbook/page/touch.ts';
+import { onceTouched } from '../../features/bootstrap/first-interaction.ts';
 
 /** True from the moment when the element first comes near the part of the page that a reader sees. */
 export function useNearView(element: RefObject<Element | null>, margin = '200px'): boolean {

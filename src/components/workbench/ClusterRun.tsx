@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { labName } from '../../systems/raft/lab-link.ts';
 import type { Time, Trace } from '../../sim/index.ts';
-import { readLink } from '../../workbook/lab/link.ts';
-import { readScenario } from '../../workbook/lab/read-scenario.ts';
-import { engineFor } from '../../workbook/lab/engine-for.ts';
-import { storedNode } from '../../workbook/answers/stored.ts';
+import { readLink } from '../../features/cluster-lab/link.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { engineFor } from '../../features/cluster-lab/engine-for.ts';
+import { storedNode } from '../../features/exercise/stored.ts';
 import { Run } from '../figures/Run/Run.tsx';
 import { usePausedRuns } from '../ui/PausedRuns.tsx';
 import styles from './Stage.module.css';

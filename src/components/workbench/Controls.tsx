@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
-import type { Way } from '../../workbook/answers/sources.ts';
+import type { Way } from '../../features/exercise/page-data.ts';
 import { Controls as WithScripts } from '../editor/code/Controls.tsx';
 import { saveAsFile } from '../ui/saveAsFile.ts';
 import { Button } from '../ui/Button.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { stageHash, type SharedStage } from '../../workbook/answers/stage-link.ts';
+import { stageHash, type SharedStage } from '../../features/exercise/run-link.ts';
 import { Button } from '../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
 

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { answerFile } from '../../grading/verdict/answer-file.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
-import { findDevServer } from '../../workbook/journal/dev-server.ts';
-import { openDisk } from '../../workbook/journal/disk-open.ts';
-import type { DiskState } from '../../workbook/journal/disk-store.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { findDevServer } from '../../features/progress/dev-server.ts';
+import { openDisk } from '../../features/progress/file-sync-session.ts';
+import type { DiskState } from '../../features/progress/file-sync.ts';
 
 /** Under `npm start`: stores the code in its file, and says so. */
 export function DiskLine({ exercise: { id, stub } }: { readonly exercise: ExerciseSource }) {

@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useMemo, useRef } from 'react';
 import type { Run as ScenarioRun } from '../../systems/run-scenario-text.ts';
 import { runText } from '../../systems/registry.ts';
-import type { Case } from '../../workbook/answers/case.ts';
+import type { Case } from '../../features/exercise/feedback.ts';
 import { Run } from '../figures/Run/Run.tsx';
 
 interface HuntRunProps {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { Bug, ExerciseFiles } from '../../workbook/answers/load-exercise.ts';
+import type { Bug, ExerciseFiles } from '../../features/exercise/load-exercise.ts';
 import { countCommands } from '../editor/code/scenarioWords.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';

@@ -1,4 +1,4 @@
-import type { ChangedFunction, OtherAnswer } from '../../workbook/answers/load-exercise.ts';
+import type { ChangedFunction, OtherAnswer } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { WithCode } from '../ui/WithCode.tsx';
 import styles from './OtherAnswers.module.css';

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { lineOf } from '../../workbook/course/blanks.ts';
-import type { WrittenFunction } from '../../workbook/answers/load-exercise.ts';
+import { lineOf } from '../../features/course/blanks.ts';
+import type { WrittenFunction } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './Workbench.module.css';

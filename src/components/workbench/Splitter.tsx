@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import clsx from 'clsx';
-import { reading } from '../../workbook/journal/reading.ts';
+import { reading } from '../../features/progress/read-progress.ts';
 import styles from './Splitter.module.css';
 
 /** Limits of a pane's size, and the step of an arrow key, in percent of the grid. */

@@ -1,8 +1,8 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 import { stateInWords } from '../../grading/verdict/messages.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
-import { partsOfTask } from '../../workbook/course/task.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { partsOfTask } from '../../features/course/task.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioLines } from './ScenarioLines.tsx';
 import styles from './Task.module.css';

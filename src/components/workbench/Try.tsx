@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { run } from '../../grading/sandbox/client.ts';
 import type { DrawnCall } from '../../figures/failed-call.ts';
-import { loadExercise } from '../../workbook/answers/load-exercise.ts';
-import { answersNow, startWith } from '../../workbook/answers/now.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
-import { tryCall } from '../../workbook/answers/try.ts';
+import { loadExercise } from '../../features/exercise/load-exercise.ts';
+import { answersNow, startWith } from '../../features/exercise/current-solutions.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { tryCall } from '../../features/exercise/evaluate-call.ts';
 import { Field } from '../ui/Field.tsx';
 import { CallPicture } from './CallPicture.tsx';
 import styles from './Stage.module.css';

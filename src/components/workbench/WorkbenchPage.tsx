@@ -2,7 +2,7 @@ import { HtmlClassNameProvider, PageMetadata } from '@docusaurus/theme-common';
 import LayoutProvider from '@theme/Layout/Provider';
 import * as client from '../../grading/sandbox/client.ts';
 import { willInView } from '../../grading/sandbox/in-view.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { Workbench } from './Workbench.tsx';
 
 /** The server has drawn the page, and React needs a tenth of a second to hydrate it. The grader can load in that time. */

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { Decision } from '../../workbook/answers/load-exercise.ts';
+import type { Decision } from '../../features/exercise/load-exercise.ts';
 import { Button } from '../ui/Button.tsx';
 import { HuntAnswer, type HuntAnswerProps } from './HuntSolution.tsx';
 import styles from './WrongDecision.module.css';

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { editorPath } from '../../grading/verdict/answer-file.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { useSavedCode } from '../workbook/History/useSavedCode.ts';
 
 /** Half a line is no mistake, so nothing judges the text before the typing pauses this long, in milliseconds. */

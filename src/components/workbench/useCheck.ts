@@ -1,16 +1,16 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle } from '../../grading/sandbox/runner.ts';
-import { gradeWithParts } from '../../workbook/answers/grade-with-parts.ts';
-import { nameOfText } from '../../workbook/journal/graded.ts';
-import { loadExercise, type ExerciseFiles } from '../../workbook/answers/load-exercise.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
-import type { Mark } from '../../workbook/journal/versions.ts';
-import { pageGrader } from '../../workbook/answers/grade-with-types.ts';
+import { gradeWithParts } from '../../features/exercise/grade-with-parts.ts';
+import { nameOfText } from '../../features/progress/graded.ts';
+import { loadExercise, type ExerciseFiles } from '../../features/exercise/load-exercise.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import type { Mark } from '../../features/progress/versions.ts';
+import { pageGrader } from '../../features/exercise/grade-with-types.ts';
 import type { Answer } from './useAnswer.ts';
 import { notLoaded, type Load } from './useFiles.ts';
 import { useGraded } from './useGraded.ts';
-import { storedParts } from '../../workbook/answers/stored.ts';
+import { storedParts } from '../../features/exercise/stored.ts';
 
 /** Grades the answer on request, and keeps the verdict. @param say hears what went wrong with the check itself */
 export function useCheck(

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { loadExercise, type ExerciseFiles } from '../../workbook/answers/load-exercise.ts';
+import { loadExercise, type ExerciseFiles } from '../../features/exercise/load-exercise.ts';
 
 export const notLoaded =
   'The tests failed to load. Your code is saved. Check your connection and reload the page.';

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
-import { nameOfText, type Graded } from '../../workbook/journal/graded.ts';
-import { lineAfter } from '../../workbook/course/line-after.ts';
-import { onStored } from '../../workbook/journal/on-stored.ts';
-import { isVersion } from '../../workbook/journal/progress-file.ts';
-import { pageJournal, reading } from '../../workbook/journal/reading.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
+import { nameOfText, type Graded } from '../../features/progress/graded.ts';
+import { lineAfter } from '../../features/course/line-after.ts';
+import { onStored } from '../../features/progress/on-stored.ts';
+import { isVersion } from '../../features/progress/progress-file.ts';
+import { pageJournal, reading } from '../../features/progress/read-progress.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 
 /** The latest verdict, and what has changed since. @param code returns the learner's current text in `file` */
 export function useGraded({ id, stub, suite }: ExerciseSource, file: string, code: () => string) {

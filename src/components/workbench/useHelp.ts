@@ -1,8 +1,8 @@
 import { useCallback, useState } from 'react';
 import type { Hint } from '../../grading/verdict/hint.ts';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { hintsShown, nextHint } from '../../workbook/course/hints.ts';
-import type { ExerciseFiles } from '../../workbook/answers/load-exercise.ts';
+import { hintsShown, nextHint } from '../../features/course/hints.ts';
+import type { ExerciseFiles } from '../../features/exercise/load-exercise.ts';
 import type { Load } from './useFiles.ts';
 
 const none: Readonly<Record<string, Hint>> = {};

@@ -38,7 +38,7 @@ export function useHuntLab(
     save();
     try {
       const { hashOf } = await import(
-        /* webpackChunkName: "lockstep-scenario" */ '../../workbook/lab/hunt.ts'
+        /* webpackChunkName: "lockstep-scenario" */ '../../features/cluster-lab/hunt.ts'
       );
       history.push(lab + hashOf(name!, code()));
     } catch (error) {

@@ -2,11 +2,11 @@ import { useEffect, useState } from 'react';
 import * as client from '../../grading/sandbox/client.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { GradeRequest } from '../../grading/sandbox/runner.ts';
-import { gradeWithParts } from '../../workbook/answers/grade-with-parts.ts';
-import { loadExercise } from '../../workbook/answers/load-exercise.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
-import { pageGrader } from '../../workbook/answers/grade-with-types.ts';
-import { storedParts } from '../../workbook/answers/stored.ts';
+import { gradeWithParts } from '../../features/exercise/grade-with-parts.ts';
+import { loadExercise } from '../../features/exercise/load-exercise.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { pageGrader } from '../../features/exercise/grade-with-types.ts';
+import { storedParts } from '../../features/exercise/stored.ts';
 
 /** Whole clusters take longer, in milliseconds, and wait for a check. */
 const longest = 8_000;

@@ -2,8 +2,8 @@ import { useCallback, useEffect, useState } from 'react';
 import { partFiles, type Parts } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId, Lent } from '../../grading/verdict/verdict.ts';
 import type { Files } from '../../grading/sandbox/runner.ts';
-import { loadExercise } from '../../workbook/answers/load-exercise.ts';
-import { storedParts } from '../../workbook/answers/stored.ts';
+import { loadExercise } from '../../features/exercise/load-exercise.ts';
+import { storedParts } from '../../features/exercise/stored.ts';
 
 /**
  * The files that the answer may import, for the editor's types.

@@ -2,8 +2,8 @@ import { useEffect, useRef, useState } from 'react';
 import { scenarioOf, type AnswerSystem } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { stageName } from '../../grading/verdict/run-link.ts';
-import type { Answers } from '../../workbook/answers/answers.ts';
-import { readStageHash, type SharedStage } from '../../workbook/answers/stage-link.ts';
+import type { Answers } from '../../features/exercise/answers.ts';
+import { readStageHash, type SharedStage } from '../../features/exercise/run-link.ts';
 
 /** A run that a link has brought, perhaps with somebody else's code. @param onArrival gets the scenario, or nothing if every order is tried */
 export function useSharedRun(

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { firstCase, nextCase, type Case } from '../../workbook/answers/case.ts';
-import { callOf } from '../../workbook/course/blanks.ts';
-import type { ExerciseSource } from '../../workbook/answers/sources.ts';
+import { firstCase, nextCase, type Case } from '../../features/exercise/feedback.ts';
+import { callOf } from '../../features/course/blanks.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 
 /** How long the hands rest before a new failure is told, and before a line that is not complete is, in milliseconds. */
 const rest = { test: 900, file: 3_000 } as const;

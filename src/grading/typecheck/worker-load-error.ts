@@ -2,7 +2,7 @@ export const workerIsMissing = 'lockstep:worker-is-missing';
 
 /**
  * Only a worker itself hears that its script could not be loaded. This passes it on to the window, and so to
- * src/workbook/page/missing-parts.ts.
+ * src/features/bootstrap/chunk-load-recovery.ts.
  */
 export function watched(worker: Worker): Worker {
   worker.addEventListener('error', (event) => {

@@ -1,6 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { tokenHeader } from '../../workbook/journal/disk.ts';
+import { tokenHeader } from '../../features/progress/file-sync-client.ts';
 import { HttpError } from './http-error.ts';
 
 /**

@@ -9,7 +9,7 @@ import {
   runsPath,
   type LabRun,
   type Write,
-} from '../../workbook/journal/disk.ts';
+} from '../../features/progress/file-sync-client.ts';
 import { watchFiles } from './changes.ts';
 import { exerciseFiles, sizeLimit, tooLarge } from './files.ts';
 import { authorize, refuseRebinding } from './authorize.ts';

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useId, useRef, useState } from 'react';
-import { shortcutKey } from '../../workbook/course/shortcut-key.ts';
+import { shortcutKey } from '../../features/course/shortcut-key.ts';
 import type { FoundProps, Popup } from '../../components/ui/Search/Found.tsx';
 import styles from './styles.module.css';
 

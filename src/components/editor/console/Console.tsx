@@ -3,7 +3,7 @@ import clsx from 'clsx';
 import type { TypeErrorsInWords } from '../../../grading/verdict/type-problems.ts';
 import { kindInWords } from '../../../grading/verdict/messages.ts';
 import type { ConsoleEntry, RunEnd } from '../../../grading/sandbox/runner.ts';
-import type { ConsoleState } from '../../../workbook/page/console-rows.ts';
+import type { ConsoleState } from '../../../features/bootstrap/console-rows.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './console.module.css';
 

@@ -1,5 +1,5 @@
 import type { SolutionSlot } from '../../../figures/diagram/diagram.ts';
-import { exercisePath } from '../../../workbook/course/catalogue.ts';
+import { exercisePath } from '../../../features/course/catalogue.ts';
 import { Button } from '../../ui/Button.tsx';
 import { WithCode } from '../../ui/WithCode.tsx';
 import type { SiteServices, SolutionState } from './useSolution.ts';

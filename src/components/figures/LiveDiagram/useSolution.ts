@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type ComponentType } from 'react';
 import type { Case, Diagram } from '../../../figures/diagram/diagram.ts';
 import type { Fault } from '../../../figures/diagram/run.ts';
-import type * as Runner from '../../../workbook/answers/diagram-saved.ts';
-import type { SolutionResult, SolutionRun } from '../../../workbook/answers/diagram.ts';
+import type * as Runner from '../../../features/exercise/diagram-saved.ts';
+import type { SolutionResult, SolutionRun } from '../../../features/exercise/diagram.ts';
 
 /** What a diagram needs from Docusaurus and the sandbox. It's passed in, so that a diagram also renders without them. */
 export interface SiteServices {

@@ -1,5 +1,10 @@
-import type { Chosen } from '../../../workbook/lab/actions.ts';
-import { electionTimer, machineActions, messageActions, type Action } from '../../../workbook/lab/actions.ts';
+import type { Chosen } from '../../../features/cluster-lab/actions.ts';
+import {
+  electionTimer,
+  machineActions,
+  messageActions,
+  type Action,
+} from '../../../features/cluster-lab/actions.ts';
 import { headOf } from '../../../figures/timeline/node-summaries.ts';
 import type { Story } from '../../../figures/timeline/segments.ts';
 import { stateAfter } from '../../../figures/trace-index.ts';

@@ -1,10 +1,10 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import { useLocation } from '@docusaurus/router';
-import { coreLessons } from '../../../workbook/course/core.ts';
-import { coreSetting } from '../../../workbook/course/core-page.ts';
-import { lessonsOf, placeOf } from '../../../workbook/course/course.ts';
-import { pageJournal, reading } from '../../../workbook/journal/reading.ts';
+import { coreLessons } from '../../../features/course/core.ts';
+import { coreSetting } from '../../../features/course/core-page.ts';
+import { lessonsOf, placeOf } from '../../../features/course/course.ts';
+import { pageJournal, reading } from '../../../features/progress/read-progress.ts';
 
 const subscribe = (listener: () => void) => reading().subscribe(listener);
 

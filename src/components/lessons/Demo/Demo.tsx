@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { Demo as AnyDemo } from '../../../demos/demo.ts';
-import { lessonOf } from '../../../workbook/journal/reading.ts';
-import { namesIn } from '../../../workbook/team/vote.ts';
+import { lessonOf } from '../../../features/progress/read-progress.ts';
+import { namesIn } from '../../../features/team/vote.ts';
 import { useLate } from '../../ui/useLate.ts';
 import { Still } from '../ScenarioFigure/Still.tsx';
 import styles from './Demo.module.css';

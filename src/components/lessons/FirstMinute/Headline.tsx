@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { vote } from '../../../systems/voting/index.ts';
-import { corePath } from '../../../workbook/course/core-page.ts';
+import { corePath } from '../../../features/course/core-page.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import styles from './FirstMinute.module.css';

@@ -2,8 +2,8 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import { runHash } from '../../../labs/link.ts';
 import type { LabReport } from '../../../labs/report.ts';
-import { findDevServer } from '../../../workbook/journal/dev-server.ts';
-import type { LabRun, LabRuns as RunsOnDisk } from '../../../workbook/journal/disk.ts';
+import { findDevServer } from '../../../features/progress/dev-server.ts';
+import type { LabRun, LabRuns as RunsOnDisk } from '../../../features/progress/file-sync-client.ts';
 import lesson from '../lesson.module.css';
 import { RunPicture } from '../../figures/RunPicture.tsx';
 import { Button } from '../../ui/Button.tsx';
@@ -110,7 +110,7 @@ export function LabRuns() {
 const load =
   process.env.NODE_ENV === 'production'
     ? undefined
-    : () => import(/* webpackChunkName: "lockstep-disk" */ '../../../workbook/journal/disk.ts');
+    : () => import(/* webpackChunkName: "lockstep-disk" */ '../../../features/progress/file-sync-client.ts');
 
 /** The learner's runs of the labs, if the dev server shows them to this page. */
 function useLabRuns() {

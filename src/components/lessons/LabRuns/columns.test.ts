@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LabRun } from '../../../workbook/journal/disk.ts';
+import type { LabRun } from '../../../features/progress/file-sync-client.ts';
 import { columnOf, columnOfReference, measures } from './columns.ts';
 
 const run: LabRun = {

@@ -1,4 +1,4 @@
-import type { LabRun } from '../../../workbook/journal/disk.ts';
+import type { LabRun } from '../../../features/progress/file-sync-client.ts';
 
 /** The results of an engine, in the order of `measures`. */
 export interface Column {

@@ -10,13 +10,13 @@ import {
   emptyConsole,
   expectedRows,
   type ConsoleState,
-} from '../../../workbook/page/console-rows.ts';
-import { lineToChange } from '../../../workbook/course/example-task.ts';
-import { storedEntryName } from '../../../workbook/journal/renamed-files.ts';
-import { lessonOf, reading, type Subject } from '../../../workbook/journal/reading.ts';
-import { restOf } from '../../../workbook/course/shown-lines.ts';
-import { sameFiles } from '../../../workbook/journal/same-files.ts';
-import type { LiveExampleSource } from '../../../workbook/answers/sources.ts';
+} from '../../../features/bootstrap/console-rows.ts';
+import { lineToChange } from '../../../features/course/example-task.ts';
+import { storedEntryName } from '../../../features/progress/renamed-files.ts';
+import { lessonOf, reading, type Subject } from '../../../features/progress/read-progress.ts';
+import { restOf } from '../../../features/course/shown-lines.ts';
+import { sameFiles } from '../../../features/progress/same-files.ts';
+import type { LiveExampleSource } from '../../../features/exercise/page-data.ts';
 import { CodeArea } from '../../editor/code/CodeArea.tsx';
 import { Controls } from '../../editor/code/Controls.tsx';
 import { codeHeight } from '../../editor/code/StaticCode.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { isShareHash } from '../../../workbook/journal/share-name.ts';
+import { isShareHash } from '../../../features/progress/share-prefix.ts';
 import { Button } from '../../ui/Button.tsx';
 import notice from '../../ui/Notice.module.css';
 import { arrive, examplesHere } from './inbox.ts';
@@ -41,7 +41,7 @@ export function OpenShared() {
 
 async function open(hash: string) {
   const { readShareHash, openIn } = await import(
-    /* webpackChunkName: "lockstep-share" */ '../../../workbook/journal/share.ts'
+    /* webpackChunkName: "lockstep-share" */ '../../../features/progress/share.ts'
   ).catch(() => {
     throw new Error(
       'The code in this link was not opened: part of this page failed to load. Check your connection and reload.',

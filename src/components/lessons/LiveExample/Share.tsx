@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { useEffect, useRef, useState } from 'react';
 import type { Files } from '../../../grading/sandbox/runner.ts';
-import { shareHash } from '../../../workbook/journal/share.ts';
+import { shareHash } from '../../../features/progress/share.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';

@@ -1,5 +1,5 @@
 import type { Files } from '../../../grading/sandbox/runner.ts';
-import { isShareHash } from '../../../workbook/journal/share-name.ts';
+import { isShareHash } from '../../../features/progress/share-prefix.ts';
 
 /** What a share link has brought to this page. */
 export type Arrival =

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { readHash, writeHash, type HashFormat } from '../../../workbook/journal/url-hash.ts';
+import { readHash, writeHash, type HashFormat } from '../../../features/progress/url-hash.ts';
 import { runName } from './link-name.ts';
 
 /**

@@ -3,7 +3,7 @@ import { stillOf } from '#still';
 import { useLocation } from '@docusaurus/router';
 import { late } from '../../ui/late.ts';
 import lesson from '../lesson.module.css';
-import { shopName } from '../../../workbook/shop/link-name.ts';
+import { shopName } from '../../../features/shop-comparison/link-name.ts';
 import { useNearView } from '../../ui/useNearView.ts';
 import { Notice } from '../../ui/Notice.tsx';
 import styles from './Architectures.module.css';

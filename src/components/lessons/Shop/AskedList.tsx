@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import { printRequest } from '../../../systems/shop/request-syntax.ts';
-import type { Asked } from '../../../workbook/shop/heard.ts';
+import type { Asked } from '../../../features/shop-comparison/client-requests.ts';
 import { keepInSight } from '../../figures/stage/EventList.tsx';
 import styles from './AskedList.module.css';
 

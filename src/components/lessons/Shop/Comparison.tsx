@@ -2,16 +2,16 @@ import { useCallback, useEffect, useId, useState } from 'react';
 import { architectures, type ArchitectureName } from '../../../systems/shop/architecture.ts';
 import type { ShopRun } from '../../../systems/shop/run.ts';
 import type { Time } from '../../../sim/index.ts';
-import type { Compared } from '../../../workbook/shop/comparison.ts';
-import { shopHash } from '../../../workbook/shop/link.ts';
-import { measures } from '../../../workbook/shop/measures.ts';
+import type { Compared } from '../../../features/shop-comparison/comparison.ts';
+import { shopHash } from '../../../features/shop-comparison/link.ts';
+import { measures } from '../../../features/shop-comparison/measures.ts';
 import {
   faultChoices,
   firstFault,
   toggle,
   type FaultId,
   type Setting,
-} from '../../../workbook/shop/setting.ts';
+} from '../../../features/shop-comparison/comparison-state.ts';
 import { Announcer } from '../../figures/stage/Announcer.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { Panel } from '../../ui/Panel.tsx';

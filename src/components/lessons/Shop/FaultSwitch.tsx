@@ -1,4 +1,4 @@
-import { faultChoices, type FaultId } from '../../../workbook/shop/setting.ts';
+import { faultChoices, type FaultId } from '../../../features/shop-comparison/comparison-state.ts';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 
 interface FaultSwitchProps {

@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { faultIds, firstFault, type FaultId } from '../../../workbook/shop/setting.ts';
+import { faultIds, firstFault, type FaultId } from '../../../features/shop-comparison/comparison-state.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SeedInput } from '../../figures/stage/SeedInput.tsx';
 import { Panel } from '../../ui/Panel.tsx';

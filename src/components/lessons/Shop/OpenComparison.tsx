@@ -1,6 +1,11 @@
 import { useMemo } from 'react';
-import { readShopHash } from '../../../workbook/shop/link.ts';
-import { firstFault, opening, toggle, type Setting } from '../../../workbook/shop/setting.ts';
+import { readShopHash } from '../../../features/shop-comparison/link.ts';
+import {
+  firstFault,
+  opening,
+  toggle,
+  type Setting,
+} from '../../../features/shop-comparison/comparison-state.ts';
 import { Comparison } from './Comparison.tsx';
 
 /** The comparison with the setting from a link, or with its first question. */

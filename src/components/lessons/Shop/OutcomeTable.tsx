@@ -1,6 +1,6 @@
 import { architectures, type ArchitectureName } from '../../../systems/shop/architecture.ts';
-import type { Runs } from '../../../workbook/shop/comparison.ts';
-import { measures, type Measured } from '../../../workbook/shop/measures.ts';
+import type { Runs } from '../../../features/shop-comparison/comparison.ts';
+import { measures, type Measured } from '../../../features/shop-comparison/measures.ts';
 import { titles } from './about.ts';
 import styles from './OutcomeTable.module.css';
 

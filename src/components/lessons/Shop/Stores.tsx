@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { StoreKind } from '../../../systems/shop/architecture.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import type { ShownNode, ShownRow, ShownStore } from '../../../workbook/shop/store-history.ts';
+import type { ShownNode, ShownRow, ShownStore } from '../../../features/shop-comparison/store-history.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { keepInSight } from '../../figures/stage/EventList.tsx';
 import styles from './Stores.module.css';

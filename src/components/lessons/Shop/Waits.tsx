@@ -1,6 +1,6 @@
 import { architectures, type ArchitectureName } from '../../../systems/shop/architecture.ts';
-import type { Runs } from '../../../workbook/shop/comparison.ts';
-import { longestWait, measures } from '../../../workbook/shop/measures.ts';
+import type { Runs } from '../../../features/shop-comparison/comparison.ts';
+import { longestWait, measures } from '../../../features/shop-comparison/measures.ts';
 import { titles } from './about.ts';
 import styles from './Waits.module.css';
 

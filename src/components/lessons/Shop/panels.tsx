@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { Architecture } from '../../../systems/shop/architecture.ts';
 import type { NodeId, Trace, TraceEvent } from '../../../sim/index.ts';
-import { askedBy } from '../../../workbook/shop/heard.ts';
-import { storeHistory } from '../../../workbook/shop/store-history.ts';
+import { askedBy } from '../../../features/shop-comparison/client-requests.ts';
+import { storeHistory } from '../../../features/shop-comparison/store-history.ts';
 import type { RunPanel } from '../../figures/Run/Run.tsx';
 import { AskedList } from './AskedList.tsx';
 import { Stores } from './Stores.tsx';

@@ -1,9 +1,9 @@
-import { pageTurns } from '../../../workbook/lab/engine.ts';
+import { pageTurns } from '../../../features/cluster-lab/engine.ts';
 import { watched } from '../../../grading/typecheck/worker-load-error.ts';
 import { architectureNamed, allShops } from '../../../systems/shop/shops.ts';
-import { compare, type Compared, type Inputs } from '../../../workbook/shop/comparison.ts';
-import type { Ask, Told } from '../../../workbook/shop/protocol.ts';
-import type { Setting } from '../../../workbook/shop/setting.ts';
+import { compare, type Compared, type Inputs } from '../../../features/shop-comparison/comparison.ts';
+import type { Ask, Told } from '../../../features/shop-comparison/protocol.ts';
+import type { Setting } from '../../../features/shop-comparison/comparison-state.ts';
 
 type Tell = (compared: Compared) => void;
 
@@ -20,7 +20,9 @@ export interface Runner {
 export function createRunner(): Runner {
   let worker: Worker;
   try {
-    worker = watched(new Worker(new URL('../../../workbook/shop/worker.entry.ts', import.meta.url)));
+    worker = watched(
+      new Worker(new URL('../../../features/shop-comparison/worker.entry.ts', import.meta.url)),
+    );
   } catch {
     return inThePage();
   }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { allShops } from '../../../systems/shop/shops.ts';
-import type { Compared, Runs } from '../../../workbook/shop/comparison.ts';
-import type { Setting } from '../../../workbook/shop/setting.ts';
+import type { Compared, Runs } from '../../../features/shop-comparison/comparison.ts';
+import type { Setting } from '../../../features/shop-comparison/comparison-state.ts';
 import { createRunner, type Runner } from './runs.ts';
 
 interface Found {

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useHistory, useLocation } from '@docusaurus/router';
 import course from '@generated/lockstep-team/default/course.late.json';
-import type { CourseData } from '../../../workbook/team/hour.ts';
-import { addressOf, afterVote, isVoting, namesIn, nextQuestions } from '../../../workbook/team/vote.ts';
+import type { CourseData } from '../../../features/team/meeting-plan.ts';
+import { addressOf, afterVote, isVoting, namesIn, nextQuestions } from '../../../features/team/vote.ts';
 import {
   readBallot,
   saveBallot,
@@ -10,7 +10,7 @@ import {
   tellVoted,
   type Ballot,
   type Voted,
-} from '../../../workbook/team/voted.ts';
+} from '../../../features/team/voted.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { useCountdown } from '../../ui/useCountdown.ts';

@@ -9,8 +9,8 @@ import {
   type Decision,
   type Night,
 } from '../../../systems/incident/incident.ts';
-import type { Lives } from '../../../workbook/incident/lives.ts';
-import { hashOf } from '../../../workbook/incident/place.ts';
+import type { Lives } from '../../../features/incident-night/worker-client.ts';
+import { hashOf } from '../../../features/incident-night/url-state.ts';
 import { Decided } from './Decide.tsx';
 import type { Shown } from './shown.ts';
 import styles from './IncidentNight.module.css';

@@ -7,7 +7,7 @@ import {
   type Decision,
   type Deed,
 } from '../../../systems/incident/incident.ts';
-import { mostDecisions, type Place } from '../../../workbook/incident/place.ts';
+import { mostDecisions, type Place } from '../../../features/incident-night/url-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { go } from './shown.ts';
 import styles from './IncidentNight.module.css';

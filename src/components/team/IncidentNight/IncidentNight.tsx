@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { round, type Life } from '../../../systems/incident/sample.ts';
-import type { Lives } from '../../../workbook/incident/lives.ts';
-import { hashOf, mostDecisions, readPlace, type Place } from '../../../workbook/incident/place.ts';
+import type { Lives } from '../../../features/incident-night/worker-client.ts';
+import { hashOf, mostDecisions, readPlace, type Place } from '../../../features/incident-night/url-state.ts';
 import { Notice } from '../../ui/Notice.tsx';
 import { Debrief } from './Debrief.tsx';
 import styles from './IncidentNight.module.css';

@@ -1,13 +1,13 @@
 import Head from '@docusaurus/Head';
 import { useBaseUrlUtils } from '@docusaurus/useBaseUrl';
 import lessons from '@generated/lockstep-exercises/default/lessons.json';
-import type { LessonSummary } from '../../../workbook/course/catalogue.ts';
+import type { LessonSummary } from '../../../features/course/catalogue.ts';
 import { watched } from '../../../grading/typecheck/worker-load-error.ts';
-import { createLives } from '../../../workbook/incident/lives.ts';
+import { createLives } from '../../../features/incident-night/worker-client.ts';
 import { IncidentNight } from './IncidentNight.tsx';
 
 const lives = createLives(() =>
-  watched(new Worker(new URL('../../../workbook/incident/worker.entry.ts', import.meta.url))),
+  watched(new Worker(new URL('../../../features/incident-night/worker.entry.ts', import.meta.url))),
 );
 
 /** The nights as a page of the course. */

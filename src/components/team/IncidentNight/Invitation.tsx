@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import encodeQR from 'qr';
-import { hashOf, type Place } from '../../../workbook/incident/place.ts';
+import { hashOf, type Place } from '../../../features/incident-night/url-state.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import type { Around } from './shown.ts';

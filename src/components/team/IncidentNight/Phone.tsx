@@ -1,6 +1,6 @@
 import { roleNames, roles, type Role } from '../../../systems/incident/incident.ts';
 import { clockAt, duties } from '../../../systems/incident/views.ts';
-import { hashOf, mostDecisions, type Place } from '../../../workbook/incident/place.ts';
+import { hashOf, mostDecisions, type Place } from '../../../features/incident-night/url-state.ts';
 import { Decide, Decided, TakeBack } from './Decide.tsx';
 import type { Shown } from './shown.ts';
 import styles from './IncidentNight.module.css';

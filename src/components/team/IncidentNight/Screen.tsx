@@ -1,7 +1,7 @@
 import { countOf, lostIn, round } from '../../../systems/incident/sample.ts';
 import { roleNames, roles, tellDecision } from '../../../systems/incident/incident.ts';
 import { clockAt } from '../../../systems/incident/views.ts';
-import { mostDecisions } from '../../../workbook/incident/place.ts';
+import { mostDecisions } from '../../../features/incident-night/url-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { useCountdown } from '../../ui/useCountdown.ts';
 import { Decide, Decided, TakeBack } from './Decide.tsx';

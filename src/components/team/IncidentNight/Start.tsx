@@ -1,5 +1,5 @@
 import { nights } from '../../../systems/incident/index.ts';
-import { hashOf } from '../../../workbook/incident/place.ts';
+import { hashOf } from '../../../features/incident-night/url-state.ts';
 import type { Around } from './shown.ts';
 import styles from './IncidentNight.module.css';
 

@@ -1,6 +1,6 @@
 import { createRoot } from 'react-dom/client';
-import type { LessonSummary } from '../../../workbook/course/catalogue.ts';
-import { createLives } from '../../../workbook/incident/lives.ts';
+import type { LessonSummary } from '../../../features/course/catalogue.ts';
+import { createLives } from '../../../features/incident-night/worker-client.ts';
 import '../../../css/colours.css';
 import { IncidentNight } from './IncidentNight.tsx';
 import './one-file.css';

@@ -1,7 +1,7 @@
 import type { Life } from '../../../systems/incident/sample.ts';
-import type { LessonSummary } from '../../../workbook/course/catalogue.ts';
-import type { Lives } from '../../../workbook/incident/lives.ts';
-import { hashOf, type Place } from '../../../workbook/incident/place.ts';
+import type { LessonSummary } from '../../../features/course/catalogue.ts';
+import type { Lives } from '../../../features/incident-night/worker-client.ts';
+import { hashOf, type Place } from '../../../features/incident-night/url-state.ts';
 
 /** What the page knows of its surroundings, because it also works as a single file, without the course. */
 export interface Around {

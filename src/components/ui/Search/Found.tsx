@@ -1,8 +1,8 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { excerptOf, piecesOf } from '../../../workbook/course/excerpt.ts';
-import type { Finding, Hit } from '../../../workbook/course/search.ts';
+import { excerptOf, piecesOf } from '../../../features/course/excerpt.ts';
+import type { Finding, Hit } from '../../../features/course/search.ts';
 import { prepare } from './engine.ts';
 import styles from './Found.module.css';
 

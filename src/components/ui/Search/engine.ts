@@ -1,4 +1,4 @@
-import { createSearch, searchIndex, type Finding } from '../../../workbook/course/search.ts';
+import { createSearch, searchIndex, type Finding } from '../../../features/course/search.ts';
 
 type Find = (query: string) => Finding;
 

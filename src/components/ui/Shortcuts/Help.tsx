@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { exerciseShortcuts, keyInWords, shortcuts } from '../../../workbook/course/shortcuts.ts';
+import { exerciseShortcuts, keyInWords, shortcuts } from '../../../features/course/shortcuts.ts';
 import { offeredActions } from './offered.ts';
 import { singleKeysAreOn, switchSingleKeys } from './useShortcuts.ts';
 import { Button } from '../Button.tsx';

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../../workbook/course/course.ts';
-import type { ShortcutId } from '../../../workbook/course/shortcuts.ts';
+import type { Lesson } from '../../../features/course/course.ts';
+import type { ShortcutId } from '../../../features/course/shortcuts.ts';
 
 let lessons: readonly Lesson[] = [];
 

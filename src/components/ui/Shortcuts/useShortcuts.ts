@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { placeOf } from '../../../workbook/course/course.ts';
-import { reading } from '../../../workbook/journal/reading.ts';
-import { createMatcher, exerciseShortcuts, shortcuts } from '../../../workbook/course/shortcuts.ts';
-import { shortcutKey } from '../../../workbook/course/shortcut-key.ts';
-import { createTypingGuard } from '../../../workbook/course/typing-guard.ts';
+import { placeOf } from '../../../features/course/course.ts';
+import { reading } from '../../../features/progress/read-progress.ts';
+import { createMatcher, exerciseShortcuts, shortcuts } from '../../../features/course/shortcuts.ts';
+import { shortcutKey } from '../../../features/course/shortcut-key.ts';
+import { createTypingGuard } from '../../../features/course/typing-guard.ts';
 import { offeredActions, offeredLessons, type Actions } from './offered.ts';
 
 const setting = 'single-key-shortcuts';

@@ -1,9 +1,9 @@
 import { editorPath } from '../../../grading/verdict/answer-file.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
-import type { Answers } from '../../../workbook/answers/answers.ts';
-import { bankExercise } from '../../../workbook/answers/bank-run.ts';
-import { reading } from '../../../workbook/journal/reading.ts';
-import { lendNow } from '../../../workbook/answers/now.ts';
+import type { Answers } from '../../../features/exercise/answers.ts';
+import { bankExercise } from '../../../features/exercise/bank-run.ts';
+import { reading } from '../../../features/progress/read-progress.ts';
+import { lendNow } from '../../../features/exercise/current-solutions.ts';
 
 /** The bank that runs, and whose it is. */
 export interface OpenedBank {

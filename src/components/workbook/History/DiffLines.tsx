@@ -1,4 +1,4 @@
-import type { DiffLine } from '../../../workbook/journal/unified-diff.ts';
+import type { DiffLine } from '../../../features/progress/unified-diff.ts';
 import styles from './FilesDiff.module.css';
 
 /** Removed and added lines between those that stay, as rows of a table. */

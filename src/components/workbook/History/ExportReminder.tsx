@@ -1,7 +1,7 @@
 import { useState, useSyncExternalStore } from 'react';
-import { isExportDue, stopReminding } from '../../../workbook/journal/export-reminder.ts';
-import { onStored } from '../../../workbook/journal/on-stored.ts';
-import { loadProgress } from '../../../workbook/journal/load-progress.ts';
+import { isExportDue, stopReminding } from '../../../features/progress/export-reminder.ts';
+import { onStored } from '../../../features/progress/on-stored.ts';
+import { loadProgress } from '../../../features/progress/load-progress.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { saveProgress } from './saveProgress.ts';
 import styles from './History.module.css';

@@ -1,5 +1,5 @@
 import type { Files } from '../../../grading/sandbox/runner.ts';
-import { unifiedDiff } from '../../../workbook/journal/unified-diff.ts';
+import { unifiedDiff } from '../../../features/progress/unified-diff.ts';
 import { DiffLines } from './DiffLines.tsx';
 import styles from './FilesDiff.module.css';
 

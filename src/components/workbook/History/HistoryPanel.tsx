@@ -1,8 +1,8 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import type { Draft } from '../../../workbook/journal/draft.ts';
-import { sameFiles } from '../../../workbook/journal/same-files.ts';
-import type { Version } from '../../../workbook/journal/versions.ts';
-import { relativeTime } from '../../../workbook/course/relative-time.ts';
+import type { Draft } from '../../../features/progress/draft.ts';
+import { sameFiles } from '../../../features/progress/same-files.ts';
+import type { Version } from '../../../features/progress/versions.ts';
+import { relativeTime } from '../../../features/course/relative-time.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { When } from '../../ui/When.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { Draft, DraftState, Notice } from '../../../workbook/journal/draft.ts';
-import type { Saved } from '../../../workbook/journal/history.ts';
-import { progress } from '../../../workbook/journal/progress.ts';
+import type { Draft, DraftState, Notice } from '../../../features/progress/draft.ts';
+import type { Saved } from '../../../features/progress/history.ts';
+import { progress } from '../../../features/progress/progress.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { saveProgress } from './saveProgress.ts';
 import { Button } from '../../ui/Button.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { loadProgress } from '../../../workbook/journal/load-progress.ts';
+import { loadProgress } from '../../../features/progress/load-progress.ts';
 import { Button } from '../../ui/Button.tsx';
 import { saveProgress } from './saveProgress.ts';
 

@@ -1,5 +1,5 @@
-import type { Progress } from '../../../workbook/journal/progress.ts';
-import { noteExport } from '../../../workbook/journal/export-reminder.ts';
+import type { Progress } from '../../../features/progress/progress.ts';
+import { noteExport } from '../../../features/progress/export-reminder.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 
 /** Saves all progress as a download that “Import progress” can read. @returns the file's name */

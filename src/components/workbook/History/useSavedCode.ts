@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { Files } from '../../../grading/sandbox/runner.ts';
-import type { Draft, DraftState } from '../../../workbook/journal/draft.ts';
-import { reading, type Subject } from '../../../workbook/journal/reading.ts';
-import { sameFiles } from '../../../workbook/journal/same-files.ts';
+import type { Draft, DraftState } from '../../../features/progress/draft.ts';
+import { reading, type Subject } from '../../../features/progress/read-progress.ts';
+import { sameFiles } from '../../../features/progress/same-files.ts';
 
 export interface SavedCode {
   /** The current text. */
@@ -49,7 +49,7 @@ export function useSavedCode(subject: Subject, original: Files, near: boolean): 
   const open = useCallback(
     () =>
       (opened.current ??= import(
-        /* webpackChunkName: "lockstep-progress" */ '../../../workbook/journal/draft.ts'
+        /* webpackChunkName: "lockstep-progress" */ '../../../features/progress/draft.ts'
       )
         .then(({ openDraft }) => {
           const draft = openDraft(subject, original);

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Saved } from '../../../workbook/journal/history.ts';
+import type { Saved } from '../../../features/progress/history.ts';
 
 /** Which part of the page says that something could not be stored: only the first one that noticed. */
 let teller: symbol | undefined;

@@ -3,7 +3,7 @@ import {
   solvedInWords,
   type ChapterOnMap,
   type ExerciseOnMap,
-} from '../../../workbook/course/map.ts';
+} from '../../../features/course/progress-overview.ts';
 import styles from './Bar.module.css';
 
 /** What a screen reader says about the element that shows how much of a chapter is solved. */

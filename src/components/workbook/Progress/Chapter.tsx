@@ -1,11 +1,11 @@
 import Link from '@docusaurus/Link';
-import { exercisePath } from '../../../workbook/course/catalogue.ts';
+import { exercisePath } from '../../../features/course/catalogue.ts';
 import {
   standingInWords,
   type ChapterOnMap,
   type ExerciseOnMap,
   type ExerciseState,
-} from '../../../workbook/course/map.ts';
+} from '../../../features/course/progress-overview.ts';
 import { When } from '../../ui/When.tsx';
 import styles from './Progress.module.css';
 

@@ -1,6 +1,10 @@
 import Link from '@docusaurus/Link';
-import { exercisePath } from '../../../workbook/course/catalogue.ts';
-import { countSolved, standingInWords, type ChapterOnMap } from '../../../workbook/course/map.ts';
+import { exercisePath } from '../../../features/course/catalogue.ts';
+import {
+  countSolved,
+  standingInWords,
+  type ChapterOnMap,
+} from '../../../features/course/progress-overview.ts';
 import { asProgress } from './Bar.tsx';
 import styles from './Dots.module.css';
 

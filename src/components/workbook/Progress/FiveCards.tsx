@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import Link from '@docusaurus/Link';
-import { countSolved, type ChapterOnMap } from '../../../workbook/course/map.ts';
-import { pageJournal } from '../../../workbook/journal/reading.ts';
-import { readReviews } from '../../../workbook/journal/reviews.ts';
+import { countSolved, type ChapterOnMap } from '../../../features/course/progress-overview.ts';
+import { pageJournal } from '../../../features/progress/read-progress.ts';
+import { readReviews } from '../../../features/progress/reviews.ts';
 
 /** Offers the cards of `/review/` once there are some, and says how many have come back. */
 export function FiveCards({ map }: { readonly map: readonly ChapterOnMap[] }) {
@@ -11,7 +11,7 @@ export function FiveCards({ map }: { readonly map: readonly ChapterOnMap[] }) {
     const reviews = readReviews(pageJournal());
     if (Object.keys(reviews).length === 0) return;
     // The schedule is only for those who have one.
-    import(/* webpackChunkName: "lockstep-schedule" */ '../../../workbook/review/schedule.ts').then(
+    import(/* webpackChunkName: "lockstep-schedule" */ '../../../features/review/schedule.ts').then(
       ({ cameBack }) => setBack(cameBack(reviews, Date.now()).length),
       () => {},
     );

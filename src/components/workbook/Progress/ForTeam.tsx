@@ -1,9 +1,9 @@
 import { useEffect, useId, useState } from 'react';
 import Link from '@docusaurus/Link';
-import { loadProgress } from '../../../workbook/journal/load-progress.ts';
-import type { Progress } from '../../../workbook/journal/progress.ts';
-import type { ProgressFile } from '../../../workbook/journal/progress-file.ts';
-import { fileNameOf, maxNameLength, memberOf, teamFile } from '../../../workbook/team/member.ts';
+import { loadProgress } from '../../../features/progress/load-progress.ts';
+import type { Progress } from '../../../features/progress/progress.ts';
+import type { ProgressFile } from '../../../features/progress/progress-file.ts';
+import { fileNameOf, maxNameLength, memberOf, teamFile } from '../../../features/team/member.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { Panel } from '../../ui/Panel.tsx';

@@ -1,5 +1,5 @@
 import Link from '@docusaurus/Link';
-import type { NextStep } from '../../../workbook/course/map.ts';
+import type { NextStep } from '../../../features/course/progress-overview.ts';
 import styles from './GoOn.module.css';
 
 const verbs = { begin: 'Begin', resume: 'Resume', next: 'Next' } as const;

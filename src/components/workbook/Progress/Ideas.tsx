@@ -1,9 +1,9 @@
 import { useMemo, useState, useSyncExternalStore } from 'react';
-import { ideasOf } from '../../../workbook/review/schedule.ts';
-import { exercisePath } from '../../../workbook/course/catalogue.ts';
-import type { ExerciseOnMap } from '../../../workbook/course/map.ts';
-import { pageJournal } from '../../../workbook/journal/reading.ts';
-import { readReviews } from '../../../workbook/journal/reviews.ts';
+import { ideasOf } from '../../../features/review/schedule.ts';
+import { exercisePath } from '../../../features/course/catalogue.ts';
+import type { ExerciseOnMap } from '../../../features/course/progress-overview.ts';
+import { pageJournal } from '../../../features/progress/read-progress.ts';
+import { readReviews } from '../../../features/progress/reviews.ts';
 import Link from '@docusaurus/Link';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import styles from './Ideas.module.css';

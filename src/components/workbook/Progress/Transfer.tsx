@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { usePluginData } from '@docusaurus/useGlobalData';
-import type { ChapterSummary } from '../../../workbook/course/catalogue.ts';
-import type { Progress } from '../../../workbook/journal/progress.ts';
-import { maxFileSize } from '../../../workbook/journal/max-file-size.ts';
-import { loadProgress } from '../../../workbook/journal/load-progress.ts';
+import type { ChapterSummary } from '../../../features/course/catalogue.ts';
+import type { Progress } from '../../../features/progress/progress.ts';
+import { maxFileSize } from '../../../features/progress/max-file-size.ts';
+import { loadProgress } from '../../../features/progress/load-progress.ts';
 import { saveProgress } from '../History/saveProgress.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { FileButton, useDrop } from '../../ui/Files.tsx';

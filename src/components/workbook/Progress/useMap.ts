@@ -3,11 +3,16 @@ import { useDocsData } from '@docusaurus/plugin-content-docs/client';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { usePluginData } from '@docusaurus/useGlobalData';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
-import type { ChapterSummary } from '../../../workbook/course/catalogue.ts';
-import { lastLesson } from '../../../workbook/course/last-lesson.ts';
-import { drawMap, nextStep, type ChapterOnMap, type NextStep } from '../../../workbook/course/map.ts';
-import { currentLessonName } from '../../../workbook/course/renamed.ts';
-import { reading, type ExerciseProgress } from '../../../workbook/journal/reading.ts';
+import type { ChapterSummary } from '../../../features/course/catalogue.ts';
+import { lastLesson } from '../../../features/course/last-lesson.ts';
+import {
+  drawMap,
+  nextStep,
+  type ChapterOnMap,
+  type NextStep,
+} from '../../../features/course/progress-overview.ts';
+import { currentLessonName } from '../../../features/course/renamed.ts';
+import { reading, type ExerciseProgress } from '../../../features/progress/read-progress.ts';
 
 /**
  * The course with the status of every exercise. On the server, and until the page has read its storage, nothing is

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.late.json';
 import { everyOrder, systems, usualOf } from '../../../systems/harness/index.ts';
-import { exerciseOf, mistakeOf } from '../../../workbook/review/card.ts';
+import { exerciseOf, mistakeOf } from '../../../features/review/card.ts';
 import { Run } from '../../figures/Run/Run.tsx';
-import { perform, searchCrime, type Shown } from '../../../workbook/answers/perform.ts';
+import { perform, searchCrime, type Shown } from '../../../features/exercise/simulate.ts';
 import styles from './Review.module.css';
 
 const texts = data as Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 import { Suspense, useRef, useState } from 'react';
 import { WithCode } from '../../ui/WithCode.tsx';
-import { hashOf, promisesOf, type Card } from '../../../workbook/review/card.ts';
+import { hashOf, promisesOf, type Card } from '../../../features/review/card.ts';
 import { DiffLines } from '../History/DiffLines.tsx';
 import { late } from '../../ui/late.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { shortcutKey } from '../../../workbook/course/shortcut-key.ts';
-import type { Deck } from '../../../workbook/review/card.ts';
+import { shortcutKey } from '../../../features/course/shortcut-key.ts';
+import type { Deck } from '../../../features/review/card.ts';
 import { singleKeysAreOn } from '../../ui/Shortcuts/useShortcuts.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';

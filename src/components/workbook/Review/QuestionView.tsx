@@ -1,7 +1,7 @@
 import { WithCode } from '../../ui/WithCode.tsx';
 import { useMemo, useRef, useState } from 'react';
-import { hashOf } from '../../../workbook/review/card.ts';
-import { questionOf, type QuestionKind } from '../../../workbook/review/question.ts';
+import { hashOf } from '../../../features/review/card.ts';
+import { questionOf, type QuestionKind } from '../../../features/review/question.ts';
 import { useNextFocus } from '../../ui/useNextFocus.ts';
 import { Answers, Judged, useKeys, type CardProps, type Judgement } from './Judged.tsx';
 import styles from './Review.module.css';

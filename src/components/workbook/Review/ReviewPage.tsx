@@ -1,8 +1,8 @@
 import { Suspense } from 'react';
 import BrowserOnly from '@docusaurus/BrowserOnly';
-import { lastLesson } from '../../../workbook/course/last-lesson.ts';
-import type { ExerciseOnMap } from '../../../workbook/course/map.ts';
-import { lessonOf, pageJournal, predictionName } from '../../../workbook/journal/reading.ts';
+import { lastLesson } from '../../../features/course/last-lesson.ts';
+import type { ExerciseOnMap } from '../../../features/course/progress-overview.ts';
+import { lessonOf, pageJournal, predictionName } from '../../../features/progress/read-progress.ts';
 import { late } from '../../ui/late.ts';
 import { useMap } from '../Progress/useMap.ts';
 import styles from './Review.module.css';

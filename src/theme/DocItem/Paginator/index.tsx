@@ -5,8 +5,8 @@ import DocPaginator from '@theme/DocPaginator';
 import Paginator from '@theme-original/DocItem/Paginator';
 import { followCoreModule, useCourseOrder } from '../../../components/lessons/Core/useCourseOrder.ts';
 import { Button } from '../../../components/ui/Button.tsx';
-import { corePath } from '../../../workbook/course/core-page.ts';
-import type { Lesson } from '../../../workbook/course/course.ts';
+import { corePath } from '../../../features/course/core-page.ts';
+import type { Lesson } from '../../../features/course/course.ts';
 import styles from './styles.module.css';
 
 /** The button disappears, so the focus moves to the link that it has changed. */

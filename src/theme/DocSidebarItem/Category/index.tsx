@@ -1,7 +1,7 @@
 import Category from '@theme-original/DocSidebarItem/Category';
 import type { Props } from '@theme/DocSidebarItem/Category';
 import { useMap } from '../../../components/workbook/Progress/useMap.ts';
-import { countSolved, solvedInWords } from '../../../workbook/course/map.ts';
+import { countSolved, solvedInWords } from '../../../features/course/progress-overview.ts';
 
 /** A chapter in the sidebar, with the number of its exercises that are solved. */
 export default function DocSidebarItemCategory(props: Props) {

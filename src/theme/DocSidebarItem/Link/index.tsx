@@ -1,7 +1,7 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
 import { useMap } from '../../../components/workbook/Progress/useMap.ts';
-import { standingInWords, together } from '../../../workbook/course/map.ts';
+import { standingInWords, together } from '../../../features/course/progress-overview.ts';
 
 /**
  * A lesson in the sidebar, with a mark for its exercises. Space for the mark is reserved from the first

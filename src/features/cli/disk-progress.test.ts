@@ -1,0 +1,269 @@
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { concludeVerdict } from '../../grading/verdict/verdict.ts';
+import { progressFile, type Kept } from '../progress/progress-file.ts';
+import type { Version } from '../progress/versions.ts';
+import { changesOnDisk, exportFromDisk, importToDisk, recordVerdicts } from './disk-progress.ts';
+
+const stub = "import { unfinished } from '#course/unfinished';\n\nunfinished('do it');\n";
+
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(`${tmpdir()}/lockstep-disk-`);
+  for (const name of ['a', 'b']) {
+    write(`test/exercises/c/${name}/suite.test.ts`, '');
+    write(`test/exercises/c/${name}/about.json`, '{}');
+    write(`test/exercises/c/${name}/solution.ts`, '// BEGIN SOLUTION: do it\n// END SOLUTION\n');
+    write(`exercises/c/${name}.ts`, stub);
+  }
+  vi.spyOn(console, 'error').mockImplementation(() => {});
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(root, { recursive: true, force: true });
+});
+
+function write(path: string, text: string, at?: number) {
+  mkdirSync(dirname(`${root}/${path}`), { recursive: true });
+  writeFileSync(`${root}/${path}`, text);
+  if (at !== undefined) utimesSync(`${root}/${path}`, at / 1000, at / 1000);
+}
+const read = (path: string) => readFileSync(`${root}/${path}`, 'utf8');
+const files = () =>
+  (readdirSync(root, { recursive: true }) as string[]).filter((name) => /exercises|lockstep/.test(name));
+const everything = () =>
+  Object.fromEntries(
+    files()
+      .filter((name) => statSync(`${root}/${name}`).isFile())
+      .map((name) => [name, read(name)]),
+  );
+
+const version = (text: string, at: number, what: 'edited' | 'solved' = 'edited'): Version => ({
+  what,
+  files: { '/a.ts': text },
+  at,
+});
+const fileWith = (versions: Version[], more: Partial<Kept> = {}) =>
+  JSON.stringify(
+    progressFile({ exercises: { 'c/a': { versions } }, examples: {}, predictions: {}, ...more }, 1_000),
+  );
+const verdict = concludeVerdict('c/a', [
+  { name: 'x', state: 'passed' },
+  { name: 'y', state: 'todo' },
+]);
+const historyOf = (id: string) =>
+  exportFromDisk(root).exercises[id]?.versions.map(({ what, files }) => `${what}: ${files['/a.ts']}`);
+
+describe('exporting from the disk', () => {
+  it('omits untouched stubs', () => {
+    expect(exportFromDisk(root).exercises).toEqual({});
+  });
+
+  it('includes what differs from the stub, with the time at which it was written', () => {
+    write('exercises/c/a.ts', 'mine', 500_000);
+    expect(exportFromDisk(root, 7)).toMatchObject({
+      format: 'lockstep-progress',
+      exportedAt: 7,
+      exercises: {
+        'c/a': {
+          versions: [
+            { what: 'original', files: { '/a.ts': stub } },
+            { what: 'edited', files: { '/a.ts': 'mine' }, at: 500_000 },
+          ],
+        },
+      },
+    });
+  });
+
+  it('includes the verdict of the last test run, and the code that was tested', () => {
+    write('exercises/c/a.ts', 'mine', 500_000);
+    recordVerdicts(root, [verdict], 600_000);
+    write('exercises/c/a.ts', 'mine, later', 700_000);
+    expect(exportFromDisk(root).exercises['c/a']).toMatchObject({
+      versions: [
+        { what: 'original' },
+        { what: 'checked', passed: 1, total: 2 },
+        { what: 'edited', at: 700_000 },
+      ],
+      graded: { verdict, at: 600_000 },
+    });
+  });
+
+  it('includes the answer to a hunt, which is a scenario', () => {
+    write('test/exercises/hunts/h/suite.test.ts', '');
+    write(
+      'test/exercises/hunts/h/solution.scenario',
+      '# BEGIN SOLUTION: find it\ncrash n1\n# END SOLUTION\n',
+    );
+    write('exercises/hunts/h.scenario', '# To do: find it\n');
+    expect(exportFromDisk(root).exercises).toEqual({});
+    write('exercises/hunts/h.scenario', 'crash n2\n');
+    expect(exportFromDisk(root).exercises['hunts/h']?.versions.at(-1)?.files).toEqual({
+      '/h.scenario': 'crash n2\n',
+    });
+  });
+
+  it('notices that an exercise was reset since', () => {
+    write('exercises/c/a.ts', 'mine', 500_000);
+    recordVerdicts(root, [verdict], 600_000);
+    write('exercises/c/a.ts', stub, 700_000);
+    expect(historyOf('c/a')).toEqual(['checked: mine', `original: ${stub}`]);
+  });
+});
+
+describe('recording verdicts', () => {
+  it('writes nothing while every exercise is a stub', () => {
+    recordVerdicts(root, [concludeVerdict('c/a', [{ name: 'x', state: 'todo' }])]);
+    expect(files().some((name) => name.includes('.lockstep'))).toBe(false);
+  });
+
+  it.each(['{"torn', ''])('keeps a record that it cannot read beside the new one: “%s”', (torn) => {
+    write('.lockstep/progress.json', torn);
+    write('exercises/c/a.ts', 'mine');
+    recordVerdicts(root, [verdict], 5);
+    expect(read('.lockstep/progress.json.damaged-5')).toBe(torn);
+    expect(historyOf('c/a')).toContain('checked: mine');
+    expect(vi.mocked(console.error)).toHaveBeenCalledOnce();
+  });
+
+  it('begins a new record if a folder is in its place', () => {
+    write('.lockstep/progress.json/a', '');
+    write('exercises/c/a.ts', 'mine');
+    recordVerdicts(root, [verdict], 5);
+    expect(historyOf('c/a')).toContain('checked: mine');
+  });
+
+  it('keeps solved what an earlier suite accepted, until the text changes', () => {
+    const tests = (state: 'passed' | 'failed') => [concludeVerdict('c/a', [{ name: 'x', state }])];
+    const solvedBefore = () => exportFromDisk(root).exercises['c/a']?.graded?.solvedBefore;
+    write('exercises/c/a.ts', 'right until now', 500_000);
+    expect([...recordVerdicts(root, tests('passed'), 600_000).keys()]).toEqual(['c/a']);
+    for (const at of [700_000, 800_000])
+      expect([...recordVerdicts(root, tests('failed'), at).keys()]).toEqual(['c/a']);
+    expect(solvedBefore()).toBe('an earlier suite');
+    write('exercises/c/a.ts', 'still wrong', 900_000);
+    expect([...recordVerdicts(root, tests('failed'), 900_001).keys()]).toEqual([]);
+    expect(solvedBefore()).toBe('another answer');
+  });
+
+  it('returns what is solved, even if the disk refuses the record', () => {
+    const solved = (id: string) => concludeVerdict(id, [{ name: 'x', state: 'passed' }]);
+    write('exercises/c/a.ts', 'mine');
+    write('exercises/c/b.ts', 'mine');
+    expect([...recordVerdicts(root, [solved('c/a'), { ...verdict, exercise: 'c/b' }]).keys()]).toEqual([
+      'c/a',
+    ]);
+    expect([...recordVerdicts(root, [solved('c/b')]).keys()]).toEqual(['c/a', 'c/b']);
+    write('exercises/c/a.ts', stub);
+    expect([...recordVerdicts(root, []).keys()]).toEqual(['c/b']);
+    rmSync(`${root}/.lockstep`, { recursive: true });
+    write('.lockstep', 'a file where the folder should be');
+    expect([...recordVerdicts(root, [solved('c/b')]).keys()]).toEqual(['c/b']);
+  });
+});
+
+describe('importing to the disk', () => {
+  it('writes newer code into the file, and copies the old code beside it', () => {
+    write('exercises/c/a.ts', 'from the desk', 500_000);
+    const { report, written, saved } = importToDisk(root, fileWith([version('from the laptop', 600_000)]));
+    expect(report).toMatchObject({ kind: 'imported', replaced: ['c/a'] });
+    expect(written).toEqual(['c/a']);
+    expect(saved.map((path) => readFileSync(path, 'utf8'))).toEqual(['from the desk']);
+    expect(read('exercises/c/a.ts')).toBe('from the laptop');
+    expect(historyOf('c/a')).toEqual([
+      `original: ${stub}`,
+      'before-import: from the desk',
+      'imported: from the laptop',
+    ]);
+  });
+
+  it('first tells which files would change', () => {
+    write('exercises/c/a.ts', 'from the desk', 500_000);
+    const before = everything();
+    const theirs = (text: string, at: number) => changesOnDisk(root, fileWith([version(text, at)]));
+    expect(theirs('from the laptop', 600_000)).toEqual(['c/a']);
+    expect(theirs('from the laptop', 400_000)).toEqual([]);
+    expect(theirs('from the desk', 600_000)).toEqual([]);
+    expect(changesOnDisk(root, '{"torn')).toEqual([]);
+    expect(everything()).toEqual(before);
+  });
+
+  it('leaves a newer file as it is, and puts the imported code beside it', () => {
+    write('exercises/c/a.ts', 'from the desk', 700_000);
+    const file = fileWith([version('from the laptop', 600_000)]);
+    const { report, written, saved, older } = importToDisk(root, file);
+    expect([report, written, saved]).toMatchObject([{ stayed: ['c/a'] }, [], []]);
+    expect(older.map((path) => readFileSync(path, 'utf8'))).toEqual(['from the laptop']);
+    expect(importToDisk(root, file).older).toEqual([]);
+    expect(read('exercises/c/a.ts')).toBe('from the desk');
+    expect(historyOf('c/a')).toContain('imported: from the laptop');
+  });
+
+  it('replaces a stub with solved code, without copying the stub', () => {
+    expect(importToDisk(root, fileWith([version('solved', 600_000, 'solved')]))).toMatchObject({
+      written: ['c/a'],
+      saved: [],
+    });
+    expect(read('exercises/c/a.ts')).toBe('solved');
+  });
+
+  it('changes nothing the second time', () => {
+    const file = fileWith([version('from the laptop', 600_000)]);
+    importToDisk(root, file, 1);
+    const once = everything();
+    importToDisk(root, file, 1);
+    expect(everything()).toEqual(once);
+  });
+
+  it('imports what it exported', () => {
+    write('exercises/c/a.ts', 'mine', 500_000);
+    recordVerdicts(root, [verdict], 600_000);
+    const file = JSON.stringify(exportFromDisk(root));
+    write('exercises/c/a.ts', stub, 100_000);
+    rmSync(`${root}/.lockstep`, { recursive: true });
+    importToDisk(root, file);
+    expect(read('exercises/c/a.ts')).toBe('mine');
+    expect(exportFromDisk(root).exercises['c/a']!.graded).toEqual({ verdict, at: 600_000 });
+  });
+
+  it('writes files only for exercises that it knows, and keeps the rest for an edition that has them', () => {
+    const evil = {
+      '../../evil': { versions: [version('x', 1)] },
+      'c/../../evil': { versions: [version('x', 1)] },
+    };
+    importToDisk(root, fileWith([], { exercises: evil as Kept['exercises'] }));
+    expect(files().filter((name) => name.includes('evil'))).toEqual([]);
+    expect(Object.keys(exportFromDisk(root).exercises)).toEqual(Object.keys(evil).sort());
+  });
+
+  it('changes nothing when the file is damaged', () => {
+    write('exercises/c/a.ts', 'mine');
+    const before = everything();
+    const { report } = importToDisk(root, fileWith([version('theirs', 9e12)]).slice(0, -9));
+    expect(report.kind).toBe('refused');
+    expect(everything()).toEqual(before);
+  });
+
+  it('changes nothing when a file cannot be written', () => {
+    write('exercises/c/a.ts', 'mine', 500_000);
+    write('.lockstep', 'a file where the folder should be');
+    const before = everything();
+    const { report } = importToDisk(root, fileWith([version('theirs', 9e12)]));
+    expect(report).toMatchObject({
+      kind: 'refused',
+      sentence: expect.stringMatching(/cannot be read or written: .*Nothing was changed/),
+    });
+    expect(everything()).toEqual(before);
+  });
+});

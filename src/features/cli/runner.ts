@@ -1,0 +1,18 @@
+import { openWorkers } from '../../grading/sandbox/process/workers.ts';
+import type { RunProgram } from '../exercise/answers.ts';
+
+/** The page’s interface to the runner, connected to workers in Node. */
+export async function openRunner(): Promise<RunProgram> {
+  const workers = await openWorkers();
+  return ({ files, entry }, onEvent) => {
+    void workers.run(files, entry).then((messages) => {
+      for (const message of messages) {
+        if (message.say === 'told') onEvent({ kind: 'told', value: message.value });
+        if (message.say === 'finished') onEvent({ kind: 'ended', end: { how: 'finished', ms: message.ms } });
+        if (message.say === 'failed')
+          onEvent({ kind: 'ended', end: { how: 'failed', failure: message.failure } });
+      }
+    });
+    return { stop: () => {} };
+  };
+}

@@ -1,0 +1,27 @@
+import * as v from 'valibot';
+import { labName, type LabLink } from '../../systems/raft/lab-link.ts';
+import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
+
+const time = v.pipe(v.number(), v.finite(), v.minValue(0));
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const format: HashFormat<LabLink> = {
+  name: labName,
+  noun: 'run',
+  schema: v.object({
+    scenario: v.string(),
+    other: v.optional(v.object({ scenario: v.string(), from: count, shown: v.boolean() })),
+    event: v.optional(count),
+    time: v.optional(time),
+    own: v.optional(v.boolean()),
+  }),
+};
+
+/** @throws Error with a sentence for the reader, if the scripts are too long for a link */
+export const packLink = (link: LabLink) => writeHash(link, format);
+
+/**
+ * Reads a link, whether it is compressed or in the form that a test prints. @throws Error with a sentence for the
+ * reader
+ */
+export const readLink = (hash: string) => readHash(hash, format);

@@ -1,0 +1,214 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer, request, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createDiskHandler } from '../../plugins/file-sync/handler.ts';
+import { connectDisk, type Disk, type LabRuns } from './file-sync-client.ts';
+import { findDevServer, type DevServer } from './dev-server.ts';
+
+/** Tests the page's side together with the server's side, over a real connection. */
+const id = 'a/b';
+let folder: string;
+let server: Server;
+let port = 0;
+let disk: Disk & LabRuns;
+/** Requests that have not been answered completely. */
+let unanswered: number;
+const door: DevServer = { token: 'token', place: 'here', base: '/' };
+/** What the page finds when it looks for the server's data again. */
+let renewed: DevServer | undefined;
+
+async function start(token = 'token') {
+  const handle = createDiskHandler({
+    folder,
+    labs: `${folder}/../labs`,
+    base: '/',
+    token,
+    isKnown: (each) => each === id,
+  });
+  server = createServer((request, response) => {
+    unanswered++;
+    response.on('close', () => unanswered--);
+    void handle(request, response, () => response.writeHead(404).end());
+  });
+  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
+  ({ port } = server.address() as AddressInfo);
+}
+
+function stop() {
+  server.closeAllConnections();
+  return new Promise((resolve) => server.close(resolve));
+}
+
+beforeEach(async () => {
+  folder = `${mkdtempSync(`${tmpdir()}/lockstep-disk-`)}/exercises`;
+  mkdirSync(`${folder}/a`, { recursive: true });
+  writeFileSync(`${folder}/a/b.ts`, 'old\n');
+  unanswered = 0;
+  port = 0;
+  await start();
+  const origin = `http://127.0.0.1:${port}`;
+  renewed = undefined;
+  disk = connectDisk(door, {
+    // The headers that a browser adds to a page's requests.
+    ask: (path, init) =>
+      fetch(origin + String(path), { ...init, headers: { ...(init?.headers as object), origin } }),
+    renew: async () => renewed,
+  });
+});
+
+afterEach(async () => {
+  await stop();
+  rmSync(dirname(folder), { recursive: true });
+});
+
+/** The long timeout is reached only if the condition never holds. */
+const eventually = (holds: () => void) => vi.waitFor(holds, { timeout: 60_000 });
+
+/** Asks with headers that `fetch` would not send. */
+const askAs = (path: string, headers: Record<string, string>) =>
+  new Promise<Response>((resolve, reject) => {
+    request({ port, host: '127.0.0.1', path, headers }, (answer) =>
+      text(answer).then((body) => resolve(new Response(body, { status: answer.statusCode! })), reject),
+    ).end();
+  });
+
+/** Counts the calls of a watcher, and can stop it. */
+function watch() {
+  const seen = { calls: 0, leave: () => {} };
+  seen.leave = disk.subscribe(id, () => seen.calls++);
+  return seen;
+}
+
+it('reads, writes, and reads back what it wrote', async () => {
+  expect(await disk.read(id)).toBe('old\n');
+  expect(await disk.write(id, 'new\n', 'old\n')).toBe(true);
+  expect(await disk.read(id)).toBe('new\n');
+});
+
+it('does not overwrite a text that the page has not seen', async () => {
+  writeFileSync(`${folder}/a/b.ts`, 'theirs\n');
+  expect(await disk.write(id, 'mine\n', 'old\n')).toBe(false);
+  expect(readFileSync(`${folder}/a/b.ts`, 'utf8')).toBe('theirs\n');
+});
+
+it('writes a text that is too large to outlive the page', async () => {
+  const large = `// ${'ä'.repeat(50_000)}\n`;
+  expect(await disk.write(id, large, 'old\n')).toBe(true);
+  expect(await disk.read(id)).toBe(large);
+});
+
+it('writes for the last time over any text that it has seen or sent, and over no other', async () => {
+  const seen = ['old\n', 'on its way\n'];
+  expect(await disk.writeLast(id, 'last\n', seen)).toBe(true);
+  writeFileSync(`${folder}/a/b.ts`, 'theirs\n');
+  expect(await disk.writeLast(id, 'late\n', [...seen, undefined])).toBe(false);
+  rmSync(`${folder}/a/b.ts`);
+  expect(await disk.writeLast(id, 'late\n', seen)).toBe(false);
+  expect(await disk.writeLast(id, 'late\n', [...seen, undefined])).toBe(true);
+  expect(await disk.read(id)).toBe('late\n');
+});
+
+it('fails with the server’s sentence, or with its own when there is no server', async () => {
+  await expect(disk.read('a/c')).rejects.toThrow(
+    'There is no such exercise. Use an ID of the form chapter/name.',
+  );
+  await stop();
+  await expect(disk.read(id)).rejects.toThrow(/^The dev server isn’t responding/);
+  await start('of the next npm start');
+  await expect(disk.read(id)).rejects.toThrow(/Reload the page/);
+});
+
+it('continues after the next npm start, whose token it finds, but not with the files of another clone', async () => {
+  await stop();
+  await start('of the next npm start');
+  renewed = { ...door, token: 'of the next npm start', place: 'another clone' };
+  await expect(disk.write(id, 'mine\n', 'old\n')).rejects.toThrow(/Reload the page/);
+  renewed = { ...renewed, place: 'here' };
+  await disk.write(id, 'mine\n', 'old\n');
+  expect(readFileSync(`${folder}/a/b.ts`, 'utf8')).toBe('mine\n');
+});
+
+describe('a watcher', () => {
+  it('is called when the server is reached, when the file changes, and when the server stops or returns', async () => {
+    const seen = watch();
+    await eventually(() => expect(seen.calls).toBe(1));
+    await disk.read(id);
+    writeFileSync(`${folder}/a/b.ts`, 'theirs\n');
+    await eventually(() => expect(seen.calls).toBe(2));
+    await stop();
+    await eventually(() => expect(seen.calls).toBe(3));
+    await start();
+    await eventually(() => expect(seen.calls).toBe(4));
+    seen.leave();
+  });
+
+  it('is called even when there is no server, so that it can say so', async () => {
+    await stop();
+    const seen = watch();
+    await eventually(() => expect(seen.calls).toBe(1));
+    seen.leave();
+    await start();
+  });
+
+  it('asks once, and says why, where the server never answers: under another name, or through a proxy', async () => {
+    const headers: readonly Record<string, string>[] = [
+      { host: 'workspace.example', 'sec-fetch-site': 'same-origin' },
+      { 'x-forwarded-host': 'workspace.example' },
+    ];
+    for (const header of headers) {
+      let asked = 0;
+      const far = connectDisk(door, {
+        ask: (path, init) => {
+          asked++;
+          return askAs(String(path), { ...(init?.headers as Record<string, string>), ...header });
+        },
+      });
+      const calls = await new Promise<number>((resolve) => far.subscribe(id, () => resolve(asked)));
+      expect(calls).toBe(1);
+      await expect(far.read(id)).rejects.toThrow(
+        /^Exercise files are not served .* open http:\/\/localhost:\d+\./,
+      );
+    }
+  });
+
+  it('closes its connection when it leaves', async () => {
+    const seen = watch();
+    await eventually(() => expect([seen.calls, unanswered]).toEqual([1, 1]));
+    seen.leave();
+    await eventually(() => expect(unanswered).toBe(0));
+  });
+});
+
+describe('the data for the dev server', () => {
+  const open = (meta: object | null) => findDevServer({ querySelector: () => meta } as unknown as Document);
+  const meta = { content: 'token', dataset: { place: 'here', base: '/lockstep/' } };
+
+  it('is found in the dev server’s HTML', () => {
+    expect(open(meta)).toEqual({ token: 'token', place: 'here', base: '/lockstep/' });
+  });
+
+  it('is missing on a built site', () => expect(open(null)).toBeUndefined());
+});
+
+describe('the runs of the labs', () => {
+  it('are none before the first one', async () => {
+    expect(await disk.runs()).toEqual([]);
+    await expect(disk.run('nats')).rejects.toThrow('This lab hasn’t been run on this machine yet.');
+  });
+
+  it('arrive without their pictures, and one by one with them', async () => {
+    const labs = `${folder}/../labs`;
+    mkdirSync(`${labs}/run-17`, { recursive: true });
+    for (const engine of ['raft', 'nats'])
+      writeFileSync(`${labs}/${engine}.json`, JSON.stringify({ engine, lost: 0, trace: { events: [] } }));
+    expect(await disk.runs()).toEqual([
+      { engine: 'nats', lost: 0 },
+      { engine: 'raft', lost: 0 },
+    ]);
+    expect(await disk.run('raft')).toEqual({ engine: 'raft', lost: 0, trace: { events: [] } });
+  });
+});

@@ -1,0 +1,334 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { pauseInTyping, storeOnDisk, type DiskState } from './file-sync.ts';
+import { createDraft } from './draft.ts';
+import { createJournal } from './versioned-store.ts';
+import { createProgress } from './progress.ts';
+import { memoryStorage } from './storage.ts';
+import { smallStorage } from './testing.ts';
+
+const stub = { '/b.ts': 'stub' };
+
+/** A page with an editor, and a file, connected by a slow, unreliable network. */
+function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() } = {}) {
+  const listeners = new Set<() => void>();
+  const world = {
+    file,
+    /** Milliseconds until a request arrives, and again until its answer does. */
+    delay: 0,
+    up: true,
+    states: [] as DiskState[],
+    /** The texts that the page has written. */
+    writes: [] as string[],
+    /** The largest number of concurrent requests from one page. */
+    mostInFlight: 0,
+    /** Called with the text that a write from the page replaces. */
+    onReplace: (_text: string | undefined) => {},
+    state: () => world.states.at(-1)?.kind,
+    /** The text in the editor. */
+    page: () => draft.files()['/b.ts']!,
+    notice: () => draft.state().notice,
+    history: () => draft.history().map(({ files }) => files['/b.ts']!),
+    type: (text: string) => draft.type('/b.ts', text),
+    /** Another program saves the file, or deletes it. */
+    save(text: string | undefined) {
+      world.file = text;
+      if (world.up) listeners.forEach((listener) => listener());
+    },
+    /** Starts or stops the dev server. */
+    serve(up: boolean) {
+      world.up = up;
+      listeners.forEach((listener) => listener());
+    },
+    wait: (ms: number) => vi.advanceTimersByTimeAsync(ms),
+    close: () => close(),
+    async reload() {
+      close();
+      await world.wait(0);
+      ({ draft, close } = open());
+    },
+  };
+
+  function open() {
+    const journal = createJournal(storage);
+    const draft = createDraft(createProgress(journal), 'exercise:a/b', stub);
+    let inFlight = 0;
+    let isOpen = true;
+    async function travel<T>(task: () => T, slowness = 1, outlivesPage = false): Promise<T> {
+      if (!outlivesPage) world.mostInFlight = Math.max(world.mostInFlight, ++inFlight);
+      try {
+        if (world.delay) await new Promise((resolve) => setTimeout(resolve, world.delay * slowness));
+        if (!isOpen && !outlivesPage) return await new Promise(() => {}); // the browser cancelled it
+        if (!world.up) throw new Error('Nobody answers.');
+        const answer = task();
+        if (world.delay) await new Promise((resolve) => setTimeout(resolve, world.delay));
+        if (!isOpen) return await new Promise(() => {}); // nothing runs in a page that was closed
+        if (!world.up) throw new Error('The answer was lost.');
+        return answer;
+      } finally {
+        if (!outlivesPage) inFlight--;
+      }
+    }
+    function replace(text: string, mayReplace: (text: string | undefined) => boolean) {
+      if (world.file === text) return true;
+      if (!mayReplace(world.file)) return false;
+      world.onReplace(world.file);
+      world.file = text;
+      world.writes.push(text);
+      setTimeout(() => world.save(world.file), 200);
+      return true;
+    }
+    const leave = storeOnDisk({
+      id: 'a/b',
+      stub: 'stub',
+      journal,
+      memory: 'disk:here:a/b',
+      onState: (state) => world.states.push(state),
+      disk: {
+        read: () => travel(() => world.file),
+        write: (_id, text, before) => travel(() => replace(text, (now) => now === before), 3),
+        writeLast: (_id, text, seen) => travel(() => replace(text, (now) => seen.includes(now)), 1, true),
+        subscribe(_id, listener) {
+          listeners.add(listener);
+          listener();
+          return () => void listeners.delete(listener);
+        },
+      },
+    });
+    return {
+      draft,
+      close() {
+        draft.close();
+        void leave();
+        isOpen = false;
+      },
+    };
+  }
+  let { draft, close } = open();
+  return Object.assign(world, { flush: () => draft.flush(), storage });
+}
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+describe('the file', () => {
+  it('is what the page opens with, and a stub that nobody touched stays as it is', async () => {
+    const world = setUp({ file: 'written in an editor' });
+    await world.wait(0);
+    expect([world.page(), world.state()]).toEqual(['written in an editor', 'changed']);
+    const untouched = setUp();
+    await untouched.wait(5_000);
+    expect([untouched.page(), untouched.history(), untouched.writes]).toEqual(['stub', [], []]);
+  });
+
+  it('gets what is typed, one request after the other', async () => {
+    const world = setUp();
+    world.delay = 300;
+    await world.wait(1_000);
+    for (const text of ['o', 'on', 'one', 'one, two']) {
+      world.type(text);
+      await world.wait(400);
+    }
+    await world.wait(5_000);
+    expect([world.file, world.state(), world.mostInFlight]).toEqual(['one, two', 'saved', 1]);
+    expect(world.states).toContainEqual({ kind: 'saving' });
+  });
+
+  it('that another program saves appears in the page, and the text before it is in the history', async () => {
+    const world = setUp();
+    await world.wait(0);
+    world.type('mine');
+    await world.wait(1_000);
+    for (const text of ['theirs', 'theirs, saved again']) {
+      world.save(text);
+      await world.wait(1_000);
+      expect([world.page(), world.file, world.state()]).toEqual([text, text, 'changed']);
+    }
+    expect(world.history()).toEqual(['stub', 'mine', 'theirs, saved again']);
+  });
+
+  it('gets the last key before the page closes, even while a request is on its way', async () => {
+    for (const sinceLastSave of [0, 50, 250, 400, 700]) {
+      const world = setUp();
+      world.delay = 100;
+      await world.wait(1_000);
+      world.type('first');
+      await world.wait(sinceLastSave);
+      world.type('first, and the last key');
+      world.close();
+      await world.wait(5_000);
+      expect(world.file, `${sinceLastSave} ms`).toBe('first, and the last key');
+    }
+  });
+
+  it('that another program saves in the middle of a word waits until the word is whole', async () => {
+    const world = setUp();
+    await world.wait(1_000);
+    for (let letters = 1; letters <= 20; letters++) {
+      world.type('abcdefghijklmnopqrst'.slice(0, letters));
+      await world.wait(200);
+      if (letters === 8) world.save('theirs');
+    }
+    expect(world.page()).toBe('abcdefghijklmnopqrst');
+    await world.wait(pauseInTyping);
+    expect([world.page(), world.file, world.state()]).toEqual(['theirs', 'theirs', 'changed']);
+    expect(world.history()).toContain('abcdefghijklmnopqrst');
+    expect(world.notice()).toEqual({ kind: 'file', before: { '/b.ts': 'abcdefghijklmnopqrst' } });
+    world.save('theirs, saved again');
+    await world.wait(1_000);
+    world.type('theirs, saved again, and typed in');
+    expect(world.notice()?.kind).toBe('file');
+  });
+
+  it('that was reset to the stub is the stub in the page', async () => {
+    const world = setUp();
+    world.type('mine');
+    await world.wait(1_000);
+    world.save('stub');
+    await world.wait(1_000);
+    expect([world.page(), world.file, world.history()]).toEqual(['stub', 'stub', ['mine', 'stub']]);
+  });
+
+  it('that was deleted is created again by the next change, not earlier', async () => {
+    const world = setUp();
+    world.type('mine');
+    await world.wait(1_000);
+    world.save(undefined);
+    await world.wait(5_000);
+    await world.reload();
+    await world.wait(5_000);
+    expect([world.page(), world.file, world.state()]).toEqual(['mine', undefined, 'missing']);
+    world.type('more');
+    await world.wait(1_000);
+    expect([world.file, world.state()]).toEqual(['more', 'saved']);
+  });
+
+  it('that an editor empties before it writes it costs no text', async () => {
+    const world = setUp();
+    world.type('mine');
+    await world.wait(1_000);
+    world.save('');
+    await world.wait(10);
+    world.save('theirs');
+    await world.wait(1_000);
+    expect([world.page(), world.history()]).toEqual(['theirs', ['stub', 'mine', 'theirs']]);
+  });
+});
+
+describe('while the dev server is down', () => {
+  /** The learner has typed without a server, and reloaded the page. */
+  async function typedAlone() {
+    const world = setUp();
+    world.type('old');
+    await world.wait(1_000);
+    world.serve(false);
+    world.type('typed alone');
+    await world.wait(5_000);
+    expect(world.states.at(-1)).toEqual({ kind: 'lost', why: 'Nobody answers.' });
+    await world.reload();
+    await world.wait(1_000);
+    expect([world.page(), world.file]).toEqual(['typed alone', 'old']);
+    return world;
+  }
+
+  it('the browser keeps what is typed, and sends it later', async () => {
+    const world = await typedAlone();
+    world.serve(true);
+    await world.wait(1_000);
+    expect([world.page(), world.file, world.state()]).toEqual(['typed alone', 'typed alone', 'saved']);
+  });
+
+  it('a file may change too: then its text is the current one, and the other is in the history', async () => {
+    const world = await typedAlone();
+    world.save('theirs');
+    world.serve(true);
+    await world.wait(1_000);
+    expect([world.page(), world.file, world.state()]).toEqual(['theirs', 'theirs', 'changed']);
+    expect(world.history()).toContain('typed alone');
+  });
+});
+
+it('knows a text again that it sent before a reload, and that arrives after it', async () => {
+  const world = setUp();
+  world.delay = 100;
+  await world.wait(1_000);
+  world.type('sent before');
+  await world.reload();
+  await world.wait(150);
+  world.type('typed after');
+  world.flush();
+  await world.wait(2_000);
+  expect([world.page(), world.file]).toEqual(['typed after', 'typed after']);
+});
+
+it('treats both kinds of line ends as the same', async () => {
+  const world = setUp({ file: 'a\nb\n' });
+  await world.wait(1_000);
+  world.type('a\r\nb\r\n');
+  await world.wait(1_000);
+  expect([world.state(), world.writes]).toEqual(['changed', []]);
+});
+
+it('goes on when the browser’s storage is full', async () => {
+  const world = setUp({ storage: smallStorage(0) });
+  world.delay = 100;
+  for (const text of ['one', 'one, two', 'one, two, three', 'one, two, three, four']) {
+    world.type(text);
+    await world.wait(260);
+    expect(world.page()).toBe(text);
+  }
+  await world.wait(5_000);
+  expect(world.file).toBe('one, two, three, four');
+});
+
+it('sends work that was imported since the last visit', async () => {
+  const world = setUp();
+  world.type('old');
+  await world.wait(1_000);
+  const file = createProgress(createJournal(world.storage)).exportProgress();
+  const versions = [{ what: 'solved', files: { '/b.ts': 'from the laptop' }, at: Date.now() + 1_000 }];
+  const theirs = { ...file, exercises: { 'a/b': { versions } } };
+  createProgress(createJournal(world.storage)).importProgress(JSON.stringify(theirs));
+  await world.reload();
+  await world.wait(1_000);
+  expect([world.page(), world.file]).toEqual(['from the laptop', 'from the laptop']);
+});
+
+describe('whatever happens, in any order', () => {
+  const acts = ['type', 'type', 'type', 'save', 'save', 'remove', 'down', 'up', 'reload', 'wait'] as const;
+  const script = fc.array(fc.tuple(fc.constantFrom(...acts), fc.nat(900)), { maxLength: 40 });
+
+  it('loses no text on either side, and both sides end up the same', async () => {
+    await fc.assert(
+      fc.asyncProperty(script, fc.nat(400), async (script, delay) => {
+        const world = setUp();
+        world.delay = delay;
+        const lost: (string | undefined)[] = [];
+        world.onReplace = (text) => {
+          const isKept = text === undefined || text === 'stub' || world.history().includes(text);
+          if (!isKept && !world.writes.includes(text)) lost.push(text);
+        };
+        let typed: string | undefined;
+        const isAlone = script.every(([act]) => act !== 'save');
+        for (const [index, [act, ms]] of script.entries()) {
+          if (act === 'type') world.type((typed = `typed ${index}`));
+          else if (act === 'save') world.save(`saved ${index}`);
+          else if (act === 'remove') world.save(undefined);
+          else if (act === 'down' || act === 'up') world.serve(act === 'up');
+          else if (act === 'reload') await world.reload();
+          await world.wait(ms);
+          if (typed === undefined) continue;
+          if (isAlone) expect(world.page()).toBe(typed);
+          else expect([world.page(), ...world.history()]).toContain(typed);
+        }
+        world.serve(true);
+        await world.wait(20_000);
+        expect(lost, 'what another program saved').toEqual([]);
+        expect(world.mostInFlight, 'concurrent requests').toBeLessThanOrEqual(1);
+        if (world.file === undefined) expect(world.state()).toBe('missing');
+        else expect(world.page()).toBe(world.file);
+      }),
+      { numRuns: 300 },
+    );
+  });
+});

@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import { concludeVerdict } from '../../grading/verdict/verdict.ts';
+import { createJournal } from './versioned-store.ts';
+import { createProgress } from './progress.ts';
+import { memoryStorage } from './storage.ts';
+
+const id = 'raft/grant-vote';
+const subject = `exercise:${id}` as const;
+const files = (text: string) => ({ '/grant-vote.ts': text });
+const solved = concludeVerdict(id, [{ name: 'a', state: 'passed' }]);
+const failed = concludeVerdict(id, [{ name: 'a', state: 'failed' }]);
+
+function open(now = 1_000) {
+  const progress = createProgress(createJournal(memoryStorage()), { now: () => now, session: 'me' });
+  return {
+    ...progress,
+    /** As the page does after a check. */
+    check(answer: string, suite: string | undefined, verdict: typeof solved) {
+      progress.saveVerdict(id, verdict, suite === undefined ? undefined : { suite, answer });
+      const mark = verdict === solved ? 'solved' : 'edited';
+      progress.save(subject, files('stub'), files(answer), { what: mark });
+    },
+    onMap: () => progress.readProgress()[0]!.outcome,
+  };
+}
+
+describe('a solved exercise stays solved', () => {
+  it('when another answer fails', () => {
+    const progress = open();
+    progress.check('right', 'one', solved);
+    progress.check('wrong', 'one', failed);
+    expect(progress.readGraded(id)).toMatchObject({ suite: 'one', solvedBefore: 'another answer' });
+    expect(progress.readVerdict(id)?.outcome).toBe('failed');
+    expect(progress.onMap()).toBe('solved');
+  });
+
+  it.each(['one', undefined])('when a later suite refuses the answer that suite %s accepted', (suite) => {
+    const progress = open();
+    progress.check('right until now', suite, solved);
+    progress.check('right until now', 'two', failed);
+    expect(progress.readGraded(id)?.solvedBefore).toBe('an earlier suite');
+    progress.check('still wrong', 'two', failed);
+    expect(progress.onMap()).toBe('solved');
+    progress.check('right', 'two', solved);
+    expect(progress.readGraded(id)?.solvedBefore).toBeUndefined();
+  });
+
+  it('after an import of a newer verdict, and importing it again changes nothing', () => {
+    const here = open();
+    here.check('right', 'one', solved);
+    const there = open(2_000);
+    there.check('wrong', 'one', failed);
+    const file = JSON.stringify(there.exportProgress());
+    here.importProgress(file);
+    const once = here.readGraded(id);
+    expect(once).toMatchObject({ verdict: { outcome: 'failed' }, solvedBefore: 'another answer' });
+    here.importProgress(file);
+    expect(here.readGraded(id)).toBe(once);
+  });
+});
+
+it('was never solved if only its types were wrong, which are checked after the tests', () => {
+  const progress = open();
+  progress.check('with a type error', 'one', solved);
+  progress.check('with a type error', 'one', failed);
+  expect(progress.onMap()).toBe('failed');
+});

@@ -1,0 +1,165 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { storyOf } from '../../grading/verdict/explain-failure.ts';
+import { concludeVerdict } from '../../grading/verdict/verdict.ts';
+import { leadingOn, troubleInWords, verdictSentence } from '../../grading/verdict/messages.ts';
+import { createJournal } from './versioned-store.ts';
+import { drawMap, nextStep, standingInWords } from '../course/progress-overview.ts';
+import { createProgress } from './progress.ts';
+import { lastTime, parseProgressFile } from './progress-file.ts';
+import { relativeTime } from '../course/relative-time.ts';
+import { memoryStorage, type Storage } from './storage.ts';
+import { itemsOf } from './testing.ts';
+
+/** What a page makes of stored work. Whatever that is, the page must be able to show it, and the learner to export it. */
+
+const id = 'c/e';
+const subject = `exercise:${id}` as const;
+const stub = { '/e.ts': 'stub' };
+const now = Date.UTC(2026, 11, 24);
+const chapters = [{ id: 'c', title: 'C', exercises: [{ id, title: 'E', tests: 2, lesson: '/c/l/' }] }];
+
+const open = (storage: Storage) => createProgress(createJournal(storage), { now: () => now, session: 'me' });
+
+/** A learner's work with something of every kind. */
+function work() {
+  const progress = open(memoryStorage());
+  progress.save(subject, stub, { '/e.ts': 'mine' }, { what: 'edited' });
+  progress.save('example:c/l#a.ts', { '/a.ts': 'a' }, { '/a.ts': 'b' }, { what: 'run' });
+  progress.savePrediction('c/l', 'q', 'yes');
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'No.', line: 1, column: 2 } as const;
+  const differences = [{ at: 'x', expected: '1', received: '2' }];
+  progress.saveVerdict(id, {
+    ...concludeVerdict(id, [
+      { name: 'one', state: 'failed', failure: { ...failure, differences }, printed: ['x'] },
+      { name: 'two', state: 'todo', todo: 'write it' },
+    ]),
+    lent: [{ part: 'c/f', why: 'not written' }],
+  });
+  return { ...progress.exportProgress(), reviews: { [`${id}#1`]: [{ right: true, at: now }] } };
+}
+
+/** All that the pages read. */
+function show(storage: Storage): void {
+  const progress = open(storage);
+  const map = drawMap(chapters, progress.readProgress());
+  nextStep(map);
+  for (const { standing, touchedAt } of map[0]!.exercises) {
+    standingInWords(standing);
+    if (touchedAt !== undefined) showTime(touchedAt);
+  }
+  for (const subject of [`exercise:${id}`, 'example:c/l#a.ts'] as const) {
+    expect(Object.values(progress.readFiles(subject, stub)).every((text) => typeof text === 'string')).toBe(
+      true,
+    );
+    for (const { at, files } of progress.history(subject)) {
+      showTime(at);
+      for (const text of Object.values(files)) text.split('\n');
+    }
+  }
+  const verdict = progress.readVerdict(id);
+  if (!verdict) return;
+  verdictSentence(verdict, 2);
+  const failures = [verdict, ...verdict.tests].flatMap(({ failure }) => failure ?? []);
+  for (const failure of failures) [storyOf(failure), leadingOn(failure), troubleInWords(failure)].join();
+}
+
+function showTime(at: number): void {
+  new Date(Math.min(at, lastTime)).toISOString();
+  relativeTime(at, now);
+}
+
+const extreme = fc.record({
+  number: fc.constantFrom(0, -1, 0.5, 1e300, 1_000, lastTime, lastTime + 1, Number.MAX_SAFE_INTEGER),
+  text: fc.constantFrom('', 'solved', 'original', '__proto__', '\n', '\uD800', '<img src=x>', '\nx: /lab/#x'),
+  other: fc.constantFrom<unknown>(null, true, [], {}, [null], { at: 1 }, 'x'.repeat(100_000)),
+});
+type Extreme = typeof extreme extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** Replaces one part of plain data, which the numbers choose, usually by one of the same type. */
+function replaceIn(data: unknown, [first, ...rest]: readonly number[], by: Extreme): unknown {
+  if (typeof data === 'number') return by.number;
+  if (typeof data === 'string') return by.text;
+  const keys = Object.keys(data ?? {});
+  if (first === undefined || keys.length === 0) return by.other;
+  const key = keys[first % keys.length]!;
+  const value = replaceIn((data as Record<string, unknown>)[key], rest, by);
+  return Array.isArray(data) ? data.with(Number(key), value) : { ...(data as object), [key]: value };
+}
+
+const path = fc.array(fc.nat(20), { minLength: 2, maxLength: 12, size: 'max' });
+
+/** The page works, the learner can type, and a file has all of it. */
+function expectUsable(storage: Storage): void {
+  show(storage);
+  open(storage).save(subject, stub, { '/e.ts': 'typed later' }, { what: 'edited' });
+  show(storage);
+  expect(open(storage).readFiles(subject, stub)).toEqual({ '/e.ts': 'typed later' });
+  const file = JSON.stringify(open(storage).exportProgress());
+  expect(() => parseProgressFile(file)).not.toThrow();
+  const elsewhere = memoryStorage();
+  expect(open(elsewhere).importProgress(file).kind).toBe('imported');
+  expect(open(elsewhere).readFiles(subject, stub)).toEqual({ '/e.ts': 'typed later' });
+}
+
+describe('a page stays usable, and its work can be exported,', () => {
+  it('after any file that it has imported', () => {
+    const file = work();
+    let imported = 0;
+    fc.assert(
+      fc.property(path, extreme, (path, value) => {
+        const storage = memoryStorage();
+        const report = open(storage).importProgress(JSON.stringify(replaceIn(file, path, value)));
+        if (report.kind === 'refused') {
+          expect(report.sentence).toMatch(/ Nothing was changed\.$/);
+          expect(itemsOf(storage)).toEqual({});
+        } else imported++;
+        expectUsable(storage);
+      }),
+      { numRuns: 150 },
+    );
+    expect(imported).toBeGreaterThan(30);
+  });
+
+  it('whatever is stored already', () => {
+    const storage = memoryStorage();
+    open(storage).importProgress(JSON.stringify(work()));
+    const items = Object.entries(itemsOf(storage));
+    fc.assert(
+      fc.property(fc.nat(items.length - 1), path, extreme, (nth, path, value) => {
+        const [key, text] = items[nth]!;
+        const stored = JSON.stringify(replaceIn(JSON.parse(text), path, value));
+        expectUsable(memoryStorage({ ...Object.fromEntries(items), [key]: stored }));
+      }),
+      { numRuns: 150 },
+    );
+  });
+
+  it('after an early edition has imported a time that no calendar has', () => {
+    const at = Number.MAX_SAFE_INTEGER;
+    const keys = (name: string) => `lockstep:v2:${name}@${at.toString(36)}-import`;
+    const theirs = { what: 'imported', files: { '/e.ts': 'theirs' }, at };
+    const storage = memoryStorage({
+      [keys(subject)]: JSON.stringify(theirs),
+      [keys(`review:${id}#1`)]: '{"right":true}',
+    });
+    expectUsable(storage);
+    expect(
+      open(storage)
+        .history(subject)
+        .map(({ files }) => files['/e.ts']),
+    ).toContain('theirs');
+  });
+});
+
+it('a file with such a time is refused', () => {
+  const file = work();
+  for (const at of [lastTime + 1, Number.MAX_SAFE_INTEGER, 1e300]) {
+    const { sentence } = open(memoryStorage()).importProgress(
+      JSON.stringify({ ...file, predictions: { 'c/l#q': { answer: 'yes', at } } }),
+    );
+    expect(sentence).toMatch(
+      /^In the file, predictions › c\/l#q › at should be a time in milliseconds since 1970\./,
+    );
+  }
+});

@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest';
+import { createJournal } from '../progress/versioned-store.ts';
+import { createProgress } from '../progress/progress.ts';
+import { readReviews, saveReview } from '../progress/reviews.ts';
+import { memoryStorage } from '../progress/storage.ts';
+import { tabs } from '../progress/testing.ts';
+import { cardsFor, dueAt, ideasOf, type Reviews } from './schedule.ts';
+
+const day = 86_400_000;
+const monday = Date.UTC(2027, 0, 4, 18);
+const days = (at: number) => Math.round((at - monday) / day);
+const chapters = ['state-machines', 'raft', 'events', 'capstone'];
+const met = chapters.flatMap((chapter) =>
+  ['a', 'b', 'c'].flatMap((exercise) => ['x', 'y', 'z'].map((card) => `${chapter}/${exercise}#${card}`)),
+);
+
+describe('a card', () => {
+  it('that was misjudged comes back tomorrow, and one that was known after weeks', () => {
+    expect(days(dueAt([{ right: false, at: monday }], monday)!)).toBe(1);
+    let at = monday;
+    const known = [{ right: true, at }];
+    for (let times = 0; times < 2; times++) {
+      at = dueAt(known, at)!;
+      known.push({ right: true, at });
+    }
+    expect(dueAt(known, at)! - at).toBeGreaterThan(14 * day);
+  });
+
+  it('that is judged again at once counts once: the answer was still on the screen', () => {
+    const first = { right: false, at: monday };
+    expect(dueAt([first, { right: true, at: monday + 60_000 }], monday + 60_000)).toBe(
+      dueAt([first], monday),
+    );
+  });
+
+  it('does not vanish for years when a clock was wrong', () => {
+    const [future, past] = [Date.UTC(2061, 0, 1), Date.UTC(1970, 0, 2)];
+    for (const at of [future, past]) expect(dueAt([{ right: true, at }], monday)).toBeUndefined();
+    const seen = [{ right: true, at: monday }];
+    expect(dueAt([{ right: true, at: past }, ...seen, { right: true, at: future }], monday)).toBe(
+      dueAt(seen, monday),
+    );
+  });
+});
+
+describe('the cards for now', () => {
+  it('are five, from all chapters that one has met', () => {
+    const cards = cardsFor(met, {}, monday);
+    expect(cards).toHaveLength(5);
+    expect(new Set(cards.map((card) => card.split('/')[0])).size).toBe(4);
+    expect(new Set(cards.map((card) => card.split('#')[0])).size).toBe(5);
+    expect(cardsFor(met.slice(0, 2), {}, monday)).toHaveLength(2);
+  });
+
+  it('are still five after a month away, and begin with what is nearly forgotten', () => {
+    const reviews: Reviews = Object.fromEntries(
+      met.map((card, nth) => [card, [{ right: nth % 9 !== 0, at: monday }]]),
+    );
+    const cards = cardsFor(met, reviews, monday + 31 * day);
+    expect(cards).toHaveLength(5);
+    expect(reviews[cards[0]!]![0]!.right).toBe(false);
+    expect(cardsFor(met, reviews, monday + day / 4)).toEqual([]);
+  });
+
+  it('begin with what was misjudged on the evening before', () => {
+    const reviews = { 'raft/a#x': [{ right: false, at: monday }], 'raft/a#y': [{ right: true, at: monday }] };
+    const cards = cardsFor(met, reviews, monday + 0.6 * day);
+    expect(cards[0]).toBe('raft/a#x');
+    expect(cards).not.toContain('raft/a#y');
+  });
+
+  it('leave out what a new edition no longer has', () => {
+    const reviews = { 'raft/gone#x': [{ right: false, at: monday }] };
+    expect(cardsFor(met, reviews, monday + 2 * day)).toEqual(cardsFor(met, {}, monday));
+  });
+});
+
+it('tells what is remembered from what is slipping', () => {
+  const reviews = {
+    'raft/a#x': [{ right: true, at: monday }],
+    'raft/b#x': [{ right: false, at: monday }],
+  };
+  const remembered = (now: number) => ideasOf(reviews, now).map(({ isRemembered }) => isRemembered);
+  expect(remembered(monday + day)).toEqual([true, false]);
+  expect(remembered(monday + 200 * day)).toEqual([false, false]);
+});
+
+describe('the results', () => {
+  it('of two tabs are all kept, even in the same millisecond', () => {
+    const { storages, deliver } = tabs(2);
+    const [one, other] = storages.map((storage) => createJournal(storage));
+    saveReview(one!, 'one', 'raft/a#x', { right: true, at: monday });
+    saveReview(other!, 'other', 'raft/a#x', { right: false, at: monday });
+    saveReview(other!, 'other', 'raft/b#x', { right: true, at: monday });
+    deliver();
+    expect(readReviews(one!)).toEqual(readReviews(other!));
+    expect(readReviews(one!)['raft/a#x']).toHaveLength(2);
+  });
+
+  it('travel in the progress file, and a second import adds none', () => {
+    const [here, there] = [createJournal(memoryStorage()), createJournal(memoryStorage())];
+    saveReview(here, 'one', 'raft/a#x', { right: true, at: monday });
+    saveReview(there, 'two', 'raft/a#x', { right: false, at: monday + day });
+    const file = JSON.stringify(createProgress(here, { now: () => monday }).exportProgress());
+    const progress = createProgress(there, { now: () => monday + day });
+    for (let times = 0; times < 2; times++)
+      expect(progress.importProgress(file)).toMatchObject({ kind: 'imported' });
+    expect(readReviews(there)).toEqual({
+      'raft/a#x': [
+        { right: true, at: monday },
+        { right: false, at: monday + day },
+      ],
+    });
+  });
+});

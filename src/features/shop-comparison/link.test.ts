@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { architectures } from '../../systems/shop/architecture.ts';
+import { readShopHash, shopHash } from './link.ts';
+import { faultIds, opening, type Setting } from './comparison-state.ts';
+
+describe('a link to a setting of the shop', () => {
+  it.each<Setting>([
+    opening,
+    { architecture: 'cqrs', faults: ['loss', 'cut'], seed: 7, at: 620 },
+    ...architectures.map((architecture): Setting => ({ architecture, faults: faultIds, seed: 0, at: 0 })),
+  ])('restores all of it: %j', (setting) => {
+    expect(readShopHash(shopHash(setting))).toEqual(setting);
+  });
+
+  it('is readable', () => {
+    expect(shopHash({ architecture: 'cqrs', faults: ['loss', 'cut'], seed: 7, at: 620 })).toBe(
+      '#shop=cqrs&faults=loss+cut&seed=7&at=620',
+    );
+  });
+
+  it.each([
+    ['#shop=', '“” is not an architecture'],
+    ['#shop=microservices', '“microservices” is not an architecture'],
+    ['#shop=constructor', '“constructor” is not an architecture'],
+    ['#shop=cqrs&faults=loss+toString', '“toString” is not a fault'],
+    ['#shop=cqrs&seed=-1', '“-1” is not a seed'],
+    ['#shop=cqrs&seed=1e3', '“1e3” is not a seed'],
+    ['#shop=cqrs&at=99999999999999999999', '“99999999999999999999” is not a time'],
+    ['#shop=cqrs&speed=3', '“speed=3” is not a setting'],
+  ])('that reads %s is refused with a sentence', (hash, why) => {
+    expect(() => readShopHash(hash)).toThrow(
+      `The setting in this link was not opened: ${why}. Ask for the link again, and copy all of it.`,
+    );
+  });
+});

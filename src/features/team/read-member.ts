@@ -1,0 +1,58 @@
+import * as v from 'valibot';
+import { maxFileSize } from '../progress/max-file-size.ts';
+import { parseProgressFile, UnreadableProgress } from '../progress/progress-file.ts';
+import { recordOf } from '../progress/record-of.ts';
+import { maxNameLength, memberOf, type Member } from './member.ts';
+
+/** @returns the member, or a message that says why the file can't be read */
+export async function readMemberFile(file: Pick<File, 'name' | 'size' | 'text'>): Promise<Member | string> {
+  if (file.size > maxFileSize)
+    return `${file.name}: The file is larger than ${maxFileSize / 1e6} MB, so it isn’t a team file. Ask the sender to export it again.`;
+  try {
+    return readMember(file.name, await file.text());
+  } catch (error) {
+    const why =
+      error instanceof UnreadableProgress
+        ? error.message
+        : 'The browser couldn’t read it. Try selecting it again.';
+    // The message can quote a key from the file.
+    return `${file.name}: ${why.slice(0, 250)}`;
+  }
+}
+
+/**
+ * Reads a team file, or a whole progress file, of which the rest is ignored.
+ *
+ * @param file its name, from which a progress file gets the name of the person
+ * @throws UnreadableProgress with a sentence
+ */
+export function readMember(file: string, text: string): Member {
+  if (!/"format":\s*"lockstep-team"/.test(text.slice(0, 200)))
+    return memberOf(file.replace(/\.json$/i, '').slice(0, maxNameLength), parseProgressFile(text));
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    throw new UnreadableProgress('The file is incomplete. Ask the sender to export it again.');
+  }
+  const read = v.safeParse(schema, value);
+  if (read.success) return read.output;
+  if ((value as { readonly version?: number }).version !== 1)
+    throw new UnreadableProgress('This file is from a newer version of the course. Open it in that version.');
+  if (read.issues[0].type === 'max_length')
+    throw new UnreadableProgress(
+      `The name is longer than ${maxNameLength} characters. Ask for a file with a shorter name.`,
+    );
+  const where = read.issues[0].path?.map(({ key }) => String(key)).join(' › ') ?? 'the top level';
+  throw new UnreadableProgress(`The file is damaged at ${where}. Ask the sender to export it again.`);
+}
+
+const schema = v.object({
+  format: v.literal('lockstep-team'),
+  version: v.literal(1),
+  name: v.pipe(v.string(), v.maxLength(maxNameLength)),
+  solved: v.array(v.string()),
+  stops: recordOf(v.array(v.string())),
+  answers: recordOf(v.string()),
+  cards: recordOf(v.boolean()),
+}) satisfies v.GenericSchema<unknown, Member>;

@@ -1,4 +1,0 @@
-import { live } from '../../systems/incident/simulate.ts';
-import type { Asked } from './lives.ts';
-
-self.onmessage = ({ data }: MessageEvent<Asked>) => self.postMessage(live(...data));
