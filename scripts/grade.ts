@@ -1,7 +1,7 @@
 /** Grades the files in `exercises/`: `npm run grade -- --help`. */
 import { existsSync, writeFileSync } from 'node:fs';
 import colours from 'picocolors';
-import { scenarioLines } from '../src/components/workbench/lines.ts';
+import { scenarioLines } from '../src/components/exercise/lines.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { unlessRefused } from '../src/lib/node/cache-file.ts';
 import {

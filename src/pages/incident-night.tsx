@@ -1,5 +1,5 @@
 import Layout from '@theme/Layout';
-import { IncidentNightPage } from '../components/team/IncidentNight/IncidentNightPage.tsx';
+import { IncidentNightPage } from '../components/incident-night/IncidentNightPage.tsx';
 
 export default function IncidentNight() {
   return (

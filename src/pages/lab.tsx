@@ -1,5 +1,5 @@
 import Layout from '@theme/Layout';
-import { LabPage } from '../components/labs/LabPage.tsx';
+import { LabPage } from '../components/cluster-lab/LabPage.tsx';
 
 export default function ClusterLab() {
   return (

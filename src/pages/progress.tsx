@@ -2,20 +2,20 @@ import { Suspense, useEffect, useState } from 'react';
 import ErrorBoundary from '@docusaurus/ErrorBoundary';
 import Link from '@docusaurus/Link';
 import Layout from '@theme/Layout';
-import { Chapter } from '../components/workbook/Progress/Chapter.tsx';
-import { Dots } from '../components/workbook/Progress/Dots.tsx';
-import { late } from '../components/ui/late.ts';
-import { ForTeam } from '../components/workbook/Progress/ForTeam.tsx';
-import { GoOn } from '../components/workbook/Progress/GoOn.tsx';
-import { Transfer } from '../components/workbook/Progress/Transfer.tsx';
-import { useMap, useNextStep } from '../components/workbook/Progress/useMap.ts';
+import { Chapter } from '../components/progress/Chapter.tsx';
+import { Dots } from '../components/progress/Dots.tsx';
+import { late } from '../components/ui/lazy.ts';
+import { ForTeam } from '../components/progress/ForTeam.tsx';
+import { GoOn } from '../components/progress/ContinueLink.tsx';
+import { Transfer } from '../components/progress/Transfer.tsx';
+import { useMap, useNextStep } from '../components/progress/useMap.ts';
 import { countSolved, solvedInWords } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
-import styles from '../components/workbook/Progress/Progress.module.css';
+import styles from '../components/progress/Progress.module.css';
 
 /** The schedule of the cards knows what one remembers. */
 const Ideas = late(() =>
-  import(/* webpackChunkName: "lockstep-ideas" */ '../components/workbook/Progress/Ideas.tsx').then(
+  import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/Ideas.tsx').then(
     ({ Ideas }) => Ideas,
   ),
 );

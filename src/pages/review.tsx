@@ -1,5 +1,5 @@
 import Layout from '@theme/Layout';
-import { ReviewPage } from '../components/workbook/Review/ReviewPage.tsx';
+import { ReviewPage } from '../components/review/ReviewPage.tsx';
 
 export default function Review() {
   return (

@@ -1,5 +1,5 @@
 import Layout from '@theme/Layout';
-import { BankRun } from '../components/workbench/BankRun/BankRun.tsx';
+import { BankRun } from '../components/exercise/BankRun/BankRun.tsx';
 
 export default function YourRun() {
   return (

@@ -23,7 +23,7 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<readon
         await actions.createData(`${flat(id)}.late.json`, lateKey(id));
         actions.addRoute({
           path: baseUrl + exercisePath(id).slice(1),
-          component: '@site/src/components/workbench/WorkbenchPage.tsx',
+          component: '@site/src/components/exercise/WorkbenchPage.tsx',
           modules: { exercise: await actions.createData(`${flat(id)}.page.json`, JSON.stringify(exercise)) },
           exact: true,
         });

@@ -9,7 +9,7 @@ import { readLessons } from './durations.ts';
 /** The page of the incident nights as a single file, which a team can send to each other and open without a server. */
 export async function buildOneFile(): Promise<string> {
   const worker = await bundle('src/features/incident-night/worker.entry.ts');
-  const page = await bundle('src/components/team/IncidentNight/one-file.entry.tsx', {
+  const page = await bundle('src/components/incident-night/one-file.entry.tsx', {
     WORKER: JSON.stringify(worker.js),
     LESSONS: JSON.stringify(readLessons()),
   });

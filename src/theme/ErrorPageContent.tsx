@@ -1,9 +1,9 @@
 import { Suspense, type ComponentProps } from 'react';
 import Original from '@theme-original/ErrorPageContent';
-import { late } from '../components/ui/late.ts';
+import { late } from '../components/ui/lazy.ts';
 
 const Rescue = late(() =>
-  import(/* webpackChunkName: "lockstep-rescue" */ '../components/workbook/History/Rescue.tsx').then(
+  import(/* webpackChunkName: "lockstep-rescue" */ '../components/progress/History/Rescue.tsx').then(
     ({ Rescue }) => Rescue,
   ),
 );

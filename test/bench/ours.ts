@@ -91,7 +91,7 @@ const exercise: ExerciseSource = {
 
 const app = `
   import { LiveExample } from './src/components/lessons/LiveExample/LiveExample.tsx';
-  import { Workbench } from './src/components/workbench/Workbench.tsx';
+  import { Workbench } from './src/components/exercise/ExerciseWorkspace.tsx';
   const example = JSON.stringify(${JSON.stringify(example)});
   const exercise = ${JSON.stringify(exercise)};
   function App({ query }) {

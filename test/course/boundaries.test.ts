@@ -67,7 +67,7 @@ describe('an import', () => {
     'src/sim/index.ts': ['', undefined],
     'src/systems/raft/index.ts': ['', undefined],
     'src/grading/sandbox/runner.ts': ['', undefined],
-    'src/components/workbench/Exercise.tsx': ['', undefined],
+    'src/components/exercise/Exercise.tsx': ['', undefined],
   } as const;
   let broken: ReadonlyMap<string, string>;
 

@@ -10,7 +10,7 @@ import {
 } from '@codesandbox/sandpack-react';
 import type { Files } from '../../grading/sandbox/runner.ts';
 import { isComposing } from './code/typedEarly.ts';
-import type { Folds } from './foldSays.ts';
+import type { Folds } from './foldPlaceholder.ts';
 import { folding } from './folding.ts';
 import { lines, yourTurn } from './lines.ts';
 import { openFiles } from './openFiles.ts';

@@ -1,7 +1,7 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import { language } from '../../grading/typecheck/client.ts';
-import { offers } from './offers.ts';
+import { offers } from './autocomplete.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 import { drawType } from './typeTips.ts';
 

@@ -1,7 +1,7 @@
 import { EditorSelection, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { language } from '../../grading/typecheck/client.ts';
-import { say } from './say.ts';
+import { say } from './announce.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 
 /**

@@ -8,7 +8,7 @@ import {
 } from '@codemirror/language';
 import type { EditorState, Extension, StateEffect, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, ViewPlugin, WidgetType } from '@codemirror/view';
-import { foldSays, type Folded, type Folds } from './foldSays.ts';
+import { foldSays, type Folded, type Folds } from './foldPlaceholder.ts';
 import { isFromOutside } from './replaceText.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { Transaction, type EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { carryOver, difference } from './carryOver.ts';
+import { carryOver, difference } from './minimalChange.ts';
 import { beforeWord, whenComposed } from './composing.ts';
 import { isFromOutside, replacement } from './replaceText.ts';
 

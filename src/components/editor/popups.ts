@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { tooltips } from '@codemirror/view';
-import { liveLine } from './say.ts';
+import { liveLine } from './announce.ts';
 import { typesTheme } from './typesTheme.ts';
 
 /** Pixels between a popup and the edge of the window. */

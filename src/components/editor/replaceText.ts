@@ -1,5 +1,5 @@
 import type { EditorState, Transaction } from '@codemirror/state';
-import { difference } from './carryOver.ts';
+import { difference } from './minimalChange.ts';
 
 /** True for an edit that did not come from the keyboard, and must not be stored again. */
 export const isFromOutside = (transaction: Transaction) => transaction.isUserEvent('replace');

@@ -4,9 +4,9 @@ import type { Extension, Text } from '@codemirror/state';
 import { commandExamples } from '../../sim/scenario/commands.ts';
 import { problemsIn } from '../../features/cluster-lab/hunt.ts';
 import { beginOfCommand } from './code/scenarioWords.ts';
-import { offers } from './offers.ts';
+import { offers } from './autocomplete.ts';
 import { popups } from './popups.ts';
-import { foundIn, problems, wholeLine } from './problems.ts';
+import { foundIn, problems, wholeLine } from './diagnostics.ts';
 import type { TypesContext } from './typesContext.ts';
 
 /** Everything that an editor does for the scenario of a hunt. A separate chunk: typesOnDemand.ts loads it. */

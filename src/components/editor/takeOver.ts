@@ -1,6 +1,6 @@
 import type { EditorView } from '@codemirror/view';
 import { caretIn, typedIn } from './code/typedEarly.ts';
-import { difference } from './carryOver.ts';
+import { difference } from './minimalChange.ts';
 
 /**
  * Moves what the reader did in the code before the editor loaded into the editor: text, caret, focus and scroll

@@ -3,7 +3,7 @@ import type { Extension, Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { TypeProblem } from '../../grading/verdict/type-problems.ts';
 import { language } from '../../grading/typecheck/client.ts';
-import { foundIn, problems } from './problems.ts';
+import { foundIn, problems } from './diagnostics.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 
 /** Underlines type errors, moves to them by key, and announces them. */

@@ -11,7 +11,7 @@ import {
 } from '@codemirror/view';
 import type { Hover } from '../../grading/typecheck/checker.ts';
 import { language } from '../../grading/typecheck/client.ts';
-import { say } from './say.ts';
+import { say } from './announce.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 
 /** Shows the type of what is under the pointer or, when F2 is pressed, at the cursor. */

@@ -1,10 +1,12 @@
 import { Suspense } from 'react';
 import type { Trace } from '../../sim/trace/trace.ts';
-import { late } from '../ui/late.ts';
-import { Boundary } from '../ui/Boundary.tsx';
+import { late } from '../ui/lazy.ts';
+import { Boundary } from '../ui/ErrorBoundary.tsx';
 import styles from './RunPicture.module.css';
 
-const Run = late(() => import(/* webpackChunkName: "lockstep-run" */ './Run/Run.tsx').then(({ Run }) => Run));
+const Run = late(() =>
+  import(/* webpackChunkName: "lockstep-run" */ './Timeline/Timeline.tsx').then(({ Run }) => Run),
+);
 
 interface RunPictureProps {
   /** Undefined until a run has printed one. */

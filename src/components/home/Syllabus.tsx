@@ -2,7 +2,7 @@ import Link from '@docusaurus/Link';
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import type { CourseHours } from '../../features/course/catalogue.ts';
 import type { ChapterOnMap } from '../../features/course/progress-overview.ts';
-import { Bar } from '../workbook/Progress/Bar.tsx';
+import { Bar } from '../progress/Bar.tsx';
 import styles from './Syllabus.module.css';
 
 const summaries: Readonly<Record<string, readonly [goal: string, topics: string]>> = {

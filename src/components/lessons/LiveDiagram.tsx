@@ -3,8 +3,8 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { Diagram } from '../../figures/diagram/diagram.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
 import type { SiteServices } from '../figures/LiveDiagram/useSolution.ts';
-import { useLate } from '../ui/useLate.ts';
-import { Still } from './ScenarioFigure/Still.tsx';
+import { useLate } from '../ui/useLazyLoad.ts';
+import { Still } from './ScenarioFigure/StaticFigure.tsx';
 
 /** The view, and only these diagrams with their systems. */
 const load = (names: readonly string[]) =>

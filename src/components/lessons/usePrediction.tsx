@@ -3,11 +3,11 @@ import type { Saved } from '../../features/progress/history.ts';
 import { loadProgress } from '../../features/progress/load-progress.ts';
 import { reading } from '../../features/progress/read-progress.ts';
 import { namesIn } from '../../features/team/vote.ts';
-import { late } from '../ui/late.ts';
-import { useStorageWarningOwner } from '../workbook/History/useStorageWarningOwner.ts';
+import { late } from '../ui/lazy.ts';
+import { useStorageWarningOwner } from '../progress/History/useStorageWarningOwner.ts';
 
 const StorageTrouble = late(() =>
-  import(/* webpackChunkName: "lockstep-history" */ '../workbook/History/Notices.tsx').then(
+  import(/* webpackChunkName: "lockstep-history" */ '../progress/History/Notices.tsx').then(
     ({ StorageTrouble }) => StorageTrouble,
   ),
 );

@@ -7,7 +7,7 @@ import { readMemberFile } from '../../features/team/read-member.ts';
 import { readVoted, tellVoted } from '../../features/team/voted.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { FileButton, useDrop } from '../ui/Files.tsx';
-import { late } from '../ui/late.ts';
+import { late } from '../ui/lazy.ts';
 import styles from './Team.module.css';
 
 /** With the questions of the whole course. */

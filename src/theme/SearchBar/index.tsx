@@ -1,11 +1,11 @@
 import { lazy, Suspense, useEffect, useId, useRef, useState } from 'react';
 import { shortcutKey } from '../../features/course/shortcut-key.ts';
-import type { FoundProps, Popup } from '../../components/ui/Search/Found.tsx';
+import type { FoundProps, Popup } from '../../components/ui/Search/SearchResults.tsx';
 import styles from './styles.module.css';
 
 // Only the box itself is loaded with the page; the search engine and the list load when the box first gets the focus.
 const Found = lazy<React.ComponentType<FoundProps>>(() =>
-  import(/* webpackChunkName: "lockstep-search" */ '../../components/ui/Search/Found.tsx').then(
+  import(/* webpackChunkName: "lockstep-search" */ '../../components/ui/Search/SearchResults.tsx').then(
     ({ Found }) => ({ default: Found }),
     () => ({ default: Unavailable }),
   ),

@@ -2,7 +2,7 @@ import { Fragment, Suspense, useCallback, useEffect, useRef, useState, type Keyb
 import { flushSync } from 'react-dom';
 import { shortcutKey } from '../../../features/course/shortcut-key.ts';
 import type { EditorProps } from '../Editor.tsx';
-import { late } from '../../ui/late.ts';
+import { late } from '../../ui/lazy.ts';
 import { onPaper } from './onPaper.ts';
 import { StaticCode } from './StaticCode.tsx';
 import styles from './code.module.css';

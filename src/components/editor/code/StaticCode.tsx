@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { highlightNow } from '#highlight';
-import { carryOver } from '../carryOver.ts';
-import { foldSays, type Folded, type Folds } from '../foldSays.ts';
+import { carryOver } from '../minimalChange.ts';
+import { foldSays, type Folded, type Folds } from '../foldPlaceholder.ts';
 import { isComposing, redraw, typedIn, watchComposing } from './typedEarly.ts';
 import styles from './code.module.css';
 

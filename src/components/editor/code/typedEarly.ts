@@ -1,4 +1,4 @@
-import { difference, moved } from '../carryOver.ts';
+import { difference, moved } from '../minimalChange.ts';
 
 /**
  * The reader can type in the server's code (`contenteditable`) before any script has loaded. These functions read its

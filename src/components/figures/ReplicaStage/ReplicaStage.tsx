@@ -1,6 +1,6 @@
 import { useState, type Dispatch, type SetStateAction } from 'react';
-import { PlayButtons, usePlay } from '../stage/PlayButtons.tsx';
-import stage from '../stage/stage.module.css';
+import { PlayButtons, usePlay } from '../inspector/PlayButtons.tsx';
+import stage from '../inspector/stage.module.css';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { Lanes } from './Lanes.tsx';

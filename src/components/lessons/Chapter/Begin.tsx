@@ -1,6 +1,6 @@
 import { useCurrentSidebarCategory } from '@docusaurus/plugin-content-docs/client';
-import { GoOn } from '../../workbook/Progress/GoOn.tsx';
-import { useMap, useNextStep } from '../../workbook/Progress/useMap.ts';
+import { GoOn } from '../../progress/ContinueLink.tsx';
+import { useMap, useNextStep } from '../../progress/useMap.ts';
 
 /** Leads from a chapter's page into the chapter: to its first lesson, or to where the learner has stopped. */
 export function Begin() {

@@ -3,8 +3,8 @@ import Link from '@docusaurus/Link';
 import type { PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
 import { useCurrentSidebarCategory, useDocById } from '@docusaurus/plugin-content-docs/client';
 import type { ExerciseOnMap } from '../../../features/course/progress-overview.ts';
-import { Bar, ExerciseStatus } from '../../workbook/Progress/Bar.tsx';
-import { useMap } from '../../workbook/Progress/useMap.ts';
+import { Bar, ExerciseStatus } from '../../progress/Bar.tsx';
+import { useMap } from '../../progress/useMap.ts';
 import styles from './Lessons.module.css';
 
 /**

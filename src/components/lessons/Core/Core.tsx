@@ -6,9 +6,9 @@ import hours from '@generated/lockstep-exercises/default/hours.json';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue.ts';
 import { coreExercises, coreLessons, coreSections } from '../../../features/course/core.ts';
 import { lessonsOf } from '../../../features/course/course.ts';
-import { Bar, ExerciseStatus } from '../../workbook/Progress/Bar.tsx';
-import { GoOn } from '../../workbook/Progress/GoOn.tsx';
-import { useMap } from '../../workbook/Progress/useMap.ts';
+import { Bar, ExerciseStatus } from '../../progress/Bar.tsx';
+import { GoOn } from '../../progress/ContinueLink.tsx';
+import { useMap } from '../../progress/useMap.ts';
 import { followCoreModule } from './useCourseOrder.ts';
 import styles from './Core.module.css';
 

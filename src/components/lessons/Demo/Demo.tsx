@@ -3,8 +3,8 @@ import { useLocation } from '@docusaurus/router';
 import type { Demo as AnyDemo } from '../../../demos/demo.ts';
 import { lessonOf } from '../../../features/progress/read-progress.ts';
 import { namesIn } from '../../../features/team/vote.ts';
-import { useLate } from '../../ui/useLate.ts';
-import { Still } from '../ScenarioFigure/Still.tsx';
+import { useLate } from '../../ui/useLazyLoad.ts';
+import { Still } from '../ScenarioFigure/StaticFigure.tsx';
 import styles from './Demo.module.css';
 
 /** The view, and only the one demo with its systems. */

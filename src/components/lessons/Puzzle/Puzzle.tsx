@@ -1,8 +1,8 @@
 import { useRef } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { PuzzleName } from '../../../puzzles/index.ts';
-import { Still } from '../ScenarioFigure/Still.tsx';
-import { useLate } from '../../ui/useLate.ts';
+import { Still } from '../ScenarioFigure/StaticFigure.tsx';
+import { useLate } from '../../ui/useLazyLoad.ts';
 import styles from './Puzzle.module.css';
 
 const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './allPuzzles.ts');

@@ -6,7 +6,7 @@ import type { Move } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import { useNextFocus } from '../../ui/useNextFocus.ts';
-import { useTop } from '../../ui/useTop.ts';
+import { useTop } from '../../ui/useScrollReset.ts';
 import { WithCode } from '../../ui/WithCode.tsx';
 import { Emphasised } from './Emphasised.tsx';
 import { Proof } from './Proof.tsx';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react';
-import { useReducedMotion } from '../../figures/stage/useReducedMotion.ts';
-import { useSize } from '../../figures/stage/useSize.ts';
+import { useReducedMotion } from '../../figures/inspector/useReducedMotion.ts';
+import { useSize } from '../../figures/inspector/useSize.ts';
 import styles from './Squares.module.css';
 
 interface SquaresProps {

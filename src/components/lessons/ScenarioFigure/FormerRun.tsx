@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { late } from '../../ui/late.ts';
+import { late } from '../../ui/lazy.ts';
 import { Notice } from '../../ui/Notice.tsx';
 import type { SharedRun } from './link.ts';
 import { runName } from './link-name.ts';

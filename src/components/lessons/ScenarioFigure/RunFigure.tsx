@@ -1,14 +1,14 @@
 import { useMemo, useRef, useState, type ComponentType } from 'react';
 import type { Run } from '../../../systems/run-scenario-text.ts';
-import { Boundary } from '../../ui/Boundary.tsx';
+import { Boundary } from '../../ui/ErrorBoundary.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import lesson from '../lesson.module.css';
-import type { RunPictureProps } from '../../figures/Run/ScenarioRun.tsx';
+import type { RunPictureProps } from '../../figures/Timeline/ScenarioRun.tsx';
 import { Paused, useAnswer } from '../Answer.tsx';
-import { useLate } from '../../ui/useLate.ts';
+import { useLate } from '../../ui/useLazyLoad.ts';
 import { ScenarioPanel, Troubles } from './ScenarioPanel.tsx';
-import { Still } from './Still.tsx';
+import { Still } from './StaticFigure.tsx';
 import { useLinkedRun } from './useLinkedRun.ts';
 
 /** What a lesson says about a run that it shows. */

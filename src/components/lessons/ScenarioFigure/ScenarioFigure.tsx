@@ -1,13 +1,13 @@
 import type { ComponentType } from 'react';
 import { RunFigure, type Parts, type ScenarioFigureProps } from './RunFigure.tsx';
-import type { RunPictureProps } from '../../figures/Run/ScenarioRun.tsx';
+import type { RunPictureProps } from '../../figures/Timeline/ScenarioRun.tsx';
 
 /** A scenario whose run the reader can touch. */
 export const ScenarioFigure = (props: ScenarioFigureProps) => <RunFigure {...props} load={load} />;
 
 const load = () =>
   withSystems(
-    import(/* webpackChunkName: "lockstep-run" */ '../../figures/Run/ScenarioRun.tsx').then(
+    import(/* webpackChunkName: "lockstep-run" */ '../../figures/Timeline/ScenarioRun.tsx').then(
       ({ ScenarioRun }) => ScenarioRun,
     ),
   );

@@ -18,10 +18,10 @@ import { firstFault, opening, switchesOf } from '../../../features/shop-comparis
 import { PuzzleView } from '../Puzzle/PuzzleView.tsx';
 import { DemoView } from '../Demo/DemoView.tsx';
 import { SceneView } from '../Scene/SceneView.tsx';
-import { OutcomeTable } from '../Shop/OutcomeTable.tsx';
-import { Waits } from '../Shop/Waits.tsx';
+import { OutcomeTable } from '../../shop-comparison/OutcomeTable.tsx';
+import { Waits } from '../../shop-comparison/Waits.tsx';
 import { Diagrams } from '../../figures/LiveDiagram/DiagramView.tsx';
-import { StillRun } from '../../figures/Run/StillRun.tsx';
+import { StillRun } from '../../figures/Timeline/StillRun.tsx';
 
 export interface StillOptions {
   readonly text: string;

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
-import { Still } from '../ScenarioFigure/Still.tsx';
-import { useLate } from '../../ui/useLate.ts';
+import { Still } from '../ScenarioFigure/StaticFigure.tsx';
+import { useLate } from '../../ui/useLazyLoad.ts';
 import styles from './Scene.module.css';
 
 const load = () => import(/* webpackChunkName: "lockstep-scenes" */ './allScenes.ts');

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { startOf, type Handle, type Picture, type Scene } from '../../../scenes/scene.ts';
-import { useSize } from '../../figures/stage/useSize.ts';
+import { useSize } from '../../figures/inspector/useSize.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Drawing, placesIn } from './Drawing.tsx';
 import { Handles } from './Handles.tsx';

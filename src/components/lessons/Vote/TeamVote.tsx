@@ -1,5 +1,5 @@
 import { Suspense, type ComponentProps } from 'react';
-import { late } from '../../ui/late.ts';
+import { late } from '../../ui/lazy.ts';
 import type Vote from './Vote.tsx';
 
 /** Only a team loads it. */

@@ -1,5 +1,5 @@
 import { Suspense, useCallback, useState } from 'react';
-import { late } from '../late.ts';
+import { late } from '../lazy.ts';
 import { useShortcuts } from './useShortcuts.ts';
 import styles from './Shortcuts.module.css';
 

@@ -3,7 +3,7 @@ import useBaseUrl from '@docusaurus/useBaseUrl';
 import Content from '@theme-original/DocItem/Content';
 import type { Props } from '@theme/DocItem/Content';
 import { Contents } from '../../../components/lessons/Contents.tsx';
-import { Here } from '../../../components/lessons/Here.tsx';
+import { Here } from '../../../components/lessons/LessonEffects.tsx';
 import { FormerRun } from '../../../components/lessons/ScenarioFigure/FormerRun.tsx';
 
 export default function DocItemContent(props: Props) {

@@ -1,6 +1,6 @@
 import Category from '@theme-original/DocSidebarItem/Category';
 import type { Props } from '@theme/DocSidebarItem/Category';
-import { useMap } from '../../../components/workbook/Progress/useMap.ts';
+import { useMap } from '../../../components/progress/useMap.ts';
 import { countSolved, solvedInWords } from '../../../features/course/progress-overview.ts';
 
 /** A chapter in the sidebar, with the number of its exercises that are solved. */

@@ -1,6 +1,6 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
-import { useMap } from '../../../components/workbook/Progress/useMap.ts';
+import { useMap } from '../../../components/progress/useMap.ts';
 import { standingInWords, together } from '../../../features/course/progress-overview.ts';
 
 /**

@@ -1,0 +1,214 @@
+import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
+import { createPortal } from 'react-dom';
+import type { Cut } from '../../figures/cluster-state.ts';
+import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
+import { readDeed } from '../../features/cluster-lab/command.ts';
+import {
+  machineActions,
+  messageActions,
+  serverActions,
+  toggleLink,
+} from '../../features/cluster-lab/actions.ts';
+import { Ask, Line } from './AskAndLine.tsx';
+import type { ChosenThing } from './chosen.ts';
+import { Button, ButtonPair, ButtonRow, Select } from '../ui/Button.tsx';
+import { Panel } from '../ui/Panel.tsx';
+import { ActionList } from '../figures/Timeline/FaultMenu.tsx';
+import { useInView, useIsBelow } from '../ui/useInView.ts';
+import styles from './Lab.module.css';
+
+interface ActionsPanelProps {
+  readonly chosen: ChosenThing;
+  readonly act: (what: readonly Intervention[]) => void;
+  readonly nodes: readonly NodeId[];
+  readonly cuts: readonly Cut[];
+  /** An action now starts another future. */
+  readonly forks: boolean;
+  readonly system: Scenario;
+  /** The client that sends the reader’s next request. */
+  readonly client: NodeId;
+  /** Describes the last action. */
+  readonly done: string;
+  readonly onUndo?: () => void;
+  readonly lab: RefObject<Element | null>;
+  /** Clears the selection. */
+  readonly onClose: () => void;
+}
+
+/** The actions that are possible at this moment, on the selected thing and on the whole cluster. */
+export function ActionsPanel(props: ActionsPanelProps) {
+  const { chosen, act, nodes, cuts, forks, system, client, done, onUndo, lab, onClose } = props;
+  const to = chosen?.kind === 'server' ? chosen.server.node : null;
+  const place = useRef<HTMLDivElement>(null);
+  const isBelow = useIsBelow(place);
+  const isSheet = useInView(lab) && isBelow && chosen !== null;
+  // The sheet may cover the selected thing.
+  useEffect(() => {
+    if (isSheet && lab.current!.getBoundingClientRect().top > 0) lab.current!.scrollIntoView();
+  }, [isSheet, lab]);
+  return (
+    <Panel className={styles.bench}>
+      <div ref={place} className={styles.chosen}>
+        {chosen === null || isSheet ? (
+          <Nothing act={act} anyCut={cuts.length > 0} />
+        ) : (
+          <ToChosen {...{ chosen, nodes, cuts, act }} />
+        )}
+      </div>
+      {isSheet && (
+        <Sheet onClose={onClose}>
+          <ToChosen {...{ chosen, nodes, cuts, act }} />
+        </Sheet>
+      )}
+      <Ask {...{ nodes, act, to, system, client }} />
+      <Line {...{ nodes, act, system }} />
+      <p className={styles.last}>
+        {forks ? (
+          <>Acting at this earlier time starts a second run. You can compare it with the original.</>
+        ) : done === '' ? (
+          <>Actions take effect at the current time.</>
+        ) : (
+          <span role="status">Last action: {done}.</span>
+        )}{' '}
+        {onUndo && (
+          <Button look="link" onClick={onUndo}>
+            Undo
+          </Button>
+        )}
+      </p>
+    </Panel>
+  );
+}
+
+/**
+ * The actions on the selected thing. They are at the bottom of the window while their place in the panel is further
+ * down.
+ */
+const Sheet = ({ onClose, children }: { readonly onClose: () => void; readonly children: ReactNode }) =>
+  createPortal(
+    <aside className={styles.sheet} aria-label="Actions for the selection">
+      {children}
+      <Button className={styles.close} onClick={onClose}>
+        Close
+      </Button>
+    </aside>,
+    document.body,
+  );
+
+function ToChosen({
+  chosen,
+  nodes,
+  cuts,
+  act,
+}: { readonly chosen: NonNullable<ChosenThing> } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
+  if (chosen.kind === 'message')
+    return (
+      <>
+        <p className={styles.title}>{chosen.words}</p>
+        <ActionList actions={messageActions(chosen.message)} onAct={act} hasKeys />
+      </>
+    );
+  return (
+    <>
+      <p className={styles.title}>
+        <b>{chosen.server.node}</b> {chosen.words}
+      </p>
+      <ActionList actions={machineActions(chosen.server)} onAct={act} hasKeys />
+      <details>
+        <summary>Links, disk, snapshots and membership</summary>
+        <ActionList actions={serverActions(chosen.server)} onAct={act} hasKeys />
+        <Links node={chosen.server.node} {...{ nodes, cuts, act }} />
+        <ButtonRow>
+          <Setting label="Set disk latency" lines={disksOf(chosen.server.node)} act={act} />
+        </ButtonRow>
+      </details>
+    </>
+  );
+}
+
+/** Both directions of each link of a server. */
+function Links({
+  node,
+  nodes,
+  cuts,
+  act,
+}: { readonly node: NodeId } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
+  const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+  const toggle = (from: NodeId, to: NodeId) => {
+    const isCut = cut.has(`${from} ${to}`);
+    return (
+      <Button
+        aria-pressed={!isCut}
+        aria-label={`Link from ${from} to ${to}`}
+        onClick={() => act([toggleLink(from, to, isCut)])}
+      >
+        {from === node ? `to ${to}` : `from ${from}`}
+      </Button>
+    );
+  };
+  return (
+    <div className={styles.links} role="group" aria-label={`Links of ${node}`}>
+      {nodes
+        .filter((other) => other !== node)
+        .map((other) => (
+          <ButtonPair key={other}>
+            {toggle(node, other)}
+            {toggle(other, node)}
+          </ButtonPair>
+        ))}
+    </div>
+  );
+}
+
+const latencies = ['latency 5ms to 15ms', 'latency 10ms', 'latency 30ms to 90ms', 'latency about 20ms'];
+const disksOf = (node: NodeId) => ['0ms', '100ms', '900ms'].map((time) => `syncs take ${time} on ${node}`);
+const losses = ['loss 0%', 'loss 10%', 'loss 30%'];
+
+function Nothing({
+  act,
+  anyCut,
+}: {
+  readonly act: (what: readonly Intervention[]) => void;
+  readonly anyCut: boolean;
+}) {
+  return (
+    <>
+      <p className={styles.title}>Select a server or a message in the timeline for more actions.</p>
+      <ButtonRow>
+        <Setting label="Set network latency" lines={latencies} act={act} />
+        <Setting label="Set message loss" lines={losses} act={act} />
+        <Button aria-keyshortcuts="h" aria-disabled={!anyCut} onClick={() => act([{ kind: 'heal-all' }])}>
+          Restore all links
+        </Button>
+      </ButtonRow>
+    </>
+  );
+}
+
+/** A menu of settings, in the words of the scenario language. */
+function Setting({
+  label,
+  lines,
+  act,
+}: {
+  readonly label: string;
+  readonly lines: readonly string[];
+  readonly act: (what: readonly Intervention[]) => void;
+}) {
+  return (
+    <Select
+      aria-label={label}
+      value=""
+      onChange={({ currentTarget }) => act([readDeed(currentTarget.value, {})])}
+    >
+      <option value="" disabled>
+        {label}
+      </option>
+      {lines.map((line) => (
+        <option key={line} value={line}>
+          {line}
+        </option>
+      ))}
+    </Select>
+  );
+}

@@ -1,0 +1,78 @@
+import { useCallback } from 'react';
+import type { Frames } from '../../figures/trace-index.ts';
+import { labKeys } from '../../features/cluster-lab/keys.ts';
+import { ClusterList } from './ClusterList.tsx';
+import { Details } from '../figures/inspector/Details.tsx';
+import { EventList } from '../figures/inspector/EventList.tsx';
+import { Panel } from '../ui/Panel.tsx';
+import { Tabs } from '../ui/Tabs.tsx';
+import { MyNode } from './MyNode.tsx';
+import { ScriptPanel } from './ScriptPanel.tsx';
+import type { LabView } from './useLabView.ts';
+import type { LabController } from './useLab.ts';
+import styles from './Lab.module.css';
+
+interface InspectorTabsProps {
+  readonly controller: LabController;
+  readonly view: LabView;
+  readonly frames: Frames;
+  readonly page: boolean;
+}
+
+/** All details of a run, in tabs. */
+export function InspectorTabs({ controller, view, frames, page }: InspectorTabsProps) {
+  const { moment } = controller.lab;
+  const { event } = moment;
+  const { selected, select, goTo } = view;
+  const toEvent = useCallback((event: number) => goTo(event + 1), [goTo]);
+  return (
+    <Panel className={styles.known}>
+      <Tabs
+        label="About this run"
+        panels={[
+          {
+            name: 'Events',
+            show: () => (
+              <EventList {...{ frames, event }} selected={event > 0 ? event - 1 : null} onSelect={toEvent} />
+            ),
+          },
+          {
+            name: 'Selection',
+            show: () => <Details {...{ frames, selected }} playhead={moment} onEvent={toEvent} />,
+          },
+          {
+            name: 'State',
+            show: () => <ClusterList {...{ frames, selected }} playhead={moment} onSelect={select} />,
+          },
+          { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
+          { name: 'My server', show: () => <MyNode controller={controller} /> },
+          { name: 'Shortcuts', show: () => <KeysPanel /> },
+        ]}
+      />
+    </Panel>
+  );
+}
+
+function KeysPanel() {
+  return (
+    <>
+      <p className={styles.aside}>
+        These shortcuts work while the lab has the focus, except in input fields.
+      </p>
+      <table className={styles.keys}>
+        <tbody>
+          {labKeys.map(({ keys, words }) => (
+            <tr key={words}>
+              <th scope="row">
+                {keys.map((key) => (
+                  <kbd key={key}>{key}</kbd>
+                ))}
+              </th>
+              <td>{words}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Trace } from '../../sim/index.ts';
+import type { Lab as State } from '../../features/cluster-lab/lab.ts';
+import { storedNode } from '../../features/exercise/stored.ts';
+import { framesOf, type Frames } from '../../figures/trace-index.ts';
+import { LabWorkspace } from './LabWorkspace.tsx';
+import { useAddress } from './useUrlState.ts';
+import { useLab } from './useLab.ts';
+import { Button } from '../ui/Button.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import styles from './Lab.module.css';
+
+export interface LabProps {
+  readonly opening: () => State;
+  /** Whether the servers run the learner’s own node from the start. */
+  readonly own?: boolean;
+  /** Whether the lab has its own page. It then updates the address, and its keys work wherever the focus is. */
+  readonly page?: boolean;
+  /** Whether the reader followed a link to the lab, which then takes the focus. */
+  readonly focused?: boolean;
+}
+
+/** The cluster lab: a run that the reader can inspect and change at any moment. */
+export function Lab({ opening, own = false, page = false, focused = false }: LabProps) {
+  const controller = useLab(opening, own);
+  const first = useFrames(controller.run?.recording.trace);
+  const second = useFrames(controller.other?.recording.trace);
+  useAddress(controller.lab, controller.own !== null, page);
+  const [problem, setProblem] = useState<string>();
+  useEffect(() => setProblem(controller.problem), [controller.problem]);
+  return (
+    <div className={styles.lab}>
+      {controller.isPaused && (
+        <Notice role="status">
+          <span>
+            The last run of your server on this page didn’t finish, so the lab is running the course’s code
+            instead.
+          </span>
+          <Button onClick={() => controller.runAnswer(storedNode() ?? null)}>Run my server anyway</Button>
+        </Notice>
+      )}
+      {problem !== undefined && (
+        <Notice role="alert">
+          {controller.own !== null && 'Your server: '}
+          {problem} {controller.canUndo && <Button onClick={controller.undo}>Undo</Button>}
+        </Notice>
+      )}
+      {first ? (
+        <LabWorkspace {...{ controller, page, focused }} frames={first} other={second ?? null} />
+      ) : (
+        <p className={styles.waiting}>{problem === undefined && 'Starting the cluster…'}</p>
+      )}
+    </div>
+  );
+}
+
+/**
+ * The frames of a run are extended when it grows. The frames of both futures are kept, so that the reader can switch
+ * between them.
+ */
+function useFrames(trace: Trace | undefined): Frames | undefined {
+  const known = useRef(new WeakMap<Trace, Frames>());
+  const last = useRef<Frames>(undefined);
+  return useMemo(() => {
+    if (!trace) return undefined;
+    const frames = known.current.get(trace) ?? framesOf(trace, last.current);
+    known.current.set(trace, frames);
+    last.current = frames;
+    return frames;
+  }, [trace]);
+}

@@ -1,0 +1,76 @@
+import type { Source } from './OpenLab.tsx';
+import presets from '@generated/lockstep-lab/default/presets.json';
+import { Suspense, useEffect, useRef, useState } from 'react';
+import Link from '@docusaurus/Link';
+import { useLocation } from '@docusaurus/router';
+import { labName } from '../../systems/raft/lab-link.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { exercisePath } from '../../features/course/catalogue.ts';
+import { late } from '../ui/lazy.ts';
+import { useExerciseTitle } from '../progress/useMap.ts';
+import type { AboutRun } from './OpenLab.tsx';
+import { NotLoaded, Waiting } from './Waiting.tsx';
+import styles from './ClusterLab.module.css';
+
+const OpenLab = late(
+  () => import(/* webpackChunkName: "lockstep-lab" */ './OpenLab.tsx').then(({ OpenLab }) => OpenLab),
+  NotLoaded,
+);
+
+/** The lab on its own page, with presets and with links to a moment. The lab itself loads after the page. */
+export function LabPage() {
+  const { hash } = useLocation();
+  const [source, setSource] = useState<Source>({ kind: 'preset', id: presets[0]!.id });
+  const [run, setRun] = useState<AboutRun>({ own: false });
+  const watch = useRef<HTMLParagraphElement>(null);
+  const [here, setHere] = useState(false);
+  useEffect(() => setHere(true), []);
+  useEffect(() => {
+    if (!hash.startsWith(labName)) return;
+    setSource({ kind: 'link', hash });
+    watch.current?.scrollIntoView();
+  }, [hash]);
+  const about = source.kind === 'preset' ? presets.find(({ id }) => id === source.id) : undefined;
+  return (
+    <main className={styles.page}>
+      <header className={styles.head}>
+        <h1>Cluster lab</h1>
+        <nav className={styles.presets} aria-label="Scenarios">
+          {presets.map(({ id, title }) => (
+            <button
+              key={id}
+              type="button"
+              aria-current={id === about?.id}
+              onClick={() => setSource({ kind: 'preset', id })}
+            >
+              {title}
+            </button>
+          ))}
+        </nav>
+        <p ref={watch} className={styles.watch}>
+          {about?.watch ?? (run.hunt ? <AboutHunt id={run.hunt} /> : aboutLink(run))}
+        </p>
+      </header>
+      <div className={styles.pageRoom}>
+        {here ? (
+          <Suspense fallback={<Waiting />}>
+            <OpenLab source={source} onOpen={setRun} />
+          </Suspense>
+        ) : (
+          <Waiting />
+        )}
+      </div>
+    </main>
+  );
+}
+
+const aboutLink = ({ own }: AboutRun) =>
+  `${own ? 'Every server runs your code. ' : ''}You opened this run from a link, which contains its seed, its script and a point in time.`;
+
+const AboutHunt = ({ id }: { readonly id: ExerciseId }) => (
+  <>
+    This is the cluster from the bug hunt <Link to={exercisePath(id)}>{useExerciseTitle(id)}</Link>. Its
+    servers have a bug. Crash them, cut links, delay messages and send commands until the run violates one of
+    the invariants below the timeline. Then click “Use as my solution”.
+  </>
+);

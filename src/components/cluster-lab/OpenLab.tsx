@@ -1,0 +1,94 @@
+import presets from '@generated/lockstep-lab/default/presets.json';
+import { useEffect, useState } from 'react';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { exerciseOf, huntIn } from '../../features/cluster-lab/hunt.ts';
+import { openAt, scenarioOf, type Lab as State } from '../../features/cluster-lab/lab.ts';
+import { readLink } from '../../features/cluster-lab/link.ts';
+import { openLink } from '../../features/cluster-lab/from-link.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { Lab } from './Lab.tsx';
+import { storedNode } from '../../features/exercise/stored.ts';
+import { Boundary } from '../ui/ErrorBoundary.tsx';
+import { Notice } from '../ui/Notice.tsx';
+
+export type Source =
+  | { readonly kind: 'preset'; readonly id: string }
+  | { readonly kind: 'link'; readonly hash: string };
+
+export interface OpenLabProps {
+  readonly source: Source;
+  readonly onOpen: (about: AboutRun) => void;
+}
+
+/** What the page says about a run that came with a link. */
+export interface AboutRun {
+  /** Whether the servers run the learner’s own node. */
+  readonly own: boolean;
+  /** The exercise whose cluster it is, if that is a hunt. */
+  readonly hunt?: ExerciseId;
+}
+
+interface Opened {
+  readonly source: Source;
+  readonly opening: () => State;
+  readonly own: boolean;
+  /** The reason why the lab does not show what the link describes. */
+  readonly notice?: string;
+}
+
+/** The lab with a preset, or with the run from a link. */
+export function OpenLab({ source, onOpen }: OpenLabProps) {
+  const [opened, setOpened] = useState<Opened>();
+  const [edition, setEdition] = useState(0);
+  useEffect(() => {
+    let left = false;
+    openSource(source).then((found) => {
+      if (left) return;
+      setOpened(found);
+      const hunted = huntIn(scenarioOf(found.opening()));
+      onOpen({ own: found.own, ...(hunted && { hunt: exerciseOf(hunted.hunt) }) });
+      setEdition((edition) => edition + 1);
+    });
+    return () => void (left = true);
+  }, [source, onOpen]);
+  if (!opened) return null;
+  return (
+    <>
+      {opened.notice !== undefined && <Notice role="status">{opened.notice}</Notice>}
+      <Boundary of={edition} sentence="This run can’t be shown. Select another scenario above.">
+        <Lab
+          key={edition}
+          opening={opened.opening}
+          own={opened.own}
+          page
+          focused={opened.source.kind === 'link'}
+        />
+      </Boundary>
+    </>
+  );
+}
+
+async function openSource(source: Source): Promise<Opened> {
+  if (source.kind === 'preset') return { source, ...preset(source.id) };
+  try {
+    const link = await readLink(source.hash);
+    const lab = openLink(link);
+    const own = link.own === true && storedNode() !== undefined;
+    const notice = link.own === true && !own ? notStored : undefined;
+    return { source, opening: () => lab, own, ...(notice !== undefined && { notice }) };
+  } catch (error) {
+    const { message } = error as Error;
+    const notice = message.startsWith('The run in this link')
+      ? message
+      : `The run in this link was not opened: ${message}`;
+    return { source, ...preset(presets[0]!.id), notice };
+  }
+}
+
+const notStored =
+  'This run was recorded with a learner’s own server code, which isn’t saved in this browser. It uses the course’s server instead.';
+
+function preset(id: string): Pick<Opened, 'opening' | 'own'> {
+  const { text, at } = presets.find((each) => each.id === id)!;
+  return { opening: () => openAt(readScenario(text), at), own: false };
+}

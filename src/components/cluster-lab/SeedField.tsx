@@ -1,0 +1,19 @@
+import { useId } from 'react';
+import { SeedInput } from '../figures/inspector/SeedInput.tsx';
+import { Button } from '../ui/Button.tsx';
+import type { LabController } from './useLab.ts';
+
+/** The seed of the run, in the fields of a panel. Another one runs the same script again. */
+export function SeedField({ seed, retry }: { seed: number } & Pick<LabController, 'retry'>) {
+  const id = useId();
+  return (
+    <>
+      <label htmlFor={id}>Seed</label>
+      <span>
+        <SeedInput id={id} seed={seed} onSeed={(seed) => retry({ seed })}>
+          <Button onClick={() => retry({ seed: seed + 1 })}>Next</Button>
+        </SeedInput>
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { useCallback, useMemo, useRef, useState } from 'react';
+import { frameAt } from '../../figures/cluster/frame.ts';
+import { momentAfter } from '../../figures/playhead.ts';
+import { storyOf } from '../../figures/timeline/view-model.ts';
+import type { Frames } from '../../figures/trace-index.ts';
+import { tellIntervention, type Intervention } from '../../sim/index.ts';
+import type { Selection } from '../figures/inspector/Details.tsx';
+import type { LabController } from './useLab.ts';
+
+/** The reader’s position in a run, their selection, and their last action. */
+export function useLabView(controller: LabController, frames: Frames, other: Frames | null) {
+  const { lab, run, look, act: carryOut } = controller;
+  const { moment } = lab;
+  const element = useRef<HTMLDivElement>(null);
+  const [selected, select] = useState<Selection | null>(null);
+  const [done, setDone] = useState('');
+  const frame = useMemo(() => frameAt(frames, moment), [frames, moment]);
+  const story = useMemo(
+    () => storyOf(frames, { behind: other ? storyOf(other) : undefined }),
+    [frames, other],
+  );
+  const goTo = useCallback(
+    (event: number) => {
+      if (run) look(momentAfter(run.recording, event));
+    },
+    [run, look],
+  );
+  const act = useCallback(
+    (what: readonly Intervention[]) => {
+      setDone(what.map(tellIntervention).join('; '));
+      carryOut(what);
+    },
+    [carryOut],
+  );
+  return { element, frame, story, selected, select, done, goTo, act };
+}
+
+export type LabView = ReturnType<typeof useLabView>;

@@ -1,0 +1,49 @@
+import { countOf, lostIn, round, rounds, type Second } from '../../systems/incident/sample.ts';
+import type { Decision, Night } from '../../systems/incident/incident.ts';
+import { clockAt } from '../../systems/incident/views.ts';
+import styles from './IncidentNight.module.css';
+
+interface PaymentsProps {
+  readonly night: Night;
+  readonly seconds: readonly Second[];
+  readonly decided: readonly Decision[];
+}
+
+/** Each second of the night as a bar: the red part could not pay. Decisions are marked where they were taken. */
+export function Payments({ night, seconds, decided }: PaymentsProps) {
+  const lost = lostIn(seconds);
+  const first = seconds.findIndex(({ payments }) => payments.includes('lost'));
+  const all = seconds.flatMap(({ payments }) => payments).length;
+  const told =
+    lost === 0
+      ? `None of the ${all} payments failed.`
+      : `${lost} of ${all} payments failed, starting at ${clockAt(night, first)}.`;
+  return (
+    <figure className={styles.payments}>
+      <div role="img" aria-label={told}>
+        {Array.from({ length: round * rounds }, (_, nth) => {
+          const second = seconds[nth];
+          return (
+            <i
+              key={nth}
+              data-decided={nth % round === 0 && decided[nth / round - 1] ? nth / round : undefined}
+              style={second && { background: `linear-gradient(${bandsOf(second)})` }}
+            />
+          );
+        })}
+      </div>
+      <figcaption>
+        Each bar is one second, with five payments. Red payments timed out after a second without a response.
+        {countOf('waits', seconds) > 0 && ' Faded payments are still pending.'}
+      </figcaption>
+    </figure>
+  );
+}
+
+/** The colours of a bar from the top. */
+function bandsOf(second: Second): string {
+  const percent = (count: number) => `${(count / second.payments.length) * 100}%`;
+  const lost = lostIn([second]);
+  const open = lost + countOf('waits', [second]);
+  return `var(--ls-fault) ${percent(lost)}, var(--waits) 0 ${percent(open)}, var(--ls-square) 0`;
+}

@@ -1,0 +1,52 @@
+import type { Second } from '../../systems/incident/sample.ts';
+import type { Decision, Night, Role } from '../../systems/incident/incident.ts';
+import { viewOf } from '../../systems/incident/views.ts';
+import styles from './IncidentNight.module.css';
+
+interface SeenProps {
+  readonly role: Role;
+  readonly night: Night;
+  readonly seconds: readonly Second[];
+  readonly decided: readonly Decision[];
+}
+
+/** What one role sees of the cluster. */
+export function Seen({ role, night, seconds, decided }: SeenProps) {
+  const { facts, columns, rows, note } = viewOf(role, night, seconds, decided);
+  return (
+    <div className={styles.seen}>
+      {facts.map(([value, about]) => (
+        <p key={value}>
+          <strong>{value}</strong> {about}
+        </p>
+      ))}
+      {rows.length > 0 && (
+        <table>
+          <thead>
+            <tr>
+              <td />
+              {columns.map((column) => (
+                <th key={column} scope="col">
+                  {column}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(([name, ...cells]) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {cells.map(({ words, isOdd }, nth) => (
+                  <td key={columns[nth]} data-odd={isOdd}>
+                    {words}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {note && <p className={styles.soft}>{note}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+import type { Life } from '../../systems/incident/sample.ts';
+import type { LessonSummary } from '../../features/course/catalogue.ts';
+import type { Lives } from '../../features/incident-night/worker-client.ts';
+import { hashOf, type Place } from '../../features/incident-night/url-state.ts';
+
+/** What the page knows of its surroundings, because it also works as a single file, without the course. */
+export interface Around {
+  readonly lives: Lives;
+  /** The lessons to which a night can lead, by their address. */
+  readonly lessons: readonly LessonSummary[];
+  /** The address of the course, which may be unknown. */
+  readonly course: string | undefined;
+  /** The address of this page as a single file. Undefined in that file. */
+  readonly file?: string;
+}
+
+/** What each part of the page shows: a place, and what the cluster has lived through until then. */
+export interface Shown {
+  readonly place: Place;
+  readonly life: Life;
+  readonly around: Around;
+}
+
+export const go = (place: Place): void => void (location.hash = hashOf(place));

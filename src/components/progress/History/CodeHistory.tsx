@@ -1,0 +1,86 @@
+import { Suspense, useCallback, useRef, useState } from 'react';
+import { late } from '../../ui/lazy.ts';
+import type { SavedCode } from './useSavedCode.ts';
+import { useStorageWarningOwner } from './useStorageWarningOwner.ts';
+import { Button } from '../../ui/Button.tsx';
+
+const Notices = late(() =>
+  import(/* webpackChunkName: "lockstep-history" */ './Notices.tsx').then(({ Notices }) => Notices),
+);
+const HistoryPanel = late(() =>
+  import(/* webpackChunkName: "lockstep-history" */ './HistoryPanel.tsx').then(
+    ({ HistoryPanel }) => HistoryPanel,
+  ),
+);
+
+interface SavedProps {
+  readonly of: 'exercise' | 'example';
+  readonly saved: SavedCode;
+}
+
+/** Shown below an editor: notices about its text, and its history on request. */
+export function CodeHistory({ of, saved, history }: SavedProps & { readonly history: HistoryToggle }) {
+  return (
+    <>
+      <SavedNotices of={of} saved={saved} />
+      {history.open && <SavedVersions of={of} saved={saved} onClose={history.close} />}
+    </>
+  );
+}
+
+/** Says how the text was changed other than by typing, and whether it could not be stored. */
+export function SavedNotices({ of, saved: { draft, state } }: SavedProps) {
+  const tells = useStorageWarningOwner(state.saved);
+  return (
+    // The exercise has one status, its verdict. These notices are announced separately.
+    <div aria-live="polite">
+      {draft && (tells || state.notice || state.oldOriginal) && (
+        <Suspense>
+          <Notices of={of} draft={draft} state={state} tells={tells} />
+        </Suspense>
+      )}
+    </div>
+  );
+}
+
+/** The versions of the text, to compare and restore. */
+export const SavedVersions = ({
+  of,
+  saved: { draft },
+  onClose,
+}: SavedProps & { readonly onClose: () => void }) =>
+  draft && (
+    <Suspense>
+      <HistoryPanel of={of} draft={draft} onClose={onClose} />
+    </Suspense>
+  );
+
+/** The history button and the panel's state; closing the panel returns the focus to the button. */
+export function useHistoryToggle({ open: load }: Pick<SavedCode, 'open'>) {
+  const [open, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const close = useCallback(() => {
+    setOpen(false);
+    button.current?.focus();
+  }, []);
+  const toggle = useCallback(() => {
+    void load().then(
+      (draft) => {
+        draft.flush();
+        setOpen((open) => !open);
+      },
+      () => undefined,
+    );
+  }, [load]);
+  return { open, close, toggle, button };
+}
+
+export type HistoryToggle = ReturnType<typeof useHistoryToggle>;
+
+export function HistoryButton({ history: { open, toggle, button } }: { history: HistoryToggle }) {
+  return (
+    <Button ref={button} aria-expanded={open} onClick={toggle}>
+      History
+    </Button>
+  );
+}

@@ -1,0 +1,134 @@
+import { useEffect, useId, useRef, useState } from 'react';
+import type { Draft } from '../../../features/progress/draft.ts';
+import { sameFiles } from '../../../features/progress/same-files.ts';
+import type { Version } from '../../../features/progress/versions.ts';
+import { relativeTime } from '../../../features/course/relative-time.ts';
+import { FilesDiff } from './FilesDiff.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { When } from '../../ui/RelativeTime.tsx';
+import styles from './History.module.css';
+
+interface HistoryPanelProps {
+  readonly of: 'exercise' | 'example';
+  readonly draft: Draft;
+  readonly onClose: () => void;
+}
+
+/** The versions of a text, newest first. The reader can compare one with the editor's text, and restore it. */
+export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
+  const { versions, now, current } = useVersions(draft);
+  const [chosen, setChosen] = useState<Version>();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const title = useId();
+  useEffect(() => heading.current?.focus(), []);
+
+  const older = versions.filter(({ files }) => !sameFiles(files, current));
+  const version = older.find(({ at }) => at === chosen?.at) ?? older[0];
+
+  function restore(version: Version) {
+    draft.restore(version);
+    onClose();
+  }
+  return (
+    // Escape closes the panel from any element inside it.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
+    <section
+      className={styles.panel}
+      aria-labelledby={title}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        onClose();
+      }}
+    >
+      <header className={styles.header}>
+        <h4 ref={heading} id={title} tabIndex={-1}>
+          History
+        </h4>
+        <Button onClick={onClose}>Close</Button>
+      </header>
+      {version === undefined ? (
+        <p className={styles.empty}>
+          No versions yet. One is saved whenever you stop typing,{' '}
+          {of === 'exercise' ? 'check your code, or reset it.' : 'run your code, or reset it.'}
+        </p>
+      ) : (
+        <div className={styles.columns}>
+          <ol className={styles.versions} aria-label="Versions, newest first">
+            {older.map((each) => (
+              <li key={`${each.at}-${each.session}`}>
+                <button
+                  type="button"
+                  className={styles.version}
+                  aria-pressed={each === version}
+                  onClick={() => setChosen(each)}
+                >
+                  <When at={each.at} now={now} />
+                  <span className={styles.mark} data-what={each.what}>
+                    {versionLabel(each, of)}
+                  </span>
+                </button>
+              </li>
+            ))}
+          </ol>
+          <div className={styles.beside}>
+            <p className={styles.choice}>
+              <span aria-live="polite">
+                {versionLabel(version, of)}, {relativeTime(version.at, now)}
+              </span>
+              <Button onClick={() => restore(version)}>Restore</Button>
+            </p>
+            <FilesDiff
+              before={current}
+              after={{ ...current, ...version.files }}
+              words={{ before: 'only in the editor', after: 'only in this version' }}
+            />
+          </div>
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** The stored versions of a text, read again each time they change. */
+function useVersions(draft: Draft) {
+  const read = () => ({ versions: draft.history().reverse(), current: draft.files(), now: Date.now() });
+  const [state, setState] = useState(read);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout>;
+    const leave = draft.onStored(() => {
+      clearTimeout(timer);
+      timer = setTimeout(() => setState(read()), 100);
+    });
+    return () => {
+      clearTimeout(timer);
+      leave();
+    };
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `read` is made of `draft` alone
+  }, [draft]);
+  return state;
+}
+
+/** The label of a version in the history. */
+function versionLabel(version: Version, of: 'exercise' | 'example'): string {
+  switch (version.what) {
+    case 'original':
+      return of === 'exercise' ? 'starter code' : 'original example';
+    case 'checked':
+      return version.total === 0
+        ? 'checked, no tests ran'
+        : `checked, ${version.passed} of ${version.total} passed`;
+    case 'other-tab':
+      return 'from another tab';
+    case 'before-reset':
+      return 'before reset';
+    case 'before-file':
+      return 'before reloading from disk';
+    case 'from-file':
+      return 'loaded from disk';
+    case 'before-import':
+      return 'before import';
+    default:
+      return version.what;
+  }
+}

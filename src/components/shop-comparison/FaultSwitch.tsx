@@ -1,0 +1,19 @@
+import { faultChoices, type FaultId } from '../../features/shop-comparison/comparison-state.ts';
+import { Checkbox } from '../ui/Checkbox.tsx';
+
+interface FaultSwitchProps {
+  readonly fault: FaultId;
+  readonly faults: readonly FaultId[];
+  readonly onToggle: (fault: FaultId) => void;
+}
+
+export const FaultSwitch = ({ fault, faults, onToggle }: FaultSwitchProps) => (
+  <Checkbox
+    role="switch"
+    checked={faults.includes(fault)}
+    onChange={() => onToggle(fault)}
+    about={faultChoices[fault].about}
+  >
+    {faultChoices[fault].words}
+  </Checkbox>
+);

@@ -1,0 +1,80 @@
+import { architectures, type ArchitectureName } from '../../systems/shop/architecture.ts';
+import type { Runs } from '../../features/shop-comparison/comparison.ts';
+import { measures, type Measured } from '../../features/shop-comparison/measures.ts';
+import { titles } from './about.ts';
+import styles from './OutcomeTable.module.css';
+
+interface OutcomeTableProps {
+  readonly runs: Runs;
+  /** The selected architecture. */
+  readonly architecture: ArchitectureName;
+  /** Whether the runs are from an earlier setting, because the new ones are not finished. */
+  readonly isStale: boolean;
+  readonly onChoose?: (architecture: ArchitectureName) => void;
+}
+
+/**
+ * The outcome of the story on each architecture. On a phone, the answers scroll sideways, and the questions stay in
+ * place.
+ */
+export function OutcomeTable({ runs, architecture, isStale, onChoose }: OutcomeTableProps) {
+  return (
+    <div className={styles.outcome}>
+      <p>Each column is measured in a run of the same workload on that architecture.</p>
+      <div className={styles.scroller}>
+        <table
+          className={styles.table}
+          aria-label="Measurements"
+          aria-busy={isStale}
+          data-stale={isStale || undefined}
+        >
+          <thead>
+            <tr>
+              <th scope="col">Measurement</th>
+              {architectures.map((name) => (
+                <th key={name} scope="col" data-chosen={name === architecture || undefined}>
+                  {onChoose ? (
+                    <button type="button" aria-pressed={name === architecture} onClick={() => onChoose(name)}>
+                      {titles[name]}
+                    </button>
+                  ) : (
+                    titles[name]
+                  )}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {measures.map((measure, row) => (
+              <tr key={measure.asks}>
+                <th scope="row">
+                  {measure.asks}
+                  <span>{measure.measured}</span>
+                </th>
+                {architectures.map((name) => (
+                  <Cell key={name} answer={runs.get(name)?.answers[row]} isChosen={name === architecture} />
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </div>
+  );
+}
+
+interface CellProps {
+  /** Undefined until the run is finished. */
+  readonly answer: Measured | undefined;
+  readonly isChosen: boolean;
+}
+
+function Cell({ answer, isChosen }: CellProps) {
+  return (
+    <td data-bad={answer?.isBad || undefined} data-chosen={isChosen || undefined}>
+      {answer?.isBad && <i aria-hidden>✗ </i>}
+      {answer?.text ?? '…'}
+      {answer?.detail !== undefined && <span>{answer.detail}</span>}
+    </td>
+  );
+}

@@ -1,0 +1,46 @@
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import clsx from 'clsx';
+import { Button } from './Button.tsx';
+import styles from './OverflowMenu.module.css';
+
+interface MoreProps {
+  readonly className?: string;
+  /** Buttons. Each of them closes the list. */
+  readonly children: ReactNode;
+}
+
+/** Opens a list of buttons that are rarely needed. */
+export function More({ className, children }: MoreProps) {
+  const [open, setOpen] = useState(false);
+  const id = useId();
+  const box = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (!open) return;
+    const elsewhere = ({ target }: Event) => !box.current?.contains(target as Node) && setOpen(false);
+    document.addEventListener('pointerdown', elsewhere);
+    return () => document.removeEventListener('pointerdown', elsewhere);
+  }, [open]);
+  /** The focus must not vanish with the button that had it. */
+  function close() {
+    if (list.current?.contains(document.activeElement)) box.current?.querySelector('button')?.focus();
+    setOpen(false);
+  }
+  return (
+    // Escape closes the list from any button in it.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div
+      ref={box}
+      className={clsx(styles.more, className)}
+      onKeyDown={({ key }) => key === 'Escape' && close()}
+    >
+      <Button aria-expanded={open} aria-controls={id} onClick={() => setOpen(!open)}>
+        More
+      </Button>
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions, jsx-a11y/click-events-have-key-events */}
+      <div ref={list} id={id} className={styles.list} hidden={!open} onClick={close}>
+        {children}
+      </div>
+    </div>
+  );
+}
