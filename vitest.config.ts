@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer } from 'vitest/node';
-import { LastLines } from './test/last-lines.ts';
+import { LastLines } from './test/summary-reporter.ts';
 
 const fixture = 'test/course/fixture/**';
 /** They start real processes, which takes seconds. */

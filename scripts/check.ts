@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { root } from '../src/lib/node/repo-root.ts';
-import { proveCourse } from './own-tests.ts';
+import { proveCourse } from './unit-tests.ts';
 import { say } from '../src/lib/node/terminal.ts';
 
 /** What was found and what to do about it; undefined when all is well. */

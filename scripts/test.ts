@@ -4,7 +4,7 @@
  */
 import { say, warn } from '../src/lib/node/terminal.ts';
 import { grade, readOptions, show, watch } from './grade.ts';
-import { proveCourse } from './own-tests.ts';
+import { proveCourse } from './unit-tests.ts';
 
 const options = readOptions();
 if (options.watch) await watch(options);

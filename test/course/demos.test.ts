@@ -7,7 +7,7 @@ import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 
 const read = (file: string) => readText(`${root}/${file}`);
 

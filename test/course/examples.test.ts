@@ -5,7 +5,7 @@ import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { lineToChange } from '../../src/features/course/example-task.ts';
 import { shownLines } from '../../src/features/course/shown-lines.ts';
 import { readExamples } from './examples.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 

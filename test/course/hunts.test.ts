@@ -6,7 +6,7 @@ import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { huntsWith, timesInServers } from './decisions.ts';
 import { hardHunts, solutionOf, solvedByChance, solves } from './hunts.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 
 /** How many random scenarios are tried, and how many of them may solve a hunt: fewer than one of twenty. */
 const tries = 200;

@@ -7,7 +7,7 @@ import { decisions, roles, type Cause, type Decision } from '../../src/systems/i
 import { lostIn, rounds } from '../../src/systems/incident/sample.ts';
 import { viewOf } from '../../src/systems/incident/views.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 
 const sources = ['test/course/incident.test.ts', 'src/systems/incident', 'src/systems/raft', 'src/sim'];
 

@@ -14,7 +14,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { badInputs } from './bad-input.ts';
 import { readExamples } from './examples.ts';
 import { openLanguageHost } from './language-host.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 
 /** The page's worker has a reduced TypeScript, Node the complete one. Their answers must be the same. */
 let worker: Language;

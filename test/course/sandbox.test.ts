@@ -11,7 +11,7 @@ import { compileAnswer } from '../../src/labs/compile.ts';
 import { machineOf } from '../../src/labs/machine.ts';
 import { openSandbox } from '../../src/grading/sandbox/process/sandbox.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
-import { doorHunter } from './door-hunter.ts';
+import { doorHunter } from './sandbox-escape.ts';
 
 /** What an attack can reach if a wall is missing. */
 interface Target {

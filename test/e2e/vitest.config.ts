@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
-import { LastLines } from '../last-lines.ts';
+import { LastLines } from '../summary-reporter.ts';
 
 /** Files that mostly read a page, compute in it, or press its buttons. */
 const reading = ['determinism', 'lab', 'labels', 'map', 'pages', 'parity', 'runs', 'shop'].map(

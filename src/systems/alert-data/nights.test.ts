@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Reading } from '#solution/in-production/alert';
-import { proven } from '../../../test/course/proven.ts';
+import { proven } from '../../../test/course/cached.ts';
 import { nights, tellMoment } from './nights.ts';
 import { recordNights } from './record.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { provenOfSeeds } from '../proven.ts';
+import { provenOfSeeds } from '../cached.ts';
 import { runStorm } from './storms.ts';
 
 it('a cluster keeps its invariants after every event of a storm, and recovers', () =>

@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { partsOf } from '../../../src/grading/cli/catalogue.ts';
 import { root } from '../../../src/lib/node/repo-root.ts';
-import { provenOfSeeds } from '../proven.ts';
+import { provenOfSeeds } from '../cached.ts';
 import { runStorm, storyOf } from './storms.ts';
 
 const exercise = 'capstone/under-the-storm';

@@ -5,7 +5,7 @@ import { reachedByMajority } from '../../../src/systems/raft/majority.ts';
 import { findShortest } from '../../../src/sim/model-check/bfs.ts';
 import type { Move, Situation } from '../../../src/sim/model-check/global-state.ts';
 import { spaceOf, type Space } from '../../../src/sim/model-check/state-space.ts';
-import { proven } from '../proven.ts';
+import { proven } from '../cached.ts';
 
 type Node = Server<readonly string[], string>;
 type Nodes = { readonly n1: Node; readonly n2: Node; readonly n3: Node };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { proven } from '../proven.ts';
+import { proven } from '../cached.ts';
 import { allTrials, holdUnderSeeds, mitList, seedsOfEach } from './mit.ts';
 
 describe(`the course’s own server, under ${seedsOfEach} seeds,`, () => {

@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { provenOfSeeds } from '../proven.ts';
+import { provenOfSeeds } from '../cached.ts';
 import { runStorm, storyOf } from './storms.ts';
 
 /** `npm run storm` runs more, if there is time. */

@@ -20,7 +20,7 @@ const sources = [
   'docs',
   'test/exercises',
   'test/seeded-fast-check.ts',
-  'scripts/own-tests.ts',
+  'scripts/unit-tests.ts',
   'package.json',
   'tsconfig.json',
   'vitest.config.ts',

@@ -14,7 +14,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import { atOnce } from '../../src/sim/index.ts';
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { combinationsOf, exportsOf, firstFaultsOf, tryOut } from './own.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 
 /** Mistakes that the learner sees at once, with the faults that are on at first, and what the run says. */
 function shownBy(exercise: string): readonly (readonly [mistake: string, sentence: string])[] {
@@ -35,7 +35,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the system of
   it.each(Object.entries(answers))('keeps its promise under all faults, with the %s', (name, text) =>
     proven(
       `own-${exercise}-${name}-${seedsOfEach}`,
-      [`test/exercises/${exercise}`, 'test/course/own.test.ts'],
+      [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
       async () => {
         const answer = await exportsOf(text);
         for (const [nth, faults] of combinationsOf(own).entries())
@@ -81,20 +81,24 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
   });
 
   it('repeats the shortest run that breaks a mistake until the code holds, and every right answer does', () =>
-    proven(`own-crime-${exercise}`, [`test/exercises/${exercise}`, 'test/course/own.test.ts'], async () => {
-      const [name] = shownBy(exercise)[0]!;
-      const mistake = readMistakes(exercise, root).find((each) => each.name === name)!;
-      const crime = atOnce(shortestOwn(exercise, await exportsOf(mistake.text), usualOf(own)))!;
-      expect(crime.judgement.kind, name).toBe('broken');
-      const right = [
-        { name: 'solution', text: readSolution(exercise, root) },
-        ...readVariants(exercise, root),
-      ];
-      for (const { name, text } of right) {
-        const { judgement } = runAnswer(exercise, await exportsOf(text), crime.scenario);
-        expect(judgement, `${name}, in the run:\n${crime.scenario}`).toEqual({ kind: 'kept' });
-      }
-    }));
+    proven(
+      `own-crime-${exercise}`,
+      [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
+      async () => {
+        const [name] = shownBy(exercise)[0]!;
+        const mistake = readMistakes(exercise, root).find((each) => each.name === name)!;
+        const crime = atOnce(shortestOwn(exercise, await exportsOf(mistake.text), usualOf(own)))!;
+        expect(crime.judgement.kind, name).toBe('broken');
+        const right = [
+          { name: 'solution', text: readSolution(exercise, root) },
+          ...readVariants(exercise, root),
+        ];
+        for (const { name, text } of right) {
+          const { judgement } = runAnswer(exercise, await exportsOf(text), crime.scenario);
+          expect(judgement, `${name}, in the run:\n${crime.scenario}`).toEqual({ kind: 'kept' });
+        }
+      },
+    ));
 });
 
 it('the list of systems and orders has every exercise that brings them', () => {

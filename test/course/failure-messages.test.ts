@@ -6,7 +6,7 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
 import { drawFailure } from '../../src/figures/failed-call.ts';
 import { firstCase } from '../../src/features/exercise/feedback.ts';
-import { proven } from './proven.ts';
+import { proven } from './cached.ts';
 
 /** How many mistakes of each exercise are told. */
 const each = 3;

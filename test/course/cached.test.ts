@@ -17,7 +17,7 @@ vi.mock('vitest', async (original) => ({
 async function prove(holds = true): Promise<void> {
   vi.resetModules();
   onFinished.length = 0;
-  const { proven } = await import('./proven.ts');
+  const { proven } = await import('./cached.ts');
   await proven('a proof of a test', [`${folder}/gate.ts`], () => {
     runs++;
     if (!holds) throw new Error('It does not hold.');
@@ -65,7 +65,7 @@ describe('in a real run of Vitest,', () => {
   const writeTests = (tests: string) =>
     write(
       'slow.test.ts',
-      `import { expect, it } from 'vitest';\nimport { proven } from '../../test/course/proven.ts';\nimport { sum } from './sum.ts';\n${tests}`,
+      `import { expect, it } from 'vitest';\nimport { proven } from './cached.ts';\nimport { sum } from './sum.ts';\n${tests}`,
     );
   const passing = "it('a', () => proven('a', [], () => expect(sum).toBeLessThan(1)));";
 
@@ -73,7 +73,7 @@ describe('in a real run of Vitest,', () => {
     write('tally', '');
     write(
       'vitest.config.ts',
-      "import { LastLines } from '../../test/last-lines.ts';\nexport default { test: { reporters: [new LastLines()] } };",
+      "import { LastLines } from '../summary-reporter.ts';\nexport default { test: { reporters: [new LastLines()] } };",
     );
     spawnSync(process.execPath, [`${root}/node_modules/vitest/vitest.mjs`, 'run'], {
       cwd: `${root}/${folder}`,
@@ -116,7 +116,7 @@ describe('of a hundred seeds,', () => {
   const tried = async (asked?: string) => {
     vi.resetModules();
     vi.stubEnv('LOCKSTEP_SEEDS', asked);
-    const { provenOfSeeds } = await import('./proven.ts');
+    const { provenOfSeeds } = await import('./cached.ts');
     const seeds: number[] = [];
     await provenOfSeeds('seeds of a test', [`${folder}/gate.ts`], 100, (seed) => seeds.push(seed));
     return seeds;
