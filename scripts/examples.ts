@@ -11,7 +11,7 @@ import { transcript } from '../src/grading/sandbox/transcript.ts';
 import { demoFiles } from '../test/course/demos.ts';
 import { readExamples } from '../test/course/examples.ts';
 import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
-import { parseScenario, runScenario, tellRun } from '../src/sim/index.ts';
+import { parseScenario, runScenario, formatRun } from '../src/sim/index.ts';
 import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
 import { lessonFiles } from '../src/grading/cli/catalogue.ts';
 import { root } from '../src/lib/node/repo-root.ts';
@@ -38,7 +38,7 @@ for (const { lesson, title, files, entry, expectation } of readExamples(lessons)
 for (const file of readScenarios()) {
   if (!isSelected(file.path)) continue;
   const system = await loadSystem(file);
-  write(file.transcript, tellRun(runScenario(system, parseScenario(file.text, system))), file.path);
+  write(file.transcript, formatRun(runScenario(system, parseScenario(file.text, system))), file.path);
 }
 
 function write(path: string, text: string, what: string): void {

@@ -6,7 +6,7 @@ import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { readArguments } from '../src/lib/node/arguments.ts';
-import type { Judgement } from '../src/sim/index.ts';
+import type { CheckResult } from '../src/sim/index.ts';
 import { commandLine } from './command-line.ts';
 
 const { seeds, first, seed, worker, bank } = options();
@@ -15,7 +15,7 @@ const { runStorm, storyOf, tellStorm } = await (bank
   : import('../test/course/raft/storms.ts'));
 
 /** The seeds of the storms, by what became of their promises. */
-type Found = Readonly<Record<Judgement['kind'], number[]>>;
+type Found = Readonly<Record<CheckResult['kind'], number[]>>;
 const nothing = (): Found => ({ kept: [], broken: [], unknown: [] });
 
 /** How many seeds a process takes at a time: small enough to keep all processes busy until the end. */

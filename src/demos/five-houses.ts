@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { listed } from '../lib/text/format-list.ts';
+import { formatList } from '../lib/text/format-list.ts';
 import { allShops, runShop, tell } from '../systems/shop/index.ts';
 import type { Demo } from './demo.ts';
 import made from './five-houses.json' with { type: 'json' };
@@ -77,6 +77,6 @@ export default {
 
 /** `Carried state and command sourcing` */
 const inSentence = (names: readonly string[]): string => {
-  const words = listed(names);
+  const words = formatList(names);
   return words[0]!.toUpperCase() + words.slice(1);
 };

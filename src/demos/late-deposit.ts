@@ -1,5 +1,5 @@
 import type { Band, Lane, Lanes, Message } from '../figures/lanes/lanes.ts';
-import { listed } from '../lib/text/format-list.ts';
+import { formatList } from '../lib/text/format-list.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import { compareStamps, isStable as isStampStable, type Stamp } from '../systems/ordering/index.ts';
@@ -54,7 +54,7 @@ export default {
       isBroken,
       headline: isBroken ? 'A valid withdrawal is rejected.' : 'Both replicas end at €20.',
       why: isBroken
-        ? `The withdrawal (timestamp 3) reached ${listed(rejecting)} while the deposit (timestamp 1) was still in flight.`
+        ? `The withdrawal (timestamp 3) reached ${formatList(rejecting)} while the deposit (timestamp 1) was still in flight.`
         : hasLine
           ? 'A replica holds each command until every ATM has sent a timestamp at least as high.'
           : 'Both replicas happened to receive the deposit first.',

@@ -1,7 +1,7 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
-import { listed } from '../lib/text/format-list.ts';
+import { formatList } from '../lib/text/format-list.ts';
 import { raftSystem, termAt, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
 import made from './when-to-say-done.json' with { type: 'json' };
@@ -69,7 +69,7 @@ export default {
       return world.status(name) === 'up' && role.kind === 'leader' && currentTerm > 3;
     });
     const isLost = leads === 'n5';
-    const voters = listed([...new Set(votes)].toSorted());
+    const voters = formatList([...new Set(votes)].toSorted());
     return {
       isBroken: isCommitted && isLost,
       ...(isLost

@@ -1,5 +1,5 @@
 import type { Log } from '../systems/raft/types.ts';
-import { nameMessage, tellEvent } from '../sim/trace/format.ts';
+import { nameMessage, formatEvent } from '../sim/trace/format.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { Flight } from './cluster-state.ts';
 import { entriesInWords, nameInWords, summarize } from './message-summary.ts';
@@ -40,7 +40,7 @@ function tell({ index }: Frames, event: TraceEvent, say?: (data: unknown) => str
   const message = 'id' in event ? index.ofMessage.get(event.id)?.[0] : undefined;
   const named = (id: number) => (message ? nameInSentence(message, say) : nameMessage(id, undefined));
   // A trace can be made by hand, with unknown kinds of events.
-  const told = tellEvent(event, named, say) ?? String(event.kind);
+  const told = formatEvent(event, named, say) ?? String(event.kind);
   if (event.kind !== 'deliver' || !message) return told;
   const { kind, says } = summarize(message.message, message.role);
   return kind === 'granted' || kind === 'refused' ? `${told} (${says})` : told;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countWhere } from '../lib/data/partition-point.ts';
+import { partitionPoint } from '../lib/data/partition-point.ts';
 import { beginning, eventAt, momentAt, openingAt } from './playhead.ts';
 import { sentenceOf } from './describe-event.ts';
 import { calm, film } from './testing.ts';
@@ -11,12 +11,12 @@ describe('a reader who drags the slider', () => {
   it('sees everything that has happened by that time, and nothing later', () => {
     for (const time of [0, 99, 100, 105, 110, 210, 400]) {
       const { event } = momentAt(frames, time);
-      expect(event).toBe(countWhere(events, (each) => each.at <= time));
+      expect(event).toBe(partitionPoint(events, (each) => each.at <= time));
     }
   });
 
   it('cannot leave the run', () => {
-    expect(momentAt(frames, -5)).toEqual({ event: countWhere(events, (each) => each.at <= 0), time: 0 });
+    expect(momentAt(frames, -5)).toEqual({ event: partitionPoint(events, (each) => each.at <= 0), time: 0 });
     expect(momentAt(frames, 1e9).time).toBe(frames.until);
   });
 });

@@ -1,5 +1,5 @@
 import type { Recording, Time } from '../sim/index.ts';
-import { countWhere } from '../lib/data/partition-point.ts';
+import { partitionPoint } from '../lib/data/partition-point.ts';
 import { latestStep, type Frames } from './trace-index.ts';
 
 /** A moment of a run: the number of events that have happened, and the time. Between two events, messages travel. */
@@ -22,7 +22,7 @@ export function momentAt(
   time: Time,
 ): Moment {
   const within = Math.min(Math.max(0, time), Math.max(until, events.at(-1)?.at ?? 0));
-  return { event: countWhere(events, (event) => event.at <= within), time: within };
+  return { event: partitionPoint(events, (event) => event.at <= within), time: within };
 }
 
 export const isOver = ({ trace, until }: Frames, { event, time }: Moment): boolean =>

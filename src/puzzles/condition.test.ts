@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { findShortest } from '../sim/model-check/bfs.ts';
-import { spaceOf } from '../sim/model-check/state-space.ts';
+import { findCounterexample } from '../sim/model-check/bfs.ts';
+import { createStateSpace } from '../sim/model-check/state-space.ts';
 import { nextWords, readLine, tidy, withoutLast, type Ran } from './condition.ts';
 import { judge } from './judge.ts';
 import { payments, paysAlways } from './payment.ts';
@@ -16,7 +16,7 @@ async function run(program: string): Promise<Ran> {
   }
 }
 
-const crime = findShortest(spaceOf(payments(paysAlways))).way!.moves;
+const crime = findCounterexample(createStateSpace(payments(paysAlways))).way!.moves;
 const red = (field: Uint8Array) => field.reduce((one, other) => one + other, 0);
 
 async function grade(line: string) {

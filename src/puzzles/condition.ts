@@ -1,5 +1,5 @@
-import { inOneWording, isOfFrozen } from '../lib/text/normalize-js-errors.ts';
-import { listed } from '../lib/text/format-list.ts';
+import { normalizeErrorMessage, isFrozenError } from '../lib/text/normalize-js-errors.ts';
+import { formatList } from '../lib/text/format-list.ts';
 import { euros, numbers, type Condition, type Payment } from './payment.ts';
 
 /** What became of a line that the reader has written. */
@@ -113,7 +113,7 @@ function troubleIn(line: string, values: readonly Value[]): Reading | undefined 
   if (values.some(([type, says]) => type === 'error' && says.startsWith('EndlessLoopError'))) return endless;
   const [type, message] = values[0]!;
   if (type === 'error') {
-    const [, unknown] = /(\S+) is not defined/.exec(inOneWording(message)) ?? [];
+    const [, unknown] = /(\S+) is not defined/.exec(normalizeErrorMessage(message)) ?? [];
     if (unknown)
       return isBeginning(unknown, ['payment', 'paid'])
         ? unfinished('Keep typing…')
@@ -122,7 +122,7 @@ function troubleIn(line: string, values: readonly Value[]): Reading | undefined 
     if (method)
       return isBeginning(method, ['includes']) ? unfinished('Keep typing…') : wrong(missing(owner!, method));
   }
-  if (values.some(([type, says]) => type === 'error' && (isOfFrozen(says) || /assign/i.test(says))))
+  if (values.some(([type, says]) => type === 'error' && (isFrozenError(says) || /assign/i.test(says))))
     return wrong(
       assigns(line)
         ? 'A single = assigns a value. To compare, use ===.'
@@ -137,7 +137,7 @@ function troubleIn(line: string, values: readonly Value[]): Reading | undefined 
     (type) => type === 'list' || type === 'number',
   );
   return unfinished(
-    kinds.length > 0 ? `That is a ${listed(kinds, 'or')}. Turn it into a condition.` : 'Keep typing…',
+    kinds.length > 0 ? `That is a ${formatList(kinds, 'or')}. Turn it into a condition.` : 'Keep typing…',
   );
 }
 

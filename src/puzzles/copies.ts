@@ -1,8 +1,8 @@
 import { joinAt, onMessage, type Message, type Receiver } from '#solution/total-ordering/in-order-delivery';
 import { run, type StateMachine } from '../systems/voting/index.ts';
 import { send, type Program } from '../sim/index.ts';
-import { listed } from '../lib/text/format-list.ts';
-import type { Rules, Situation } from '../sim/model-check/global-state.ts';
+import { formatList } from '../lib/text/format-list.ts';
+import type { ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** What a replica does when a message arrives. */
@@ -21,7 +21,7 @@ interface Bank {
 }
 type Name = 'Replica 1' | 'Replica 2';
 type Nodes = { readonly sender: null } & Readonly<Record<Name, Bank>>;
-type AtBanks = Situation<Nodes, Message>;
+type AtBanks = GlobalState<Nodes, Message>;
 
 const account: StateMachine<number, string, string> = {
   initial: 0,
@@ -61,7 +61,7 @@ const sender = (count: number, isNumbered: boolean): Program<null, Message> => (
   },
 });
 
-const banks = (receive: Receive, count = 3, copies = 0): Rules<Nodes, Message> => ({
+const banks = (receive: Receive, count = 3, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
     sender: sender(count, receive !== takesAll),
     'Replica 1': bank(receive),
@@ -141,7 +141,7 @@ export const copies: Puzzle<Nodes, Message> = {
     const news = done.slice(was.done.length);
     if (news[0]?.endsWith('rejected'))
       return `${to} rejects ${command}, because its balance is only €${balance}.`;
-    if (news.length > 0) return `${to} applies ${listed(news)}. Its balance is €${balance}.`;
+    if (news.length > 0) return `${to} applies ${formatList(news)}. Its balance is €${balance}.`;
     if (receiver.waiting.length > was.receiver.waiting.length)
       return `${to} buffers ${command} until #${receiver.next} arrives.`;
     const isKnown = [...done, ...receiver.waiting.map(({ command }) => command)].some((text) =>

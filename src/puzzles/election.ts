@@ -1,12 +1,12 @@
 import { journal } from '../systems/ordering/index.ts';
 import { raftServer, type Message, type Rules as RaftRules, type Server } from '../systems/raft/index.ts';
-import type { Packet, Rules, Situation } from '../sim/model-check/global-state.ts';
+import type { Packet, ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 import type { Puzzle, Stamp } from './puzzle.ts';
 
 type Name = 'n1' | 'n2' | 'n3';
 type Sent = Message<readonly string[], string>;
 type Nodes = Readonly<Record<Name, Server<readonly string[], string>>>;
-type AtServers = Situation<Nodes, Sent>;
+type AtServers = GlobalState<Nodes, Sent>;
 
 const servers: readonly Name[] = ['n1', 'n2', 'n3'];
 
@@ -17,7 +17,7 @@ const inMemory: Partial<RaftRules> = { persistFirst: (_before, _after, effects) 
 const elections = (
   crashes: Partial<Record<Name, number>>,
   rules: Partial<RaftRules> = {},
-): Rules<Nodes, Sent> => {
+): ModelSpec<Nodes, Sent> => {
   const server = raftServer(journal, { preVote: false, rules });
   return {
     nodes: { n1: server, n2: server, n3: server },

@@ -1,8 +1,8 @@
-import type { Move, Situation } from '../sim/model-check/global-state.ts';
-import type { Space } from '../sim/model-check/state-space.ts';
+import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
+import type { StateSpace } from '../sim/model-check/state-space.ts';
 
 /** A game as a short text for a link: for each move its place among all that were possible, to the base 36. */
-export function codeOf(space: Space, moves: readonly Move[]): string {
+export function codeOf(space: StateSpace, moves: readonly ModelAction[]): string {
   let at = space.start;
   return moves
     .map((move) => {
@@ -16,9 +16,9 @@ export function codeOf(space: Space, moves: readonly Move[]): string {
 }
 
 /** The moves of a link. A move that is impossible ends the game. */
-export function movesOf(space: Space, code: string): readonly Move[] {
-  const moves: Move[] = [];
-  let at: Situation = space.start;
+export function movesOf(space: StateSpace, code: string): readonly ModelAction[] {
+  const moves: ModelAction[] = [];
+  let at: GlobalState = space.start;
   for (const place of code) {
     const move = space.moves(at)[parseInt(place, 36)];
     if (!move) break;

@@ -1,6 +1,6 @@
 import { handle, type Request, type Stored, type Term } from '#solution/in-production/fencing';
 import { send, type Program } from '../sim/index.ts';
-import type { Rules, Situation } from '../sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 import type { Puzzle } from './puzzle.ts';
 
 type Message = Request | { readonly kind: 'elected' };
@@ -14,7 +14,7 @@ interface Leader {
   readonly leads: boolean;
 }
 type Nodes = { readonly voters: null; readonly database: Database } & Readonly<Record<'Ada' | 'Bo', Leader>>;
-type AtPrices = Situation<Nodes, Message>;
+type AtPrices = GlobalState<Nodes, Message>;
 
 const key = 'lamp';
 const prices: Readonly<Record<Term, string>> = { 1: '€10', 2: '€20' };
@@ -51,7 +51,7 @@ const voters: Program<null, Message> = {
   step: (state, { kind }) => ({ state, effects: kind === 'start' ? [send('Bo', { kind: 'elected' })] : [] }),
 };
 
-const writes = (isFenced: boolean, copies = 0): Rules<Nodes, Message> => ({
+const writes = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: { voters, Ada: leader(1, 'start'), database: database(isFenced), Bo: leader(2, 'message') },
   faults: { copies },
   broken: (at) => (isBack(at) ? 'old price' : null),

@@ -1,7 +1,7 @@
-import { findShortest } from '../sim/model-check/bfs.ts';
-import type { Move } from '../sim/model-check/global-state.ts';
-import { spaceOf, type Space } from '../sim/model-check/state-space.ts';
-import { waysOf } from '../sim/model-check/count-paths.ts';
+import { findCounterexample } from '../sim/model-check/bfs.ts';
+import type { ModelAction } from '../sim/model-check/global-state.ts';
+import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
+import { indexPaths } from '../sim/model-check/count-paths.ts';
 import { bounds } from './payment-puzzle.ts';
 import { euros, payments, type AtBank, type Condition, type Message, type Payment } from './payment.ts';
 
@@ -14,7 +14,7 @@ export interface Judged {
 
 export interface Game {
   readonly is: 'own' | 'shortest' | 'third payment';
-  readonly moves: readonly Move<Message>[];
+  readonly moves: readonly ModelAction<Message>[];
   /** Ben was paid twice, or never. */
   readonly broken: string;
   /** The payment with which the bank made its mistake, and the numbers that it remembered then. */
@@ -24,20 +24,20 @@ export interface Game {
 }
 
 /** Tries every game against a condition. @throws Error if the condition does, in a case that a game reaches */
-export function judge(condition: Condition, own: readonly Move<Message>[]): Judged {
-  const space = spaceOf(payments(condition, bounds));
-  const field = waysOf(space).field();
+export function judge(condition: Condition, own: readonly ModelAction<Message>[]): Judged {
+  const space = createStateSpace(payments(condition, bounds));
+  const field = indexPaths(space).field();
   const still = space.broken(own.reduce((at, move) => space.after(at, move), space.start));
   if (still === 'twice') return { field, game: tell(space, { is: 'own', moves: own, broken: still }) };
-  const { way } = findShortest(space);
+  const { way } = findCounterexample(space);
   if (way) return { field, game: tell(space, { is: 'shortest', ...way }) };
   // Two payments cannot tell a list of all numbers from the first two of them.
-  const larger = spaceOf(payments(condition, { ...bounds, months: 3 }));
-  const third = findShortest(larger).way;
+  const larger = createStateSpace(payments(condition, { ...bounds, months: 3 }));
+  const third = findCounterexample(larger).way;
   return third ? { field, game: tell(larger, { is: 'third payment', ...third }) } : { field };
 }
 
-type Bank = Space<AtBank, Move<Message>>;
+type Bank = StateSpace<AtBank, ModelAction<Message>>;
 
 function tell(space: Bank, game: Pick<Game, 'is' | 'moves' | 'broken'>): Game {
   let at = space.start;
@@ -58,7 +58,7 @@ function tell(space: Bank, game: Pick<Game, 'is' | 'moves' | 'broken'>): Game {
 
 const verbs = { deliver: 'Deliver', lose: 'Lose', copy: 'Copy' } as const;
 
-function wordsOf(move: Move<Message>): string {
+function wordsOf(move: ModelAction<Message>): string {
   if (move.kind === 'crash' || move.kind === 'timeout') return 'Crash the bank';
   const { kind, id } = move.packet.message;
   return `${verbs[move.kind]} “${kind === 'pay' ? 'Pay' : 'Done'} ID ${id}”`;

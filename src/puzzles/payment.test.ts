@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { findShortest } from '../sim/model-check/bfs.ts';
-import { spaceOf } from '../sim/model-check/state-space.ts';
-import { waysOf } from '../sim/model-check/count-paths.ts';
+import { findCounterexample } from '../sim/model-check/bfs.ts';
+import { createStateSpace } from '../sim/model-check/state-space.ts';
+import { indexPaths } from '../sim/model-check/count-paths.ts';
 import { payments, paysAlways, paysOnce } from './payment.ts';
 
 const twice = { months: 2, copies: 1 };
@@ -12,11 +12,11 @@ it.each([
   ['that remembers what it has paid', payments(paysOnce, twice), Infinity, 0, 4_964],
   ['that remembers it in memory, and crashes', payments(paysOnce, { crashes: 1 }), 4, 22, 80],
 ])('a bank %s', (_, rules, nearest, broken, all) => {
-  const space = spaceOf(rules);
-  expect(waysOf(space).count(space.start)).toEqual({ all, broken, nearest });
+  const space = createStateSpace(rules);
+  expect(indexPaths(space).count(space.start)).toEqual({ all, broken, nearest });
 });
 
 it('pays twice if an answer is lost', () => {
-  const { way } = findShortest(spaceOf(payments(paysAlways)));
+  const { way } = findCounterexample(createStateSpace(payments(paysAlways)));
   expect(way!.moves.map(({ kind }) => kind)).toEqual(['deliver', 'lose', 'deliver']);
 });

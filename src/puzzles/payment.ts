@@ -1,5 +1,5 @@
-import { cancelTimer, persist, send, setTimer, type Program, type Step } from '../sim/index.ts';
-import type { Rules, Situation } from '../sim/model-check/global-state.ts';
+import { cancelTimer, persist, send, setTimer, type Program, type StepResult } from '../sim/index.ts';
+import type { ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 
 export interface Payment {
   readonly id: number;
@@ -32,7 +32,7 @@ interface Bank {
 }
 
 export type Nodes = { readonly phone: Phone; readonly bank: Bank };
-export type AtBank = Situation<Nodes, Message>;
+export type AtBank = GlobalState<Nodes, Message>;
 
 interface Powers {
   readonly months?: number;
@@ -45,7 +45,7 @@ interface Powers {
 export const payments = (
   condition: Condition,
   { months = 1, copies = 0, crashes = 0, tries = 3 }: Powers = {},
-): Rules<Nodes, Message> => ({
+): ModelSpec<Nodes, Message> => ({
   nodes: { phone: phone(months, tries), bank: bank(condition) },
   isLossy: true,
   faults: { copies, ...(crashes > 0 && { crashes: { bank: crashes } }) },
@@ -58,7 +58,7 @@ export const payments = (
 });
 
 const phone = (months: number, most: number): Program<Phone, Message> => {
-  const ask = (month: number, tries: number): Step<Phone, Message> => ({
+  const ask = (month: number, tries: number): StepResult<Phone, Message> => ({
     state: { month, tries, isAnswered: false },
     effects: [
       send('bank', { kind: 'pay', id: numbers[month]!, euros }),

@@ -1,5 +1,5 @@
 import type { NodeId } from '../sim/index.ts';
-import type { Move, Packet, Rules, Situation } from '../sim/model-check/global-state.ts';
+import type { ModelAction, Packet, ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 
 /** A world in which the reader is the network, and tries to break a promise. */
 export interface Puzzle<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
@@ -11,17 +11,21 @@ export interface Puzzle<States = Readonly<Record<NodeId, unknown>>, Message = un
   readonly seats: readonly (keyof States & NodeId)[];
   /** Each begins where the one before has ended: with a new rule, a new power, or both. */
   readonly rounds: readonly [Round<States, Message>, ...Round<States, Message>[]];
-  face(node: keyof States & NodeId, at: Situation<States, Message>): Face;
+  face(node: keyof States & NodeId, at: GlobalState<States, Message>): Face;
   /** What is written on a message, in a few words. */
   card(packet: Packet<Message>): Card;
   /** What a move did, in a sentence. */
-  tell(before: Situation<States, Message>, move: Move<Message>, after: Situation<States, Message>): string;
+  tell(
+    before: GlobalState<States, Message>,
+    move: ModelAction<Message>,
+    after: GlobalState<States, Message>,
+  ): string;
   /** What the reader has achieved if nothing is broken and nothing is under way. */
-  ending(at: Situation<States, Message>): string;
+  ending(at: GlobalState<States, Message>): string;
 }
 
 export interface Round<States, Message> {
-  readonly rules: Rules<States, Message>;
+  readonly rules: ModelSpec<States, Message>;
   /** The rule that the programs follow now, in a sentence. */
   readonly rule?: string;
   /** What is new for the reader. */
@@ -35,7 +39,7 @@ export interface Round<States, Message> {
     readonly why: string;
     /** “with three tries and two copies” */
     readonly within: string;
-    readonly without?: Rules<States, Message>;
+    readonly without?: ModelSpec<States, Message>;
   };
   /** What leads to the next round: “Give the bank a rule”. */
   readonly next?: string;

@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { findShortest } from '../sim/model-check/bfs.ts';
-import type { Move, Situation } from '../sim/model-check/global-state.ts';
-import { spaceOf, type Space } from '../sim/model-check/state-space.ts';
-import { isOver, waysOf } from '../sim/model-check/count-paths.ts';
+import { findCounterexample } from '../sim/model-check/bfs.ts';
+import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
+import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
+import { isOver, indexPaths } from '../sim/model-check/count-paths.ts';
 import { puzzles, type PuzzleName } from './index.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** What a reader can see and do: no game goes on after it is won. */
-function* everyMove(space: Space): Generator<readonly [before: Situation, move: Move, after: Situation]> {
+function* everyMove(
+  space: StateSpace,
+): Generator<readonly [before: GlobalState, move: ModelAction, after: GlobalState]> {
   const known = new Set<string>();
   const open = [space.start];
   for (let at = open.pop(); at; at = open.pop()) {
@@ -22,7 +24,7 @@ function* everyMove(space: Space): Generator<readonly [before: Situation, move: 
 }
 
 /** What must not depend on the rule: who tells whom. A rule may turn a yes into a no. */
-const shape = (move: Move): readonly string[] =>
+const shape = (move: ModelAction): readonly string[] =>
   'packet' in move ? [move.kind, move.packet.from, move.packet.to] : [move.kind, move.node];
 
 /** One may begin with the name of a server. */
@@ -35,7 +37,7 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
     expect(puzzle.story).toMatch(sentences);
     for (const { rules, rule, power, won, proof } of puzzle.rounds) {
       for (const text of [rule, power, proof?.why]) if (text !== undefined) expect(text).toMatch(sentences);
-      const broken = findShortest(spaceOf(rules)).way?.broken;
+      const broken = findCounterexample(createStateSpace(rules)).way?.broken;
       expect([won === undefined, proof === undefined]).toEqual([broken === undefined, broken !== undefined]);
       if (!won || broken === undefined) continue;
       expect(won(broken).headline).toMatch(/^(?:[A-Z]|n\d).*\*.+\*.*$/);
@@ -48,7 +50,9 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
     (_, { rules, proof }) => {
       const texts = new Set<string>();
       const said = new Set<string>();
-      const spaces = [rules, ...(proof?.without ? [proof.without] : [])].map((rules) => spaceOf(rules));
+      const spaces = [rules, ...(proof?.without ? [proof.without] : [])].map((rules) =>
+        createStateSpace(rules),
+      );
       for (const [before, move, after] of spaces.flatMap((space) => [...everyMove(space)])) {
         said.add(puzzle.tell(before, move, after));
         if (isOver(after)) said.add(puzzle.ending(after));
@@ -66,13 +70,13 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
   it('proves what it says, and the same games can be won without the rule', () => {
     for (const { rules, proof } of puzzle.rounds) {
       if (!proof) continue;
-      const space = spaceOf(rules);
-      const ways = waysOf(space);
+      const space = createStateSpace(rules);
+      const ways = indexPaths(space);
       const { all } = ways.count(space.start);
-      expect(findShortest(space)).toMatchObject({ way: null, isComplete: true });
+      expect(findCounterexample(space)).toMatchObject({ way: null, isComplete: true });
       if (!proof.without) continue;
-      const free = spaceOf(proof.without);
-      const other = waysOf(free);
+      const free = createStateSpace(proof.without);
+      const other = indexPaths(free);
       expect(other.count(free.start).all).toBe(all);
       expect(other.count(free.start).broken).toBeGreaterThan(0);
       for (let number = 0; number < all; number += Math.ceil(all / 150))
@@ -92,6 +96,6 @@ it.each<[PuzzleName, round: number, shortest: number, broken: number, all: numbe
   ['fencing', 1, 3, 1, 3],
   ['fencing', 2, Infinity, 0, 266],
 ])('%s, round %i: %d moves win, and %d of %d games', (name, round, nearest, broken, all) => {
-  const space = spaceOf((puzzles[name] as Puzzle).rounds[round - 1]!.rules);
-  expect(waysOf(space).count(space.start)).toEqual({ all, broken, nearest });
+  const space = createStateSpace((puzzles[name] as Puzzle).rounds[round - 1]!.rules);
+  expect(indexPaths(space).count(space.start)).toEqual({ all, broken, nearest });
 });

@@ -1,10 +1,10 @@
 import type {
-  Answer,
+  ReplyEffect,
   Append,
   Apply,
   CancelTimer,
   NodeId,
-  Note,
+  NoteEffect,
   Persist,
   Request,
   Send,
@@ -45,6 +45,6 @@ export const cancelTimer = (timer: string): CancelTimer => ({ kind: 'cancelTimer
 export const reply = <Reply>(
   to: Pick<Request<unknown>, 'client' | 'request'>,
   answer: Reply,
-): Answer<Reply> => ({ kind: 'reply', client: to.client, request: to.request, reply: answer });
+): ReplyEffect<Reply> => ({ kind: 'reply', client: to.client, request: to.request, reply: answer });
 
-export const note = (text: string): Note => ({ kind: 'note', text });
+export const note = (text: string): NoteEffect => ({ kind: 'note', text });

@@ -32,7 +32,9 @@ export type {
   Program,
   Request,
   SetTimer,
-  Step,
+  StepResult,
+  /** @deprecated Use `StepResult`. */
+  StepResult as Step,
 } from './program.ts';
 export { seededRandom } from './random.ts';
 export type { Random } from './random.ts';
@@ -41,14 +43,33 @@ export { printIntervention, printScenario, printScript } from './scenario/print.
 export {
   runScenario,
   startScenario,
-  type Failure,
+  type RunViolation,
+  /** @deprecated Use `RunViolation`. */
+  type RunViolation as Failure,
   type RunScenarioOptions,
   type ScenarioRun,
   type System,
 } from './scenario/run.ts';
-export { watchScenario, type Mark, type Recording, type Watched } from './scenario/incremental-run.ts';
-export { tellIntervention } from './scenario/describe.ts';
-export { tellRun } from './scenario/transcript.ts';
+export {
+  watchScenario,
+  type StepMark,
+  /** @deprecated Use `StepMark`. */
+  type StepMark as Mark,
+  type Recording,
+  type IncrementalRun,
+  /** @deprecated Use `IncrementalRun`. */
+  type IncrementalRun as Watched,
+} from './scenario/incremental-run.ts';
+export {
+  describeIntervention,
+  /** @deprecated Use `describeIntervention`. */
+  describeIntervention as tellIntervention,
+} from './scenario/describe.ts';
+export {
+  formatRun,
+  /** @deprecated Use `formatRun`. */
+  formatRun as tellRun,
+} from './scenario/transcript.ts';
 export { ScenarioError, type Problem, type Scenario } from './scenario/scenario.ts';
 export { withFakeGlobals, withReplaced } from './fake-globals.ts';
 export type { Span, Time } from './time.ts';
@@ -57,20 +78,52 @@ export { messagesOf, type MessageEnd, type TracedMessage } from './trace/message
 export { isTrace, readTrace } from './trace/read.ts';
 export { spansOf, type TraceSpan } from './trace/spans.ts';
 export { stateOf, statesAround, type StatesAround } from './trace/states.ts';
-export { teller, tellTrace } from './trace/format.ts';
+export {
+  createEventFormatter,
+  /** @deprecated Use `createEventFormatter`. */
+  createEventFormatter as teller,
+  formatTrace,
+  /** @deprecated Use `formatTrace`. */
+  formatTrace as tellTrace,
+} from './trace/format.ts';
 export { traceVersion, type Loss, type Role, type Trace, type TraceEvent } from './trace/trace.ts';
 export type { ClientOptions } from './world/clients.ts';
 export { isTorn } from './world/disk.ts';
 export { WorldError } from './world/errors.ts';
 export type { MessageInTransit, NodeView, RunOptions, World, WorldOptions } from './world/api.ts';
 export { createWorld } from './world/world.ts';
-export { kept, keptUnless, tellJudgement, together, type Judgement } from './check-result.ts';
+export {
+  kept,
+  keptUnless,
+  tellJudgement,
+  together,
+  type CheckResult,
+  /** @deprecated Use `CheckResult`. */
+  type CheckResult as Judgement,
+} from './check-result.ts';
 export { checkLinearizable, type CheckOptions } from './linearizability/check.ts';
 export type { WrongAnswer } from './linearizability/explain.ts';
 export { historyOf, nameOperation, type History, type Operation } from './linearizability/history.ts';
 export { linearizable } from './linearizability/property.ts';
 export type { SequentialModel } from './linearizability/search.ts';
-export { holdOverSeeds } from './shrink/check-seeds.ts';
+export {
+  checkSeeds,
+  /** @deprecated Use `checkSeeds`. */
+  checkSeeds as holdOverSeeds,
+} from './shrink/check-seeds.ts';
 export { shrink, shrinkInSteps, type ShrinkOptions, type Shrunk } from './shrink/shrink.ts';
-export { atOnce, type Steps } from '../lib/data/generator-task.ts';
-export { tellScript, tellShrunk, tellStory } from './shrink/describe-failure.ts';
+export {
+  runToCompletion,
+  /** @deprecated Use `runToCompletion`. */
+  runToCompletion as atOnce,
+  type Steps,
+} from '../lib/data/generator-task.ts';
+export {
+  tellScript,
+  describeShrunk,
+  /** @deprecated Use `describeShrunk`. */
+  describeShrunk as tellShrunk,
+  describeFailure,
+  /** @deprecated Use `describeFailure`. */
+  describeFailure as tellStory,
+} from './shrink/describe-failure.ts';

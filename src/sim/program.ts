@@ -10,10 +10,10 @@ export type NodeId = string;
 export interface Program<State, Message, Command = unknown, Reply = unknown> {
   /** The state before the first input, and again after each crash: a crash erases the node's memory. */
   init(self: NodeId, nodes: readonly NodeId[]): State;
-  step(state: State, input: Input<Message, Command>): Step<State, Message, Reply>;
+  step(state: State, input: Input<Message, Command>): StepResult<State, Message, Reply>;
 }
 
-export interface Step<State, Message, Reply = unknown> {
+export interface StepResult<State, Message, Reply = unknown> {
   readonly state: State;
   /**
    * What the world must do, in this order. The node may crash between any two effects, and then the later ones never happen. So a message
@@ -67,8 +67,8 @@ export type Effect<Message, Reply = unknown> =
   | Apply
   | SetTimer
   | CancelTimer
-  | Answer<Reply>
-  | Note;
+  | ReplyEffect<Reply>
+  | NoteEffect;
 
 export interface Send<Message> {
   readonly kind: 'send';
@@ -117,7 +117,7 @@ export interface CancelTimer {
   readonly timer: string;
 }
 
-export interface Answer<Reply> {
+export interface ReplyEffect<Reply> {
   readonly kind: 'reply';
   readonly client: NodeId;
   readonly request: number;
@@ -125,7 +125,7 @@ export interface Answer<Reply> {
 }
 
 /** A sentence for the readers of the trace. */
-export interface Note {
+export interface NoteEffect {
   readonly kind: 'note';
   readonly text: string;
 }

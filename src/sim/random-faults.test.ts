@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Storm } from './intervention.ts';
-import { drawStorm } from './random-faults.ts';
+import { generateFaults } from './random-faults.ts';
 import { logger } from './world/testing.ts';
 import { createWorld } from './world/world.ts';
 
@@ -22,7 +22,7 @@ describe('drawStorm', () => {
   ])(
     'with %s begins about as many faults as requested, in order, and ends each of them',
     (of, [strike, remedy]) => {
-      const script = drawStorm(storm(of), 0, 1, nodes);
+      const script = generateFaults(storm(of), 0, 1, nodes);
       const kinds = (kind: string) => script.filter((line) => line.do.kind === kind);
       expect(kinds(strike!).length).toBeGreaterThan(of === 'partitions' ? 50 : 75);
       expect(kinds(strike!).length).toBeLessThan(130);
@@ -34,13 +34,13 @@ describe('drawStorm', () => {
   );
 
   it('has all its faults between its beginning and its end', () => {
-    const script = drawStorm({ ...storm('crashes'), until: 1000 }, 700, 3, nodes);
+    const script = generateFaults({ ...storm('crashes'), until: 1000 }, 700, 3, nodes);
     expect(script.length).toBeGreaterThan(0);
     expect(script.every(({ at }) => at > 700 && at <= 1000)).toBe(true);
   });
 
   it('ends each fault within the given bounds', () => {
-    const script = drawStorm(storm('crashes'), 0, 1, ['a']);
+    const script = generateFaults(storm('crashes'), 0, 1, ['a']);
     const down = script.filter((line) => line.do.kind === 'crash').map(({ at }) => at);
     for (const at of down.slice(0, -1)) {
       expect(
@@ -51,14 +51,14 @@ describe('drawStorm', () => {
 
   it('gives the same script for the same seed and time, and a different one otherwise', () => {
     const drawn = (begins: number, seed: number) =>
-      JSON.stringify(drawStorm(storm('cuts'), begins, seed, nodes));
+      JSON.stringify(generateFaults(storm('cuts'), begins, seed, nodes));
     expect(drawn(0, 1)).toBe(drawn(0, 1));
     expect(new Set([drawn(0, 1), drawn(0, 2), drawn(5, 1)]).size).toBe(3);
   });
 
   it('draws no cut or partition for a single node', () => {
-    expect(drawStorm(storm('cuts'), 0, 1, ['a'])).toEqual([]);
-    expect(drawStorm(storm('partitions'), 0, 1, ['a'])).toEqual([]);
+    expect(generateFaults(storm('cuts'), 0, 1, ['a'])).toEqual([]);
+    expect(generateFaults(storm('partitions'), 0, 1, ['a'])).toEqual([]);
   });
 });
 

@@ -6,7 +6,7 @@ import { randomStream } from './random-streams.ts';
 import type { Time } from './time.ts';
 
 /** The faults of a storm that begins at a given time, as a script that the seed determines. */
-export function drawStorm(storm: Storm, begins: Time, seed: number, nodes: readonly NodeId[]): Script {
+export function generateFaults(storm: Storm, begins: Time, seed: number, nodes: readonly NodeId[]): Script {
   const random = randomStream(seed, `storm of ${storm.of} at ${begins}`);
   const [shortest, longest] = storm.lasting;
   const lines: ScriptLine[] = [];

@@ -2,8 +2,8 @@ import {
   parseScenario,
   runScenario,
   ScenarioError,
-  type Failure,
-  type Judgement,
+  type RunViolation,
+  type CheckResult,
   type Scenario,
   type System,
   type Trace,
@@ -14,7 +14,7 @@ export interface Run {
   readonly system: string;
   readonly scenario: Scenario;
   readonly trace: Trace;
-  readonly judgement: Judgement<Failure>;
+  readonly judgement: CheckResult<RunViolation>;
 }
 
 /** The limit of what a page can draw in acceptable time. */

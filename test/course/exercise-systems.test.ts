@@ -11,7 +11,7 @@ import {
 import { listOfExercises, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { atOnce } from '../../src/sim/index.ts';
+import { runToCompletion } from '../../src/sim/index.ts';
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { combinationsOf, exportsOf, firstFaultsOf, tryOut } from './own.ts';
 import { proven } from './cached.ts';
@@ -87,7 +87,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
       async () => {
         const [name] = shownBy(exercise)[0]!;
         const mistake = readMistakes(exercise, root).find((each) => each.name === name)!;
-        const crime = atOnce(shortestOwn(exercise, await exportsOf(mistake.text), usualOf(own)))!;
+        const crime = runToCompletion(shortestOwn(exercise, await exportsOf(mistake.text), usualOf(own)))!;
         expect(crime.judgement.kind, name).toBe('broken');
         const right = [
           { name: 'solution', text: readSolution(exercise, root) },

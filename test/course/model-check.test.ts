@@ -5,7 +5,7 @@ import { replay } from '../../src/systems/harness/replay.ts';
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import type { Move } from '../../src/sim/model-check/global-state.ts';
+import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
 import { startOrders, type OrdersResult } from '../../src/features/exercise/model-check.ts';
 import { exportsOf } from './own.ts';
@@ -73,7 +73,7 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
       for (const [nth, world] of orders.worlds({}, () => {}).entries())
         for (let walk = 1; walk <= 20; walk++) {
           const space = spaceIn(world);
-          const moves: Move[] = [];
+          const moves: ModelAction[] = [];
           let at = space.start;
           for (let draw = walk; moves.length < 15; draw = (draw * 31 + 7) % 1009) {
             const possible = space.moves(at);

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseScenario, printScenario, runScenario, tellRun } from '../../src/sim/index.ts';
+import { parseScenario, printScenario, runScenario, formatRun } from '../../src/sim/index.ts';
 import { loadSystem, readScenarios } from './scenarios.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -9,7 +9,7 @@ describe.each(readScenarios())('$path', (file) => {
     expect(existsSync(file.transcript), 'Run: npm run examples').toBe(true);
     const system = await loadSystem(file);
     expect(
-      tellRun(runScenario(system, parseScenario(file.text, system))),
+      formatRun(runScenario(system, parseScenario(file.text, system))),
       'If you intended this change, run npm run examples, and read the difference',
     ).toBe(readText(file.transcript));
   });

@@ -1,5 +1,5 @@
 import type { Trace } from '../../sim/index.ts';
-import { listed } from '../../lib/text/format-list.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import type { Run } from '../../features/cluster-lab/engine.ts';
 import { violationsIn, type JudgedInvariant } from '../../features/cluster-lab/invariant-monitor.ts';
 import { Button } from '../ui/Button.tsx';
@@ -54,7 +54,7 @@ export function Invariants({ judged, trace, goTo, run }: InvariantsProps) {
         {[...whys].map((why) => (
           <p key={why}>
             Couldn’t check{' '}
-            {listed(
+            {formatList(
               judged
                 .filter((each) => each.kind === 'unknown' && each.sentence === why)
                 .map(({ invariant }) => invariant),

@@ -3,7 +3,7 @@ import { frameAt } from '../../figures/cluster/frame.ts';
 import { momentAfter } from '../../figures/playhead.ts';
 import { storyOf } from '../../figures/timeline/view-model.ts';
 import type { Frames } from '../../figures/trace-index.ts';
-import { tellIntervention, type Intervention } from '../../sim/index.ts';
+import { describeIntervention, type Intervention } from '../../sim/index.ts';
 import type { Selection } from '../figures/inspector/Details.tsx';
 import type { LabController } from './useLab.ts';
 
@@ -27,7 +27,7 @@ export function useLabView(controller: LabController, frames: Frames, other: Fra
   );
   const act = useCallback(
     (what: readonly Intervention[]) => {
-      setDone(what.map(tellIntervention).join('; '));
+      setDone(what.map(describeIntervention).join('; '));
       carryOut(what);
     },
     [carryOut],

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react';
 import type { Condition, Message } from '../../puzzles/payment.ts';
 import { ownLine, ownLineWithPlug, paymentPuzzle } from '../../puzzles/payment-puzzle.ts';
-import type { Move } from '../../sim/model-check/global-state.ts';
+import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { LinkedPuzzle } from '../lessons/Puzzle/LinkedPuzzle.tsx';
 import { PuzzleView } from '../lessons/Puzzle/PuzzleView.tsx';
 import { Button } from '../ui/Button.tsx';
@@ -10,7 +10,7 @@ import { GoOnToLesson } from './GoOnToLesson.tsx';
 import { WriteTheLine } from './WriteTheLine.tsx';
 import styles from './FirstMinute.module.css';
 
-type Moves = readonly Move<Message>[];
+type Moves = readonly ModelAction<Message>[];
 
 type Part =
   | { readonly is: 'bank' }
@@ -89,7 +89,7 @@ function ShownPart({ part, setPart, ...page }: ShownPartProps) {
       );
     case 'watch':
       return (
-        <PuzzleView key="watch" puzzle={own!} heading="h1" replay={part.moves as readonly Move[]}>
+        <PuzzleView key="watch" puzzle={own!} heading="h1" replay={part.moves as readonly ModelAction[]}>
           {back}
         </PuzzleView>
       );

@@ -5,16 +5,16 @@ import { bounds } from '../../puzzles/payment-puzzle.ts';
 import { payments, paysAlways, paysOnce, type Condition, type Message } from '../../puzzles/payment.ts';
 import { count } from '../../puzzles/describe-moves.ts';
 import { run } from '../../grading/sandbox/lazy-client.ts';
-import type { Move } from '../../sim/model-check/global-state.ts';
-import { spaceOf } from '../../sim/model-check/state-space.ts';
-import { waysOf } from '../../sim/model-check/count-paths.ts';
+import type { ModelAction } from '../../sim/model-check/global-state.ts';
+import { createStateSpace } from '../../sim/model-check/state-space.ts';
+import { indexPaths } from '../../sim/model-check/count-paths.ts';
 import { Emphasised } from '../lessons/Puzzle/Emphasised.tsx';
 import { Squares } from '../lessons/Puzzle/Squares.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { GoOnToLesson } from './GoOnToLesson.tsx';
 import styles from './WriteTheLine.module.css';
 
-type Moves = readonly Move<Message>[];
+type Moves = readonly ModelAction<Message>[];
 
 interface WriteTheLineProps {
   readonly line: string;
@@ -37,7 +37,10 @@ export function WriteTheLine({ line, onLine, crime, onWatch, onPlug }: WriteTheL
   const mistakes = useRef(new Set<string>());
   const isDone = judged.game === undefined;
   const input = useRef<HTMLInputElement>(null);
-  const own = useMemo(() => [waysOf(spaceOf(payments(paysOnce, bounds))).numberOf(crime)], [crime]);
+  const own = useMemo(
+    () => [indexPaths(createStateSpace(payments(paysOnce, bounds))).numberOf(crime)],
+    [crime],
+  );
   const isRed = useIsLater();
   const green = useMemo(() => new Uint8Array(start.field.length), [start]);
 

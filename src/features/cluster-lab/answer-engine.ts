@@ -1,4 +1,4 @@
-import { printScenario, type Mark, type Recording, type Scenario, type Time } from '../../sim/index.ts';
+import { printScenario, type StepMark, type Recording, type Scenario, type Time } from '../../sim/index.ts';
 import { traceBounds } from '../../sim/trace/read.ts';
 import {
   endedWithoutRun,
@@ -113,9 +113,9 @@ function recordingOf({ marks, halted, ...told }: Told, until: Time): Recording |
   };
 }
 
-const isMarks = (value: unknown): value is readonly Mark[] =>
+const isMarks = (value: unknown): value is readonly StepMark[] =>
   Array.isArray(value) &&
   value.length > 0 &&
   value.every(
-    (mark: Partial<Mark> | null) => typeof mark?.at === 'number' && typeof mark.events === 'number',
+    (mark: Partial<StepMark> | null) => typeof mark?.at === 'number' && typeof mark.events === 'number',
   );

@@ -1,4 +1,4 @@
-import type { Recording, Scenario, Time, Watched } from '../../sim/index.ts';
+import type { Recording, Scenario, Time, IncrementalRun } from '../../sim/index.ts';
 import { createInvariantMonitor, type InvariantMonitor, type JudgedInvariant } from './invariant-monitor.ts';
 
 /** A run as far as a page has received it. */
@@ -44,9 +44,13 @@ const news = 200;
  * Runs scenarios in the page, in short turns. @param start throws an error with a sentence if the scenario cannot be
  * run
  */
-export function createEngine(start: (scenario: Scenario) => Watched, tell: Tell, turns: Turns): Engine {
+export function createEngine(
+  start: (scenario: Scenario) => IncrementalRun,
+  tell: Tell,
+  turns: Turns,
+): Engine {
   let current:
-    | { readonly scenario: Scenario; readonly watched: Watched; readonly monitor: InvariantMonitor }
+    | { readonly scenario: Scenario; readonly watched: IncrementalRun; readonly monitor: InvariantMonitor }
     | undefined;
   let wanted: Time = 0;
   let told = 0;

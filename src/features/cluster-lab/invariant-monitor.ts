@@ -1,5 +1,5 @@
 import { createChecker, lookAt, oneMachine } from '../../systems/raft/index.ts';
-import { kept, type Judgement, type Trace } from '../../sim/index.ts';
+import { kept, type CheckResult, type Trace } from '../../sim/index.ts';
 
 /** An invariant that a run broke. */
 export interface Violation {
@@ -10,7 +10,7 @@ export interface Violation {
 }
 
 /** An invariant, and whether the run kept it so far. */
-export type JudgedInvariant = Judgement<Violation> & { readonly invariant: string };
+export type JudgedInvariant = CheckResult<Violation> & { readonly invariant: string };
 
 /** The clients’ answers are those of a single machine. */
 export const linearizability = 'Linearizability';

@@ -1,11 +1,11 @@
 import { momentAfter, type Moment } from '../../figures/playhead.ts';
 import type { Intervention, Recording, TraceEvent } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isBetweenSteps } from '../../sim/trace/steps.ts';
 
 /** How many steps the world had taken by a moment. A manual action at that moment comes after the last of them. */
 export const happenedBy = ({ marks }: Recording, { event, time }: Moment): number =>
-  Math.max(0, countWhere(marks, (mark) => mark.events <= event && mark.at <= time) - 1);
+  Math.max(0, partitionPoint(marks, (mark) => mark.events <= event && mark.at <= time) - 1);
 
 /**
  * The moment itself, or the end of the step that contains it, because a world cannot be changed in the middle of a

@@ -1,6 +1,6 @@
 import type { Moment } from '../../figures/playhead.ts';
 import type { Intervention, Recording, Scenario, Script, ScriptLine } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { happenedBy } from './moment.ts';
 
 /** A scenario, its recording, and the moment of a manual action. */
@@ -44,7 +44,7 @@ function divide(script: Script, recording: Recording, moment: Moment, here: bool
   const happened = happenedBy(recording, moment);
   const goesOn = moment.event > marks[happened]!.events;
   // At any given time, the lines of the script run before everything else.
-  let atOnce = happened + 1 - countWhere(marks, ({ at }) => at < moment.time);
+  let atOnce = happened + 1 - partitionPoint(marks, ({ at }) => at < moment.time);
   const isPast = ({ at, event }: ScriptLine): boolean => {
     if (event !== undefined)
       return event < happened || (event === happened && at <= moment.time && (here || goesOn));

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { AnswerRun, ShortestRun } from '../../systems/harness/index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
-import type { Judgement, Trace } from '../../sim/index.ts';
+import type { CheckResult, Trace } from '../../sim/index.ts';
 import {
   endedWithoutRun,
   importAnswers,
@@ -100,7 +100,7 @@ export function startAnswer(
   });
 }
 
-const lost: Judgement<never> = {
+const lost: CheckResult<never> = {
   kind: 'unknown',
   sentence: 'Your code modified the recording of the run, so the page can’t display it.',
 };

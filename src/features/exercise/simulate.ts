@@ -1,7 +1,7 @@
 import { run as runProgram } from '../../grading/sandbox/client.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { Again, AnswerRun } from '../../systems/harness/index.ts';
-import { kept, type Judgement } from '../../sim/check-result.ts';
+import { kept, type CheckResult } from '../../sim/check-result.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { collectAnswers, type Answers, type WrongPlace } from './answers.ts';
 import { startOrders, type OrdersResult } from './model-check.ts';
@@ -25,7 +25,7 @@ export interface Act {
 }
 
 export interface Ran extends Pick<AnswerRun, 'trace' | 'lent'> {
-  readonly judgement: Judgement;
+  readonly judgement: CheckResult;
   readonly again?: Again;
   /** The same run with the reference, if this one breaks a promise. */
   readonly should?: Trace;

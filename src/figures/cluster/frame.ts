@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { Asked, ClusterState, Cut, Flight, NodeState, Timer } from '../cluster-state.ts';
 import type { Moment } from '../playhead.ts';
 import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../raft-state.ts';
@@ -58,8 +58,8 @@ export function frameOf(frames: Frames, state: ClusterState, { event, time }: Mo
 
 /** A lost message remains visible for as long as a message usually travels. */
 function lostLately({ index: { lost } }: Frames, event: number, since: Time): readonly Flight[] {
-  const to = countWhere(lost, ({ end }) => end!.event < event);
-  const from = countWhere(lost, ({ end }) => end!.at <= since);
+  const to = partitionPoint(lost, ({ end }) => end!.event < event);
+  const from = partitionPoint(lost, ({ end }) => end!.at <= since);
   return lost.slice(from, to);
 }
 

@@ -1,5 +1,5 @@
 import type { OneMessage, Time } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { Flight } from '../cluster-state.ts';
 import type { Architecture, Arrow, Box, Content, Group, Label, Layout, Route, Section } from './diagram.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -133,7 +133,11 @@ function transfersOf(box: Box, { frames, count, time, cluster }: Snapshot): Mess
   };
   const { events } = frames.trace;
   const isSyncing = box.kind === 'store' && cluster.nodes.get(node)?.isSyncing;
-  for (let index = isSyncing ? 0 : countWhere(events, ({ at }) => at < time - hop); index < count; index++) {
+  for (
+    let index = isSyncing ? 0 : partitionPoint(events, ({ at }) => at < time - hop);
+    index < count;
+    index++
+  ) {
     const event = events[index]!;
     if (!('node' in event) || event.node !== node) continue;
     if (event.kind === 'write') add(index, box.write?.(event.value as never, event.key), node, id, event.at);

@@ -1,4 +1,4 @@
-import { inShort } from '../../sim/trace/node-summary.ts';
+import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
 import { wordsOf } from '../../systems/raft/server-view.ts';
@@ -32,7 +32,12 @@ export function showServer(state: unknown): Content {
         label: 'Log on disk',
         cells: log.entries.map((entry, offset) => {
           const index = log.after.index + offset + 1;
-          return { index, term: entry.term, text: inShort(wordsOf(entry)), isPending: index > commitIndex };
+          return {
+            index,
+            term: entry.term,
+            text: abbreviateCommand(wordsOf(entry)),
+            isPending: index > commitIndex,
+          };
         }),
       },
     ],
@@ -42,7 +47,7 @@ export function showServer(state: unknown): Content {
 const range = (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`);
 
 export function raftLabel(message: Message<KeyValues, KeyValueCommand> | Reply | KeyValueCommand): Label {
-  if (typeof message === 'string') return { kind: 'command', text: inShort(message) };
+  if (typeof message === 'string') return { kind: 'command', text: abbreviateCommand(message) };
   switch (message.kind) {
     case 'AppendEntries': {
       const { prevLogIndex: last, entries } = message;
@@ -127,7 +132,7 @@ function* changesOf(old: ServerFrame, now: RunningServer): Generator<string> {
     else if (isRetry)
       yield `append(s) the client’s retry as ${added}. It has the same request ID, so the command is applied only once.`;
     else if (last.kind === 'no-op') yield `append(s) an empty entry (no-op) for the new term.`;
-    else yield `append(s) \`${inShort(wordsOf(last))}\` as ${added}.`;
+    else yield `append(s) \`${abbreviateCommand(wordsOf(last))}\` as ${added}.`;
   }
   if (commitIndex > old.commitIndex)
     yield role === 'leader'

@@ -1,5 +1,5 @@
 import type { Disk, NodeId, Time, TraceEvent } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { ClusterState } from '../cluster-state.ts';
 import { stateAfter, type Frames } from '../trace-index.ts';
 
@@ -29,14 +29,14 @@ export interface ClientState<Command = unknown, Reply = unknown> {
 export function snapshotAt(
   frames: Frames,
   time: Time,
-  count = countWhere(frames.trace.events, ({ at }) => at <= time),
+  count = partitionPoint(frames.trace.events, ({ at }) => at <= time),
 ): Snapshot {
   const cluster = stateAfter(frames, count);
   const eventsOf = (node: NodeId) => {
     const { events, indexes } = historyOf(frames, node);
     return events.slice(
       0,
-      countWhere(indexes, (index) => index < count),
+      partitionPoint(indexes, (index) => index < count),
     );
   };
   return {

@@ -1,5 +1,5 @@
 import type { Time, Trace, TraceEvent } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { framesOf, type Frames } from '../trace-index.ts';
 import { architectureOf, type Case, type Diagram, type Outcome, type Prediction } from './diagram.ts';
 import { list, nameIn, nounOf } from './describe.ts';
@@ -122,7 +122,7 @@ function generatedSteps(
   }
 
   for (const time of [...times].sort((a, b) => a - b)) {
-    let count = countWhere(events, ({ at }) => at < time);
+    let count = partitionPoint(events, ({ at }) => at < time);
     while (faults[taken]?.at === time) {
       const fault = faults[taken++]!;
       count = countAfter(frames, count, fault);

@@ -1,5 +1,5 @@
 import type { Time } from '../../sim/index.ts';
-import { listed } from '../../lib/text/format-list.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 
 /** What a few actors hold over time. It can be drawn, printed and read aloud. */
 export interface Lanes {
@@ -144,7 +144,7 @@ export function tellLane(lane: Lane, timeOf: (at: Time) => string, now = Infinit
     const words = holds.flatMap((band) =>
       band.from <= at && at < band.to ? [band.isSafeNow ? `${band.words} ✓` : band.words] : [],
     );
-    return `${listed([...new Set(words)])} from ${timeOf(at)}`;
+    return `${formatList([...new Set(words)])} from ${timeOf(at)}`;
   });
   const said = says.flatMap(({ at, words }) => (words && at <= now ? [`${words} from ${timeOf(at)}`] : []));
   const cut = cuts.map(

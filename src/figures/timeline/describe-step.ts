@@ -1,5 +1,5 @@
 import type { NodeId, TraceEvent } from '../../sim/index.ts';
-import { inShort } from '../../sim/trace/node-summary.ts';
+import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import { sentenceOf } from '../describe-event.ts';
 import { serverOf, type ServerFrame } from '../raft-state.ts';
 import { stateAfter } from '../trace-index.ts';
@@ -104,14 +104,14 @@ function tellLog(
 function entryIn(log: ServerFrame['log'], index: number): string {
   const entry = log.entries[index - 1 - log.after.index];
   if (entry === undefined) return `entry ${index}`;
-  return entry.kind === 'no-op' ? `the no-op entry of term ${entry.term}` : `“${inShort(entry)}”`;
+  return entry.kind === 'no-op' ? `the no-op entry of term ${entry.term}` : `“${abbreviateCommand(entry)}”`;
 }
 
 /** For any system: what arrived, and what the node holds since. */
 function tellMessage({ frames, messages, requests }: Story, nth: number): string | undefined {
   const { start, end } = frames.steps[nth]!;
   const input = frames.trace.events[start]!;
-  if (input.kind === 'invoke') return `${input.node} requests “${inShort(input.command)}”.`;
+  if (input.kind === 'invoke') return `${input.node} requests “${abbreviateCommand(input.command)}”.`;
   const flight = frames.index.flights.find(({ end }) => end?.event === start);
   if (!flight) return undefined;
   const { from, to, end: arrival } = flight;

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
-import type { Head } from '../../sim/trace/node-summary.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
+import type { NodeSummary } from '../../sim/trace/node-summary.ts';
 import { lostWay } from '../cluster-state.ts';
 import type { Request, Spell, Turn } from './node-activity.ts';
 import { widthOf, wrap } from './text-metrics.ts';
@@ -162,7 +162,7 @@ export function partOf(drawing: Drawing, from: number, until: number): Drawing {
 const disk = 'writes to disk';
 
 const sceneOf = ({ scenes }: Plan, beat: number): PlacedScene | undefined =>
-  scenes[countWhere(scenes, ({ from }) => from <= beat) - 1];
+  scenes[partitionPoint(scenes, ({ from }) => from <= beat) - 1];
 
 /** How a run goes on: on the open scene in full, on the others in short. */
 function putTitles({ scenes, open, isDown, breadth }: Plan, room: Room): void {
@@ -210,7 +210,7 @@ const barOf = ({ from, to }: Line, isDown: boolean): Box =>
     ? { x: from.x - 8, y: from.y, width: 16, height: to.y - from.y }
     : { x: from.x, y: from.y - 9, width: to.x - from.x, height: 18 };
 
-function putRole(room: Room, { says, role, term }: Head, { x, y, width }: Box): void {
+function putRole(room: Room, { says, role, term }: NodeSummary, { x, y, width }: Box): void {
   const wanted = widthOf(says!) + 8;
   const kind = role === 'leads' ? role : 'is';
   if (width > wanted)
@@ -273,7 +273,7 @@ function notesOf(story: Story, plan: Plan, placeOf: (step: number) => number, ro
     const lane = lanes.get(node);
     if (!lane) return [];
     const start = placeOf(step);
-    const scene = scenes[countWhere(scenes, (each) => each.start <= start) - 1];
+    const scene = scenes[partitionPoint(scenes, (each) => each.start <= start) - 1];
     if (scene && scene.size < narrowest) return [];
     let offset = 3;
     return cells.flatMap(({ words, hue }): Tick[] => {

@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isOver, momentAt, type Moment } from '../playhead.ts';
 import { wrap } from './text-metrics.ts';
 import { lengthOf, wayBetween, type Scene } from './segments.ts';
@@ -192,7 +192,7 @@ function gapsOf({ scenes, beats, frames }: Story): readonly Omit<Fold, 'start' |
   const edges = [0, ...scenes.flatMap(({ from, to }) => [beats[from]!.at, beats[to]!.at]), until];
   return Array.from({ length: scenes.length + 1 }, (_, nth) => {
     const [from, to] = [edges[2 * nth]!, edges[2 * nth + 1]!];
-    const heard = countWhere(arrivals, (at) => at < to) - countWhere(arrivals, (at) => at <= from);
+    const heard = partitionPoint(arrivals, (at) => at < to) - partitionPoint(arrivals, (at) => at <= from);
     return { ms: Math.max(0, to - from), isSilent: to - from > 40 && heard < 2 };
   });
 }
@@ -238,7 +238,7 @@ export function along(
   { beats, frames }: Story,
   { event, time }: Moment,
 ): number {
-  const passed = countWhere(beats, ({ at, start }) => at < time || (at === time && start < event)) - 1;
+  const passed = partitionPoint(beats, ({ at, start }) => at < time || (at === time && start < event)) - 1;
   const [from, to] = [
     beats[passed]?.at ?? 0,
     beats[passed + 1]?.at ?? Math.max(frames.until, (beats[passed]?.at ?? 0) + 1),
@@ -253,7 +253,7 @@ export function momentThere(
   { beats, frames }: Story,
   there: number,
 ): Moment {
-  const passed = countWhere(places, (place) => place <= there) - 1;
+  const passed = partitionPoint(places, (place) => place <= there) - 1;
   const [from, to] = [
     beats[passed]?.at ?? 0,
     beats[passed + 1]?.at ?? Math.max(frames.until, beats[passed]?.at ?? 0),
@@ -280,7 +280,7 @@ export function createPlayer(speed: number) {
     const [from, to] = edges(plan);
     const place =
       (now === shown ? from + share * (to - from) : along(plan, story, now)) + (speed * ms) / 1_000;
-    beat = countWhere(plan.beats, (at) => at <= place) - 1;
+    beat = partitionPoint(plan.beats, (at) => at <= place) - 1;
     const [start, end] = edges(plan);
     share = end <= start ? 1 : (place - start) / (end - start);
     return (shown = momentThere(plan, story, place));
@@ -289,7 +289,7 @@ export function createPlayer(speed: number) {
 
 /** The scene of a moment: the one that lasts, or the last one before. */
 export const sceneAt = ({ scenes, beats }: Story, { event }: Moment): number =>
-  Math.max(0, countWhere(scenes, ({ from }) => beats[from]!.start < event) - 1);
+  Math.max(0, partitionPoint(scenes, ({ from }) => beats[from]!.start < event) - 1);
 
 /** The scene with which a picture opens: at the end of a run, the last one in which something came about. */
 export function firstScene(story: Story, opening: Moment): number {

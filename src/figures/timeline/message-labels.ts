@@ -1,4 +1,4 @@
-import { inShort } from '../../sim/trace/node-summary.ts';
+import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import type { Flight } from '../cluster-state.ts';
 import { inFewWords } from '../message-summary.ts';
 
@@ -35,7 +35,8 @@ export function saidBy({ message, role }: Pick<Flight, 'message' | 'role'>): Sai
 }
 
 function readSaid(message: unknown, role: Flight['role']): Said {
-  if (role === 'request') return { words: inShort(message), tone: 'asks', hue: inShort(message) };
+  if (role === 'request')
+    return { words: abbreviateCommand(message), tone: 'asks', hue: abbreviateCommand(message) };
   const fields = (typeof message === 'object' && message !== null ? message : {}) as Fields;
   if (role === 'reply') return answered(message, fields);
   try {
@@ -119,7 +120,7 @@ function aeronSaid(fields: Fields): Said | undefined {
       return { words: 'committed', tone: 'tells', hue };
     case 'Log': {
       const says = (entries as Fields[]).flatMap(({ payload }) =>
-        payload ? [inShort((payload as Fields)['says'])] : [],
+        payload ? [abbreviateCommand((payload as Fields)['says'])] : [],
       );
       return { words: `append ${says[0] ?? 'entry'}`, type: 'entries', tone: 'tells', hue };
     }
@@ -129,7 +130,7 @@ function aeronSaid(fields: Fields): Said | undefined {
 }
 
 function storing(entries: readonly Fields[], term: unknown): Omit<Said, 'tone'> {
-  const commands = entries.filter(({ kind }) => kind !== 'no-op').map((entry) => inShort(entry));
+  const commands = entries.filter(({ kind }) => kind !== 'no-op').map((entry) => abbreviateCommand(entry));
   const last = entries.at(-1)?.['term'] ?? term;
   const words =
     commands.length > 0

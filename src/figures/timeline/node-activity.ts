@@ -1,5 +1,5 @@
 import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
-import { inShort, type Cell } from '../../sim/trace/node-summary.ts';
+import { abbreviateCommand, type Cell } from '../../sim/trace/node-summary.ts';
 import { momentAfter, type Moment } from '../playhead.ts';
 import { stepOf, type Frames } from '../trace-index.ts';
 import { headOf, type Read } from './node-summaries.ts';
@@ -151,7 +151,7 @@ export function livesOf(frames: Frames): Lives {
       requests.push({
         client: node,
         request: event.request,
-        words: inShort(event.command),
+        words: abbreviateCommand(event.command),
         step,
         answered: Infinity,
         end: 'done',

@@ -1,17 +1,17 @@
 import { aeronHead } from '../../systems/aeron/head.ts';
 import { orderingHead } from '../../systems/ordering/head.ts';
 import { shopHead } from '../../systems/shop/head.ts';
-import { inShort, type Cell, type Head } from '../../sim/trace/node-summary.ts';
+import { abbreviateCommand, type Cell, type NodeSummary } from '../../sim/trace/node-summary.ts';
 import type { Entry } from '../../systems/raft/types.ts';
 import { nodeRole, serverOf, type ServerFrame } from '../raft-state.ts';
 
 /** A head, and the same as a text: two equal digests show the reader the same. */
-export interface Read extends Head {
+export interface Read extends NodeSummary {
   readonly digest: string;
 }
 
 /** Each reads the states of one system, and returns undefined for others. */
-const readers: readonly ((state: object) => Head | undefined)[] = [
+const readers: readonly ((state: object) => NodeSummary | undefined)[] = [
   raftHead,
   aeronHead,
   orderingHead,
@@ -32,7 +32,7 @@ export function headOf(state: unknown): Read {
   return head;
 }
 
-function readHead(state: object): Head {
+function readHead(state: object): NodeSummary {
   for (const reader of readers) {
     try {
       const head = reader(state);
@@ -45,7 +45,7 @@ function readHead(state: object): Head {
 }
 
 /** Whether an entry is committed shows in its cell, but nobody needs to see the message that says so. */
-const withDigest = (head: Head): Read => {
+const withDigest = (head: NodeSummary): Read => {
   const held = head.rows.map(({ cells }) => cells.map(({ words, hue }) => [words, hue]));
   return { ...head, digest: JSON.stringify([head.role, head.says, head.votes, held, head.knows]) };
 };
@@ -53,7 +53,7 @@ const withDigest = (head: Head): Read => {
 let states = 0;
 
 /** A state that no system has described: what is short in it is shown, and every change counts. */
-function plainHead(state: unknown): Head {
+function plainHead(state: unknown): NodeSummary {
   const parts = typeof state === 'object' && state !== null ? shortParts(state, 2) : [String(state)];
   const cells: Cell[] = [];
   // A state can be large, and only its first parts have room.
@@ -71,13 +71,13 @@ function* shortParts(state: object, deep: number): Generator<string> {
 }
 
 /** Of a server of a real engine, a lab knows only whether it leads. */
-function engineHead(state: object): Head | undefined {
+function engineHead(state: object): NodeSummary | undefined {
   const role = Object.keys(state).length === 1 ? nodeRole(state) : null;
   if (role === null) return undefined;
   return role === 'leader' ? { role: 'leads', says: 'leader', rows: [] } : { role: 'follows', rows: [] };
 }
 
-function raftHead(state: object): Head | undefined {
+function raftHead(state: object): NodeSummary | undefined {
   const server = serverOf(state);
   if (!server) return undefined;
   const { role, currentTerm: term, leader, log, commitIndex, votes, votedFor, matchIndex } = server;
@@ -99,7 +99,7 @@ function raftHead(state: object): Head | undefined {
   };
 }
 
-const said = ({ role, currentTerm }: ServerFrame): Pick<Head, 'says'> => {
+const said = ({ role, currentTerm }: ServerFrame): Pick<NodeSummary, 'says'> => {
   if (role === 'leader') return { says: `leader, term ${currentTerm}` };
   if (role === 'candidate') return { says: 'candidate' };
   return role === 'pre-candidate' ? { says: 'pre-candidate' } : {};
@@ -108,5 +108,5 @@ const said = ({ role, currentTerm }: ServerFrame): Pick<Head, 'says'> => {
 function wordsOf(entry: Entry<unknown>): string {
   // The first entry of a leader holds no command. It says that the term has begun.
   if (entry.kind === 'no-op') return `term ${entry.term}`;
-  return entry.kind === 'configuration' ? entry.members.join(' ') : inShort(entry.command ?? entry);
+  return entry.kind === 'configuration' ? entry.members.join(' ') : abbreviateCommand(entry.command ?? entry);
 }

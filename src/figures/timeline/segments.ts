@@ -1,6 +1,6 @@
 import type { Time } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
-import { listed } from '../../lib/text/format-list.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import { beatOf, type Beat, type Caption } from './time-points.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
@@ -86,7 +86,7 @@ function partsOf(
 ): readonly Omit<Story, 'scenes'>[] {
   const { beats, frames } = story;
   const sceneAt = (step: number) =>
-    countWhere(spans, ([from]) => beats[from]!.start <= (frames.steps[step]?.start ?? Infinity)) - 1;
+    partitionPoint(spans, ([from]) => beats[from]!.start <= (frames.steps[step]?.start ?? Infinity)) - 1;
   const divide = <Item>(items: readonly Item[], ...scenesOf: readonly ((item: Item) => number)[]) => {
     const parts = spans.map((): Item[] => []);
     for (const item of items)
@@ -100,7 +100,10 @@ function partsOf(
     ({ step }) => sceneAt(step),
     ({ answered }) => sceneAt(answered),
   );
-  const messages = divide(story.messages, ({ from }) => countWhere(spans, ([first]) => first <= from) - 1);
+  const messages = divide(
+    story.messages,
+    ({ from }) => partitionPoint(spans, ([first]) => first <= from) - 1,
+  );
   return spans.map((_, nth) => ({
     ...story,
     turns: turns[nth]!,
@@ -206,7 +209,7 @@ function inOneLine(happened: readonly Happening[]): string {
   const told = new Map<string, Set<string>>();
   for (const { who, does } of happened) told.set(does, (told.get(does) ?? new Set()).add(who));
   return [...told]
-    .map(([does, all]) => `${listed([...all])} ${all.size > 1 ? plural(does) : does}`.trim())
+    .map(([does, all]) => `${formatList([...all])} ${all.size > 1 ? plural(does) : does}`.trim())
     .join(', ');
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { momentAt } from '../playhead.ts';
 import type { Frames, Step } from '../trace-index.ts';
 
@@ -45,4 +45,4 @@ export function withOthers(beats: readonly Beat[], others: readonly Beat[], fram
 
 /** The beat of a step, or the last one before it. */
 export const beatOf = (beats: readonly Beat[], { at, start }: Pick<Step, 'at' | 'start'>): number =>
-  Math.max(0, countWhere(beats, (beat) => beat.at < at || (beat.at === at && beat.start <= start)) - 1);
+  Math.max(0, partitionPoint(beats, (beat) => beat.at < at || (beat.at === at && beat.start <= start)) - 1);

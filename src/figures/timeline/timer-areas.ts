@@ -1,5 +1,5 @@
 import type { NodeId, Time } from '../../sim/index.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { Sand } from './node-activity.ts';
 import { along, type Plan } from './layout.ts';
 import type { Point } from './label-placement.ts';
@@ -57,7 +57,7 @@ export function hillsOf(story: Story, plan: Plan): readonly Hill[] {
 function levelsOf({ from, until, due }: Sand, story: Story, plan: Plan): Level[] {
   const [start, end] = [along(plan, story, from), along(plan, story, until)];
   const levels: Level[] = [{ at: start, left: due - from.time }];
-  for (let beat = countWhere(plan.beats, (at) => at <= start); plan.beats[beat]! < end; beat++)
+  for (let beat = partitionPoint(plan.beats, (at) => at <= start); plan.beats[beat]! < end; beat++)
     levels.push({ at: plan.beats[beat]!, left: due - story.beats[beat]!.at });
   // A server that is frozen does nothing when its sand has run out.
   if (due < until.time) levels.push({ at: along(plan, story, { ...until, time: due }), left: 0 });

@@ -1,6 +1,6 @@
 import { getLineInfo, parse, type Program } from 'acorn';
 import { transform } from 'sucrase';
-import { isOfRecursion } from '../../lib/text/normalize-js-errors.ts';
+import { isStackOverflow } from '../../lib/text/normalize-js-errors.ts';
 import { codeFrame } from './code-frame.ts';
 import { applyEdits, lineCounter, type Edit } from './edits.ts';
 import { elsewhere } from './loop-guard.ts';
@@ -66,7 +66,7 @@ export function compile(source: string, path: string, options: CompileOptions = 
 
 /** Parsers and walkers recurse for each part of an expression, and may run out of stack. */
 export function asCompileError(error: unknown, source: string, path: string): CompileError {
-  if (!isOfRecursion((error as Error).message)) {
+  if (!isStackOverflow((error as Error).message)) {
     if (error instanceof CompileError) return error;
     throw error;
   }

@@ -1,4 +1,4 @@
-import { inOneWording } from '../../lib/text/normalize-js-errors.ts';
+import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import { aboutCharacter, findStrange } from './characters.ts';
 import type { Guard } from './loop-guard.ts';
 import { newer } from './restrict-globals.ts';
@@ -46,7 +46,7 @@ function isPlain(error: Error, above: readonly Error[] = []): boolean {
     withPaths(stack!) === stack &&
     !(error instanceof AggregateError || 'toJSON' in error || above.includes(error)) &&
     name !== 'InternalError' &&
-    inOneWording(message) === message &&
+    normalizeErrorMessage(message) === message &&
     unclear(error) === undefined &&
     (cause === undefined || (cause instanceof Error && isPlain(cause, [...above, error])))
   );
@@ -57,7 +57,7 @@ function copyOf(error: Error, above: Set<unknown>): Error {
   const { message, stack, cause } = error;
   // Firefox says so when it has run out of stack.
   const name = error.name === 'InternalError' ? 'RangeError' : error.name;
-  const text = typeof message === 'string' ? inOneWording(message) : showBriefly(message);
+  const text = typeof message === 'string' ? normalizeErrorMessage(message) : showBriefly(message);
   const why = unclear({ name, message: text });
   const copy = new Error(why === undefined ? text : `${text}. ${why}`);
   if (cause instanceof Error && !above.has(cause)) copy.cause = copyOf(cause, above);

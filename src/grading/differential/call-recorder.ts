@@ -1,4 +1,4 @@
-import { inOneWording } from '../../lib/text/normalize-js-errors.ts';
+import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import type { Guard } from '../compiler/loop-guard.ts';
 import { showBriefly } from '../compiler/print.ts';
 import { asError } from '../compiler/to-error.ts';
@@ -243,7 +243,7 @@ function blameOf(
       isSpoilt(at) ? { ...argument, after: copy((received as { gave: unknown }).gave) } : argument,
     ),
     ...('threw' in outcome
-      ? { threw: inOneWording(showBriefly(outcome.threw)) }
+      ? { threw: normalizeErrorMessage(showBriefly(outcome.threw)) }
       : outcome.gave !== undefined && { result: copy(outcome.gave) }),
   };
   const shared = { call, ...(line !== undefined && { line }) };

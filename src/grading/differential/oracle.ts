@@ -1,4 +1,4 @@
-import { isOfFrozen } from '../../lib/text/normalize-js-errors.ts';
+import { isFrozenError } from '../../lib/text/normalize-js-errors.ts';
 import { copyOf, freezeAll, isSameData, natureOf } from '../verdict/data.ts';
 
 /** What a module exports: functions, values, and objects with functions. */
@@ -128,7 +128,7 @@ export function besideRight({ reference, variants, seen, mayAskAgain }: Right, i
       const spoilt = spoiltBy(ask, given);
       if (spoilt) return { outcome, wrong: { name, given, ...spoilt } };
       // Only what has been an argument is frozen.
-      const earlier = isOfFrozen(outcome.threw.message)
+      const earlier = isFrozenError(outcome.threw.message)
         ? past.findLast((call) => call.name === name && 'gave' in call.outcome)
         : undefined;
       if (earlier) return { outcome, wrong: { name, given, outcome, received: outcome, expected, earlier } };

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { readTrace } from '../../sim/trace/read.ts';
-import { createScale } from '../../lib/data/estimate-size.ts';
+import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
 import type { Plain } from '../verdict/serialize-value.ts';
 import type { Failure } from '../verdict/verdict.ts';
 import { truncate } from './limit-output.ts';
@@ -18,7 +18,7 @@ export const listOf = <Item extends v.GenericSchema>(item: Item, most = 2_000) =
   );
 
 /** An argument or a result, as `createCopier` copies it. */
-const plain = v.custom<Plain>((value) => createScale(1_000)(value) < Infinity);
+const plain = v.custom<Plain>((value) => createSizeEstimator(1_000)(value) < Infinity);
 
 const call = v.object({
   name: text,

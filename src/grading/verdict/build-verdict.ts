@@ -1,4 +1,4 @@
-import { inOneWording } from '../../lib/text/normalize-js-errors.ts';
+import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import { differenceInWords, matcherInWords } from './messages.ts';
 import { answerLine } from './answer-file.ts';
 import { lineOfAnswer } from './line-of-answer.ts';
@@ -146,7 +146,7 @@ const noError: RawError = { name: 'Error', message: 'The test failed without an 
 function clean(error: RawError, compared?: Comparison): { name: string; message: string } {
   const { name } = error;
   if (name === 'AssertionError' && compared) return { name, message: comparisonInWords(compared) };
-  const message = inOneWording(withoutColour(error.message));
+  const message = normalizeErrorMessage(withoutColour(error.message));
   const absentName = /^(\w+) is not defined$/.exec(message)?.[1];
   const why = whyMissing(absentName);
   if (why !== undefined) return { name, message: `${absentName} is not defined. ${why}` };

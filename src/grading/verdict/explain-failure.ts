@@ -1,4 +1,4 @@
-import { listed } from '../../lib/text/format-list.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import { isAlike, isIndex, partsOfCall, spoiltBy, wrongIn, type CallParts, type Wrong } from './call.ts';
 import {
   isList,
@@ -84,7 +84,7 @@ function callInWords(call: Call): string {
   const short = before && inFewWords(before.value) !== undefined ? argumentInWords(before) : [];
   const told = [...short, ...asked.flatMap((argument) => argumentInWords(argument, call.given))];
   if (told.length === 0 && before) told.push(...argumentInWords(before));
-  return `\`${call.name}\` was called${told.length === 0 ? '' : ` with ${listed(told)}`}.`;
+  return `\`${call.name}\` was called${told.length === 0 ? '' : ` with ${formatList(told)}`}.`;
 }
 
 /** Omits values that only the program can read. @param all the arguments of the call */

@@ -1,5 +1,5 @@
 import type { Program } from 'acorn';
-import { listed } from '../../lib/text/format-list.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import { nearest } from '../../lib/text/did-you-mean.ts';
 import { asCompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import { courseModules } from '../compiler/course-modules.ts';
@@ -81,7 +81,7 @@ export function precheck(
   if (missing.length === 0) return undefined;
   const others = [...exported].filter((name) => !wanted.includes(name));
   return fail(
-    `This file does not export ${listed(missing.map((name) => `\`${name}\``))}, which the tests import. ` +
+    `This file does not export ${formatList(missing.map((name) => `\`${name}\``))}, which the tests import. ` +
       whatToExport(missing, others),
   );
 }
@@ -89,7 +89,7 @@ export function precheck(
 function whatToExport(missing: readonly string[], others: readonly string[]): string {
   const renamed = missing.map((name) => [nearest(name, others), name] as const);
   if (renamed.every(([other]) => other !== undefined))
-    return `Rename ${listed(renamed.map(([other, name]) => `\`${other}\` to \`${name}\``))}.`;
+    return `Rename ${formatList(renamed.map(([other, name]) => `\`${other}\` to \`${name}\``))}.`;
   return `Add \`export\` to ${missing.length === 1 ? 'its declaration' : 'their declarations'}. If your starter code didn’t have it, the exercise has changed: Reset gives you the new starter code and keeps your solution in the history.`;
 }
 
@@ -103,10 +103,10 @@ const brokenPart = (part: ExerciseId, { line, message }: Failure): string =>
 function refusedImport(from: string, allowed: readonly string[]): string {
   if (from === 'vitest') return `This file imports '${from}', which is only available to the tests.`;
   if ((courseModules as readonly string[]).includes(from))
-    return `This file imports '${from}', which is only available in live examples. This exercise can import ${listed(allowed)}.`;
+    return `This file imports '${from}', which is only available in live examples. This exercise can import ${formatList(allowed)}.`;
   if (/^(node:.+|fs|path|os|crypto|util|events|assert|http)$/.test(from))
-    return `This file imports '${from}', a Node module. Solutions also run in the browser, so this one can only import ${listed(allowed)}.`;
-  return `This file imports '${from}', which does not exist. An exercise is a single file, and this one can import ${listed(allowed)}.`;
+    return `This file imports '${from}', a Node module. Solutions also run in the browser, so this one can only import ${formatList(allowed)}.`;
+  return `This file imports '${from}', which does not exist. An exercise is a single file, and this one can import ${formatList(allowed)}.`;
 }
 
 export function* imports(program: Program): Iterable<{ from: string; offset: number }> {

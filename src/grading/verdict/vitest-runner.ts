@@ -1,7 +1,7 @@
 import { TestRunner } from 'vitest';
 import type { File, Task, Test } from '@vitest/runner';
 import { getNames, getTests } from '@vitest/runner/utils';
-import { framesOf } from '../../lib/text/normalize-js-errors.ts';
+import { stackFrames } from '../../lib/text/normalize-js-errors.ts';
 import type { Guard } from '../compiler/loop-guard.ts';
 import { cut, showBriefly } from '../compiler/print.ts';
 import { asError, asUncaught } from '../compiler/to-error.ts';
@@ -267,7 +267,7 @@ function rawError(error: SerializedError): RawError {
   return {
     name: cut(text(error.name) ?? 'Error', longest),
     message: cutMessage(text(error.message) ?? showBriefly(error)),
-    stack: cut(framesOf(text(error.stack) ?? ''), longest),
+    stack: cut(stackFrames(text(error.stack) ?? ''), longest),
   };
 }
 

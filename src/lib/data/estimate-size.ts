@@ -7,7 +7,7 @@ import { deepest, isObjectPrototype } from '../../sim/world/validate-data.ts';
  * @param most how many values it reads. For more, the result is Infinity
  * @returns a function that returns NaN for what is not plain, or has too many levels
  */
-export function createScale(most: number): (value: unknown) => number {
+export function createSizeEstimator(most: number): (value: unknown) => number {
   const weights = new Map<object, number>();
   let read = 0;
   return function weigh(value: unknown, depth = 0): number {

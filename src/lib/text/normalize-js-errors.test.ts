@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { framesOf, inOneWording, isOfFrozen, isOfRecursion } from './normalize-js-errors.ts';
+import { stackFrames, normalizeErrorMessage, isFrozenError, isStackOverflow } from './normalize-js-errors.ts';
 
 it.each([
   // V8, SpiderMonkey, JavaScriptCore
@@ -26,9 +26,9 @@ it.each([
     'Array length must be a positive integer of safe magnitude.',
   ],
 ])('takes “%s” of V8 for what the others say', (v8, firefox, safari) => {
-  const wish = inOneWording(v8);
-  expect([firefox, safari].map(inOneWording)).toEqual([wish, wish]);
-  expect(inOneWording(`TypeError: ${firefox}`)).toBe(`TypeError: ${wish}`);
+  const wish = normalizeErrorMessage(v8);
+  expect([firefox, safari].map(normalizeErrorMessage)).toEqual([wish, wish]);
+  expect(normalizeErrorMessage(`TypeError: ${firefox}`)).toBe(`TypeError: ${wish}`);
 });
 
 it('changes no message of a program', () => {
@@ -38,7 +38,7 @@ it('changes no message of a program', () => {
     'There is no input pay',
     'a.b is not a function of time',
   ])
-    expect(inOneWording(own)).toBe(own);
+    expect(normalizeErrorMessage(own)).toBe(own);
 });
 
 it('knows a change of what is frozen, and endless recursion, by the words of each engine', () => {
@@ -53,11 +53,11 @@ it('knows a change of what is frozen, and endless recursion, by the words of eac
     'Attempting to define property on object that is not extensible.',
     'Unable to delete property.',
   ];
-  expect(frozen.filter((message) => !isOfFrozen(message))).toEqual([]);
-  expect(['Maximum call stack size exceeded', 'too much recursion'].every(isOfRecursion)).toBe(true);
+  expect(frozen.filter((message) => !isFrozenError(message))).toEqual([]);
+  expect(['Maximum call stack size exceeded', 'too much recursion'].every(isStackOverflow)).toBe(true);
 });
 
 it('finds the frames, with or without the error before them', () => {
   const [v8, others] = ['TypeError: a\n    at add (/a.ts:3:5)', 'add@/a.ts:3:5'];
-  expect([v8, others, ''].map(framesOf)).toEqual(['\n    at add (/a.ts:3:5)', '\nadd@/a.ts:3:5', '']);
+  expect([v8, others, ''].map(stackFrames)).toEqual(['\n    at add (/a.ts:3:5)', '\nadd@/a.ts:3:5', '']);
 });

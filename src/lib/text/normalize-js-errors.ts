@@ -38,16 +38,16 @@ const wordings: readonly (readonly [said: RegExp, v8: string])[] = [
 const longest = 10_000;
 
 /** A message of an engine in the words that all of them could use. */
-export const inOneWording = (message: string): string =>
+export const normalizeErrorMessage = (message: string): string =>
   message.length > longest ? message : wordings.reduce((text, [said, v8]) => text.replace(said, v8), message);
 
 /** Whether a program changed a frozen list or object. */
-export const isOfFrozen = (message: string): boolean =>
+export const isFrozenError = (message: string): boolean =>
   /read.?only|extensible|configurable|writable|delete property/i.test(message);
 
 /** Whether a function, or a parser, has called itself too often. */
-export const isOfRecursion = (message: string): boolean => /call stack|too much recursion/.test(message);
+export const isStackOverflow = (message: string): boolean => /call stack|too much recursion/.test(message);
 
 /** The frames of a stack. Only V8 begins it with the error. */
-export const framesOf = (stack: string): string =>
+export const stackFrames = (stack: string): string =>
   /\n\s+at [\s\S]*/.exec(stack)?.[0] ?? (stack === '' ? '' : `\n${stack}`);

@@ -1,4 +1,4 @@
-import { kept, together, type Judgement } from '../check-result.ts';
+import { kept, together, type CheckResult } from '../check-result.ts';
 import { explain, upToWrong, type Find, type WrongAnswer } from './explain.ts';
 import type { History, Operation } from './history.ts';
 import { search, type SequentialModel } from './search.ts';
@@ -18,14 +18,14 @@ export function checkLinearizable<State, Command, Reply>(
   model: SequentialModel<State, Command, Reply>,
   history: History<Command, Reply>,
   { budget = 1_000_000, isLogged = () => false }: CheckOptions = {},
-): Judgement<WrongAnswer> {
+): CheckResult<WrongAnswer> {
   const judged = [...partition(history, model.keyOf)].map(([key, part]) =>
     checkKey(model, part, budget, () => isLogged(key)),
   );
   return together(judged.sort((one, other) => eventOf(one) - eventOf(other)));
 }
 
-const eventOf = (judged: Judgement<WrongAnswer>): number => (judged.kind === 'broken' ? judged.event : 0);
+const eventOf = (judged: CheckResult<WrongAnswer>): number => (judged.kind === 'broken' ? judged.event : 0);
 
 function partition<Command, Reply>(
   history: History<Command, Reply>,
@@ -46,7 +46,7 @@ function checkKey<State, Command, Reply>(
   history: History<Command, Reply>,
   budget: number,
   isLogged: () => boolean,
-): Judgement<WrongAnswer> {
+): CheckResult<WrongAnswer> {
   const alongLog: Find<Command, Reply> = (part, accepts) =>
     search(model, part, { budget, accepts, alongLog: true });
   const inAnyOrder: Find<Command, Reply> = (part, accepts) => search(model, part, { budget, accepts });
@@ -65,7 +65,7 @@ function checkKey<State, Command, Reply>(
   return logged === 'none' && isLogged() ? broken(suspect, alongLog) : unknown(history, budget);
 }
 
-function unknown(history: History, budget: number): Judgement<never> {
+function unknown(history: History, budget: number): CheckResult<never> {
   const waiting = history.filter(({ answered }) => answered === null).length;
   const why =
     waiting === 0

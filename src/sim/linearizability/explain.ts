@@ -1,11 +1,11 @@
 import { run, type StateMachine } from '../state-machine.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
 import { describe } from '../../lib/text/describe-value.ts';
-import type { Judgement } from '../check-result.ts';
-import { listed } from '../../lib/text/format-list.ts';
-import { countWhere } from '../../lib/data/partition-point.ts';
+import type { CheckResult } from '../check-result.ts';
+import { formatList } from '../../lib/text/format-list.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { nameOperation, type History, type Operation } from './history.ts';
-import { asAnswered, type Accepts, type Found, type SequentialModel } from './search.ts';
+import { asAnswered, type Accepts, type LinearizationResult, type SequentialModel } from './search.ts';
 
 /** The number of the event with the first wrong answer. */
 export interface WrongAnswer {
@@ -16,7 +16,7 @@ export interface WrongAnswer {
 export type Find<Command, Reply> = (
   history: History<Command, Reply>,
   accepts?: Accepts<Command, Reply>,
-) => Found;
+) => LinearizationResult;
 
 /** The shortest beginning of a history that has no order. Its last answer is the wrong one. */
 export function upToWrong<Command, Reply>(
@@ -25,7 +25,7 @@ export function upToWrong<Command, Reply>(
 ): History<Command, Reply> {
   const answers = history.flatMap(({ answered }) => answered?.order ?? []).sort((a, b) => a - b);
   // If no order explains a history, none explains a longer one.
-  const right = countWhere(answers.slice(0, -1), (order) => find(upTo(history, order)) !== 'none');
+  const right = partitionPoint(answers.slice(0, -1), (order) => find(upTo(history, order)) !== 'none');
   return upTo(history, answers[right]!);
 }
 
@@ -46,7 +46,7 @@ export function explain<State, Command, Reply>(
   history: History<Command, Reply>,
   find: Find<Command, Reply>,
   alongLog: Find<Command, Reply>,
-): Judgement<WrongAnswer> {
+): CheckResult<WrongAnswer> {
   const event = Math.max(...history.map(({ answered }) => answered?.order ?? -1));
   const wrong = history.find(({ answered }) => answered?.order === event)!;
   const isLogged = find === alongLog;
@@ -59,12 +59,12 @@ export function explain<State, Command, Reply>(
     .filter((each) => typeof alongLog(history.filter((other) => other !== each)) === 'object');
   const possible = possibleReplies(machine, history, wrong, find).map((reply) => describe(reply));
   const isShort = possible.length > 0 && possible.length <= mostReplies;
-  const only = isShort ? `, so the result could only be ${listed(possible, 'or')}` : '';
+  const only = isShort ? `, so the result could only be ${formatList(possible, 'or')}` : '';
   const why =
     culprits.length > 0
-      ? `${listed(culprits.map(nameOperation), 'and')} had completed before it started`
+      ? `${formatList(culprits.map(nameOperation), 'and')} had completed before it started`
       : others.length > 0
-        ? `there were also ${listed(others.slice(-4).map(nameOperation), 'and')}`
+        ? `there were also ${formatList(others.slice(-4).map(nameOperation), 'and')}`
         : 'no operation came before it';
   const judge = isLogged ? 'the order of the log does not explain' : 'no order explains';
   const sentence = `${nameOperation(wrong)} returned ${describe(wrong.answered!.reply)}, which ${judge}: ${why}${only}.`;

@@ -1,4 +1,4 @@
-import type { Judgement } from '../check-result.ts';
+import type { CheckResult } from '../check-result.ts';
 import type { Trace } from '../trace/trace.ts';
 import { checkLinearizable } from './check.ts';
 import { historyOf } from './history.ts';
@@ -7,5 +7,5 @@ import type { SequentialModel } from './search.ts';
 /** Judges at the end of a run, as a system’s `inTheEnd`, whether its history is linearizable. */
 export const linearizable =
   <State, Command, Reply>(model: SequentialModel<State, Command, Reply>, budget?: number) =>
-  (trace: Trace): Judgement =>
+  (trace: Trace): CheckResult =>
     checkLinearizable(model, historyOf<Command, Reply>(trace), { budget });

@@ -13,7 +13,7 @@ export interface SequentialModel<State, Command, Reply> {
 }
 
 /** The order that was found, as indices into the history, or why there is none. */
-export type Found = { readonly order: readonly number[] } | 'none' | 'gave up';
+export type LinearizationResult = { readonly order: readonly number[] } | 'none' | 'gave up';
 
 /** Whether the client may have got this reply. */
 export type Accepts<Command, Reply> = (operation: Operation<Command, Reply>, reply: Reply) => boolean;
@@ -44,7 +44,7 @@ export function search<State, Command, Reply>(
   { machine, isRead = () => false }: SequentialModel<State, Command, Reply>,
   history: History<Command, Reply>,
   { budget, alongLog = false, accepts = asAnswered }: SearchOptions<Command, Reply>,
-): Found {
+): LinearizationResult {
   const timeline = createTimeline(history);
   const logged = alongLog ? inLogOrder(history) : [];
   const alike = alikeBefore(history);

@@ -1,7 +1,7 @@
-import { atOnce, type Steps } from '../../lib/data/generator-task.ts';
-import type { Space } from './state-space.ts';
+import { runToCompletion, type Steps } from '../../lib/data/generator-task.ts';
+import type { StateSpace } from './state-space.ts';
 
-export interface Found<By> {
+export interface SearchResult<By> {
   /** The shortest way to something broken, and what is broken then. Null if there is none within the limit. */
   readonly way: { readonly moves: readonly By[]; readonly broken: string } | null;
   readonly situations: number;
@@ -14,13 +14,16 @@ export interface Found<By> {
  *
  * @param most gives up after so many situations
  */
-export const findShortest = <At, By>(space: Space<At, By>, most?: number): Found<By> =>
-  atOnce(findShortestInSteps(space, most));
+export const findCounterexample = <At, By>(space: StateSpace<At, By>, most?: number): SearchResult<By> =>
+  runToCompletion(findShortestInSteps(space, most));
 
 const situationsInAStep = 500;
 
 /** The same, for a thread that must not be blocked. */
-export function* findShortestInSteps<At, By>(space: Space<At, By>, most = 1_000_000): Steps<Found<By>> {
+export function* findShortestInSteps<At, By>(
+  space: StateSpace<At, By>,
+  most = 1_000_000,
+): Steps<SearchResult<By>> {
   let yielded = 0;
   const cameFrom = new Map<string, { readonly key: string; readonly move: By } | null>();
   cameFrom.set(space.keyOf(space.start), null);

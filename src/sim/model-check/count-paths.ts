@@ -1,8 +1,8 @@
-import type { NodeNow, Situation } from './global-state.ts';
-import { timeoutsOf, type Space } from './state-space.ts';
+import type { LocalState, GlobalState } from './global-state.ts';
+import { timeoutsOf, type StateSpace } from './state-space.ts';
 
 /** Every way to play from one situation until nothing is under way. */
-export interface Ways {
+export interface PathIndex {
   readonly all: number;
   /** How many of them break something on the way. */
   readonly broken: number;
@@ -20,12 +20,12 @@ export interface Played<At, By> {
  * Counts and numbers all ways to play without walking each of them, because they meet in few situations. A number
  * means the same moves in every space whose programs send the same packets.
  */
-export function waysOf<At extends Waiting, By>(space: Space<At, By>) {
-  const counts = new Map<string, Ways>();
+export function indexPaths<At extends Waiting, By>(space: StateSpace<At, By>) {
+  const counts = new Map<string, PathIndex>();
   const fields = new Map<string, Uint8Array>();
   const next = (at: At) => space.moves(at).map((move) => space.after(at, move));
 
-  function count(at: At): Ways {
+  function count(at: At): PathIndex {
     const isBroken = space.broken(at) !== null;
     if (isOver(at)) return { all: 1, broken: Number(isBroken), nearest: isBroken ? 0 : Infinity };
     const key = space.keyOf(at);
@@ -91,7 +91,9 @@ export function waysOf<At extends Waiting, By>(space: Space<At, By>) {
 }
 
 /** What can still happen by itself. */
-type Waiting = Pick<Situation, 'packets' | 'left'> & { readonly nodes: Readonly<Record<string, NodeNow>> };
+type Waiting = Pick<GlobalState, 'packets' | 'left'> & {
+  readonly nodes: Readonly<Record<string, LocalState>>;
+};
 
 /** Nothing is under way any more, and no timer can fire. */
 export const isOver = (at: Waiting): boolean => at.packets.length === 0 && timeoutsOf(at).length === 0;

@@ -1,7 +1,7 @@
 import type { Append, Disk, NodeId, Persist, Program } from '../program.ts';
 
 /** A node between two steps. */
-export interface NodeNow<State = unknown> {
+export interface LocalState<State = unknown> {
   readonly state: State;
   readonly disk: Disk;
   /** Writes that a crash would lose. */
@@ -27,8 +27,8 @@ export interface Faults {
 }
 
 /** The whole world at one moment. It has no time: a timer fires when somebody lets it. */
-export interface Situation<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
-  readonly nodes: { readonly [Node in keyof States]: NodeNow<States[Node]> };
+export interface GlobalState<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
+  readonly nodes: { readonly [Node in keyof States]: LocalState<States[Node]> };
   /** What is under way, in the order in which it was sent. */
   readonly packets: readonly Packet<Message>[];
   readonly left: Faults;
@@ -37,7 +37,7 @@ export interface Situation<States = Readonly<Record<NodeId, unknown>>, Message =
 }
 
 /** One thing that a network, a clock or a power supply can do. */
-export type Move<Message = unknown> =
+export type ModelAction<Message = unknown> =
   /** With `effects`, the node crashes after so many of the effects of this message. */
   | { readonly kind: 'deliver'; readonly packet: Packet<Message>; readonly effects?: number }
   | { readonly kind: 'lose' | 'copy'; readonly packet: Packet<Message> }
@@ -45,7 +45,7 @@ export type Move<Message = unknown> =
   | { readonly kind: 'timeout'; readonly node: NodeId; readonly timer: string };
 
 /** A world in which every order can be tried. */
-export interface Rules<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
+export interface ModelSpec<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
   readonly nodes: { readonly [Node in keyof States]: Program<States[Node], Message> };
   /** Whether the network can lose packets. A search needs it only to tell that nobody waits any more. */
   readonly isLossy?: boolean;
@@ -53,15 +53,15 @@ export interface Rules<States = Readonly<Record<NodeId, unknown>>, Message = unk
   /** Whether a node can also crash between two effects. */
   readonly isTorn?: boolean;
   /** What has happened before the first move, such as a timer that fired. */
-  readonly opening?: readonly Move<Message>[];
+  readonly opening?: readonly ModelAction<Message>[];
   /** When nothing is under way, the timers of these nodes fire, until somebody sends something. */
   readonly impatient?: readonly (keyof States & NodeId)[];
   /** Packets that nobody sends, because they would change nothing. */
   isSilent?(packet: Packet<Message>): boolean;
   readonly past?: {
     readonly start: unknown;
-    add(past: unknown, nodes: Situation<States, Message>['nodes']): unknown;
+    add(past: unknown, nodes: GlobalState<States, Message>['nodes']): unknown;
   };
   /** What went wrong, in a word, or null. Once it has, it remains so. */
-  broken(situation: Situation<States, Message>): string | null;
+  broken(situation: GlobalState<States, Message>): string | null;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { append, persist, send, setTimer, sync, type Effect, type Program } from '../index.ts';
-import { findShortest } from './bfs.ts';
-import type { Move, Rules } from './global-state.ts';
-import { spaceOf } from './state-space.ts';
-import { waysOf } from './count-paths.ts';
+import { findCounterexample } from './bfs.ts';
+import type { ModelAction, ModelSpec } from './global-state.ts';
+import { createStateSpace } from './state-space.ts';
+import { indexPaths } from './count-paths.ts';
 
 /** Sends `what` to `to` when it starts. */
 const sender = (to: string, ...what: readonly string[]): Program<null, string> => ({
@@ -24,13 +24,13 @@ const listener = (write: (heard: string) => Effect<string>[]): Program<string, s
 });
 
 type Two = { readonly a: null; readonly b: string };
-const two = (write: (heard: string) => Effect<string>[], rest: Partial<Rules<Two, string>> = {}) =>
-  spaceOf<Two, string>({
+const two = (write: (heard: string) => Effect<string>[], rest: Partial<ModelSpec<Two, string>> = {}) =>
+  createStateSpace<Two, string>({
     nodes: { a: sender('b', 'x', 'y'), b: listener(write) },
     broken: ({ nodes }) => (nodes.b.state === 'yx' ? 'y came first' : null),
     ...rest,
   });
-const kinds = (moves: readonly Move[]) => moves.map(({ kind }) => kind);
+const kinds = (moves: readonly ModelAction[]) => moves.map(({ kind }) => kind);
 
 describe('a space', () => {
   it('offers each message once, and then what can be done to it', () => {
@@ -44,14 +44,14 @@ describe('a space', () => {
   });
 
   it('finds the shortest way to a broken promise', () => {
-    const found = findShortest(two(() => []));
+    const found = findCounterexample(two(() => []));
     expect(found.way).toMatchObject({ broken: 'y came first', moves: [{ packet: { message: 'y' } }, {}] });
   });
 
   it('proves that there is none', () => {
     const space = two(() => [], { broken: () => null });
-    expect(findShortest(space)).toEqual({ way: null, situations: 5, isComplete: true });
-    expect(findShortest(space, 2)).toMatchObject({ way: null, isComplete: false });
+    expect(findCounterexample(space)).toEqual({ way: null, situations: 5, isComplete: true });
+    expect(findCounterexample(space, 2)).toMatchObject({ way: null, isComplete: false });
   });
 
   it('keeps the disk in a crash, and loses the memory and what was not synced', () => {
@@ -88,21 +88,25 @@ describe('a space', () => {
         effects: input.kind === 'start' ? [setTimer('t', 5)] : [],
       }),
     };
-    const rules: Rules<{ readonly p: number }, string> = { nodes: { p: patient }, broken: () => null };
-    expect(spaceOf({ ...rules, impatient: ['p'] }).start.nodes.p.state).toBe(1);
-    const space = spaceOf({ ...rules, faults: { timeouts: { 'p t': 3 } } });
+    const rules: ModelSpec<{ readonly p: number }, string> = { nodes: { p: patient }, broken: () => null };
+    expect(createStateSpace({ ...rules, impatient: ['p'] }).start.nodes.p.state).toBe(1);
+    const space = createStateSpace({ ...rules, faults: { timeouts: { 'p t': 3 } } });
     const [timeout] = space.moves(space.start);
     const fired = space.after(space.start, timeout!);
     expect(fired.nodes.p.state).toBe(1);
     expect(space.moves(fired)).toEqual([]);
-    const opened = spaceOf({ ...rules, faults: { timeouts: { 'p t': 1 } }, opening: [timeout!] }).start;
+    const opened = createStateSpace({
+      ...rules,
+      faults: { timeouts: { 'p t': 1 } },
+      opening: [timeout!],
+    }).start;
     expect(opened).toMatchObject({ nodes: { p: { state: 1 } }, left: { timeouts: { 'p t': 0 } } });
   });
 });
 
 describe('all ways to play', () => {
   const space = two(() => [], { isLossy: true, faults: { copies: 1 } });
-  const ways = waysOf(space);
+  const ways = indexPaths(space);
   const { all, broken } = ways.count(space.start);
   const field = ways.field();
 

@@ -1,8 +1,8 @@
 import type { Disk, Effect, Input, NodeId } from '../program.ts';
-import type { Faults, Move, NodeNow, Packet, Rules, Situation } from './global-state.ts';
+import type { Faults, ModelAction, LocalState, Packet, ModelSpec, GlobalState } from './global-state.ts';
 
 /** All situations that a world can be in, and the moves between them. */
-export interface Space<At = Situation, By = Move> {
+export interface StateSpace<At = GlobalState, By = ModelAction> {
   readonly start: At;
   /** In an order that depends only on who tells whom what, so it is the same for two programs that send the same. */
   moves(at: At): readonly By[];
@@ -13,7 +13,7 @@ export interface Space<At = Situation, By = Move> {
 }
 
 interface Outcome {
-  readonly node: NodeNow;
+  readonly node: LocalState;
   readonly sent: readonly Packet[];
 }
 
@@ -24,26 +24,29 @@ const patience = 100;
  * Lets a search, or a player, decide what usually chance decides: which packet arrives next, which is lost, who
  * crashes. The programs are those of the simulated world.
  */
-export function spaceOf<States, Message>(
-  rules: Rules<States, Message>,
-): Space<Situation<States, Message>, Move<Message>> {
-  return explore(rules as unknown as Rules) as unknown as Space<Situation<States, Message>, Move<Message>>;
+export function createStateSpace<States, Message>(
+  rules: ModelSpec<States, Message>,
+): StateSpace<GlobalState<States, Message>, ModelAction<Message>> {
+  return explore(rules as unknown as ModelSpec) as unknown as StateSpace<
+    GlobalState<States, Message>,
+    ModelAction<Message>
+  >;
 }
 
-function explore(rules: Rules): Space {
+function explore(rules: ModelSpec): StateSpace {
   const names = Object.keys(rules.nodes);
   const numbers = createNumbers();
   const outcomes = new Map<string, Outcome>();
 
   /** What an input does to a node. Equal steps are computed once. */
-  function outcomeOf(name: NodeId, node: NodeNow, input: Input<unknown>, effects = Infinity): Outcome {
+  function outcomeOf(name: NodeId, node: LocalState, input: Input<unknown>, effects = Infinity): Outcome {
     const key = `${name} ${numbers.of(node)} ${numbers.of(input)} ${effects}`;
     let outcome = outcomes.get(key);
     if (!outcome) outcomes.set(key, (outcome = take(name, node, input, effects)));
     return outcome;
   }
 
-  function take(name: NodeId, node: NodeNow, input: Input<unknown>, most: number): Outcome {
+  function take(name: NodeId, node: LocalState, input: Input<unknown>, most: number): Outcome {
     const { state, effects } = rules.nodes[name]!.step(node.state, input);
     const done = effects.slice(0, most).reduce<Outcome>((before, effect) => carryOut(name, before, effect), {
       node: { ...node, state },
@@ -60,24 +63,24 @@ function explore(rules: Rules): Space {
     return { ...started, sent: [...sent, ...started.sent] };
   }
 
-  function withOutcome(at: Situation, name: NodeId, { node, sent }: Outcome): Situation {
+  function withOutcome(at: GlobalState, name: NodeId, { node, sent }: Outcome): GlobalState {
     const nodes = { ...at.nodes, [name]: node };
     const heard = rules.isSilent ? sent.filter((packet) => !rules.isSilent!(packet)) : sent;
     const past = rules.past ? rules.past.add(at.past, nodes) : at.past;
     return { ...at, nodes, past, packets: [...at.packets, ...heard] };
   }
 
-  const feed = (at: Situation, name: NodeId, input: Input<unknown>, effects?: number): Situation =>
+  const feed = (at: GlobalState, name: NodeId, input: Input<unknown>, effects?: number): GlobalState =>
     withOutcome(at, name, outcomeOf(name, at.nodes[name]!, input, effects));
 
-  const fire = (at: Situation, name: NodeId, timer: string): Situation => {
+  const fire = (at: GlobalState, name: NodeId, timer: string): GlobalState => {
     const node = at.nodes[name]!;
     const timers = node.timers.filter((each) => each !== timer);
     return withOutcome(at, name, outcomeOf(name, { ...node, timers }, { kind: 'timer', clock: 0, timer }));
   };
 
   /** When nothing is under way, those who wait lose patience. */
-  function settled(at: Situation): Situation {
+  function settled(at: GlobalState): GlobalState {
     for (let fired = 0; fired < patience && at.packets.length === 0; fired++) {
       const name = rules.impatient?.find((name) => at.nodes[name]!.timers.length > 0);
       if (name === undefined) break;
@@ -86,26 +89,27 @@ function explore(rules: Rules): Space {
     return at;
   }
 
-  function begin(): Situation {
+  function begin(): GlobalState {
     const left = { copies: 0, crashes: {}, timeouts: {}, ...rules.faults };
-    const off = (name: NodeId): NodeNow => ({
+    const off = (name: NodeId): LocalState => ({
       state: rules.nodes[name]!.init(name, names),
       disk: {},
       unsynced: [],
       timers: [],
     });
     const nodes = Object.fromEntries(names.map((name) => [name, off(name)]));
-    const before: Situation = { nodes, packets: [], left, past: rules.past?.start ?? null };
-    const start = (at: Situation, name: NodeId) =>
+    const before: GlobalState = { nodes, packets: [], left, past: rules.past?.start ?? null };
+    const start = (at: GlobalState, name: NodeId) =>
       withOutcome(at, name, restart(name, { node: at.nodes[name]!, sent: [] }));
     return settled(names.reduce(start, before));
   }
 
   /** One for each packet that differs from the others. */
-  function packetMoves({ nodes, packets, left }: Situation): Move[] {
+  function packetMoves({ nodes, packets, left }: GlobalState): ModelAction[] {
     const texts = new Map(packets.map((packet) => [numbers.textOf(packet), packet]));
     const sorted = [...texts].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, packet]) => packet);
-    const all = (kind: 'deliver' | 'copy' | 'lose') => sorted.map((packet): Move => ({ kind, packet }));
+    const all = (kind: 'deliver' | 'copy' | 'lose') =>
+      sorted.map((packet): ModelAction => ({ kind, packet }));
     return [
       ...all('deliver'),
       ...(left.copies > 0 ? all('copy') : []),
@@ -114,24 +118,24 @@ function explore(rules: Rules): Space {
     ];
   }
 
-  function tornBy(packet: Packet, nodes: Situation['nodes'], { crashes }: Faults): Move[] {
+  function tornBy(packet: Packet, nodes: GlobalState['nodes'], { crashes }: Faults): ModelAction[] {
     if (!crashes[packet.to]) return [];
     const { effects } = rules.nodes[packet.to]!.step(nodes[packet.to]!.state, arrival(packet));
     return effects.slice(1).map((_, nth) => ({ kind: 'deliver', packet, effects: nth + 1 }));
   }
 
-  function moves(at: Situation): Move[] {
+  function moves(at: GlobalState): ModelAction[] {
     const { crashes } = at.left;
     return [
       ...packetMoves(at),
-      ...Object.keys(crashes).flatMap((node): Move[] =>
+      ...Object.keys(crashes).flatMap((node): ModelAction[] =>
         crashes[node]! > 0 ? [{ kind: 'crash', node }] : [],
       ),
       ...timeoutsOf(at),
     ];
   }
 
-  function after(at: Situation, move: Move): Situation {
+  function after(at: GlobalState, move: ModelAction): GlobalState {
     switch (move.kind) {
       case 'copy': {
         const packets = at.packets.toSpliced(placeOf(at, move.packet) + 1, 0, { ...move.packet });
@@ -156,11 +160,11 @@ function explore(rules: Rules): Space {
     }
   }
 
-  function placeOf({ packets }: Situation, packet: Packet): number {
+  function placeOf({ packets }: GlobalState, packet: Packet): number {
     const place = packets.indexOf(packet);
     return place >= 0 ? place : packets.findIndex((each) => numbers.of(each) === numbers.of(packet));
   }
-  const without = (at: Situation, packet: Packet): Situation => ({
+  const without = (at: GlobalState, packet: Packet): GlobalState => ({
     ...at,
     packets: at.packets.toSpliced(placeOf(at, packet), 1),
   });
@@ -184,8 +188,10 @@ function explore(rules: Rules): Space {
 export const timeoutsOf = ({
   nodes,
   left: { timeouts },
-}: Pick<Situation, 'left'> & { readonly nodes: Readonly<Record<NodeId, NodeNow>> }): Move<never>[] =>
-  Object.keys(timeouts).flatMap((both): Move<never>[] => {
+}: Pick<GlobalState, 'left'> & {
+  readonly nodes: Readonly<Record<NodeId, LocalState>>;
+}): ModelAction<never>[] =>
+  Object.keys(timeouts).flatMap((both): ModelAction<never>[] => {
     const [node, timer] = both.split(' ') as [NodeId, string];
     const isSet = timeouts[both]! > 0 && nodes[node]!.timers.includes(timer);
     return isSet ? [{ kind: 'timeout', node, timer }] : [];
@@ -227,7 +233,7 @@ function carryOut(from: NodeId, { node, sent }: Outcome, effect: Effect<unknown>
   }
 }
 
-const synced = (node: NodeNow): NodeNow => ({
+const synced = (node: LocalState): LocalState => ({
   ...node,
   disk: node.unsynced.reduce(
     (disk: Disk, write) => ({

@@ -4,7 +4,7 @@ import type { NodeId } from '../program.ts';
 import { printIntervention, printTime } from './print.ts';
 
 /** Describes an intervention in a sentence, without its time: `c1 sends “put x 5” to p`. */
-export function tellIntervention(what: Intervention): string {
+export function describeIntervention(what: Intervention): string {
   switch (what.kind) {
     case 'cut':
       return `the link ${linkInWords(what)} is cut`;

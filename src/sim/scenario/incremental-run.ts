@@ -8,20 +8,20 @@ import type { Scenario } from './scenario.ts';
 export interface Recording {
   readonly trace: Trace;
   /** `marks[n]` is the time and the length of the trace after n events of the world. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly StepMark[];
   /** All events up to and including this time have happened. */
   readonly until: Time;
   /** True if the run cannot continue: a program broke a rule of the world, as the end of the trace says, or the trace is full. */
   readonly halted: boolean;
 }
 
-export interface Mark {
+export interface StepMark {
   readonly at: Time;
   /** How many events the trace held. */
   readonly events: number;
 }
 
-export interface Watched {
+export interface IncrementalRun {
   /** Runs all events up to and including a time. Returns false if `enough` stopped it earlier; then call it again to continue. */
   goOn(until: Time, enough?: () => boolean): boolean;
   recording(): Recording;
@@ -37,9 +37,9 @@ export function watchScenario<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
   most = 100_000,
-): Watched {
+): IncrementalRun {
   const world = startScenario(system, scenario, { trace: most });
-  const marks: Mark[] = [{ at: 0, events: 0 }];
+  const marks: StepMark[] = [{ at: 0, events: 0 }];
   let until: Time = 0;
   let halted = false;
 

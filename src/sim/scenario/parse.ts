@@ -1,6 +1,6 @@
 import type { ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { flawOfIntervention, flawOfNames, flawOfWords } from '../world/validate.ts';
+import { validateIntervention, validateNames, flawOfWords } from '../world/validate.ts';
 import { readIntervention } from './commands.ts';
 import { readTime, timePattern } from './placeholders.ts';
 import { ScenarioError, type Problem, type Scenario } from './scenario.ts';
@@ -29,7 +29,7 @@ export function parseScenario(text: string, known: Known = {}): Scenario {
   });
   const nodes = draft.head.nodes.length > 0 ? draft.head.nodes : known.nodes;
   for (const { line, do: what } of draft.script) {
-    draft.note(line, (nodes && flawOfIntervention(what, nodes)) ?? flawOfWords(what, known.readCommand));
+    draft.note(line, (nodes && validateIntervention(what, nodes)) ?? flawOfWords(what, known.readCommand));
   }
   if (draft.problems.length > 0) throw new ScenarioError(draft.problems.sort((a, b) => a.line - b.line));
   return { ...draft.head, script: draft.script.map(({ line: _, ...rest }) => rest) };
@@ -107,7 +107,7 @@ const headLines = {
   nodes: (head: Draft['head'], value: string) => {
     head.nodes = value.split(/[\s,]+/).filter(Boolean);
     const twice = head.nodes.find((name, index) => head.nodes.indexOf(name) !== index);
-    return twice === undefined ? flawOfNames(head.nodes) : `${twice} is listed twice. Remove one.`;
+    return twice === undefined ? validateNames(head.nodes) : `${twice} is listed twice. Remove one.`;
   },
   until: (head: Draft['head'], value: string) => {
     if (value === 'nothing happens') return undefined;

@@ -4,7 +4,7 @@ import { effectKinds, type Intervention, type ScriptLine } from '../intervention
 import { parseScenario } from './parse.ts';
 import { printScenario } from './print.ts';
 import type { Scenario } from './scenario.ts';
-import { ordinal, tellIntervention } from './describe.ts';
+import { ordinal, describeIntervention } from './describe.ts';
 
 const name = fc.stringMatching(/^[A-Za-z]\w{0,4}(-\w{1,3})?$/);
 const time = fc.nat({ max: 100_000 });
@@ -160,7 +160,7 @@ describe('tellIntervention', () => {
   it('describes every intervention', () => {
     fc.assert(
       fc.property(interventions, (what) => {
-        expect(tellIntervention(what)).toMatch(/^\S.*\S$/s);
+        expect(describeIntervention(what)).toMatch(/^\S.*\S$/s);
       }),
     );
   });
@@ -169,7 +169,7 @@ describe('tellIntervention', () => {
     const told = parseScenario(
       'cut a -> b\npartition a | b c\ncrash a after effect 1\nlose message 3 from a to b\nloss 10%',
     ).script;
-    expect(told.map((line) => tellIntervention(line.do))).toEqual([
+    expect(told.map((line) => describeIntervention(line.do))).toEqual([
       'the link from a to b is cut',
       'a is cut off from b and c',
       'a crashes in its next step, after 1 of its effects',

@@ -5,7 +5,7 @@ import type { Effect } from '../program.ts';
 import { logger, type Log } from '../world/testing.ts';
 import { parseScenario } from './parse.ts';
 import { runScenario, startScenario, type System } from './run.ts';
-import { tellRun } from './transcript.ts';
+import { formatRun } from './transcript.ts';
 
 const system: System<Log, string> = {
   nodes: ['a', 'b'],
@@ -85,9 +85,9 @@ describe('runScenario', () => {
 
 describe('tellRun', () => {
   it('says at the end whether every promise was kept', () => {
-    expect(tellRun(run(''))).toBe('  0ms  a starts\n  0ms  b starts\n\nAll guarantees held.\n');
+    expect(formatRun(run(''))).toBe('  0ms  a starts\n  0ms  b starts\n\nAll guarantees held.\n');
     const sentence = 'Nothing happened.';
-    const told = (kind: 'broken' | 'unknown') => tellRun(run('', { inTheEnd: () => ({ kind, sentence }) }));
+    const told = (kind: 'broken' | 'unknown') => formatRun(run('', { inTheEnd: () => ({ kind, sentence }) }));
     expect(told('broken')).toMatch(/\n\nBroken: Nothing happened\.\n$/);
     expect(told('unknown')).toMatch(/\n\nInconclusive: Nothing happened\.\n$/);
   });

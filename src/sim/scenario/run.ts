@@ -1,6 +1,6 @@
 import type { SomeFaults } from '../faults.ts';
 import type { Script } from '../intervention.ts';
-import { kept, type Judgement } from '../check-result.ts';
+import { kept, type CheckResult } from '../check-result.ts';
 import type { NodeId, Program } from '../program.ts';
 import type { Time } from '../time.ts';
 import { mostNames, type Trace } from '../trace/trace.ts';
@@ -21,27 +21,27 @@ export interface System<State = unknown, Message = unknown, Command = unknown, R
   /** Checks what must hold after every event. Returns a sentence if it does not hold. */
   always?(world: World<State, Command>): string | undefined;
   /** Judges what must hold for the whole run. */
-  inTheEnd?(trace: Trace, world: World<State, Command>): Judgement;
+  inTheEnd?(trace: Trace, world: World<State, Command>): CheckResult;
 }
 
 export interface ScenarioRun<State = unknown, Command = unknown> {
   readonly world: World<State, Command>;
   readonly trace: Trace;
   /** Whether the run kept all promises of its system, and the rules of the world. */
-  readonly judgement: Judgement<Failure>;
+  readonly judgement: CheckResult<RunViolation>;
   /** What went wrong. Null does not mean that all promises were kept: perhaps nobody knows. */
-  readonly failure: Failure | null;
+  readonly failure: RunViolation | null;
 }
 
 /** What went wrong: a program broke a rule of the world, or a check of the system failed. */
-export interface Failure {
+export interface RunViolation {
   readonly of: 'rule' | 'always' | 'inTheEnd';
   readonly sentence: string;
   /** The node whose program broke the rule, if it is known. */
   readonly node?: NodeId;
 }
 
-type Broken = Failure & { readonly kind: 'broken' };
+type Broken = RunViolation & { readonly kind: 'broken' };
 
 export interface RunScenarioOptions {
   readonly trace?: boolean | number | 'clients';
@@ -62,7 +62,7 @@ export function runScenario<State, Message, Command, Reply>(
   return { world, trace, judgement, failure: judgement.kind === 'broken' ? judgement : null };
 }
 
-const inTheEnd = (judgement: Judgement): Judgement<Failure> =>
+const inTheEnd = (judgement: CheckResult): CheckResult<RunViolation> =>
   judgement.kind === 'broken' ? { ...judgement, of: 'inTheEnd' } : judgement;
 
 function follow<State, Message, Command, Reply>(
@@ -82,7 +82,7 @@ function follow<State, Message, Command, Reply>(
 }
 
 /** Adds the reason to the trace of a run that was given up, for readers who have only the trace. */
-function withEnd(trace: Trace, at: Time, { of, sentence, node }: Failure): Trace {
+function withEnd(trace: Trace, at: Time, { of, sentence, node }: RunViolation): Trace {
   if (of !== 'rule' || node === undefined || trace.events.at(-1)?.kind === 'broke') return trace;
   return { ...trace, events: [...trace.events, { at, kind: 'broke', node, sentence }] };
 }

@@ -2,14 +2,14 @@ import { tellJudgement } from '../check-result.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { shrink } from './shrink.ts';
-import { tellStory } from './describe-failure.ts';
+import { describeFailure } from './describe-failure.ts';
 
 /**
  * Runs a scenario with many seeds. If one fails, it throws an error with the shortest scenario that it found to fail in the same way.
  *
  * @throws Error whose message ends with a scenario that repeats the failure on any machine
  */
-export function holdOverSeeds<State, Message, Command, Reply>(
+export function checkSeeds<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
   { seeds, first = scenario.seed }: { readonly seeds: number; readonly first?: number },
@@ -23,6 +23,6 @@ export function holdOverSeeds<State, Message, Command, Reply>(
       throw new Error(
         `Seed ${seed} failed once, but passed when repeated: ${judgement.sentence} The program is not deterministic.`,
       );
-    throw new Error(tellStory(shrunk));
+    throw new Error(describeFailure(shrunk));
   }
 }

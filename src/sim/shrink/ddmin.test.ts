@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ddmin as ddminInSteps } from './ddmin.ts';
-import { atOnce } from '../../lib/data/generator-task.ts';
+import { runToCompletion } from '../../lib/data/generator-task.ts';
 
 const hundred = Array.from({ length: 100 }, (_, index) => index);
 const ddmin = (items: readonly number[], fails: (items: readonly number[]) => boolean) =>
-  atOnce(
+  runToCompletion(
     ddminInSteps(items, function* (part) {
       yield;
       return fails(part);

@@ -1,12 +1,12 @@
 import type { Script } from '../intervention.ts';
 import { printScenario } from '../scenario/print.ts';
-import { tellIntervention } from '../scenario/describe.ts';
+import { describeIntervention } from '../scenario/describe.ts';
 import type { Shrunk } from './shrink.ts';
 
 /** Describes a failure: what went wrong, which script lines cause it, and a scenario that repeats it on any machine. */
-export const tellStory = (shrunk: Shrunk): string =>
+export const describeFailure = (shrunk: Shrunk): string =>
   [
-    ...tellShrunk(shrunk),
+    ...describeShrunk(shrunk),
     'To reproduce it, run this scenario in the browser or in Node:',
     ...printScenario(shrunk.scenario)
       .trimEnd()
@@ -15,7 +15,7 @@ export const tellStory = (shrunk: Shrunk): string =>
   ].join('\n');
 
 /** What went wrong, and the script lines that cause it. */
-export function tellShrunk({ scenario, failure, lines, runs }: Shrunk): string[] {
+export function describeShrunk({ scenario, failure, lines, runs }: Shrunk): string[] {
   const told = tellScript(scenario.script);
   return [
     `With seed ${scenario.seed}: ${failure.sentence}`,
@@ -28,4 +28,4 @@ export function tellShrunk({ scenario, failure, lines, runs }: Shrunk): string[]
 
 /** Describes each line of a script, with its time. */
 export const tellScript = (script: Script): string[] =>
-  script.map(({ at, do: what }) => `  ${`${at}ms`.padStart(7)}  ${tellIntervention(what)}`);
+  script.map(({ at, do: what }) => `  ${`${at}ms`.padStart(7)}  ${describeIntervention(what)}`);

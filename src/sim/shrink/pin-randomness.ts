@@ -3,13 +3,13 @@ import type { NodeId } from '../program.ts';
 import { messagesOf } from '../trace/messages.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { drawStorm } from '../random-faults.ts';
+import { generateFaults } from '../random-faults.ts';
 
 /**
  * Returns a scenario with the same run, in which only latencies are still random. Its script has a line for everything else that the seed drew,
  * such as the crashes of a storm and each lost, duplicated or delayed message. So each of these can be left out separately.
  */
-export function pinChance(scenario: Scenario, trace: Trace, nodes: readonly NodeId[]): Scenario {
+export function pinRandomness(scenario: Scenario, trace: Trace, nodes: readonly NodeId[]): Scenario {
   const script = scenario.script.flatMap((line) => spelledOut(line, scenario.seed, nodes));
   const certain: ScriptLine = {
     at: 0,
@@ -21,7 +21,7 @@ export function pinChance(scenario: Scenario, trace: Trace, nodes: readonly Node
 }
 
 function spelledOut(line: ScriptLine, seed: number, nodes: readonly NodeId[]): readonly ScriptLine[] {
-  if (line.do.kind === 'storm') return drawStorm(line.do, line.at, seed, nodes);
+  if (line.do.kind === 'storm') return generateFaults(line.do, line.at, seed, nodes);
   if (line.do.kind !== 'network') return [line];
   const { latency } = line.do.faults;
   return latency ? [{ ...line, do: { ...line.do, faults: { latency } } }] : [];

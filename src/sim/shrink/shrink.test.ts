@@ -7,10 +7,10 @@ import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
 import { logger, type Log } from '../world/testing.ts';
-import { pinChance } from './pin-randomness.ts';
-import { holdOverSeeds } from './check-seeds.ts';
+import { pinRandomness } from './pin-randomness.ts';
+import { checkSeeds } from './check-seeds.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
-import { tellStory } from './describe-failure.ts';
+import { describeFailure } from './describe-failure.ts';
 
 /** A storm, while three clients write and read two keys of a register. */
 const busy = parseScenario(
@@ -45,7 +45,7 @@ describe('pinChance', () => {
     };
     for (let seed = 1; seed <= 30; seed++) {
       const scenario = { ...lossy, seed };
-      const pinned = pinChance(scenario, runScenario(pingAck, scenario).trace, pingAck.nodes);
+      const pinned = pinRandomness(scenario, runScenario(pingAck, scenario).trace, pingAck.nodes);
       expect(pinned.script.some((line) => line.do.kind === 'storm')).toBe(false);
       expect(withoutSettings(pinned)).toBe(withoutSettings(scenario));
     }
@@ -134,7 +134,7 @@ describe('shrinkInSteps', () => {
 });
 
 describe('tellStory', () => {
-  const story = tellStory(shrink(system, failing)!);
+  const story = describeFailure(shrink(system, failing)!);
 
   it('says what went wrong, which lines cause it, and how to repeat it', () => {
     expect(story).toMatch(
@@ -150,20 +150,20 @@ describe('tellStory', () => {
 
   it('says if the system fails without any intervention', () => {
     const broken = { ...system, inTheEnd: () => keptUnless('It is always wrong.') };
-    const told = tellStory(shrink(broken, parseScenario('crash primary', system))!);
+    const told = describeFailure(shrink(broken, parseScenario('crash primary', system))!);
     expect(told).toContain('With seed 1: It is always wrong.\nIt fails even without any faults.\n');
   });
 });
 
 describe('holdOverSeeds', () => {
   it('throws only if a seed fails, and names the seed', () => {
-    expect(() => holdOverSeeds(pingAck, parseScenario('loss 10%'), { seeds: 20 })).not.toThrow();
-    expect(() => holdOverSeeds(system, busy, { seeds: 50 })).toThrow(`With seed ${failingSeed}: `);
+    expect(() => checkSeeds(pingAck, parseScenario('loss 10%'), { seeds: 20 })).not.toThrow();
+    expect(() => checkSeeds(system, busy, { seeds: 50 })).toThrow(`With seed ${failingSeed}: `);
   });
 
   it('does not take a run for right that nobody can judge', () => {
     const unclear = { ...pingAck, inTheEnd: () => ({ kind: 'unknown', sentence: 'Too long.' }) as const };
-    expect(() => holdOverSeeds(unclear, parseScenario(''), { seeds: 3 })).toThrow(
+    expect(() => checkSeeds(unclear, parseScenario(''), { seeds: 3 })).toThrow(
       'With seed 1: Inconclusive: Too long.',
     );
   });
@@ -175,7 +175,7 @@ describe('holdOverSeeds', () => {
       program: () => logger(),
       inTheEnd: () => keptUnless(runs++ === 0 ? 'Bad luck.' : undefined),
     };
-    expect(() => holdOverSeeds(fickle, parseScenario(''), { seeds: 3 })).toThrow(
+    expect(() => checkSeeds(fickle, parseScenario(''), { seeds: 3 })).toThrow(
       'Seed 1 failed once, but passed when repeated: Bad luck. The program is not deterministic.',
     );
   });

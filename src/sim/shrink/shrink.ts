@@ -1,17 +1,17 @@
 import type { ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { runScenario, type Failure, type ScenarioRun, type System } from '../scenario/run.ts';
+import { runScenario, type RunViolation, type ScenarioRun, type System } from '../scenario/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { WorldError } from '../world/errors.ts';
 import { ddmin } from './ddmin.ts';
-import { pinChance } from './pin-randomness.ts';
+import { pinRandomness } from './pin-randomness.ts';
 import { simplerLines } from './simplify-line.ts';
-import { atOnce, type Steps } from '../../lib/data/generator-task.ts';
+import { runToCompletion, type Steps } from '../../lib/data/generator-task.ts';
 
 /** The shortest scenario that was found to fail in the same way. */
 export interface Shrunk {
   readonly scenario: Scenario;
-  readonly failure: Failure;
+  readonly failure: RunViolation;
   /** How many lines the script had after `pinChance`. `runs` is how often the system was run. */
   readonly lines: number;
   readonly runs: number;
@@ -33,7 +33,7 @@ export const shrink = <State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
   options?: ShrinkOptions,
-): Shrunk | null => atOnce(shrinkInSteps(system, scenario, options));
+): Shrunk | null => runToCompletion(shrinkInSteps(system, scenario, options));
 
 /** Does the same as `shrink`, but yields before each run. */
 export function* shrinkInSteps<State, Message, Command, Reply>(
@@ -60,7 +60,7 @@ export function* shrinkInSteps<State, Message, Command, Reply>(
   }
   const failsWith = (part: Partial<Scenario>) => fails({ ...best.scenario, ...part });
 
-  yield* fails(pinChance(scenario, first.trace, namesOf(system, scenario)));
+  yield* fails(pinRandomness(scenario, first.trace, namesOf(system, scenario)));
   const lines = best.scenario.script.length;
   for (let before; before !== best.scenario;) {
     before = best.scenario;

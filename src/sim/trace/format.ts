@@ -1,11 +1,11 @@
 import { describe } from '../../lib/text/describe-value.ts';
-import { tellIntervention } from '../scenario/describe.ts';
+import { describeIntervention } from '../scenario/describe.ts';
 import { messagesOf } from './messages.ts';
 import type { Loss, Trace, TraceEvent } from './trace.ts';
 
 /** Describes a run, one event per line. Golden files keep this text, and screen readers read it instead of the picture. */
-export function tellTrace(trace: Trace): string {
-  const tell = teller(trace);
+export function formatTrace(trace: Trace): string {
+  const tell = createEventFormatter(trace);
   const width = Math.max(5, `${trace.events.at(-1)?.at ?? 0}ms`.length);
   const lines = trace.events.map((event) => `${`${event.at}ms`.padStart(width)}  ${tell(event)}`);
   if (trace.omitted > 0) lines.push(`and ${trace.omitted} more events, which were not recorded`);
@@ -13,16 +13,16 @@ export function tellTrace(trace: Trace): string {
 }
 
 /** Returns a function that describes any event of the trace in a sentence. */
-export function teller(trace: Trace): (event: TraceEvent) => string {
+export function createEventFormatter(trace: Trace): (event: TraceEvent) => string {
   const messages = messagesOf(trace);
-  return (event) => tellEvent(event, (id) => nameMessage(id, messages.get(id)?.message));
+  return (event) => formatEvent(event, (id) => nameMessage(id, messages.get(id)?.message));
 }
 
 /**
  * @param named returns the name of a message for the sentence, from its id
  * @param say returns data in words
  */
-export function tellEvent(
+export function formatEvent(
   event: TraceEvent,
   named: (id: number) => string,
   say: (data: unknown) => string = describe,
@@ -87,7 +87,7 @@ export function tellEvent(
     case 'heal':
       return `the link from ${event.node} to ${event.to} is healed`;
     case 'settings':
-      return tellIntervention(event.change);
+      return describeIntervention(event.change);
     case 'broke':
       return `the run ends: ${event.sentence}`;
   }

@@ -4,7 +4,7 @@ import type { NodeId } from '../program.ts';
  * What a node is and holds at one moment, in the few words that a picture has room for. Each system reads it from its own states. A change of it
  * is something that a reader should notice.
  */
-export interface Head {
+export interface NodeSummary {
   /** What the node does in its cluster, if it has a part there. */
   readonly role?: 'leads' | 'stands' | 'follows';
   /** The same in words: `leader, term 2`, `candidate`. */
@@ -34,10 +34,10 @@ export interface Cell {
 }
 
 /** A command in the words of a label: `x=1` for `set x 1`, `x+4` for `add x 4`, `x?` for `get x`. */
-export function inShort(command: unknown): string {
+export function abbreviateCommand(command: unknown): string {
   if (typeof command !== 'object' || command === null) return shortened(String(command));
   const { command: inner, kind, type, order } = command as Readonly<Record<string, unknown>>;
-  if (inner !== undefined) return inShort(inner);
+  if (inner !== undefined) return abbreviateCommand(inner);
   const name = kind ?? type ?? Object.values(command)[0];
   return shortened(
     order === undefined ? String(name) : `${String(name).replace(/-?order$/i, '')} ${String(order)}`,

@@ -1,7 +1,7 @@
 import type { Intervention } from '../intervention.ts';
-import { tellIntervention } from '../scenario/describe.ts';
+import { describeIntervention } from '../scenario/describe.ts';
 import { isTime } from '../time.ts';
-import { createScale } from '../../lib/data/estimate-size.ts';
+import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
 import { mostNames, traceVersion, type Trace, type TraceEvent } from './trace.ts';
 
 /** As much as a page can copy and draw without freezing. */
@@ -49,7 +49,7 @@ export function readTrace(data: unknown, bounds = traceBounds): Trace {
   if (!isNumber(seed) || !isTime(omitted) || !isListOf(script, isScriptLine))
     throw new TypeError('This trace is missing its seed or its script.');
 
-  const weigh = createScale(bounds.values);
+  const weigh = createSizeEstimator(bounds.values);
   let left = bounds.reads - weigh(script) - weigh(others);
   if (!(left >= 0))
     throw new TypeError('This trace is too large, or contains values that aren’t plain data.');
@@ -90,7 +90,7 @@ const isListOf = (value: unknown, isItem: Check) => Array.isArray(value) && valu
 /** One that can be told in a sentence has all that belongs to it. */
 function isIntervention(value: unknown): boolean {
   try {
-    return isText(tellIntervention(value as Intervention));
+    return isText(describeIntervention(value as Intervention));
   } catch {
     return false;
   }

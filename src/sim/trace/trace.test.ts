@@ -8,7 +8,7 @@ import { messagesOf } from './messages.ts';
 import { isTrace, readTrace } from './read.ts';
 import { spansOf } from './spans.ts';
 import { stateOf, statesAround } from './states.ts';
-import { tellTrace, teller } from './format.ts';
+import { formatTrace, createEventFormatter } from './format.ts';
 
 const traceOf = (script: readonly ScriptLine[] = []) => {
   const world = createWorld({
@@ -166,7 +166,7 @@ describe('tellTrace', () => {
       { at: 0, do: { kind: 'lose', from: 'a', to: 'b', nth: 2 } },
       { at: 15, do: { kind: 'crash', node: 'a' } },
     ]);
-    expect(tellTrace(trace)).toBe(`  0ms  a starts
+    expect(formatTrace(trace)).toBe(`  0ms  a starts
   0ms  a sends #1 “one” to b
   0ms  a sends #2 “two” to b
   0ms  #2 “two” from a to b is lost
@@ -185,19 +185,19 @@ describe('tellTrace', () => {
     );
     const world = createWorld({ seed: 1, nodes: { a: program } });
     expect(() => world.run()).toThrow();
-    expect(tellTrace(world.trace())).toBe(`  0ms  a starts
+    expect(formatTrace(world.trace())).toBe(`  0ms  a starts
   0ms  a: all is well
   0ms  a sets its t timer for 5ms
   5ms  a’s t timer fires
   5ms  the run ends: a sent a message to z, which doesn’t exist. The nodes are a.
 `);
-    expect(tellTrace({ ...world.trace(), omitted: 7 })).toContain(
+    expect(formatTrace({ ...world.trace(), omitted: 7 })).toContain(
       'and 7 more events, which were not recorded\n',
     );
   });
 
   it('can also describe a single event', () => {
     const trace = traceOf();
-    expect(teller(trace)(trace.events[1]!)).toBe('a sends #1 “one” to b');
+    expect(createEventFormatter(trace)(trace.events[1]!)).toBe('a sends #1 “one” to b');
   });
 });

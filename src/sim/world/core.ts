@@ -1,5 +1,5 @@
 import type { Entry, Queue } from '../queue.ts';
-import type { NodeId, Program, Step } from '../program.ts';
+import type { NodeId, Program, StepResult } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Role, TraceEvent } from '../trace/trace.ts';
 import type { Clock } from './clock.ts';
@@ -52,7 +52,7 @@ export interface SlowSync extends Entry {
   readonly host: Host;
   readonly since: Time;
   /** What others can see of these steps waits for the sync. */
-  readonly steps: Step<unknown, unknown>[];
+  readonly steps: StepResult<unknown, unknown>[];
 }
 
 /** Any other entry: a line of the script, the start of a node, or a client's retry. */

@@ -3,7 +3,7 @@ import { append, note, persist, send, setTimer, sync } from '../effects.ts';
 import type { DiskFaults } from '../faults.ts';
 import type { ScriptLine } from '../intervention.ts';
 import type { Effect } from '../program.ts';
-import { tellTrace } from '../trace/format.ts';
+import { formatTrace } from '../trace/format.ts';
 import { isTorn } from './disk.ts';
 import { atStart, logger, tenMs } from './testing.ts';
 import { createWorld } from './world.ts';
@@ -166,7 +166,7 @@ describe('syncs that take time', () => {
     run.run({ until: 110 });
     expect(run.state('a')).toEqual(['start', 'b: write', 'b: of 50', 'b: of 100']);
     const ofA = run.trace().events.filter((event) => 'node' in event && event.node === 'a');
-    expect(tellTrace({ ...run.trace(), events: ofA })).toBe(
+    expect(formatTrace({ ...run.trace(), events: ofA })).toBe(
       `  0ms  a starts
  10ms  a receives #1 from b
  10ms  a writes x: 1 (not synced)

@@ -1,5 +1,5 @@
 import { describe } from '../../lib/text/describe-value.ts';
-import { framesOf, isOfFrozen } from '../../lib/text/normalize-js-errors.ts';
+import { stackFrames, isFrozenError } from '../../lib/text/normalize-js-errors.ts';
 import { effectKinds } from '../intervention.ts';
 import { nearest } from '../../lib/text/did-you-mean.ts';
 import type { Input, NodeId } from '../program.ts';
@@ -17,7 +17,7 @@ export class WorldError extends Error {
     this.node = node;
     // Show the author the stack of the program, not that of the world.
     const stack = cause instanceof Error ? (cause.stack ?? '') : '';
-    if (stack) this.stack = `${this.name}: ${message}${framesOf(stack)}`;
+    if (stack) this.stack = `${this.name}: ${message}${stackFrames(stack)}`;
   }
 }
 
@@ -29,7 +29,7 @@ export function threw(node: NodeId, input: Input<unknown>, error: unknown): Worl
       node,
       error,
     );
-  const inPlace = error instanceof TypeError && isOfFrozen(error.message);
+  const inPlace = error instanceof TypeError && isFrozenError(error.message);
   return inPlace
     ? new WorldError(
         `${node} mutated its input while handling ${inWords(input)} (${error.message}). A step must return a new state without changing the old state or the message.`,

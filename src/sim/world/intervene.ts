@@ -1,6 +1,6 @@
 import type { Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { drawStorm } from '../random-faults.ts';
+import { generateFaults } from '../random-faults.ts';
 import type { createClients } from './clients.ts';
 import { task, type Core, type Waiting } from './core.ts';
 import type { Host } from './core.ts';
@@ -107,7 +107,7 @@ export function createInterventions(
         host(what.node).clock.change(what.faults, core.now);
         break;
       case 'storm':
-        for (const line of drawStorm(what, core.now, core.seed, [...hosts.keys()]))
+        for (const line of generateFaults(what, core.now, core.seed, [...hosts.keys()]))
           queue.push(
             task(() => intervene(line.do)),
             line.at,

@@ -1,5 +1,5 @@
 import type { CrashPoint } from '../intervention.ts';
-import type { Input, NodeId, Step } from '../program.ts';
+import type { Input, NodeId, StepResult } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { EffectCount, TraceEvent } from '../trace/trace.ts';
 import type { Core, SlowSync } from './core.ts';
@@ -7,7 +7,7 @@ import type { AnyEffect, createEffects } from './effects.ts';
 import { inWords, notAStep, notPlain, threw, threwInInit } from './errors.ts';
 import type { Host } from './core.ts';
 import type { Network } from './network.ts';
-import { flawOfData } from './validate-data.ts';
+import { validateData } from './validate-data.ts';
 
 /** Feeds inputs to nodes, and starts, stops and crashes them. */
 export function createSteps(
@@ -21,7 +21,7 @@ export function createSteps(
 
   /** Runs a step of the node and carries out its effects. `message` is the id of the message or request, if the input is one. */
   function feed(host: Host, input: Input<unknown>, message = 0): void {
-    let step: Step<unknown, unknown> | undefined;
+    let step: StepResult<unknown, unknown> | undefined;
     let { state } = host;
     try {
       step = takeStep(host, input, checks);
@@ -52,7 +52,7 @@ export function createSteps(
    * Writes what the step writes, and sets its timers. All else waits for the disk, and so does the new state, because a crash would undo it.
    * One sync serves all steps of the same moment.
    */
-  function hold(host: Host, step: Step<unknown, unknown>): void {
+  function hold(host: Host, step: StepResult<unknown, unknown>): void {
     for (const effect of step.effects)
       if (isWrite(effect)) perform(host, { ...effect, sync: false });
       else if (isOfTimer(effect)) perform(host, effect);
@@ -106,7 +106,7 @@ export function createSteps(
     } catch (error) {
       throw threwInInit(host.id, error);
     }
-    const flaw = checks ? flawOfData(host.state, 'state') : undefined;
+    const flaw = checks ? validateData(host.state, 'state') : undefined;
     if (flaw !== undefined) throw notPlain(host.id, 'in init', flaw);
   }
 
@@ -115,7 +115,7 @@ export function createSteps(
     host.starts += 1;
     init(host);
     const disk = host.disk.read();
-    if (checks) flawOfData(disk, 'disk');
+    if (checks) validateData(disk, 'disk');
     feed(host, { kind: 'start', clock: host.clock.read(core.now), disk });
   }
 
@@ -126,9 +126,9 @@ function takeStep(
   { id, program, state: seen, syncing }: Host,
   input: Input<unknown>,
   checks: boolean,
-): Step<unknown, unknown> {
+): StepResult<unknown, unknown> {
   const state = syncing ? syncing.steps.at(-1)!.state : seen;
-  let step: Step<unknown, unknown>;
+  let step: StepResult<unknown, unknown>;
   try {
     step = program.step(state, input);
   } catch (error) {
@@ -137,14 +137,14 @@ function takeStep(
   if (typeof step !== 'object' || step === null || step.state === undefined || !Array.isArray(step.effects))
     throw notAStep(id, input, step);
   if (checks) {
-    const flaw = flawOfData(step.state, 'state') ?? flawOfData(step.effects, 'effects');
+    const flaw = validateData(step.state, 'state') ?? validateData(step.effects, 'effects');
     if (flaw !== undefined) throw notPlain(id, `while handling ${inWords(input)}`, flaw);
   }
   return step;
 }
 
 /** Whether others may not see this step yet, because it or an earlier one waits for a sync that takes time. */
-const waitsForDisk = ({ diskFaults, syncing }: Host, { effects }: Step<unknown, unknown>): boolean =>
+const waitsForDisk = ({ diskFaults, syncing }: Host, { effects }: StepResult<unknown, unknown>): boolean =>
   syncing !== null || (diskFaults.syncTakes > 0 && effects.some(isSynced));
 
 const isWrite = (effect: AnyEffect) => effect?.kind === 'persist' || effect?.kind === 'append';

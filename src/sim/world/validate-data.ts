@@ -5,7 +5,7 @@ export const deepest = 200;
  * Freezes data, and finds anything in it that is not plain. It skips frozen parts, because it has already checked them. So a state that shares
  * most of its parts with the previous one costs almost nothing.
  */
-export const flawOfData = (value: unknown, path: string): string | undefined => {
+export const validateData = (value: unknown, path: string): string | undefined => {
   const flaw = freeze(value, 0);
   return flaw && `${path}${flaw.path} ${flaw.is}`;
 };

@@ -10,10 +10,10 @@ type Flaw = string | undefined;
 
 const first = (...flaws: readonly Flaw[]): Flaw => flaws.find((flaw) => flaw !== undefined);
 
-export const flawOfSeed = (seed: number): Flaw =>
+export const validateSeed = (seed: number): Flaw =>
   Number.isSafeInteger(seed) ? undefined : `A seed must be a whole number, but received ${seed}.`;
 
-export function flawOfNames(nodes: readonly NodeId[]): Flaw {
+export function validateNames(nodes: readonly NodeId[]): Flaw {
   if (nodes.length === 0) return 'A simulation needs at least one node.';
   return first(...nodes.map(flawOfName));
 }
@@ -23,14 +23,14 @@ export const flawOfName = (name: NodeId): Flaw =>
     ? undefined
     : `“${name}” is not a valid name. A name starts with a letter and contains only letters, digits, _ and -.`;
 
-export const flawOfFaults = ({ network, disk, clocks }: Faults, nodes: readonly NodeId[]): Flaw =>
+export const validateFaults = ({ network, disk, clocks }: Faults, nodes: readonly NodeId[]): Flaw =>
   first(
     flawOfLinkFaults(network),
     flawOfDiskFaults(disk),
     ...Object.entries(clocks).flatMap(([node, clock]) => [flawOfNode(node, nodes), flawOfClockFaults(clock)]),
   );
 
-export function flawOfIntervention(what: Intervention, nodes: readonly NodeId[]): Flaw {
+export function validateIntervention(what: Intervention, nodes: readonly NodeId[]): Flaw {
   switch (what.kind) {
     case 'cut':
     case 'heal':

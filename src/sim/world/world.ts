@@ -14,9 +14,15 @@ import { createHost } from './host.ts';
 import type { AnyProgram, Host } from './core.ts';
 import { createInterventions } from './intervene.ts';
 import { createNetwork, inFlight } from './network.ts';
-import { flawOfData } from './validate-data.ts';
-import { createKeeper } from './recorder.ts';
-import { flawOfFaults, flawOfIntervention, flawOfNames, flawOfSeed, flawOfWords } from './validate.ts';
+import { validateData } from './validate-data.ts';
+import { createTraceRecorder } from './recorder.ts';
+import {
+  validateFaults,
+  validateIntervention,
+  validateNames,
+  validateSeed,
+  flawOfWords,
+} from './validate.ts';
 import { createSteps } from './steps.ts';
 
 /** Few enough that a run that never ends is reported before the page considers it hung. */
@@ -31,18 +37,18 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   const { seed, script = [], checks = true } = options;
   const nodes = Object.keys(options.nodes);
   const faults = withDefaults(options.faults);
-  refuse(flawOfSeed(seed) ?? flawOfNames(nodes) ?? flawOfFaults(faults, nodes));
+  refuse(validateSeed(seed) ?? validateNames(nodes) ?? validateFaults(faults, nodes));
   const { readCommand = (words: string): unknown => words } = options;
   const understand = (command: unknown): unknown => {
     const understood = typeof command === 'string' ? readCommand(command) : command;
-    refuse(checks ? flawOfData(understood, 'A command') : undefined);
+    refuse(checks ? validateData(understood, 'A command') : undefined);
     return understood;
   };
   const flawOf = (what: Intervention) =>
-    flawOfIntervention(what, nodes) ?? flawOfWords(what, options.readCommand);
+    validateIntervention(what, nodes) ?? flawOfWords(what, options.readCommand);
   for (const line of script) refuse(flawOf(line.do));
 
-  const keeper = options.trace === false ? null : createKeeper(options.trace);
+  const keeper = options.trace === false ? null : createTraceRecorder(options.trace);
   const core: Core = { now: 0, seed, queue: createQueue<Waiting>(), recorder: keeper };
   const hosts = new Map<NodeId, Host>();
   const network = createNetwork(core, faults.network, (name) => hosts.has(name));

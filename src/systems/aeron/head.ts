@@ -1,10 +1,10 @@
-import { inShort, type Cell, type Head } from '../../sim/trace/node-summary.ts';
+import { abbreviateCommand, type Cell, type NodeSummary } from '../../sim/trace/node-summary.ts';
 import type { ClusterState } from './cluster.ts';
 import type { MemberState } from './consensus/state.ts';
 import type { LogEntry } from './log.ts';
 
 /** What a member of Aeron Cluster is and holds, or what a client knows of the cluster. Undefined for states of other systems. */
-export function aeronHead(state: object): Head | undefined {
+export function aeronHead(state: object): NodeSummary | undefined {
   if (!('leaderMemberId' in state && 'members' in state)) return undefined;
   const known = state as ClusterState;
   if (!('electionState' in known)) {
@@ -25,7 +25,7 @@ export function aeronHead(state: object): Head | undefined {
 }
 
 /** During an election, the name of its state says more than a role. */
-function partOf({ electionState, role, leadershipTermId }: MemberState): Pick<Head, 'role' | 'says'> {
+function partOf({ electionState, role, leadershipTermId }: MemberState): Pick<NodeSummary, 'role' | 'says'> {
   if (electionState === 'CLOSED')
     return role === 'leader'
       ? { role: 'leads', says: `leader, term ${leadershipTermId}` }
@@ -48,7 +48,7 @@ function wordsOf(entry: LogEntry): string | undefined {
       return `term ${entry.leadershipTermId}`;
     case 'SessionMessage':
     case 'ServiceMessage':
-      return inShort(entry.payload.says);
+      return abbreviateCommand(entry.payload.says);
     case 'TimerEvent':
       return 'timer';
     case 'ClusterActionRequest':

@@ -1,4 +1,4 @@
-import { countWhere } from '../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { lengthOf, type Bytes } from './buffer.ts';
 import type { CloseReason } from './service.ts';
 
@@ -86,7 +86,7 @@ export const appendPositionOf = (log: Log): number => log.at(-1)?.position ?? 0;
 
 /** How many entries end at the position or before it. */
 const countUpTo = (log: Log, position: number): number =>
-  countWhere(log, (entry) => entry.position <= position);
+  partitionPoint(log, (entry) => entry.position <= position);
 
 /** The entries after one position, up to another. An entry must end at each of them. */
 export const between = (log: Log, from: number, to = Infinity): Log =>

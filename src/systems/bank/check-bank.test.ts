@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { raftServer } from '../raft/index.ts';
-import { atOnce, parseScenario, runScenario } from '../../sim/index.ts';
+import { runToCompletion, parseScenario, runScenario } from '../../sim/index.ts';
 import { bankSystem } from './cluster.ts';
 import type { BankParts } from './parts.ts';
 import { reference } from './reference.ts';
@@ -10,7 +10,7 @@ import type { BankMachine } from './types.ts';
 /** The first storm that breaks a promise of this bank. */
 function firstBroken(parts: Partial<BankParts>) {
   for (let seed = 1; seed <= 60; seed++) {
-    const broken = atOnce(stormInSteps({ ...reference, ...parts }, seed));
+    const broken = runToCompletion(stormInSteps({ ...reference, ...parts }, seed));
     if (broken) return broken;
   }
   return null;

@@ -2,8 +2,8 @@ import {
   printScenario,
   runScenario,
   shrinkInSteps,
-  tellShrunk,
-  type Failure,
+  describeShrunk,
+  type RunViolation,
   type Intervention,
   type Scenario,
   type Shrunk,
@@ -50,7 +50,7 @@ export function* stormInSteps(parts: BankParts, seed: number): Steps<BrokenStorm
       scenario: printScenario(scenario),
     };
   yield;
-  const [sentence, ...story] = tellShrunk(shrunk);
+  const [sentence, ...story] = describeShrunk(shrunk);
   return {
     promise,
     story: [sentence, ...blameRaft(parts, scenario, first), ...story].join('\n'),
@@ -112,7 +112,7 @@ function attempt(parts: BankParts, scenario: Scenario): Attempt | null {
 }
 
 /** A machine that throws, or returns nonsense, breaks the rules that every state machine has. */
-const promiseIn = (system: BankSystem, world: World, { of }: Failure): BankPromise =>
+const promiseIn = (system: BankSystem, world: World, { of }: RunViolation): BankPromise =>
   of === 'rule' ? 'rules' : system.flawIn(world)!.promise;
 
 /**

@@ -1,5 +1,5 @@
 import { describe } from '../../lib/text/describe-value.ts';
-import type { Rules, Situation } from '../../sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Program } from '../../sim/index.ts';
 import { stumbling } from './reference-fallback.ts';
 import type { OrderedWorld } from './model-spec.ts';
@@ -24,7 +24,7 @@ const caught = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Re
 };
 
 /** The same world, in which an error of the answer is one more thing that can go wrong. */
-export function surviving({ nodes, past, broken, damage: _, ...rest }: OrderedWorld): Rules {
+export function surviving({ nodes, past, broken, damage: _, ...rest }: OrderedWorld): ModelSpec {
   const program = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => {
     const taken = caught(step);
     return {
@@ -35,7 +35,7 @@ export function surviving({ nodes, past, broken, damage: _, ...rest }: OrderedWo
       },
     };
   };
-  const threwIn = (at: Situation['nodes']) =>
+  const threwIn = (at: GlobalState['nodes']) =>
     Object.values(at)
       .map(({ state }) => sentenceIn(state))
       .find((sentence) => sentence !== undefined);

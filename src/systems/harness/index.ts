@@ -3,10 +3,10 @@ import {
   printScenario,
   runScenario,
   shrinkInSteps,
-  tellIntervention,
+  describeIntervention,
   WorldError,
-  type Failure,
-  type Judgement,
+  type RunViolation,
+  type CheckResult,
   type Scenario,
   type Steps,
   type System,
@@ -49,7 +49,7 @@ export const systemWith = ({ build }: AnswerSystem, own: Exports, lent: (name: s
 
 export interface AnswerRun {
   readonly trace: Trace;
-  readonly judgement: Judgement<Failure>;
+  readonly judgement: CheckResult<RunViolation>;
   /** The functions that the reference lent, because the answer does not have them yet. */
   readonly lent: readonly string[];
 }
@@ -132,6 +132,6 @@ export function* shortestOwn(exercise: string, own: Exports, scenario: string): 
   const isSame = runScenario(system, later).failure?.sentence === shrunk.failure.sentence && isFair(later);
   const found = isSame ? later : shrunk.scenario;
   const { trace, judgement } = runScenario(system, found);
-  const causes = found.script.map((line) => tellIntervention(line.do));
+  const causes = found.script.map((line) => describeIntervention(line.do));
   return { trace, judgement, lent, causes, scenario: printScenario(found) };
 }

@@ -1,8 +1,8 @@
-import { findShortestInSteps, type Found } from '../../sim/model-check/bfs.ts';
-import type { Move, Packet, Situation } from '../../sim/model-check/global-state.ts';
-import { spaceOf, type Space } from '../../sim/model-check/state-space.ts';
-import { waysOf } from '../../sim/model-check/count-paths.ts';
-import { atOnce, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
+import { findShortestInSteps, type SearchResult } from '../../sim/model-check/bfs.ts';
+import type { ModelAction, Packet, GlobalState } from '../../sim/model-check/global-state.ts';
+import { createStateSpace, type StateSpace } from '../../sim/model-check/state-space.ts';
+import { indexPaths } from '../../sim/model-check/count-paths.ts';
+import { runToCompletion, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
 import { everyOrder } from './registry.generated.ts';
 import { onlyOnce } from './reference-fallback.ts';
 import type { OrderedWorld, AnswerOrders } from './model-spec.ts';
@@ -56,7 +56,7 @@ function ordersOf(exercise: string): AnswerOrders {
 
 /** Tries every order with an answer, or with the reference if `own` is empty. */
 export const tryOrders = (exercise: string, own: Exports): TriedOrders =>
-  atOnce(ordersInSteps(exercise, own));
+  runToCompletion(ordersInSteps(exercise, own));
 
 /** Does to an answer what has broken another one. */
 export const repeatOrder = (exercise: string, own: Exports, { world, script, until }: Again): Trace =>
@@ -83,9 +83,9 @@ export function* ordersInSteps(exercise: string, own: Exports): Steps<TriedOrder
 }
 
 /** All situations of a world. Of two equal messages none is copied: the simulated world would copy both. */
-export function spaceIn(world: OrderedWorld): Space {
-  const space = spaceOf(world);
-  const isAlone = ({ packets }: Situation, packet: Packet) =>
+export function spaceIn(world: OrderedWorld): StateSpace {
+  const space = createStateSpace(world);
+  const isAlone = ({ packets }: GlobalState, packet: Packet) =>
     packets.filter((each) => each === packet || JSON.stringify(each) === JSON.stringify(packet)).length === 1;
   return {
     ...space,
@@ -93,7 +93,7 @@ export function spaceIn(world: OrderedWorld): Space {
   };
 }
 
-type Way = NonNullable<Found<Move>['way']>;
+type Way = NonNullable<SearchResult<ModelAction>['way']>;
 
 function* breaking(world: OrderedWorld, nth: number, first: Way): Steps<BrokenOrder> {
   const { damage } = world;
@@ -108,18 +108,18 @@ function* breaking(world: OrderedWorld, nth: number, first: Way): Steps<BrokenOr
 }
 
 /** Undefined if there are too many situations, or a way without an end. */
-function countWays(space: Space): BrokenOrder['ways'] {
+function countWays(space: StateSpace): BrokenOrder['ways'] {
   const tooMany = new Error();
   let left = mostCounted;
   const counting = {
     ...space,
-    after(at: Situation, move: Move) {
+    after(at: GlobalState, move: ModelAction) {
       if (left-- === 0) throw tooMany;
       return space.after(at, move);
     },
   };
   try {
-    const { all, broken } = waysOf(counting).count(space.start);
+    const { all, broken } = indexPaths(counting).count(space.start);
     return { all, broken };
   } catch (error) {
     if (error === tooMany || error instanceof RangeError) return undefined;

@@ -1,7 +1,7 @@
-import type { Rules, Situation } from '../../sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Exports } from './exercise-system.ts';
 
-export type { Situation };
+export type { GlobalState };
 
 /** Small worlds in which the answer to an exercise does its part, and every order of what can happen is tried. */
 export interface AnswerOrders extends ExerciseOrders {
@@ -26,10 +26,10 @@ export interface ExerciseOrders {
 }
 
 /** Everything that happens is a move of its own, so that the simulated world can repeat it. */
-export interface OrderedWorld extends Omit<Rules, 'impatient' | 'isSilent' | 'opening'> {
+export interface OrderedWorld extends Omit<ModelSpec, 'impatient' | 'isSilent' | 'opening'> {
   /**
    * The damage that `broken` leads to: two leaders, and not only a vote that was forgotten. If an answer can do it, the learner sees this, even
    * if it takes more moves.
    */
-  readonly damage?: Rules['broken'];
+  readonly damage?: ModelSpec['broken'];
 }

@@ -1,5 +1,5 @@
-import type { Move, Packet, Rules, Situation } from '../../sim/model-check/global-state.ts';
-import type { Space } from '../../sim/model-check/state-space.ts';
+import type { ModelAction, Packet, ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
+import type { StateSpace } from '../../sim/model-check/state-space.ts';
 import {
   createWorld,
   WorldError,
@@ -34,11 +34,14 @@ export interface Replayed {
 }
 
 /** Lets the simulated world make the moves of a way through a space, and records them. */
-export const replay = (nodes: Rules['nodes'], space: Space, moves: readonly Move[]): Replayed =>
-  repeat(nodes, scriptOf(nodes, space, moves), (moves.length + 1) * pace - 1);
+export const replay = (
+  nodes: ModelSpec['nodes'],
+  space: StateSpace,
+  moves: readonly ModelAction[],
+): Replayed => repeat(nodes, scriptOf(nodes, space, moves), (moves.length + 1) * pace - 1);
 
 /** Does the same to other programs. If they send something else, a move may find nothing to do. */
-export function repeat(nodes: Rules['nodes'], script: Script, until: Time): Replayed {
+export function repeat(nodes: ModelSpec['nodes'], script: Script, until: Time): Replayed {
   const world = createWorld({
     seed: 1,
     nodes: Object.fromEntries(Object.entries(nodes).map(([name, program]) => [name, stilled(program)])),
@@ -73,7 +76,7 @@ const stilled = ({ init, step }: Program<unknown, unknown>): Program<unknown, un
 });
 
 /** Says for each message when it arrives, and for each node when it crashes and when its timers fire. */
-function scriptOf(nodes: Rules['nodes'], space: Space, moves: readonly Move[]): Script {
+function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly ModelAction[]): Script {
   const lines: { readonly at: Time; readonly do: Intervention }[] = [];
   const sentOn = new Map<string, number>();
   const all: Flight[] = [];
@@ -155,8 +158,8 @@ function scriptOf(nodes: Rules['nodes'], space: Space, moves: readonly Move[]): 
 
 /** How many messages a node sends in a step before it crashes. */
 function sentBefore(
-  nodes: Rules['nodes'],
-  { nodes: now }: Situation,
+  nodes: ModelSpec['nodes'],
+  { nodes: now }: GlobalState,
   { from, to, message }: Packet,
   effects: number,
 ): number {

@@ -1,4 +1,4 @@
-import type { Situation } from '../../sim/model-check/global-state.ts';
+import type { GlobalState } from '../../sim/model-check/global-state.ts';
 import {
   persist,
   send,
@@ -88,5 +88,5 @@ export const startingFrom = <State, Message, Command, Reply>(
 });
 
 /** Looks at a system in one situation, for what it promises. */
-export const worldIn = ({ nodes }: Situation): World =>
+export const worldIn = ({ nodes }: GlobalState): World =>
   ({ state: (name: NodeId) => nodes[name]!.state }) as World;

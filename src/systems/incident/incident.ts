@@ -1,4 +1,4 @@
-import { listed } from '../../lib/text/format-list.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 
 /** Five servers store the payments of a bank, and something is wrong. A night is one file in `nights`. */
 export interface Night extends Cause {
@@ -107,7 +107,7 @@ export const decisions: readonly Decision[] = (Object.keys(deeds) as Deed[]).fla
 export const tellDecision = (...same: readonly Decision[]): string =>
   deeds[deedOf(same[0]!)].told.replace(
     '…',
-    listed(
+    formatList(
       same.map((decision) => decision.split(' ')[1] ?? ''),
       'or',
     ),

@@ -1,11 +1,16 @@
-import { inShort, type Cell, type Head, type HeadRow } from '../../sim/trace/node-summary.ts';
+import {
+  abbreviateCommand,
+  type Cell,
+  type NodeSummary,
+  type HeadRow,
+} from '../../sim/trace/node-summary.ts';
 import type { BrokerState } from './kafka/broker.ts';
 import type { MemberState } from './quorum/member.ts';
 import type { ReplicaState } from './sequenced/replica.ts';
 import type { SequencerState } from './sequenced/sequencer.ts';
 
 /** What a sequencer, a replica, a broker of Kafka or a member of a quorum is and holds. Undefined for states of other systems. */
-export function orderingHead(state: object): Head | undefined {
+export function orderingHead(state: object): NodeSummary | undefined {
   if ('sequencer' in state) return sequencerHead(state as SequencerState);
   if ('partitions' in state && 'self' in state) return brokerHead(state as BrokerState);
   if ('logTerm' in state) return memberHead(state as MemberState<unknown, unknown, unknown>);
@@ -18,17 +23,17 @@ export function orderingHead(state: object): Head | undefined {
 }
 
 const cellOf = (entry: unknown, isSure: boolean): Cell => {
-  const words = inShort(entry);
+  const words = abbreviateCommand(entry);
   return { words, isUnsure: !isSure, hue: words };
 };
 
-function sequencerHead({ sequencer: { entries }, gating, copied }: SequencerState): Head {
+function sequencerHead({ sequencer: { entries }, gating, copied }: SequencerState): NodeSummary {
   // With gating, an entry counts once the standby has it.
   const cells = entries.map((entry, at) => cellOf(entry, !gating || at < copied));
   return { rows: [{ cells }] };
 }
 
-function brokerHead({ self, partitions }: BrokerState): Head {
+function brokerHead({ self, partitions }: BrokerState): NodeSummary {
   const leads = partitions.flatMap(({ partition, leading }) => (leading ? [partition] : []));
   const rows = partitions.map(({ partition, records, highWatermark }): HeadRow => ({
     ...(partitions.length > 1 && { name: `p${partition}` }),
@@ -45,7 +50,7 @@ function brokerHead({ self, partitions }: BrokerState): Head {
   return { role: 'follows', ...(leader != null && { leader }), rows };
 }
 
-function memberHead({ role, term, log, commit }: MemberState<unknown, unknown, unknown>): Head {
+function memberHead({ role, term, log, commit }: MemberState<unknown, unknown, unknown>): NodeSummary {
   const rows = [{ cells: log.map((entry, at) => cellOf(entry, at < commit)) }];
   if (role.kind === 'follower')
     return { role: 'follows', term, ...(role.leader !== null && { leader: role.leader }), rows };

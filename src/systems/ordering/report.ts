@@ -1,4 +1,4 @@
-import { keptUnless, type Judgement, type NodeId, type Time, type Trace } from '../../sim/index.ts';
+import { keptUnless, type CheckResult, type NodeId, type Time, type Trace } from '../../sim/index.ts';
 
 /** The results of all requests of a run, as its clients and replicas saw them. Commands are identified by their text. */
 export interface Report {
@@ -42,7 +42,7 @@ export function report(trace: Trace, replicas: readonly NodeId[]): Report {
  */
 export const oneOrder =
   (replicas: readonly NodeId[]) =>
-  (trace: Trace): Judgement =>
+  (trace: Trace): CheckResult =>
     keptUnless(flawOf(trace, replicas));
 
 function flawOf(trace: Trace, replicas: readonly NodeId[]): string | undefined {

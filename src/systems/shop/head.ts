@@ -1,4 +1,4 @@
-import type { Cell, Head } from '../../sim/trace/node-summary.ts';
+import type { Cell, NodeSummary } from '../../sim/trace/node-summary.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -9,7 +9,7 @@ const isFields = (value: unknown): value is Fields =>
  * What a service of the shop holds: its rows, what it has sent, and the events in its store. The five architectures keep these in different
  * places of their state, under the same names. Undefined for states of other systems.
  */
-export function shopHead(state: object): Head | undefined {
+export function shopHead(state: object): NodeSummary | undefined {
   if (Array.isArray(state)) return undefined;
   const fields = state as Fields;
   if (isFields(fields['queues'])) return { rows: [], knows: state };

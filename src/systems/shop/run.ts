@@ -1,7 +1,7 @@
 import {
   runScenario,
   type NodeId,
-  type Failure,
+  type RunViolation,
   type Scenario,
   type ScriptLine,
   type Time,
@@ -29,7 +29,7 @@ export interface ShopRun {
   readonly trace: Trace;
   readonly outcome: Outcome;
   /** Set when a program broke a rule of the simulated world, or when the run did not end by itself. */
-  readonly failure: Failure | null;
+  readonly failure: RunViolation | null;
 }
 
 /** Runs a story on a shop of one architecture, together with faults. */

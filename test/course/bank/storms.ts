@@ -7,7 +7,13 @@ import {
 } from '../../../src/systems/bank/index.ts';
 import { readSolution } from '../../../src/grading/cli/catalogue.ts';
 import { root } from '../../../src/lib/node/repo-root.ts';
-import { atOnce, keptUnless, printScenario, runScenario, tellRun } from '../../../src/sim/index.ts';
+import {
+  runToCompletion,
+  keptUnless,
+  printScenario,
+  runScenario,
+  formatRun,
+} from '../../../src/sim/index.ts';
 import { exportsOf } from '../own.ts';
 
 /** The bank of the last chapter, made of the reference solutions. */
@@ -22,7 +28,7 @@ export const runStorm = (seed: number) => keptUnless(brokenBy(solved, seed)?.sen
 
 /** The shortest run that breaks the same promise, and the command that runs the whole storm again. */
 export function storyOf(seed: number): string {
-  const broken = atOnce(stormInSteps(solved, seed));
+  const broken = runToCompletion(stormInSteps(solved, seed));
   return `${broken?.story}\n\n${broken?.scenario}\nThe whole storm: npm run storm -- --bank --seed ${seed}`;
 }
 
@@ -30,5 +36,5 @@ export function storyOf(seed: number): string {
 export function tellStorm(seed: number): string {
   const scenario = drawBankStorm(seed);
   const run = runScenario(bankSystem(solved), scenario);
-  return `${printScenario(scenario)}\n${tellRun(run)}${run.judgement.kind === 'kept' ? '' : `\n${storyOf(seed)}\n`}`;
+  return `${printScenario(scenario)}\n${formatRun(run)}${run.judgement.kind === 'kept' ? '' : `\n${storyOf(seed)}\n`}`;
 }

@@ -2,16 +2,16 @@ import { expect, it } from 'vitest';
 import { journal } from '../../../src/systems/ordering/index.ts';
 import { raftServer, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import { reachedByMajority } from '../../../src/systems/raft/majority.ts';
-import { findShortest } from '../../../src/sim/model-check/bfs.ts';
-import type { Move, Situation } from '../../../src/sim/model-check/global-state.ts';
-import { spaceOf, type Space } from '../../../src/sim/model-check/state-space.ts';
+import { findCounterexample } from '../../../src/sim/model-check/bfs.ts';
+import type { ModelAction, GlobalState } from '../../../src/sim/model-check/global-state.ts';
+import { createStateSpace, type StateSpace } from '../../../src/sim/model-check/state-space.ts';
 import { proven } from '../cached.ts';
 
 type Node = Server<readonly string[], string>;
 type Nodes = { readonly n1: Node; readonly n2: Node; readonly n3: Node };
 type Sent = Message<readonly string[], string>;
-type At = Situation<Nodes, Sent>;
-type By = Move<Sent>;
+type At = GlobalState<Nodes, Sent>;
+type By = ModelAction<Sent>;
 
 /** For each index, the term of the entry that was committed there first, and the term in which that happened. */
 type Committed = Readonly<Record<number, readonly [term: number, by: number]>>;
@@ -20,7 +20,7 @@ type Committed = Readonly<Record<number, readonly [term: number, by: number]>>;
  * Three servers, of which n1 and n3 cannot hear each other, with three elections each: the smallest world in which Figure
  * 8 of the Raft paper can happen.
  */
-function world(hasRule: boolean): Space<At, By> {
+function world(hasRule: boolean): StateSpace<At, By> {
   const server = raftServer(journal, {
     preVote: false,
     entriesPerMessage: 1,
@@ -28,7 +28,7 @@ function world(hasRule: boolean): Space<At, By> {
       ? {}
       : { advanceCommit: (_log, index, _term, reached) => Math.max(index, reachedByMajority(reached)) },
   });
-  const space = spaceOf<Nodes, Sent>({
+  const space = createStateSpace<Nodes, Sent>({
     nodes: { n1: server, n2: server, n3: server },
     faults: { timeouts: { 'n1 election': 3, 'n3 election': 3 } },
     isSilent: ({ from, to }) => from !== 'n2' && to !== 'n2',
@@ -58,7 +58,7 @@ function world(hasRule: boolean): Space<At, By> {
 }
 
 /** A question with its answer is one move, and so is a whole election: with single messages, there are too many orders. */
-function inOne(space: Space<At, By>, before: At, move: By): At {
+function inOne(space: StateSpace<At, By>, before: At, move: By): At {
   let after = space.after(before, move);
   if (move.kind === 'timeout') {
     while (after.nodes[move.node as 'n1'].state.role.kind !== 'candidate')
@@ -81,8 +81,8 @@ const sources = [
 
 it('finds Figure 8 by trying every order, and proves that the commit rule prevents it', () =>
   proven('figure-8', sources, () => {
-    const { way } = findShortest(world(false));
+    const { way } = findCounterexample(world(false));
     expect(way?.broken).toBe('a committed entry is lost');
     expect(way?.moves).toHaveLength(13);
-    expect(findShortest(world(true))).toMatchObject({ way: null, isComplete: true });
+    expect(findCounterexample(world(true))).toMatchObject({ way: null, isComplete: true });
   }));

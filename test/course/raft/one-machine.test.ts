@@ -2,18 +2,18 @@ import { expect, it } from 'vitest';
 import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { createChecker, oneMachine, watch } from '../../../src/systems/raft/index.ts';
 import { drawRaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
-import { kept, runScenario, type Judgement } from '../../../src/sim/index.ts';
+import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { clients } from './planted-bugs/clients.ts';
 
 /** Long enough for most faults, and so short that a search of all orders comes to a result. */
 const until = 800;
 
 /** Judges the answers in the storm of a seed along the log, and without a log. Undefined if another invariant breaks first. */
-function judgeTwice(seed: number, bug?: WrongServer): readonly Judgement['kind'][] | undefined {
+function judgeTwice(seed: number, bug?: WrongServer): readonly CheckResult['kind'][] | undefined {
   const { cluster, scenario } = drawRaftStorm(seed);
   const checker = createChecker();
   let look: ReturnType<typeof watch> | undefined;
-  let kinds: readonly Judgement['kind'][] | undefined;
+  let kinds: readonly CheckResult['kind'][] | undefined;
   const system = {
     ...clusterWith(cluster, bug),
     always: (world) => (look ??= watch(world, checker))()?.sentence,

@@ -8,11 +8,11 @@ import {
   runScenario,
   shrink,
   tellJudgement,
-  tellRun,
-  tellStory,
+  formatRun,
+  describeFailure,
   together,
-  type Failure,
-  type Judgement,
+  type RunViolation,
+  type CheckResult,
   type Trace,
 } from '../../../src/sim/index.ts';
 
@@ -37,7 +37,7 @@ export function clusterIn({ cluster, recovers, peace }: RaftStorm, bug?: WrongSe
 }
 
 /** Whether the cluster keeps its promises in the storm of a seed. Every eighth run also refuses states that are changed in place. */
-export function runStorm(seed: number, bug?: WrongServer): Judgement<Failure> {
+export function runStorm(seed: number, bug?: WrongServer): CheckResult<RunViolation> {
   const storm = drawRaftStorm(seed);
   const system = clusterIn(storm, bug);
   const options = { checks: seed % 8 === 0, trace: 'clients' } as const;
@@ -56,7 +56,7 @@ export function storyOf(seed: number, bug?: WrongServer): string {
   const storm = drawRaftStorm(seed);
   const shrunk = shrink(clusterIn(storm, bug), storm.scenario);
   if (!shrunk) return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${again}`;
-  return `${tellStory(shrunk)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n${again}`;
+  return `${describeFailure(shrunk)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n${again}`;
 }
 
 /** Describes a storm event by event, and what broke. */
@@ -64,5 +64,5 @@ export function tellStorm(seed: number): string {
   const storm = drawRaftStorm(seed);
   const run = runScenario(clusterIn(storm), storm.scenario);
   const story = run.judgement.kind === 'broken' ? `\n${storyOf(seed)}\n` : '';
-  return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${tellRun(run)}${story}`;
+  return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${story}`;
 }

@@ -7,7 +7,7 @@ import { along, firstScene, planOf, sceneAt } from '../../../figures/timeline/la
 import type { Story } from '../../../figures/timeline/segments.ts';
 import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import type { Intervention, NodeId, Time } from '../../../sim/index.ts';
-import { countWhere } from '../../../lib/data/partition-point.ts';
+import { partitionPoint } from '../../../lib/data/partition-point.ts';
 import { Announcer } from '../inspector/Announcer.tsx';
 import { useSettled, type Clock } from '../inspector/live.ts';
 import { useSize } from '../inspector/useSize.ts';
@@ -169,4 +169,4 @@ export const headsWidth = (width: number): number => (width < 900 ? 218 : 262);
 
 /** The latest step that matters, and not the latest heartbeat. */
 export const lastTold = ({ steps, frames }: Story, { event }: Moment): number =>
-  steps[countWhere(steps, (step) => frames.steps[step]!.start < event) - 1] ?? -1;
+  steps[partitionPoint(steps, (step) => frames.steps[step]!.start < event) - 1] ?? -1;

@@ -8,7 +8,7 @@ import type { Plan } from '../../../figures/timeline/layout.ts';
 import type { Lane, Story } from '../../../figures/timeline/segments.ts';
 import { latestStep, stateAfter } from '../../../figures/trace-index.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { listed } from '../../../lib/text/format-list.ts';
+import { formatList } from '../../../lib/text/format-list.ts';
 import type { HeadRow } from '../../../sim/trace/node-summary.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import styles from './RowHeaders.module.css';
@@ -241,8 +241,8 @@ function headInWords(name: NodeId, node: NodeState, head: Read): string {
     );
   const [sure, unsure] = [words(false), words(true)];
   const held = [
-    ...(sure.length > 0 ? [`log: ${listed(sure.slice(-mostCells))}`] : []),
-    ...(unsure.length > 0 ? [`not yet committed or durable: ${listed(unsure.slice(-mostCells))}`] : []),
+    ...(sure.length > 0 ? [`log: ${formatList(sure.slice(-mostCells))}`] : []),
+    ...(unsure.length > 0 ? [`not yet committed or durable: ${formatList(unsure.slice(-mostCells))}`] : []),
   ];
   return [[name, says].filter(Boolean).join(' '), ...held].join(', ');
 }

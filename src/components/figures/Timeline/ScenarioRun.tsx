@@ -7,7 +7,7 @@ import {
   type Time,
   type Trace,
 } from '../../../sim/index.ts';
-import { tellJudgement, type Judgement } from '../../../sim/check-result.ts';
+import { tellJudgement, type CheckResult } from '../../../sim/check-result.ts';
 import { Run, type RunPanel } from './Timeline.tsx';
 import styles from './Timeline.module.css';
 
@@ -26,7 +26,7 @@ export interface RunPictureProps {
   readonly find: string | undefined;
   /** Whether a prediction asks what happens then. */
   readonly isPaused: boolean;
-  readonly judgement: Judgement;
+  readonly judgement: CheckResult;
   readonly panels: readonly RunPanel[];
 }
 

@@ -1,8 +1,8 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { count, tellMoves } from '../../../puzzles/describe-moves.ts';
-import { spaceOf } from '../../../sim/model-check/state-space.ts';
-import { waysOf } from '../../../sim/model-check/count-paths.ts';
+import { createStateSpace } from '../../../sim/model-check/state-space.ts';
+import { indexPaths } from '../../../sim/model-check/count-paths.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Squares } from './Squares.tsx';
 import type { PuzzleGame } from './usePuzzle.ts';
@@ -23,7 +23,7 @@ export function Proof({ game, puzzle, heading: Heading, children }: ProofProps) 
   const [shown, setShown] = useState({ games: 0, red: 0, isDone: false });
   const [hasRule, setHasRule] = useState(true);
   const [picked, setPicked] = useState<number>();
-  const free = useMemo(() => without && waysOf(spaceOf(without)), [without]);
+  const free = useMemo(() => without && indexPaths(createStateSpace(without)), [without]);
   const fields = useMemo(() => ({ on: game.ways.field(), off: free?.field() }), [game.ways, free]);
   const own = useMemo(() => {
     const played = game.games

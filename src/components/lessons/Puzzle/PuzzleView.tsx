@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { codeOf } from '../../../puzzles/encode-game.ts';
 import { count, tellMoves } from '../../../puzzles/describe-moves.ts';
-import type { Move } from '../../../sim/model-check/global-state.ts';
+import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import { useNextFocus } from '../../ui/useNextFocus.ts';
@@ -19,7 +19,7 @@ export interface PuzzleViewProps {
   /** The level of its goal, which changes: on the home page it is the headline. */
   readonly heading?: 'h1' | 'h2';
   /** Moves that play by themselves first. */
-  readonly replay?: readonly Move[];
+  readonly replay?: readonly ModelAction[];
   /** Makes a link to a game of the first round. Without it, there is none. */
   readonly linkTo?: (code: string) => string;
   /** What comes after the last round, when it is won or proved impossible. */
@@ -155,7 +155,7 @@ function Share({ code, linkTo }: { readonly code: string; readonly linkTo: (code
 }
 
 /** Plays moves one after another, as slowly as one can follow. */
-function useReplay(game: PuzzleGame, moves: readonly Move[] = []) {
+function useReplay(game: PuzzleGame, moves: readonly ModelAction[] = []) {
   const latest = useRef(game);
   latest.current = game;
   const done = useRef(0);

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
 import type { Face, Puzzle } from '../../../puzzles/puzzle.ts';
-import type { Move, Packet, Situation } from '../../../sim/model-check/global-state.ts';
+import type { ModelAction, Packet, GlobalState } from '../../../sim/model-check/global-state.ts';
 import { Button } from '../../ui/Button.tsx';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { arrive, leave } from './flight.ts';
@@ -8,11 +8,11 @@ import styles from './Table.module.css';
 
 interface TableProps {
   readonly puzzle: Puzzle;
-  readonly at: Situation;
+  readonly at: GlobalState;
   readonly isLossy: boolean;
   /** A move that the reader is advised to make. */
-  readonly advised?: Move | undefined;
-  readonly onMove: (move: Move) => void;
+  readonly advised?: ModelAction | undefined;
+  readonly onMove: (move: ModelAction) => void;
   /** Stands between the nodes instead of the messages, when the game is over. */
   readonly children?: ReactNode;
 }
@@ -30,7 +30,7 @@ export function Table({ puzzle, at, isLossy, advised, onMove, children }: TableP
     arrive(table.current!, (place) => !before.includes(packets[place]!));
   }, [packets]);
 
-  const press = (event: MouseEvent<HTMLButtonElement>, move: Move) => {
+  const press = (event: MouseEvent<HTMLButtonElement>, move: ModelAction) => {
     if (isBusy.current) return;
     isBusy.current = true;
     const card = event.currentTarget.closest<HTMLElement>('[data-packet]');
@@ -39,7 +39,7 @@ export function Table({ puzzle, at, isLossy, advised, onMove, children }: TableP
       onMove(move);
     });
   };
-  const isAdvised = (kind: Move['kind'], what: unknown) =>
+  const isAdvised = (kind: ModelAction['kind'], what: unknown) =>
     advised?.kind === kind &&
     JSON.stringify('packet' in advised ? advised.packet : advised.node) === JSON.stringify(what);
 

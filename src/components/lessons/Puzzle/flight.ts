@@ -1,4 +1,4 @@
-import type { Move } from '../../../sim/model-check/global-state.ts';
+import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 
 const isStill = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
@@ -33,7 +33,11 @@ export function arrive(table: HTMLElement, isNew: (place: number) => boolean): v
 }
 
 /** A message flies to its receiver, or falls off the wire. Everything else happens at once. */
-export async function leave(table: HTMLElement, card: HTMLElement | null, { kind }: Move): Promise<void> {
+export async function leave(
+  table: HTMLElement,
+  card: HTMLElement | null,
+  { kind }: ModelAction,
+): Promise<void> {
   if (!card || isStill() || (kind !== 'deliver' && kind !== 'lose')) return;
   const receiver = kind === 'deliver' ? seatOf(table, card.dataset['to']) : undefined;
   const end = receiver

@@ -1,20 +1,20 @@
 import { useMemo, useState } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import type { Move, Situation } from '../../../sim/model-check/global-state.ts';
-import { spaceOf } from '../../../sim/model-check/state-space.ts';
-import { isOver, waysOf } from '../../../sim/model-check/count-paths.ts';
+import type { ModelAction, GlobalState } from '../../../sim/model-check/global-state.ts';
+import { createStateSpace } from '../../../sim/model-check/state-space.ts';
+import { isOver, indexPaths } from '../../../sim/model-check/count-paths.ts';
 
 /** One move of the reader, with what it did in a sentence. */
 interface Made {
-  readonly move: Move;
-  readonly after: Situation;
+  readonly move: ModelAction;
+  readonly after: GlobalState;
   readonly said: string;
 }
 
 /** A game that has come to its end, or was given up. */
 export interface PlayedGame {
   readonly round: number;
-  readonly moves: readonly Move[];
+  readonly moves: readonly ModelAction[];
   readonly broken: string | null;
 }
 
@@ -23,15 +23,15 @@ export function usePuzzle(puzzle: Puzzle) {
   const [round, setRound] = useState(0);
   const [made, setMade] = useState<readonly Made[]>([]);
   const [games, setGames] = useState<readonly PlayedGame[]>([]);
-  const [advice, setAdvice] = useState<{ readonly says: string; readonly move?: Move }>();
+  const [advice, setAdvice] = useState<{ readonly says: string; readonly move?: ModelAction }>();
   const { rules, won } = puzzle.rounds[round]!;
-  const space = useMemo(() => spaceOf(rules), [rules]);
-  const ways = useMemo(() => waysOf(space), [space]);
+  const space = useMemo(() => createStateSpace(rules), [rules]);
+  const ways = useMemo(() => indexPaths(space), [space]);
   const at = made.at(-1)?.after ?? space.start;
   const broken = space.broken(at);
   const isEnded = broken !== null || isOver(at);
 
-  function make(move: Move) {
+  function make(move: ModelAction) {
     const after = space.after(at, move);
     const next = [...made, { move, after, said: puzzle.tell(at, move, after) }];
     setAdvice(undefined);
@@ -47,7 +47,7 @@ export function usePuzzle(puzzle: Puzzle) {
       return setAdvice({ says: 'There’s no hint for this round. Could the goal be impossible?' });
     if (broken === 0)
       return setAdvice({ says: 'You can’t reach the goal from here. Click Undo to go back.' });
-    const near = (move: Move) => ways.count(space.after(at, move)).nearest;
+    const near = (move: ModelAction) => ways.count(space.after(at, move)).nearest;
     const move = space.moves(at).reduce((best, move) => (near(move) < near(best) ? move : best));
     const says =
       nearest === 1

@@ -1,5 +1,5 @@
 import { useEffect, useId, useState } from 'react';
-import { tellJudgement, type Judgement } from '../../../sim/check-result.ts';
+import { tellJudgement, type CheckResult } from '../../../sim/check-result.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import { TextArea } from '../../ui/Field.tsx';
@@ -11,7 +11,7 @@ interface ScenarioPanelProps {
   readonly text: string;
   /** The scenario from the lesson. */
   readonly source: string;
-  readonly judgement: Judgement;
+  readonly judgement: CheckResult;
   /** The mistakes in the text; empty when it ran. */
   readonly sentences: readonly string[];
   readonly onRun: (text: string) => void;

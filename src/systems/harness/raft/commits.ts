@@ -7,7 +7,7 @@ import {
   type Observed,
   type Server as AnyServer,
 } from '../../raft/index.ts';
-import type { Rules, Situation } from '../../../sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
 type Server = AnyServer<unknown, unknown>;
@@ -22,7 +22,7 @@ interface Committed {
 }
 
 /** Remembers what is committed, because it must stay so, on every server. */
-export const committed: NonNullable<Rules['past']> = {
+export const committed: NonNullable<ModelSpec['past']> = {
   start: { entries: [], upTo: {}, wrong: null } satisfies Committed,
   add: (past, nodes) =>
     Object.keys(nodes).reduce((before, name) => see(before, name, nodes[name]!.state), past as Committed),
@@ -60,10 +60,10 @@ const wordsAt = (log: Log<unknown>, index: number): string => {
 };
 
 /** The first committed entry that was lost or replaced, in a sentence. */
-export const wrongCommit = ({ past }: Pick<Situation, 'past'>): string | null => (past as Committed).wrong;
+export const wrongCommit = ({ past }: Pick<GlobalState, 'past'>): string | null => (past as Committed).wrong;
 
 /** The first entry of a leader that its follower does not have, and up to where the leader believes that it does. */
-function compared({ nodes }: Situation, leader: NodeId, follower: NodeId) {
+function compared({ nodes }: GlobalState, leader: NodeId, follower: NodeId) {
   const [original, copy] = [leader, follower].map((name) => observe(nodes[name]!.state)) as [
     Observed,
     Observed,
@@ -78,7 +78,7 @@ function compared({ nodes }: Situation, leader: NodeId, follower: NodeId) {
 }
 
 /** Whether a follower lacks an entry that it has confirmed to its leader. */
-export function lostEntry(at: Situation, leader: NodeId, follower: NodeId): string | null {
+export function lostEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
   const found = compared(at, leader, follower);
   if (!found) return null;
   const { last, differs, confirmed } = found;
@@ -89,7 +89,7 @@ export function lostEntry(at: Situation, leader: NodeId, follower: NodeId): stri
 }
 
 /** Whether all messages have arrived, and a follower lacks an entry of its leader. It must not happen if nothing is lost. */
-export function missingEntry(at: Situation, leader: NodeId, follower: NodeId): string | null {
+export function missingEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
   const differs = at.packets.length > 0 ? undefined : compared(at, leader, follower)?.differs;
   return differs === undefined
     ? null

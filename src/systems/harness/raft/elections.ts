@@ -1,4 +1,4 @@
-import type { Rules, Situation } from '../../../sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
 /** What a server shows of itself, whether it is the course's or an answer's. */
@@ -20,7 +20,7 @@ interface Elected {
 }
 
 /** Remembers votes and leaders, because two of them can be wrong although neither is. */
-export const elected: NonNullable<Rules['past']> = {
+export const elected: NonNullable<ModelSpec['past']> = {
   start: { terms: {}, votes: {}, leaders: {}, wrong: null, rivals: null } satisfies Elected,
   add: (past, nodes) =>
     Object.keys(nodes).reduce(
@@ -81,13 +81,15 @@ const isElector = (state: unknown): state is Elector =>
   typeof state === 'object' && state !== null && 'currentTerm' in state;
 
 /** The first rule of an election that was broken, in a sentence. */
-export const wrongElection = ({ past }: Pick<Situation, 'past'>): string | null => (past as Elected).wrong;
+export const wrongElection = ({ past }: Pick<GlobalState, 'past'>): string | null => (past as Elected).wrong;
 
 /** What elections are there to prevent. */
-export const twoLeaders = ({ past }: Pick<Situation, 'past'>): string | null => (past as Elected).rivals;
+export const twoLeaders = ({ past }: Pick<GlobalState, 'past'>): string | null => (past as Elected).rivals;
 
 /** The latest election, and who won it. It may have stepped down since. */
-export function latestElection({ past }: Pick<Situation, 'past'>): readonly [term: number, leader?: NodeId] {
+export function latestElection({
+  past,
+}: Pick<GlobalState, 'past'>): readonly [term: number, leader?: NodeId] {
   const { leaders, votes } = past as Elected;
   const latest = Math.max(0, ...Object.keys(votes).map(Number));
   return [latest, leaders[latest]];
@@ -97,7 +99,7 @@ export function latestElection({ past }: Pick<Situation, 'past'>): readonly [ter
  * Whether all messages have arrived, and nobody was elected. It must not happen if nothing is lost, and two of three servers stand for election
  * with good logs: the third one decides.
  */
-export function nobodyLeads({ packets, past }: Situation): string | null {
+export function nobodyLeads({ packets, past }: GlobalState): string | null {
   const [latest, leader] = latestElection({ past });
   const isQuiet = packets.length === 0 && latest > 0;
   return isQuiet && leader === undefined
@@ -106,7 +108,7 @@ export function nobodyLeads({ packets, past }: Situation): string | null {
 }
 
 /** Whether all messages have arrived, and a server does not know who leads. */
-export function unknownLeader({ nodes, packets, past }: Situation): string | null {
+export function unknownLeader({ nodes, packets, past }: GlobalState): string | null {
   const [latest, leader] = latestElection({ past });
   const stranger = Object.keys(nodes).find((name) => {
     const { role, currentTerm } = nodes[name]!.state as Elector;
@@ -118,7 +120,7 @@ export function unknownLeader({ nodes, packets, past }: Situation): string | nul
 }
 
 /** A leader waits for messages from others. Only they can make it stand for election again. */
-export function deposedItself({ nodes, past }: Situation): string | null {
+export function deposedItself({ nodes, past }: GlobalState): string | null {
   const { leaders } = past as Elected;
   const name = Object.keys(nodes).find((name) => {
     const { role, currentTerm } = nodes[name]!.state as Elector;

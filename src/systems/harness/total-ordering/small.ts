@@ -1,6 +1,6 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import type { ReplicaState, SequencerMessage, SequencerState } from '../../ordering/index.ts';
-import type { Situation } from '../../../sim/model-check/global-state.ts';
+import type { GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId, Program, System } from '../../../sim/index.ts';
 import type { OrderedWorld } from '../model-spec.ts';
 import { client, served, startingFrom, worldIn } from '../small-model.ts';
@@ -47,7 +47,7 @@ export function sequencedOrders(
 
 /** Whether all messages have arrived, and a replica has not applied every request. It must not happen if nothing is lost. */
 export function neverApplied(
-  { nodes, packets }: Situation,
+  { nodes, packets }: GlobalState,
   replica: NodeId,
   asks: Readonly<Record<NodeId, number>>,
 ): string | null {
@@ -63,7 +63,7 @@ export function neverApplied(
 }
 
 /** Whether the sequencer has given a number that was taken. */
-export function takenNumber({ nodes }: Situation): string | null {
+export function takenNumber({ nodes }: GlobalState): string | null {
   const { entries } = (nodes['sequencer']!.state as SequencerState).sequencer;
   const numbers = entries.map(({ sequence }) => sequence);
   const twice = numbers.find((number, at) => numbers.indexOf(number) < at);

@@ -1,8 +1,8 @@
 import {
-  atOnce,
+  runToCompletion,
   startScenario,
   WorldError,
-  type Judgement,
+  type CheckResult,
   type LinkFaults,
   type Program,
   type Steps,
@@ -41,7 +41,7 @@ export const checkCluster = (
   program: AnyServer,
   options: TrialOptions,
   drive: (trial: Trial) => void,
-): Judgement<never> => atOnce(checkClusterInSteps(program, options, drive));
+): CheckResult<never> => runToCompletion(checkClusterInSteps(program, options, drive));
 
 /**
  * The same, for callers that must not block for long: while it shortens a failing run, it yields before each attempt.
@@ -52,7 +52,7 @@ export function* checkClusterInSteps(
   program: AnyServer,
   options: TrialOptions,
   drive: (trial: Trial) => void,
-): Steps<Judgement<never>> {
+): Steps<CheckResult<never>> {
   const { servers, seed, network, checks, again } = options;
   const nodes = serversOf(servers);
   const cluster = raftSystem({ servers: nodes });

@@ -3,8 +3,8 @@ import {
   runScenario,
   shrinkInSteps,
   tellScript,
-  tellShrunk,
-  type Failure,
+  describeShrunk,
+  type RunViolation,
   type Scenario,
   type Shrunk,
   type Steps,
@@ -28,22 +28,28 @@ const enough = { runs: 150, events: mostEvents, fewest: fewestServers };
 const most = 20;
 
 /** An invariant was broken. Removes one script line after another, as long as the run still fails in the same way. */
-export function* tellBroken(system: System, world: World, failure: Failure, again: string): Steps<string> {
+export function* tellBroken(
+  system: System,
+  world: World,
+  failure: RunViolation,
+  again: string,
+): Steps<string> {
   const shrunk = yield* shortest(system, scenarioOf(world), failure);
   if (!shrunk)
     return `With seed ${world.trace().seed}: ${failure.sentence} This didn’t happen again when the run was repeated, so the program is not deterministic.`;
   yield;
   const { trace, world: after } = runScenario(system, shrunk.scenario);
-  return [...tellShrunk(shrunk), ...whereToLook(shrunk.scenario, trace.events.length, after.now, again)].join(
-    '\n',
-  );
+  return [
+    ...describeShrunk(shrunk),
+    ...whereToLook(shrunk.scenario, trace.events.length, after.now, again),
+  ].join('\n');
 }
 
 /**
  * If its lines have only times, a script can lose some of them without moving the others. Lines that are placed by
  * event numbers would shift. A line that came after all events of a time then runs before the events of the next.
  */
-function* shortest(system: System, scenario: Scenario, { of }: Failure): Steps<Shrunk | null> {
+function* shortest(system: System, scenario: Scenario, { of }: RunViolation): Steps<Shrunk | null> {
   const script = scenario.script.map(({ at, event, do: what }) =>
     event === undefined ? { at, do: what } : { at: at + 1, do: what },
   );

@@ -1,7 +1,7 @@
 import {
   printScenario,
   runScenario,
-  type Judgement,
+  type CheckResult,
   type Scenario,
   type ScenarioRun,
 } from '../../../sim/index.ts';
@@ -17,7 +17,7 @@ interface Trial {
   readonly scenario: Scenario;
   readonly run: ScenarioRun;
   /** Names the guarantee, if one is violated. */
-  readonly judgement: Judgement<{ readonly promise: string }>;
+  readonly judgement: CheckResult<{ readonly promise: string }>;
 }
 
 /** An answer that can be run, in the cluster of the hunt and in the same cluster without the bug. */

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { atOnce } from '../../../sim/index.ts';
+import { runToCompletion } from '../../../sim/index.ts';
 import { huntNamed } from './hunts.ts';
 import { isSolved, judge } from './judge.ts';
 import { movesNeeded, tellMoves } from './minimize.ts';
 
 const lighthouse = huntNamed('lighthouse');
 const told = (text: string, most?: number) => {
-  const moves = atOnce(movesNeeded(lighthouse, text, most));
+  const moves = runToCompletion(movesNeeded(lighthouse, text, most));
   return moves && tellMoves(moves);
 };
 
@@ -32,7 +32,7 @@ it('says that none can be left out only if each was tried', () => {
 });
 
 it('says that fewer are not possible only of a single move', () => {
-  const moves = atOnce(movesNeeded(huntNamed('sluice'), 'partition n1 n2 | n3 n4\nuntil 1s'));
+  const moves = runToCompletion(movesNeeded(huntNamed('sluice'), 'partition n1 n2 | n3 n4\nuntil 1s'));
   expect(tellMoves(moves!)).toBe('Your scenario has 1 action, which is the minimum.');
 });
 

@@ -1,5 +1,5 @@
 import type { Trace } from '../../../sim/index.ts';
-import { listed } from '../../../lib/text/format-list.ts';
+import { formatList } from '../../../lib/text/format-list.ts';
 import { observe, type Observed } from '../index.ts';
 import { entryAt } from '../log.ts';
 
@@ -20,7 +20,7 @@ export function retell({ events }: Trace): string {
     const lost = before === undefined ? 0 : countLost(before.log, after.log);
     if (lost > 0) losses.push(` At ${at} ms ${node} lost ${lost === 1 ? 'an entry' : `${lost} entries`}.`);
   }
-  return (led.length === 0 ? 'No leader was elected.' : `${listed(led)}.`) + losses.join('');
+  return (led.length === 0 ? 'No leader was elected.' : `${formatList(led)}.`) + losses.join('');
 }
 
 /** How many entries are no longer in the log, or in a snapshot. */

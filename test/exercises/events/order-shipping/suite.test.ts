@@ -6,7 +6,7 @@ import {
   send,
   setTimer,
   shrink,
-  tellStory,
+  describeFailure,
   type Disk,
   type Effect,
   type Program,
@@ -523,7 +523,7 @@ describe('with lost, duplicated and reordered messages, and crashes of every ser
 
   underSeeds('no order is shipped twice, after it was cancelled, or to a wrong address', (seed) => {
     const shrunk = shrink(shop, { ...storm, seed }, { runs: 300 });
-    if (shrunk) expect.fail(tellStory(shrunk));
+    if (shrunk) expect.fail(describeFailure(shrunk));
   });
 
   underSeeds('every paid order is eventually shipped and announced', (seed) => {

@@ -9,9 +9,9 @@ import {
   type Stored,
   type Term,
 } from '#solution/in-production/fencing';
-import { persist, send, WorldError, type NodeId, type Program, type Step } from '#course/sim';
+import { persist, send, WorldError, type NodeId, type Program, type StepResult } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
+import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { handle, begin, nextRequest, onReply };
 
@@ -49,7 +49,7 @@ export const orders: ExerciseOrders = {
     const desk = { kind: 'price', of: 'desk' } as const;
     const bo = ['Bo', { kind: 'elected', term: 10 }] as const;
     const again = ['Ada', { kind: 'elected', term: 11 }] as const;
-    const toEnd = (at: Situation) => (at.past as Past).wrong ?? unwritten(at);
+    const toEnd = (at: GlobalState) => (at.past as Past).wrong ?? unwritten(at);
     return [
       world([['Ada', lamp], ['Ada', desk], bo, ['Bo', lamp], ['Bo', desk]], { broken: toEnd }),
       world(
@@ -116,7 +116,7 @@ interface AtWork {
 
 /** Ada leads term 9. A new leader reads before it writes. */
 const memberWith = ({ begin, nextRequest, onReply }: typeof reference): Program<AtWork, Message> => {
-  const goOn = (state: AtWork): Step<AtWork, Message> => {
+  const goOn = (state: AtWork): StepResult<AtWork, Message> => {
     const request = state.asked ? null : nextRequest(state.member);
     return request === null
       ? { state, effects: [] }
@@ -205,7 +205,7 @@ const past: NonNullable<OrderedWorld['past']> = {
 };
 
 /** Whether all messages have arrived, and the latest leader’s prices are not in the database. */
-function unwritten({ nodes, packets }: Situation): string | null {
+function unwritten({ nodes, packets }: GlobalState): string | null {
   if (packets.length > 0) return null;
   const { values } = (nodes['database']!.state as Database).stored;
   const members = ['Ada', 'Bo'].map((name) => nodes[name]!.state as AtWork);

@@ -1,4 +1,4 @@
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
+import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
 import {
   beginningWith,
   serverWith,
@@ -56,7 +56,7 @@ export const orders: ExerciseOrders = {
 };
 
 /** A leader's message brings a new term, and never a vote. */
-function wrongVote({ nodes }: Situation, term: number, candidate: string | null): string | null {
+function wrongVote({ nodes }: GlobalState, term: number, candidate: string | null): string | null {
   const { currentTerm, votedFor } = nodes['n2']!.state as Server;
   if (currentTerm === term)
     return votedFor === candidate

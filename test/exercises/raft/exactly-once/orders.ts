@@ -14,7 +14,7 @@ import {
 } from '#solution/raft/exactly-once';
 import { persist, send, type NodeId, type Program } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
+import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { openSession, executeOnce, takeSnapshot, restore };
 
@@ -44,7 +44,7 @@ export const orders: ExerciseOrders = {
         ...Object.fromEntries(Object.entries(requests).map(([name, numbers]) => [name, clientWith(numbers)])),
       },
       faults,
-      broken: ({ nodes }: Situation) => wrongAnswer(nodes['bank']!.state as Bank),
+      broken: ({ nodes }: GlobalState) => wrongAnswer(nodes['bank']!.state as Bank),
     });
     return [
       world({ copies: 1 }, { Ana: [8, 10], Bob: [8] }),

@@ -1,6 +1,6 @@
 import { isUpToDate } from '#solution/raft/grant-vote';
 import { muted } from '#systems/harness/small-model';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
+import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
 import { beginningWith, type Program, type Server } from '#systems/harness/raft/cluster';
 import {
   elected,
@@ -76,7 +76,7 @@ const canWin = (candidate: Terms, voters: Terms): boolean =>
     voters.map((term) => ({ term, command: '' })),
   );
 
-function wrongWinner(at: Situation, canWin: boolean): string | null {
+function wrongWinner(at: GlobalState, canWin: boolean): string | null {
   const isElected = latestElection(at)[1] === 'n1';
   if (isElected && !canWin) return 'n1 is the leader, but lacks the others’ last entry.';
   return canWin && !isElected && at.packets.length === 0 && at.left.timeouts['n1 election']! < 2
@@ -85,7 +85,7 @@ function wrongWinner(at: Situation, canWin: boolean): string | null {
 }
 
 /** An election deletes nothing. Only a leader adds an entry. */
-function wrongLog({ nodes }: Situation, candidate: Terms, voters: Terms): string | null {
+function wrongLog({ nodes }: GlobalState, candidate: Terms, voters: Terms): string | null {
   const wrong = Object.keys(nodes).find((name) => {
     const { log, commitIndex } = nodes[name]!.state as Server;
     return log.entries.length < (name === 'n1' ? candidate : voters).length || commitIndex !== 1;

@@ -10,7 +10,7 @@ import {
 } from '#solution/raft/persist-before-reply';
 import { append, apply, persist, send } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, OrderedWorld, Situation } from '#systems/harness/model-spec';
+import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
 import {
   beginningWith,
   logOf,
@@ -188,7 +188,7 @@ function flawOf(
 }
 
 /** Whether a server has said something that its disk does not remember, or was wrong in another way. */
-function wrongStep({ nodes, packets }: Situation): string | null {
+function wrongStep({ nodes, packets }: GlobalState): string | null {
   for (const { from, message } of packets) {
     const { term } = message as Message;
     const server = nodes[from]!.state as Server | null;
@@ -202,7 +202,7 @@ function wrongStep({ nodes, packets }: Situation): string | null {
 }
 
 /** Whether a leader has sent an entry in its term, but no longer has it. */
-function unknownEntry({ nodes, packets }: Pick<Situation, 'nodes' | 'packets'>): string | null {
+function unknownEntry({ nodes, packets }: Pick<GlobalState, 'nodes' | 'packets'>): string | null {
   for (const { from, message } of packets) {
     const { kind, term, ...sent } = message as Message;
     if (kind !== 'AppendEntries') continue;

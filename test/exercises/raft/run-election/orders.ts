@@ -11,7 +11,7 @@ import {
 } from '#solution/raft/run-election';
 import { send, setTimer, type Program } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, Situation } from '#systems/harness/model-spec';
+import type { ExerciseOrders, GlobalState } from '#systems/harness/model-spec';
 import { muted } from '#systems/harness/small-model';
 import {
   deposedItself,
@@ -47,7 +47,7 @@ export const orders: ExerciseOrders = {
         ),
         faults: { copies, timeouts: { 'n1 election': elections[0], 'n3 election': elections[1] } },
         past: elected,
-        broken: (at: Situation) => wrong(at) ?? end(at),
+        broken: (at: GlobalState) => wrong(at) ?? end(at),
         damage: twoLeaders,
       };
     };
@@ -72,10 +72,10 @@ interface World {
   /** Servers that do not hear each other, so that there are fewer orders. */
   readonly apart: readonly string[];
   readonly copies: number;
-  readonly end: (at: Situation) => string | null;
+  readonly end: (at: GlobalState) => string | null;
 }
 
-function wrong(at: Situation): string | null {
+function wrong(at: GlobalState): string | null {
   const { packets, nodes } = at;
   const toItself = packets.find(({ from, to }) => from === to);
   if (toItself) return `${toItself.from} sends a message to itself.`;

@@ -1,6 +1,6 @@
 import {
   append,
-  holdOverSeeds,
+  checkSeeds,
   keptUnless,
   parseScenario,
   reply,
@@ -106,7 +106,7 @@ const rough = parseScenario(
 /** The shortest story of a failure with this many seeds. */
 function storyOver(seeds: number): string | undefined {
   try {
-    holdOverSeeds(powerCuts, rough, { seeds });
+    checkSeeds(powerCuts, rough, { seeds });
     return undefined;
   } catch (error) {
     return (error as Error).message;
