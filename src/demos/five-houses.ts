@@ -1,6 +1,6 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { formatList } from '../lib/text/format-list.ts';
-import { allShops, runShop, tell } from '../systems/shop/index.ts';
+import { allShops, runShop, parseWorkload } from '../systems/shop/index.ts';
 import type { Demo } from './demo.ts';
 import made from './five-houses.json' with { type: 'json' };
 
@@ -27,7 +27,7 @@ export default {
   },
   made,
   play({ at }) {
-    const story = tell(
+    const story = parseWorkload(
       [50, 'ana', 'create ana in Berlin, DE'],
       [200, 'ana', 'order 1: lamp for 40.00 by ana'],
       [paid, 'ana', 'pay 1'],

@@ -1,7 +1,7 @@
 import type { Band } from '../figures/lanes/lanes.ts';
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, startScenario, type NodeId, type System } from '../sim/index.ts';
-import { patientClients, raftServer, type Server } from '../systems/raft/index.ts';
+import { retryingClients, raftServer, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
 import made from './four-cents.json' with { type: 'json' };
 
@@ -86,7 +86,7 @@ export default {
             // END LINE
           },
         }),
-      clients: patientClients,
+      clients: retryingClients,
       readCommand: (words: string) => words,
     } as unknown as System;
     const world = startScenario(system, parseScenario(story, system), { checks: false });

@@ -12,7 +12,7 @@ import {
   type TraceEvent,
 } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
-import { isRead, keyValues, patientClients, raftServer, readCommand } from '../systems/raft/index.ts';
+import { isRead, keyValues, retryingClients, raftServer, readCommand } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
 import made from './power-cut.json' with { type: 'json' };
 
@@ -105,7 +105,7 @@ export default {
           };
         },
       }),
-      clients: patientClients,
+      clients: retryingClients,
       readCommand,
     } as unknown as System;
     const world = startScenario(system, parseScenario(storyOf(orders, at, night), system), { checks: false });

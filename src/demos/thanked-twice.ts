@@ -1,7 +1,7 @@
 import { lanesOf } from '../figures/lanes/of-trace.ts';
 import { parseScenario, send, startScenario, type Program, type System, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
-import { isRead, keyValues, patientClients, raftServer } from '../systems/raft/index.ts';
+import { isRead, keyValues, retryingClients, raftServer } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
 import made from './thanked-twice.json' with { type: 'json' };
 
@@ -54,7 +54,7 @@ export default {
     const system = {
       nodes: [...members, 'mail'],
       program: (node: string) => (node === 'mail' ? mailServer : member),
-      clients: patientClients,
+      clients: retryingClients,
     } as unknown as System;
     const world = startScenario(system, parseScenario(storyOf(at, night), system), { checks: false });
     world.run({ until: 1_500 });

@@ -5,7 +5,7 @@ import { visit } from 'unist-util-visit';
 import { filesOf, type FrontMatter } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { runText, sentencesOf } from '../systems/registry.ts';
+import { runText, errorMessages } from '../systems/registry.ts';
 import { hunts } from '../systems/raft/hunts/index.ts';
 import { compileProgram } from '../grading/compiler/program.ts';
 import { lessonPath } from '../features/course/catalogue.ts';
@@ -135,7 +135,7 @@ function scenario(name: string, refuse: (message: string) => never): string {
   try {
     runText(text);
   } catch (error) {
-    refuse(`${path}: ${sentencesOf(error).join(' ')}`);
+    refuse(`${path}: ${errorMessages(error).join(' ')}`);
   }
   return text;
 }

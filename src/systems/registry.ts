@@ -18,9 +18,9 @@ import { huntSystem } from './raft/hunts/hunts.ts';
 import { readSystemName } from './raft/setup.ts';
 import { systemFor } from './raft/systems.ts';
 import type { Scenario, System } from '../sim/index.ts';
-import { runOn, type Run } from './run-scenario-text.ts';
+import { runScenarioText, type Run } from './run-scenario-text.ts';
 
-export { sentencesOf } from './run-scenario-text.ts';
+export { errorMessages } from './run-scenario-text.ts';
 
 const systems: Readonly<Record<string, System>> = {
   'carried-state': carriedState,
@@ -54,4 +54,4 @@ function systemOf(scenario: Pick<Scenario, 'system' | 'nodes'>): System | undefi
 const names: readonly string[] = [...Object.keys(systems), ...clusterNames, 'raft'];
 
 /** @throws Error with a sentence for each wrong line */
-export const runText = (text: string): Run => runOn({ of: systemOf, names }, text);
+export const runText = (text: string): Run => runScenarioText({ of: systemOf, names }, text);

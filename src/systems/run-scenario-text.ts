@@ -31,7 +31,7 @@ export interface Systems {
  * Runs the text of a scenario. The same text always gives the same run.
  * @throws Error with a sentence for each wrong line
  */
-export function runOn(systems: Systems, text: string): Run {
+export function runScenarioText(systems: Systems, text: string): Run {
   const scenario = parseScenario(text);
   const { system: name } = scenario;
   const system = systems.of(scenario);
@@ -52,7 +52,7 @@ export function runOn(systems: Systems, text: string): Run {
 }
 
 /** The problems in a scenario, one sentence for each line that cannot be read. */
-export function sentencesOf(error: unknown): readonly string[] {
+export function errorMessages(error: unknown): readonly string[] {
   if (error instanceof ScenarioError)
     return error.problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`);
   return [error instanceof Error ? error.message : String(error)];

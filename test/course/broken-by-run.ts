@@ -1,4 +1,4 @@
-import { everyOrder, systems, tryOrders } from '../../src/systems/harness/index.ts';
+import { everyOrder, systems, modelCheck } from '../../src/systems/harness/index.ts';
 import { exerciseOf } from '../../src/features/review/card.ts';
 import { exportsOf, firstFaultsOf, tryOut } from './own.ts';
 
@@ -9,5 +9,5 @@ export async function isBrokenByRun([mistake, text]: readonly [string, string]):
   const system = systems.find((system) => system.exercise === exercise);
   if (system && tryOut(system, answer, firstFaultsOf(system)).sentence !== null) return true;
   const hasOrders = everyOrder.some((orders) => orders.exercise === exercise);
-  return hasOrders && tryOrders(exercise, answer).broken !== undefined;
+  return hasOrders && modelCheck(exercise, answer).broken !== undefined;
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   answerSystemOf,
-  rehearseAnswer,
+  runWithoutFaults,
   runAnswer,
   shortestOwn,
   systems,
@@ -75,7 +75,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the system of
 
 describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %s', (exercise, own) => {
   it('first shows how far the system gets without the learner’s code', async () => {
-    const { lent } = rehearseAnswer(exercise, await exportsOf(readStub(exercise, root)));
+    const { lent } = runWithoutFaults(exercise, await exportsOf(readStub(exercise, root)));
     expect(lent).toHaveLength(1);
     expect(readSolution(exercise, root)).toContain(lent[0]);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { nights } from '../../src/systems/incident/index.ts';
-import { live } from '../../src/systems/incident/simulate.ts';
+import { simulateIncident } from '../../src/systems/incident/simulate.ts';
 import { decisions, roles, type Cause, type Decision } from '../../src/systems/incident/incident.ts';
 import { lostIn, rounds } from '../../src/systems/incident/sample.ts';
 import { viewOf } from '../../src/systems/incident/views.ts';
@@ -11,7 +11,8 @@ import { proven } from './cached.ts';
 
 const sources = ['test/course/incident.test.ts', 'src/systems/incident', 'src/systems/raft', 'src/sim'];
 
-const lost = (cause: Cause, ...decided: Decision[]) => lostIn(live(cause, decided, rounds).seconds);
+const lost = (cause: Cause, ...decided: Decision[]) =>
+  lostIn(simulateIncident(cause, decided, rounds).seconds);
 
 describe.each(nights.map((night) => [night.id, night] as const))('the night “%s”', (id, night) => {
   it('can be ended by one decision but not by waiting, and no role alone sees its cause', () =>
@@ -25,7 +26,7 @@ describe.each(nights.map((night) => [night.id, night] as const))('the night “%
       for (const role of roles) {
         const sign = night.signs.find((each) => each.role === role);
         const other: Cause = { ...night, ...(sign?.same ?? { faults: '' }) };
-        const seen = (cause: Cause) => viewOf(role, night, live(cause, []).seconds, []);
+        const seen = (cause: Cause) => viewOf(role, night, simulateIncident(cause, []).seconds, []);
         const instead = sign ? 'the night in `same`' : 'a quiet night';
         expect(seen(other), `${role} can tell this night from ${instead}.`).toEqual(seen(night));
         expect(lost(other, best), `“${best}” also helps in ${instead}.`).toBeGreaterThanOrEqual(
@@ -41,7 +42,7 @@ describe.each(nights.map((night) => [night.id, night] as const))('the night “%
 
 it('names the state of a cluster after its decisions', () => {
   const [night] = nights;
-  expect(live(night!, ['lead n2'])).toEqual(live(night!, ['lead n2']));
-  const names = decisions.map((decision) => live(night!, [decision]).state);
+  expect(simulateIncident(night!, ['lead n2'])).toEqual(simulateIncident(night!, ['lead n2']));
+  const names = decisions.map((decision) => simulateIncident(night!, [decision]).state);
   expect(new Set(names).size).toBe(decisions.length);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { causesIn } from '../../src/figures/causes.ts';
-import { everyOrder, spaceIn, tryOrders } from '../../src/systems/harness/model-check.ts';
+import { everyOrder, spaceIn, modelCheck } from '../../src/systems/harness/model-check.ts';
 import { replay } from '../../src/systems/harness/replay.ts';
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
@@ -39,9 +39,9 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
     it(`leaves right answers alone, in ${situations} situations`, () =>
       prove('right', async () => {
         const solution = await exportsOf(readSolution(exercise, root));
-        expect(tryOrders(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
+        expect(modelCheck(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
         for (const { name, text } of readVariants(exercise, root)) {
-          const tried = tryOrders(exercise, await exportsOf(text));
+          const tried = modelCheck(exercise, await exportsOf(text));
           expect(tried, name).toMatchObject({ isComplete: true });
           expect(tried.broken?.sentence, name).toBeUndefined();
         }
@@ -52,7 +52,7 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
         const all = readMistakes(exercise, root);
         const found: string[] = [];
         for (const { name, text } of all) {
-          const { broken } = tryOrders(exercise, await exportsOf(text));
+          const { broken } = modelCheck(exercise, await exportsOf(text));
           if (!broken) continue;
           found.push(name);
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
@@ -66,7 +66,7 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
       }));
 
     it('takes from the reference what the learner has not written', async () => {
-      expect(tryOrders(exercise, await exportsOf(readStub(exercise, root))).lent).not.toEqual([]);
+      expect(modelCheck(exercise, await exportsOf(readStub(exercise, root))).lent).not.toEqual([]);
     });
 
     it('makes the same moves in the simulated world', () => {
@@ -98,9 +98,9 @@ it('a worker comes to the same result', async () => {
   const run = await openRunner();
   const inWorker = (text: string) =>
     new Promise<OrdersResult | string>((tell) => startOrders(exercise, { [exercise]: text }, run, tell));
-  expect(await inWorker(text)).toMatchObject(tryOrders(exercise, await exportsOf(text)));
+  expect(await inWorker(text)).toMatchObject(modelCheck(exercise, await exportsOf(text)));
   const right = readSolution(exercise, root);
-  expect(await inWorker(right)).toEqual(tryOrders(exercise, await exportsOf(right)));
+  expect(await inWorker(right)).toEqual(modelCheck(exercise, await exportsOf(right)));
 
   const { broken } = (await inWorker(text)) as OrdersResult;
   const same = await new Promise<OrdersResult | string>((tell) =>

@@ -3,7 +3,7 @@ import presets from '@generated/lockstep-lab/default/presets.json';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
-import { labName } from '../../systems/raft/lab-link.ts';
+import { labHashPrefix } from '../../systems/raft/lab-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
 import { late } from '../ui/lazy.ts';
@@ -26,7 +26,7 @@ export function LabPage() {
   const [here, setHere] = useState(false);
   useEffect(() => setHere(true), []);
   useEffect(() => {
-    if (!hash.startsWith(labName)) return;
+    if (!hash.startsWith(labHashPrefix)) return;
     setSource({ kind: 'link', hash });
     watch.current?.scrollIntoView();
   }, [hash]);

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { labName } from '../../systems/raft/lab-link.ts';
+import { labHashPrefix } from '../../systems/raft/lab-link.ts';
 import type { Time, Trace } from '../../sim/index.ts';
 import { readLink } from '../../features/cluster-lab/link.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
@@ -22,7 +22,7 @@ export function ClusterRun({ to }: { readonly to: string }) {
   useEffect(() => {
     if (isPaused) return setSeen('Click Check to rerun this cluster.');
     setSeen(undefined);
-    return runTo(to.slice(to.indexOf(labName)), setSeen);
+    return runTo(to.slice(to.indexOf(labHashPrefix)), setSeen);
   }, [to, isPaused]);
   if (seen === undefined || typeof seen === 'string')
     return <p className={styles.whole}>{seen ?? 'Rerunning this cluster…'}</p>;

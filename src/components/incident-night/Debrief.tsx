@@ -7,7 +7,7 @@ import {
   roleNames,
   tellDecision,
   type Decision,
-  type Night,
+  type Incident,
 } from '../../systems/incident/incident.ts';
 import type { Lives } from '../../features/incident-night/worker-client.ts';
 import { hashOf } from '../../features/incident-night/url-state.ts';
@@ -97,7 +97,7 @@ interface Other {
 }
 
 /** Lives the night again with each first decision, one after the other. The fewest lost payments come first. */
-function useOthers(lives: Lives, night: Night): readonly Other[] {
+function useOthers(lives: Lives, night: Incident): readonly Other[] {
   const [others, setOthers] = useState<readonly Other[]>([]);
   useEffect(() => {
     let left = false;

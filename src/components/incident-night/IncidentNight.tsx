@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { round, type Life } from '../../systems/incident/sample.ts';
+import { roundSeconds, type Life } from '../../systems/incident/sample.ts';
 import type { Lives } from '../../features/incident-night/worker-client.ts';
 import { hashOf, mostDecisions, readPlace, type Place } from '../../features/incident-night/url-state.ts';
 import { Notice } from '../ui/Notice.tsx';
@@ -40,7 +40,7 @@ export function IncidentNight(around: Around) {
       ) : life ? (
         <Seat place={place} life={life} around={around} />
       ) : (
-        !isLost && <h1 tabIndex={-1}>Simulating the next {round} seconds…</h1>
+        !isLost && <h1 tabIndex={-1}>Simulating the next {roundSeconds} seconds…</h1>
       )}
     </main>
   );

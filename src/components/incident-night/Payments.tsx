@@ -1,10 +1,10 @@
-import { countOf, lostIn, round, rounds, type Second } from '../../systems/incident/sample.ts';
-import type { Decision, Night } from '../../systems/incident/incident.ts';
+import { countOf, lostIn, roundSeconds, rounds, type Second } from '../../systems/incident/sample.ts';
+import type { Decision, Incident } from '../../systems/incident/incident.ts';
 import { clockAt } from '../../systems/incident/views.ts';
 import styles from './IncidentNight.module.css';
 
 interface PaymentsProps {
-  readonly night: Night;
+  readonly night: Incident;
   readonly seconds: readonly Second[];
   readonly decided: readonly Decision[];
 }
@@ -21,12 +21,14 @@ export function Payments({ night, seconds, decided }: PaymentsProps) {
   return (
     <figure className={styles.payments}>
       <div role="img" aria-label={told}>
-        {Array.from({ length: round * rounds }, (_, nth) => {
+        {Array.from({ length: roundSeconds * rounds }, (_, nth) => {
           const second = seconds[nth];
           return (
             <i
               key={nth}
-              data-decided={nth % round === 0 && decided[nth / round - 1] ? nth / round : undefined}
+              data-decided={
+                nth % roundSeconds === 0 && decided[nth / roundSeconds - 1] ? nth / roundSeconds : undefined
+              }
               style={second && { background: `linear-gradient(${bandsOf(second)})` }}
             />
           );

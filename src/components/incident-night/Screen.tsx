@@ -1,4 +1,4 @@
-import { countOf, lostIn, round } from '../../systems/incident/sample.ts';
+import { countOf, lostIn, roundSeconds } from '../../systems/incident/sample.ts';
 import { roleNames, roles, tellDecision } from '../../systems/incident/incident.ts';
 import { clockAt } from '../../systems/incident/views.ts';
 import { mostDecisions } from '../../features/incident-night/url-state.ts';
@@ -15,7 +15,7 @@ import { Seen } from './Seen.tsx';
 export function Screen({ place, life, around }: Shown) {
   const { night, decided } = place;
   const { seconds, state } = life;
-  const latest = seconds.slice(-round);
+  const latest = seconds.slice(-roundSeconds);
   const lost = lostIn(latest);
   const asked = latest.flatMap(({ payments }) => payments).length;
   const waiting = countOf('waits', latest);

@@ -1,11 +1,11 @@
 import type { Second } from '../../systems/incident/sample.ts';
-import type { Decision, Night, Role } from '../../systems/incident/incident.ts';
+import type { Decision, Incident, Role } from '../../systems/incident/incident.ts';
 import { viewOf } from '../../systems/incident/views.ts';
 import styles from './IncidentNight.module.css';
 
 interface SeenProps {
   readonly role: Role;
-  readonly night: Night;
+  readonly night: Incident;
   readonly seconds: readonly Second[];
   readonly decided: readonly Decision[];
 }

@@ -1,4 +1,4 @@
-import { createChecker, lookAt, oneMachine } from '../../systems/raft/index.ts';
+import { createChecker, lookAt, checkLinearizability } from '../../systems/raft/index.ts';
 import { kept, type CheckResult, type Trace } from '../../sim/index.ts';
 
 /** An invariant that a run broke. */
@@ -48,7 +48,7 @@ export function createInvariantMonitor(): InvariantMonitor {
   const found: Violation[] = [];
   let seen = 0;
   let answered = 0;
-  let answers: ReturnType<typeof oneMachine> = kept;
+  let answers: ReturnType<typeof checkLinearizability> = kept;
 
   const isFound = (invariant: string) => found.some((violation) => violation.invariant === invariant);
   const note = (invariant: string, sentence: string, after: number) => {
@@ -82,7 +82,7 @@ export function createInvariantMonitor(): InvariantMonitor {
     const count = trace.events.filter(({ kind }) => kind === 'return').length;
     if (count === answered) return;
     answered = count;
-    answers = oneMachine(trace, checker.log());
+    answers = checkLinearizability(trace, checker.log());
     if (answers.kind === 'broken') note(linearizability, answers.sentence, answers.event + 1);
   }
 

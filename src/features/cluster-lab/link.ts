@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { labName, type LabLink } from '../../systems/raft/lab-link.ts';
+import { labHashPrefix, type LabLink } from '../../systems/raft/lab-link.ts';
 import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
 
 const time = v.pipe(v.number(), v.finite(), v.minValue(0));
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 const format: HashFormat<LabLink> = {
-  name: labName,
+  name: labHashPrefix,
   noun: 'run',
   schema: v.object({
     scenario: v.string(),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { causesIn } from '../../figures/causes.ts';
-import { tryOrders } from '../../systems/harness/index.ts';
+import { modelCheck } from '../../systems/harness/index.ts';
 import type { RunEvent } from '../../grading/sandbox/runner.ts';
 import { startOrders, type OrdersResult } from './model-check.ts';
 
@@ -22,7 +22,7 @@ function told(...events: RunEvent[]): (OrdersResult | string)[] {
 }
 
 it('gives the shortest run that breaks an answer, and ignores what the answer tells', () => {
-  const tried = tryOrders(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
+  const tried = modelCheck(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
   const broken = tried.broken!;
   expect(told({ kind: 'told', value: broken }, { kind: 'told', value: tried }, finished)).toEqual([
     { ...tried, broken: { ...broken, causes: causesIn(broken.trace) } },

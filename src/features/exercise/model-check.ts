@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { causesIn } from '../../figures/causes.ts';
-import type { Again, BrokenOrder, TriedOrders } from '../../systems/harness/index.ts';
+import type { CounterexamplePath, Counterexample, ModelCheckResult } from '../../systems/harness/index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
@@ -16,7 +16,7 @@ import {
 } from './answers.ts';
 
 /** The main file of the worker. It pauses after each step, so that a long search is not mistaken for an endless loop. */
-const main = (exercise: ExerciseId, answers: Answers, again: Again | undefined): string => `
+const main = (exercise: ExerciseId, answers: Answers, again: CounterexamplePath | undefined): string => `
 import { tell } from '#course/page';
 import { firstWrongCall, ordersInSteps, repeatOrder } from '#course/answers';
 ${importAnswers(exercise, answers)}
@@ -38,8 +38,8 @@ for (let step = steps.next(); ; step = steps.next()) {
 `;
 
 /** The result for the page. */
-export interface OrdersResult extends Omit<TriedOrders, 'broken'> {
-  readonly broken?: BrokenOrder & {
+export interface OrdersResult extends Omit<ModelCheckResult, 'broken'> {
+  readonly broken?: Counterexample & {
     /** What happened in the shortest run, a sentence for each move. */
     readonly causes: readonly string[];
     /** What happens then with the reference. */
@@ -67,7 +67,7 @@ const result = v.object({
       trace: v.pipe(v.unknown(), v.transform(readTrace)),
     }),
   ),
-}) satisfies v.GenericSchema<unknown, TriedOrders>;
+}) satisfies v.GenericSchema<unknown, ModelCheckResult>;
 
 /**
  * Tries every order with the learner's answers in a worker.
@@ -81,7 +81,7 @@ export function startOrders(
   answers: Answers,
   run: RunProgram,
   tell: (tried: OrdersResult | string, failure?: Failure) => void,
-  again?: Again,
+  again?: CounterexamplePath,
 ): () => void {
   let isTold = false;
   const onTold = (told: Told) => {

@@ -1,6 +1,6 @@
 import { run as runProgram } from '../../grading/sandbox/client.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
-import type { Again, AnswerRun } from '../../systems/harness/index.ts';
+import type { CounterexamplePath, AnswerRun } from '../../systems/harness/index.ts';
 import { kept, type CheckResult } from '../../sim/check-result.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { collectAnswers, type Answers, type WrongPlace } from './answers.ts';
@@ -14,7 +14,7 @@ export interface Act {
   /** Absent if every order is tried. */
   readonly scenario?: string | undefined;
   /** The order that has broken the code before. */
-  readonly again?: Again;
+  readonly again?: CounterexamplePath;
   /** What it takes to break the promise, a sentence for each move. */
   readonly causes?: readonly string[];
   /** How many orders there are, and how many of them break the code. */
@@ -26,7 +26,7 @@ export interface Act {
 
 export interface Ran extends Pick<AnswerRun, 'trace' | 'lent'> {
   readonly judgement: CheckResult;
-  readonly again?: Again;
+  readonly again?: CounterexamplePath;
   /** The same run with the reference, if this one breaks a promise. */
   readonly should?: Trace;
   readonly wrong?: WrongPlace;

@@ -1,10 +1,16 @@
 import { nights } from '../../systems/incident/index.ts';
 import { rounds } from '../../systems/incident/sample.ts';
-import { decisions, roles, type Decision, type Night, type Role } from '../../systems/incident/incident.ts';
+import {
+  decisions,
+  roles,
+  type Decision,
+  type Incident,
+  type Role,
+} from '../../systems/incident/incident.ts';
 
 /** Where somebody is in a night. The address of the page holds all of it, so a link is enough to come late. */
 export interface Place {
-  readonly night: Night;
+  readonly night: Incident;
   readonly decided: readonly Decision[];
   /** What the person sees: the shared screen, the choice of a role, or some roles. */
   readonly seat: 'screen' | 'choice' | readonly Role[];

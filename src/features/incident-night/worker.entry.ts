@@ -1,4 +1,4 @@
-import { live } from '../../systems/incident/simulate.ts';
+import { simulateIncident } from '../../systems/incident/simulate.ts';
 import type { Asked } from './worker-client.ts';
 
-self.onmessage = ({ data }: MessageEvent<Asked>) => self.postMessage(live(...data));
+self.onmessage = ({ data }: MessageEvent<Asked>) => self.postMessage(simulateIncident(...data));

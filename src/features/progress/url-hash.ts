@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { plainly } from '../../systems/raft/lab-link.ts';
+import { uncompressedPrefix } from '../../systems/raft/lab-link.ts';
 
 /**
  * Stores a value in the hash of a link: `1.` and its deflated JSON (zlib, whose checksum detects a damaged link), in
@@ -61,7 +61,7 @@ async function textOf(hash: string, format: HashFormat): Promise<string> {
   if (hash.length > MAX_HASH)
     throw notOpened(format, `the link is longer than ${count(MAX_HASH)} characters.`);
   const body = hash.slice(format.name.length);
-  if (body.startsWith(plainly)) return decode(body.slice(plainly.length));
+  if (body.startsWith(uncompressedPrefix)) return decode(body.slice(uncompressedPrefix.length));
   if (!body.startsWith(version))
     throw /^\d+\./.test(body)
       ? notOpened(format, 'it was created by a newer version of the course. Reload the page and try again.')

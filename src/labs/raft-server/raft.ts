@@ -1,4 +1,4 @@
-import { patientClients } from '../../systems/raft/index.ts';
+import { retryingClients } from '../../systems/raft/index.ts';
 import { createWorld, type NodeId, type Program } from '../../sim/index.ts';
 import type { LoadedAnswer, Orders } from '../sandboxed-solution.ts';
 import { startHost, type Host, type Surroundings } from './host.ts';
@@ -108,7 +108,7 @@ function rehearse(server: AnyRaft): string {
   const world = createWorld({
     seed: 1,
     nodes: Object.fromEntries(nodes.map((node) => [node, server])),
-    clients: patientClients as object,
+    clients: retryingClients as object,
   });
   const ask = (command: string) => world.do({ kind: 'request', client: 'c1', to: 'n1', command });
 

@@ -1,6 +1,6 @@
 import type { StateMachine } from '../voting/index.ts';
 import {
-  patientClients,
+  retryingClients,
   raftServer,
   type Administration,
   type Message,
@@ -50,7 +50,7 @@ const etcd = { electionTimeout: [1000, 2000], heartbeatEvery: 100, snapshotAfter
 const system: System<Server<number, number>, Message<number, number>, number | Administration, Reply> = {
   nodes: servers,
   program: () => raftServer(store, etcd),
-  clients: { ...patientClients, retryAfter: 1000 },
+  clients: { ...retryingClients, retryAfter: 1000 },
   readCommand: Number,
 };
 

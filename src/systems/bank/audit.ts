@@ -20,11 +20,11 @@ export const promises = [
   'answered',
 ] as const;
 
-export type BankPromise = (typeof promises)[number];
+export type BankProperty = (typeof promises)[number];
 
 /** A promise that a run broke, and how, in money where it can be. */
-export interface Flaw {
-  readonly promise: BankPromise;
+export interface BankViolation {
+  readonly promise: BankProperty;
   readonly sentence: string;
 }
 
@@ -44,8 +44,8 @@ export interface Applied extends Said {
 /** The learner’s bank alone, without a cluster: it goes through the committed log, one entry after another. */
 export interface Audit {
   /** Continues to the last committed entry. Returns the first flaw. @throws WorldError if the bank breaks a rule of state machines */
-  follow(committed: Committed): Flaw | undefined;
-  apply(said: Said): Flaw | undefined;
+  follow(committed: Committed): BankViolation | undefined;
+  apply(said: Said): BankViolation | undefined;
   /** The bank after so many entries of the log. */
   after(index: number): Bank | undefined;
   /** How many banks there are: one before the first entry, and one after each. */
@@ -63,7 +63,7 @@ export function createAudit(machine: BankMachine): Audit {
   const banks: Bank[] = [machine.initial];
   let expected = right.initial;
 
-  function apply(said: Said): Flaw | undefined {
+  function apply(said: Said): BankViolation | undefined {
     heard.push(said);
     const { client, text } = said;
     const before = banks.at(-1)!;
@@ -115,7 +115,7 @@ export interface Step {
   readonly right: { readonly state: Bank; readonly output: string };
 }
 
-export function flawOf(step: Step, earlier: readonly Applied[]): Flaw | undefined {
+export function flawOf(step: Step, earlier: readonly Applied[]): BankViolation | undefined {
   const { line, text, after, right } = step;
   if (line?.kind === 'order') return flawOfOrder(step, line.order, earlier);
   if (changedBalance(after, right.state) !== undefined)
@@ -133,7 +133,7 @@ export function flawOf(step: Step, earlier: readonly Applied[]): Flaw | undefine
   return undefined;
 }
 
-function flawOfOrder(step: Step, order: Order, earlier: readonly Applied[]): Flaw | undefined {
+function flawOfOrder(step: Step, order: Order, earlier: readonly Applied[]): BankViolation | undefined {
   const { before, after, right, output } = step;
   const name = changedBalance(after, right.state);
   const first = earlier.find(

@@ -11,7 +11,7 @@ import {
   type Time,
   type World,
 } from '../../sim/index.ts';
-import type { BankPromise, Said } from './audit.ts';
+import type { BankProperty, Said } from './audit.ts';
 import { isOfPart } from './guarded-apply.ts';
 import { bankSystem, type BankSystem } from './cluster.ts';
 import type { BankParts } from './parts.ts';
@@ -21,7 +21,7 @@ import { drawBankStorm } from './storm.ts';
 
 /** A storm that broke a promise, in its shortest form. */
 export interface BrokenStorm {
-  readonly promise: BankPromise;
+  readonly promise: BankProperty;
   /** What went wrong, and the lines that cause it. */
   readonly story: string;
   /** The text of the shortest scenario. */
@@ -59,7 +59,7 @@ export function* stormInSteps(parts: BankParts, seed: number): Steps<BrokenStorm
 }
 
 /** Leaves out all faults of one kind first, and then one after another. */
-function* shortestStorm(parts: BankParts, promise: BankPromise, storm: Scenario): Steps<Shrunk | null> {
+function* shortestStorm(parts: BankParts, promise: BankProperty, storm: Scenario): Steps<Shrunk | null> {
   const system = bankSystem(parts, promise);
   let scenario = storm;
   for (const kinds of kindsOfFaults) {
@@ -96,7 +96,7 @@ export const brokenBy = (parts: BankParts, seed: number): Attempt | null =>
   attempt(parts, drawBankStorm(seed));
 
 interface Attempt {
-  readonly promise: BankPromise;
+  readonly promise: BankProperty;
   readonly sentence: string;
   readonly at: Time;
   /** What the bank had heard when the promise broke. */
@@ -112,7 +112,7 @@ function attempt(parts: BankParts, scenario: Scenario): Attempt | null {
 }
 
 /** A machine that throws, or returns nonsense, breaks the rules that every state machine has. */
-const promiseIn = (system: BankSystem, world: World, { of }: RunViolation): BankPromise =>
+const promiseIn = (system: BankSystem, world: World, { of }: RunViolation): BankProperty =>
   of === 'rule' ? 'rules' : system.flawIn(world)!.promise;
 
 /**

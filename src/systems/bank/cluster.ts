@@ -1,7 +1,7 @@
-import { patientClients } from '../raft/index.ts';
+import { retryingClients } from '../raft/index.ts';
 import { keptUnless, type System, type Trace, type World } from '../../sim/index.ts';
 import { flawOfAnswers, flawOfSilence, isCalm } from './response-checks.ts';
-import type { Audit, BankPromise, Flaw } from './audit.ts';
+import type { Audit, BankProperty, BankViolation } from './audit.ts';
 import { memberProgram } from './members.ts';
 import type { BankParts } from './parts.ts';
 import { flawOfRelease } from './release.ts';
@@ -10,7 +10,7 @@ import { createWatch, flawOfMembers, flawOfStatement, type Watch } from './invar
 
 export interface BankSystem extends System {
   /** The promise that this run broke, if it broke one. */
-  flawIn(world: World): Flaw | undefined;
+  flawIn(world: World): BankViolation | undefined;
   /** What the bank did in this run. */
   auditOf(world: World): Audit;
 }
@@ -21,15 +21,15 @@ export interface BankSystem extends System {
  *
  * @param only the one promise that ends a run, for a search that must find the same failure again
  */
-export function bankSystem(parts: BankParts, only?: BankPromise): BankSystem {
-  const runs = new WeakMap<World, { readonly watch: Watch; flaw?: Flaw }>();
+export function bankSystem(parts: BankParts, only?: BankProperty): BankSystem {
+  const runs = new WeakMap<World, { readonly watch: Watch; flaw?: BankViolation }>();
   const runIn = (world: World) => {
     let run = runs.get(world);
     if (!run) runs.set(world, (run = { watch: createWatch(parts, world) }));
     return run;
   };
   /** After the first flaw, the run is worth nothing, and is not checked any more. */
-  const check = (world: World, find: (watch: Watch) => Flaw | undefined): string | undefined => {
+  const check = (world: World, find: (watch: Watch) => BankViolation | undefined): string | undefined => {
     const run = runIn(world);
     run.flaw ??= find(run.watch);
     return only === undefined || run.flaw?.promise === only ? run.flaw?.sentence : undefined;
@@ -37,7 +37,7 @@ export function bankSystem(parts: BankParts, only?: BankPromise): BankSystem {
   return {
     nodes: ['n1', 'n2', 'n3', statementNode],
     program: (node) => (node === statementNode ? statementProgram(parts) : memberProgram(parts, node)),
-    clients: patientClients,
+    clients: retryingClients,
     always: (world) => check(world, ({ look }) => look()),
     inTheEnd: (trace, world) =>
       keptUnless(check(world, ({ audit }) => flawOfEnd(parts, audit, trace, world))),
@@ -46,7 +46,7 @@ export function bankSystem(parts: BankParts, only?: BankPromise): BankSystem {
   } as BankSystem;
 }
 
-function flawOfEnd(parts: BankParts, audit: Audit, trace: Trace, world: World): Flaw | undefined {
+function flawOfEnd(parts: BankParts, audit: Audit, trace: Trace, world: World): BankViolation | undefined {
   const bank = audit.after(audit.length - 1)!;
   return (
     flawOfAnswers(trace, audit.applied) ??

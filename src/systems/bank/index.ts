@@ -5,7 +5,12 @@
 export type { BankReport, Prevented, PreventedBy } from './report.ts';
 export type { BankParts, View } from './parts.ts';
 export type * from './types.ts';
-export { promises, type BankPromise } from './audit.ts';
+export {
+  promises,
+  type BankProperty,
+  /** @deprecated Use `BankProperty`. */
+  type BankProperty as BankPromise,
+} from './audit.ts';
 export { bankSystem, type BankSystem } from './cluster.ts';
 export { drawBankStorm } from './storm.ts';
 export { reference } from './reference.ts';

@@ -1,7 +1,7 @@
 import { sameState } from '../voting/index.ts';
 import { createChecker, observe, watch, type Observed } from '../raft/index.ts';
 import type { NodeId, World } from '../../sim/index.ts';
-import { createAudit, type Audit, type Flaw } from './audit.ts';
+import { createAudit, type Audit, type BankViolation } from './audit.ts';
 import { explained } from './guarded-apply.ts';
 import { feeRules, inMoney } from './line.ts';
 import { machineOf, type BankParts, type View } from './parts.ts';
@@ -12,7 +12,7 @@ import type { Bank } from './types.ts';
 /** Checks one run after every event. */
 export interface Watch {
   readonly audit: Audit;
-  look(): Flaw | undefined;
+  look(): BankViolation | undefined;
 }
 
 export function createWatch(parts: BankParts, world: World): Watch {
@@ -42,7 +42,11 @@ export function createWatch(parts: BankParts, world: World): Watch {
 }
 
 /** Every member must hold the bank that its entries make. Whole banks are compared at the end. */
-function flawOfMember(node: NodeId, { machine, lastApplied }: Observed, { after }: Audit): Flaw | undefined {
+function flawOfMember(
+  node: NodeId,
+  { machine, lastApplied }: Observed,
+  { after }: Audit,
+): BankViolation | undefined {
   const [own, alone] = [machine as Bank, after(lastApplied)];
   if (!alone) return undefined;
   const name = Object.keys(alone.book.accounts).find(
@@ -60,7 +64,7 @@ function tellMember(node: string, entries: number, own: Bank, alone: Bank, name:
 }
 
 /** The whole banks of all members that are up. */
-export function flawOfMembers({ nodes, state, status }: World, { after }: Audit): Flaw | undefined {
+export function flawOfMembers({ nodes, state, status }: World, { after }: Audit): BankViolation | undefined {
   for (const node of nodes) {
     const seen = status(node) === 'down' ? null : observe(state(node));
     const alone = seen && after(seen.lastApplied);
@@ -74,7 +78,7 @@ export function flawOfMembers({ nodes, state, status }: World, { after }: Audit)
 }
 
 /** A statement that was final must never change. */
-function watchStatement(parts: BankParts, world: World, audit: Audit): () => Flaw | undefined {
+function watchStatement(parts: BankParts, world: World, audit: Audit): () => BankViolation | undefined {
   if (!world.nodes.includes(statementNode)) return () => undefined;
   const node = world.view(statementNode);
   const final = new Map<string, string>();
@@ -106,7 +110,11 @@ const statementIn = (parts: BankParts, view: View, name: string, day: number) =>
   explained('statementOf', `for ${name} on day ${day}`, () => parts.statementOf(view, name, day));
 
 /** A statement that has caught up with the trail shows the balances of the bank. */
-export function flawOfStatement(parts: BankParts, { nodes, state }: World, bank: Bank): Flaw | undefined {
+export function flawOfStatement(
+  parts: BankParts,
+  { nodes, state }: World,
+  bank: Bank,
+): BankViolation | undefined {
   if (!nodes.includes(statementNode)) return undefined;
   const { view } = state(statementNode) as StatementState;
   const { book, trail } = bank;

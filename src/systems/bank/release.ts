@@ -1,10 +1,13 @@
 import { sameState } from '../voting/index.ts';
-import type { Audit, Flaw } from './audit.ts';
+import type { Audit, BankViolation } from './audit.ts';
 import { feeRules, inMoney, nextFeeRules } from './line.ts';
 import { machineOf, type BankParts } from './parts.ts';
 
 /** The next release knows more fee rules. When it replays the log, the past must stay as it was. */
-export function flawOfRelease(parts: BankParts, { applied, after, length }: Audit): Flaw | undefined {
+export function flawOfRelease(
+  parts: BankParts,
+  { applied, after, length }: Audit,
+): BankViolation | undefined {
   const { trail } = after(length - 1)!;
   const next = machineOf(parts, nextFeeRules);
   let bank = next.initial;

@@ -3,7 +3,7 @@ import { createChecker, lookAt, observe, type Observed } from '../raft/index.ts'
 import { changeOf } from '../raft/invariants/change.ts';
 import type { Committed } from '../raft/invariants/committed.ts';
 import { lastIndex, termAt } from '../raft/log.ts';
-import { reachedByMajority } from '../raft/majority.ts';
+import { quorumValue } from '../raft/majority.ts';
 import type { Candidacy, Leader } from '../raft/types.ts';
 import type { NodeId, Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { feeRules, readLine } from './line.ts';
@@ -229,7 +229,7 @@ function countVote(
 function heldBackBy(state: unknown, { role, log, commitIndex, currentTerm }: Observed): readonly string[] {
   if (role !== 'leader') return [];
   const { members, role: leader } = state as { readonly members: readonly NodeId[]; readonly role: Leader };
-  const reached = reachedByMajority(members.map((member) => leader.matchIndex[member] ?? lastIndex(log)));
+  const reached = quorumValue(members.map((member) => leader.matchIndex[member] ?? lastIndex(log)));
   const held: string[] = [];
   for (let index = commitIndex + 1; index <= reached; index++) {
     const term = termAt(log, index)!;

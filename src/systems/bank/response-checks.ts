@@ -1,6 +1,6 @@
 import type { Reply } from '../raft/index.ts';
 import type { NodeId, Time, Trace, TraceEvent, World } from '../../sim/index.ts';
-import type { Applied, Flaw } from './audit.ts';
+import type { Applied, BankViolation } from './audit.ts';
 import { readLine } from './line.ts';
 import { matter } from './format.ts';
 
@@ -20,9 +20,9 @@ interface Asked {
  * The customers must be answered as by a single bank that takes one line after another, in the order of the log. A line that was asked for after
  * another one was answered comes after it (linearizability).
  */
-export function flawOfAnswers({ events }: Trace, applied: readonly Applied[]): Flaw | undefined {
+export function flawOfAnswers({ events }: Trace, applied: readonly Applied[]): BankViolation | undefined {
   const asked = askedIn(events);
-  const raft = (sentence: string): Flaw => ({ promise: 'raft', sentence });
+  const raft = (sentence: string): BankViolation => ({ promise: 'raft', sentence });
   const known = new Set<Asked>();
   let latest: Asked | undefined;
   for (const { client, request, output } of applied) {
@@ -66,7 +66,7 @@ function askedIn(events: Trace['events']): ReadonlyMap<string, Asked> {
 }
 
 /** An order that nobody ever answered. */
-export function flawOfSilence({ events }: Trace): Flaw | undefined {
+export function flawOfSilence({ events }: Trace): BankViolation | undefined {
   const last = new Map<string, Asked>();
   for (const each of askedIn(events).values()) {
     const line = readLine(each.text);

@@ -1,6 +1,6 @@
 import { ddmin } from '../../sim/shrink/ddmin.ts';
 import { runScenario, WorldError, type Scenario, type Shrunk, type Steps } from '../../sim/index.ts';
-import { createAudit, type BankPromise, type Said } from './audit.ts';
+import { createAudit, type BankProperty, type Said } from './audit.ts';
 import { bankSystem } from './cluster.ts';
 import { feeRules } from './line.ts';
 import { machineOf, type BankParts } from './parts.ts';
@@ -15,7 +15,7 @@ import { flawOfRelease } from './release.ts';
  */
 export function* shortestCalm(
   parts: BankParts,
-  promise: BankPromise,
+  promise: BankProperty,
   heard: readonly Said[],
   { seed, script }: Scenario,
 ): Steps<Shrunk | null> {
@@ -54,7 +54,7 @@ const calm = (lines: readonly Said[], seed: number): Scenario => ({
   until: firstAt + lines.length * apart + 1_600,
 });
 
-function promiseBrokenBy(parts: BankParts, lines: readonly Said[]): BankPromise | undefined {
+function promiseBrokenBy(parts: BankParts, lines: readonly Said[]): BankProperty | undefined {
   const audit = createAudit(machineOf(parts, feeRules));
   try {
     for (const said of lines) {

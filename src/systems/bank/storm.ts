@@ -1,8 +1,8 @@
 import { randomStream } from '../../sim/random-streams.ts';
 import type { Intervention, NodeId, Random, Scenario, ScriptLine, Time } from '../../sim/index.ts';
 import { between, line, over, times } from '../raft/fuzz/random.ts';
-import { crashesWithinSteps, lateMessages, settings, troubles } from '../raft/fuzz/faults.ts';
-import { makePeace } from '../raft/fuzz/storm.ts';
+import { crashesWithinSteps, lateMessages, settings, randomFaults } from '../raft/fuzz/faults.ts';
+import { healAll } from '../raft/fuzz/storm.ts';
 import { feesAccount } from './reference.ts';
 import { inMoney } from './line.ts';
 import { statementNode } from './statement.ts';
@@ -25,13 +25,13 @@ export function drawBankStorm(seed: number): Scenario {
   const members = Array.from({ length: random.pick([3, 3, 5]) }, (_, at) => `${letter}${at + 1}`);
   const trouble = [
     ...settings(random, members),
-    ...troubles(random, members),
+    ...randomFaults(random, members),
     ...crashesWithinSteps(random, [...members, statementNode]),
     ...lateMessages(random, [...members, statementNode]),
     ...candidates(random, members),
   ];
   const nodes = [...members, statementNode];
-  const faults = [...trouble, ...makePeace(nodes, trouble)].map(later);
+  const faults = [...trouble, ...healAll(nodes, trouble)].map(later);
   const nights = nightsOf(random);
   const orders = customers.flatMap((name) => ordersOf(random, name, members, nights));
   const last = Math.max(...orders.map(({ at }) => at));

@@ -2,7 +2,7 @@ import { describe } from '../../lib/text/describe-value.ts';
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Program } from '../../sim/index.ts';
 import { stumbling } from './reference-fallback.ts';
-import type { OrderedWorld } from './model-spec.ts';
+import type { ModelInstance } from './model-spec.ts';
 
 /** What a search goes on with when an answer throws an error: the sentence about it. */
 interface Threw {
@@ -24,7 +24,7 @@ const caught = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Re
 };
 
 /** The same world, in which an error of the answer is one more thing that can go wrong. */
-export function surviving({ nodes, past, broken, damage: _, ...rest }: OrderedWorld): ModelSpec {
+export function surviving({ nodes, past, broken, damage: _, ...rest }: ModelInstance): ModelSpec {
   const program = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => {
     const taken = caught(step);
     return {

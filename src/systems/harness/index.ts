@@ -25,11 +25,21 @@ export { runInDiagram } from './diagrams.ts';
 export {
   everyOrder,
   ordersInSteps,
-  repeatOrder,
-  tryOrders,
-  type Again,
-  type BrokenOrder,
-  type TriedOrders,
+  replayCounterexample,
+  /** @deprecated Use `replayCounterexample`. */
+  replayCounterexample as repeatOrder,
+  modelCheck,
+  /** @deprecated Use `modelCheck`. */
+  modelCheck as tryOrders,
+  type CounterexamplePath,
+  /** @deprecated Use `CounterexamplePath`. */
+  type CounterexamplePath as Again,
+  type Counterexample,
+  /** @deprecated Use `Counterexample`. */
+  type Counterexample as BrokenOrder,
+  type ModelCheckResult,
+  /** @deprecated Use `ModelCheckResult`. */
+  type ModelCheckResult as TriedOrders,
 } from './model-check.ts';
 
 /** The system in which the answer to an exercise does its part. @throws Error if it has none */
@@ -66,7 +76,7 @@ export function runAnswer(exercise: string, own: Exports, scenario: string): Ans
  * A run without faults. It ends where the system first needs a function that the answer does not have yet. If it needs one only after a fault, that
  * run takes its place.
  */
-export function rehearseAnswer(exercise: string, own: Exports): AnswerRun {
+export function runWithoutFaults(exercise: string, own: Exports): AnswerRun {
   const system = answerSystemOf(exercise);
   const quiet = untilUnwritten(system, own, scenarioOf(system, []));
   if (quiet.lent.length > 0 || quiet.judgement.kind !== 'kept') return quiet;
@@ -135,3 +145,8 @@ export function* shortestOwn(exercise: string, own: Exports, scenario: string): 
   const causes = found.script.map((line) => describeIntervention(line.do));
   return { trace, judgement, lent, causes, scenario: printScenario(found) };
 }
+
+export {
+  /** @deprecated Use `runWithoutFaults`. */
+  runWithoutFaults as rehearseAnswer,
+};

@@ -5,7 +5,7 @@ import { indexPaths } from '../../sim/model-check/count-paths.ts';
 import { runToCompletion, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
 import { everyOrder } from './registry.generated.ts';
 import { onlyOnce } from './reference-fallback.ts';
-import type { OrderedWorld, AnswerOrders } from './model-spec.ts';
+import type { ModelInstance, ModelCheckSpec } from './model-spec.ts';
 import type { Exports } from './exercise-system.ts';
 import { repeat, replay } from './replay.ts';
 import { surviving } from './catch-learner-errors.ts';
@@ -13,28 +13,28 @@ import { surviving } from './catch-learner-errors.ts';
 export { everyOrder };
 
 /** Whether an answer keeps its promise in every order of what can happen. */
-export interface TriedOrders extends Pick<AnswerOrders, 'of' | 'within'> {
+export interface ModelCheckResult extends Pick<ModelCheckSpec, 'of' | 'within'> {
   readonly situations: number;
   /** Whether every situation was looked at. Without `broken`, this is a proof for the limits in `within`. */
   readonly isComplete: boolean;
   /** The functions that the reference lent, because the answer does not have them yet. */
   readonly lent: readonly string[];
-  readonly broken?: BrokenOrder;
+  readonly broken?: Counterexample;
 }
 
 /** The shortest way to break an answer. */
-export interface BrokenOrder {
+export interface Counterexample {
   /** “n1 and n3 both lead term 1.” */
   readonly sentence: string;
   readonly trace: Trace;
   /** How many orders this world has, and how many of them break the answer. Absent if there are too many to count. */
   readonly ways?: { readonly all: number; readonly broken: number };
   /** What it takes to do the same to another answer. */
-  readonly again: Again;
+  readonly again: CounterexamplePath;
 }
 
 /** A way that has broken an answer. */
-export interface Again {
+export interface CounterexamplePath {
   /** The place of its world in the list. */
   readonly world: number;
   readonly script: Script;
@@ -48,22 +48,25 @@ const mostSearched = 10_000;
 /** Moves that are made to count all ways. */
 const mostCounted = 20_000;
 
-function ordersOf(exercise: string): AnswerOrders {
+function ordersOf(exercise: string): ModelCheckSpec {
   const found = everyOrder.find((orders) => orders.exercise === exercise);
   if (!found) throw new Error(`The exercise ${exercise} has no model check.`);
   return found;
 }
 
 /** Tries every order with an answer, or with the reference if `own` is empty. */
-export const tryOrders = (exercise: string, own: Exports): TriedOrders =>
+export const modelCheck = (exercise: string, own: Exports): ModelCheckResult =>
   runToCompletion(ordersInSteps(exercise, own));
 
 /** Does to an answer what has broken another one. */
-export const repeatOrder = (exercise: string, own: Exports, { world, script, until }: Again): Trace =>
-  repeat(ordersOf(exercise).worlds(own, () => {})[world]!.nodes, script, until).trace;
+export const replayCounterexample = (
+  exercise: string,
+  own: Exports,
+  { world, script, until }: CounterexamplePath,
+): Trace => repeat(ordersOf(exercise).worlds(own, () => {})[world]!.nodes, script, until).trace;
 
 /** The same, for a thread that must not be blocked. */
-export function* ordersInSteps(exercise: string, own: Exports): Steps<TriedOrders> {
+export function* ordersInSteps(exercise: string, own: Exports): Steps<ModelCheckResult> {
   const { of, within, worlds } = ordersOf(exercise);
   const lent: string[] = [];
   let situations = 0;
@@ -83,7 +86,7 @@ export function* ordersInSteps(exercise: string, own: Exports): Steps<TriedOrder
 }
 
 /** All situations of a world. Of two equal messages none is copied: the simulated world would copy both. */
-export function spaceIn(world: OrderedWorld): StateSpace {
+export function spaceIn(world: ModelInstance): StateSpace {
   const space = createStateSpace(world);
   const isAlone = ({ packets }: GlobalState, packet: Packet) =>
     packets.filter((each) => each === packet || JSON.stringify(each) === JSON.stringify(packet)).length === 1;
@@ -95,7 +98,7 @@ export function spaceIn(world: OrderedWorld): StateSpace {
 
 type Way = NonNullable<SearchResult<ModelAction>['way']>;
 
-function* breaking(world: OrderedWorld, nth: number, first: Way): Steps<BrokenOrder> {
+function* breaking(world: ModelInstance, nth: number, first: Way): Steps<Counterexample> {
   const { damage } = world;
   const damaged = spaceIn(surviving({ ...world, broken: damage ?? (() => null) }));
   const worse = damage && (yield* findShortestInSteps(damaged, mostSearched)).way;
@@ -108,7 +111,7 @@ function* breaking(world: OrderedWorld, nth: number, first: Way): Steps<BrokenOr
 }
 
 /** Undefined if there are too many situations, or a way without an end. */
-function countWays(space: StateSpace): BrokenOrder['ways'] {
+function countWays(space: StateSpace): Counterexample['ways'] {
   const tooMany = new Error();
   let left = mostCounted;
   const counting = {

@@ -4,7 +4,7 @@ import type { Exports } from './exercise-system.ts';
 export type { GlobalState };
 
 /** Small worlds in which the answer to an exercise does its part, and every order of what can happen is tried. */
-export interface AnswerOrders extends ExerciseOrders {
+export interface ModelCheckSpec extends ExerciseOrders {
   /** For example `raft/run-election`. */
   readonly exercise: string;
 }
@@ -22,11 +22,11 @@ export interface ExerciseOrders {
    * The worlds, from the smallest. `broken` says in a sentence what went wrong: “n1 and n3 both lead term 1.” Functions that the answer
    * lacks are taken from the reference, as in an `ExerciseSystem`.
    */
-  worlds(own: Exports, lent: (name: string) => void): readonly OrderedWorld[];
+  worlds(own: Exports, lent: (name: string) => void): readonly ModelInstance[];
 }
 
 /** Everything that happens is a move of its own, so that the simulated world can repeat it. */
-export interface OrderedWorld extends Omit<ModelSpec, 'impatient' | 'isSilent' | 'opening'> {
+export interface ModelInstance extends Omit<ModelSpec, 'impatient' | 'isSilent' | 'opening'> {
   /**
    * The damage that `broken` leads to: two leaders, and not only a vote that was forgotten. If an answer can do it, the learner sees this, even
    * if it takes more moves.

@@ -1,5 +1,5 @@
 // npm run stubs writes this list of what exercises bring for their answers to run in.
-import type { AnswerOrders } from './model-spec.ts';
+import type { ModelCheckSpec } from './model-spec.ts';
 import type { AnswerSystem } from './exercise-system.ts';
 import { system as aeronClusterAuctionServiceSystem } from '../../../test/exercises/aeron-cluster/auction-service/system.ts';
 import { system as aeronClusterAuctionTimersSystem } from '../../../test/exercises/aeron-cluster/auction-timers/system.ts';
@@ -58,7 +58,7 @@ export const systems: readonly AnswerSystem[] = [
   { exercise: 'total-ordering/sequencer', ...totalOrderingSequencerSystem },
 ];
 
-export const everyOrder: readonly AnswerOrders[] = [
+export const everyOrder: readonly ModelCheckSpec[] = [
   { exercise: 'in-production/fencing', ...inProductionFencingOrders },
   { exercise: 'raft/append-entries', ...raftAppendEntriesOrders },
   { exercise: 'raft/exactly-once', ...raftExactlyOnceOrders },

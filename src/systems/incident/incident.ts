@@ -1,7 +1,7 @@
 import { formatList } from '../../lib/text/format-list.ts';
 
 /** Five servers store the payments of a bank, and something is wrong. A night is one file in `nights`. */
-export interface Night extends Cause {
+export interface Incident extends Cause {
   /** The name of its file, which is in the links that a team sends. Neither it nor the title may tell the cause. */
   readonly id: string;
   readonly title: string;

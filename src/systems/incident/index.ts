@@ -4,10 +4,10 @@ import noCustomerComplains from './cases/no-customer-complains.ts';
 import nothingHasChanged from './cases/nothing-has-changed.ts';
 import aHealthyCluster from './cases/a-healthy-cluster.ts';
 import theFailureIsOver from './cases/the-failure-is-over.ts';
-import type { Night } from './incident.ts';
+import type { Incident } from './incident.ts';
 
 /** From the easiest to the hardest. */
-export const nights: readonly Night[] = [
+export const nights: readonly Incident[] = [
   everyLightIsGreen,
   noCustomerComplains,
   everyFewSeconds,

@@ -2,10 +2,10 @@ import type { NodeId } from '../../sim/index.ts';
 import type { ServerName } from './incident.ts';
 
 /** The cluster lives for so many seconds between two decisions. */
-export const round = 10;
+export const roundSeconds = 10;
 export const rounds = 8;
 /** A customer's page gives up after so many milliseconds. */
-export const patience = 1_000;
+export const clientTimeout = 1_000;
 
 /** Whether a customer has paid, still waits for an answer, or has given up. */
 export type Payment = 'paid' | 'waits' | 'lost';

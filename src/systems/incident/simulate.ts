@@ -1,8 +1,15 @@
 import { parseScenario, startScenario, type NodeId, type Time, type World } from '../../sim/index.ts';
-import { lastIndex, patientClients, raftSystem, type Server } from '../raft/index.ts';
-import { nameState } from './state-checksum-words.ts';
+import { lastIndex, retryingClients, raftSystem, type Server } from '../raft/index.ts';
+import { checksumWords } from './state-checksum-words.ts';
 import { servers, type Cause, type Decision, type ServerName } from './incident.ts';
-import { patience, round, type Life, type Payment, type Second, type ServerSecond } from './sample.ts';
+import {
+  clientTimeout,
+  roundSeconds,
+  type Life,
+  type Payment,
+  type Second,
+  type ServerSecond,
+} from './sample.ts';
 
 /** One customer pays every so many milliseconds. */
 const every = 200;
@@ -11,7 +18,11 @@ const every = 200;
  * Lives a night to the end of a round. The same night and decisions give the same life on every device: nothing else connects the
  * phones of a team.
  */
-export function live(cause: Cause, decided: readonly Decision[], until = decided.length + 1): Life {
+export function simulateIncident(
+  cause: Cause,
+  decided: readonly Decision[],
+  until = decided.length + 1,
+): Life {
   const world = startScenario(
     {
       ...raftSystem({
@@ -20,14 +31,14 @@ export function live(cause: Cause, decided: readonly Decision[], until = decided
         electionTimeout: [1_000, 2_000],
         preVote: cause.preVote ?? true,
       }),
-      clients: { ...patientClients, retryAfter: 600 },
+      clients: { ...retryingClients, retryAfter: 600 },
     },
     parseScenario(scriptOf(cause, decided, until)),
     { trace: Number.POSITIVE_INFINITY, checks: false },
   );
   const look = watch(world);
-  const ends = Array.from({ length: until * round }, (_, nth) => look(nth + 1));
-  const state = nameState([servers.map((server) => world.state(server)), decided]);
+  const ends = Array.from({ length: until * roundSeconds }, (_, nth) => look(nth + 1));
+  const state = checksumWords([servers.map((server) => world.state(server)), decided]);
   const payments = paymentsIn(world);
   return {
     state,
@@ -40,7 +51,7 @@ export function live(cause: Cause, decided: readonly Decision[], until = decided
 }
 
 function scriptOf(cause: Cause, decided: readonly Decision[], until: number): string {
-  const payments = Array.from({ length: (until * round * 1_000) / every }, (_, nth) => {
+  const payments = Array.from({ length: (until * roundSeconds * 1_000) / every }, (_, nth) => {
     const at = nth * every;
     return `at ${at}ms client c${nth} sends add paid 40 to ${askedFirst(cause, decided, at / 1_000)}`;
   });
@@ -56,7 +67,7 @@ function scriptOf(cause: Cause, decided: readonly Decision[], until: number): st
   ].join('\n');
 }
 
-const momentOf = (nth: number) => (nth + 1) * round;
+const momentOf = (nth: number) => (nth + 1) * roundSeconds;
 
 /** The server that a customer’s page asks first in this second. */
 const askedFirst = ({ asksFirst = 'n1' }: Cause, decided: readonly Decision[], second: number): ServerName =>
@@ -95,7 +106,7 @@ function paymentsIn(world: World): readonly Payment[] {
   return [...asked]
     .filter(([client]) => client.startsWith('c'))
     .map(([client, at]) => {
-      if ((took.get(client) ?? world.now - at) > patience) return 'lost';
+      if ((took.get(client) ?? world.now - at) > clientTimeout) return 'lost';
       return took.has(client) ? 'paid' : 'waits';
     });
 }

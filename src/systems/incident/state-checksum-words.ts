@@ -10,7 +10,7 @@ const things =
   );
 
 /** Two words that people can compare aloud: `white seat`. Different words mean different data; one change in 2,048 goes unnoticed. */
-export function nameState(data: unknown): string {
+export function checksumWords(data: unknown): string {
   const hash = hash32(JSON.stringify(data));
   // The lower bits of this hash differ least between texts that are nearly the same.
   const bits = (hash ^ (hash >>> 16)) & 2_047;

@@ -1,5 +1,5 @@
-import { deeds, servers, type Decision, type Deed, type Night, type Role } from './incident.ts';
-import { lostIn, round, type Second } from './sample.ts';
+import { deeds, servers, type Decision, type Deed, type Incident, type Role } from './incident.ts';
+import { lostIn, roundSeconds, type Second } from './sample.ts';
 
 /** What a role sees, and nobody else. */
 export interface View {
@@ -27,15 +27,15 @@ export const duties: Readonly<Record<Role, string>> = {
 /** @param night only its clock and what is planned, because nobody may know the faults */
 export function viewOf(
   role: Role,
-  night: Pick<Night, 'clock' | 'planned'>,
+  night: Pick<Incident, 'clock' | 'planned'>,
   seconds: readonly Second[],
   decided: readonly Decision[],
 ): View {
   const now = seconds.at(-1)!;
-  const before = seconds.at(-1 - round);
+  const before = seconds.at(-1 - roundSeconds);
   switch (role) {
     case 'Customers': {
-      const latest = seconds.slice(-round);
+      const latest = seconds.slice(-roundSeconds);
       const failed = seconds.flatMap(({ payments }, second) =>
         payments.includes('lost') ? [clockAt(night, second)] : [],
       );
@@ -127,7 +127,7 @@ export function viewOf(
 }
 
 /** The time of night after so many seconds: `0:17:06`. */
-export function clockAt({ clock }: Pick<Night, 'clock'>, seconds: number): string {
+export function clockAt({ clock }: Pick<Incident, 'clock'>, seconds: number): string {
   const [hour, minute] = clock.split(':').map(Number) as [number, number];
   const all = (hour * 60 + minute) * 60 + seconds;
   const two = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');

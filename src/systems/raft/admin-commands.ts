@@ -1,11 +1,11 @@
 import { reply, type NodeId, type Request } from '../../sim/index.ts';
-import { handOver } from './leadership-transfer.ts';
+import { transferLeadership } from './leadership-transfer.ts';
 import { appendEntry, track } from './leader.ts';
 import { lastIndex } from './log.ts';
 import { takeSnapshot } from './apply.ts';
 import { changeUnderWay } from './membership.ts';
 import { done, notLeader, refused } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Administration, Leader, Reply } from './types.ts';
 
 const kinds: readonly unknown[] = [
@@ -19,7 +19,7 @@ export const isAdministration = (command: unknown): command is Administration =>
   typeof command === 'object' && command !== null && 'kind' in command && kinds.includes(command.kind);
 
 export function onAdministration<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   asked: Request<Administration>,
 ): void {
   const { server, effects } = turn;
@@ -31,7 +31,7 @@ export function onAdministration<State, Command>(
   } else if (role.kind !== 'leader' || role.handover) {
     effects.push(reply(asked, notLeader(role)));
   } else if (command.kind === 'transfer-leadership') {
-    handOver(turn, role, { ...asked, command });
+    transferLeadership(turn, role, { ...asked, command });
   } else {
     changeMembers(turn, role, { ...asked, command });
   }
@@ -46,7 +46,7 @@ type Change = Administration & { readonly kind: 'add-server' | 'remove-server' }
  * log.)
  */
 function changeMembers<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   role: Leader,
   asked: Request<Change>,
 ): void {

@@ -2,8 +2,8 @@ import { apply, reply } from '../../sim/index.ts';
 import { discardUpTo, entryAt } from './log.ts';
 import { snapshotOf } from './snapshot.ts';
 import type { Replicated } from './sessions.ts';
-import type { Draft } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { MutableServer } from './server.ts';
+import type { StepContext } from './step-context.ts';
 import type { LogIndex, Server } from './types.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { LogIndex, Server } from './types.ts';
  * requests are from its own term. Clients that asked an earlier leader repeat their requests.
  */
 export function applyUpTo<State, Command>(
-  { raft, server, effects }: Turn<State, Command>,
+  { raft, server, effects }: StepContext<State, Command>,
   commitIndex: LogIndex,
 ): void {
   if (commitIndex <= server.lastApplied) return;
@@ -39,7 +39,7 @@ export function applyUpTo<State, Command>(
  * Each server takes its own snapshots, whether it leads or not. The entries that it has applied are committed, and will
  * not change (§7).
  */
-export function takeSnapshot<State, Command>(server: Draft<Server<State, Command>>): void {
+export function takeSnapshot<State, Command>(server: MutableServer<Server<State, Command>>): void {
   if (server.lastApplied === server.log.after.index) return;
   server.snapshot = snapshotOf(server);
   server.log = discardUpTo(server.log, server.snapshot.last);

@@ -1,7 +1,7 @@
 import type { NodeId, System, World } from '../../sim/index.ts';
-import { createChecker, watch, type Broken, type Checker } from './invariants/checker.ts';
+import { createChecker, watch, type InvariantViolation, type Checker } from './invariants/checker.ts';
 import { isRead, keyValues, readCommand, type KeyValueCommand, type KeyValues } from './key-value.ts';
-import { oneMachine } from './linearizable.ts';
+import { checkLinearizability } from './linearizable.ts';
 import type { RaftOptions } from './options.ts';
 import { raftServer } from './step.ts';
 import type { Administration, LogIndex, Message, Reply, Server } from './types.ts';
@@ -27,9 +27,9 @@ export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: Cluster
   return {
     nodes: servers,
     program: () => raftServer(keyValues, { ...options, isRead }),
-    clients: patientClients,
+    clients: retryingClients,
     readCommand,
-    ...raftPromises(),
+    ...raftProperties(),
   };
 }
 
@@ -37,7 +37,7 @@ export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: Cluster
  * Clients that follow a redirect to the leader. They ask the next server if they get no answer, or if the server knows
  * no leader.
  */
-export const patientClients: NonNullable<Cluster['clients']> = {
+export const retryingClients: NonNullable<Cluster['clients']> = {
   retryAfter: 150,
   tries: 100,
   redirect: (reply) => (reply.kind === 'not-leader' ? reply.leader : undefined),
@@ -50,10 +50,10 @@ export interface RaftPromises extends Required<Pick<System, 'always' | 'inTheEnd
 }
 
 /** The invariants of every Raft cluster with a key-value machine, including one whose servers a learner wrote. */
-export function raftPromises(): RaftPromises {
+export function raftProperties(): RaftPromises {
   const watches = new WeakMap<
     World,
-    { readonly look: () => Broken | undefined; readonly checker: Checker }
+    { readonly look: () => InvariantViolation | undefined; readonly checker: Checker }
   >();
   const watchOf = (world: World) => {
     let watched = watches.get(world);
@@ -65,7 +65,7 @@ export function raftPromises(): RaftPromises {
   };
   return {
     always: (world) => watchOf(world).look()?.sentence,
-    inTheEnd: (trace, world) => oneMachine(trace, watchOf(world).checker.log()),
+    inTheEnd: (trace, world) => checkLinearizability(trace, watchOf(world).checker.log()),
     committedIn: (world) => watchOf(world).checker.committed.last,
   };
 }

@@ -1,5 +1,5 @@
 import { termAt } from './log.ts';
-import { reachedByMajority } from './majority.ts';
+import { quorumValue } from './majority.ts';
 import type { Log, LogIndex, Term } from './types.ts';
 
 /**
@@ -17,6 +17,6 @@ export function advanceCommit(
   currentTerm: Term,
   matchIndexes: readonly LogIndex[],
 ): LogIndex {
-  const stored = reachedByMajority(matchIndexes);
+  const stored = quorumValue(matchIndexes);
   return stored > commitIndex && termAt(log, stored) === currentTerm ? stored : commitIndex;
 }

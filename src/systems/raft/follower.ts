@@ -3,7 +3,7 @@ import { lastIndex } from './log.ts';
 import { applyUpTo } from './apply.ts';
 import { membersAt } from './membership.ts';
 import { setLog } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { AppendEntries, InstallSnapshot, Term } from './types.ts';
 
 /**
@@ -14,7 +14,7 @@ const NO_ROUND = 0;
 
 /** A leader that steps down rejects its waiting reads, because it no longer knows whether its data is current. */
 export function becomeFollower<State, Command>(
-  { raft, server, effects }: Turn<State, Command>,
+  { raft, server, effects }: StepContext<State, Command>,
   term: Term,
   leader: NodeId | null,
 ): void {
@@ -34,7 +34,7 @@ export function becomeFollower<State, Command>(
 /**
  * Accepts `leader` as the leader of this term. A candidate becomes a follower, and the election timer restarts (§5.2).
  */
-function heed<State, Command>(turn: Turn<State, Command>, leader: NodeId): void {
+function heed<State, Command>(turn: StepContext<State, Command>, leader: NodeId): void {
   const { raft, server, effects, clock } = turn;
   const { role } = server;
   if (role.kind !== 'follower' || role.leader !== leader) becomeFollower(turn, server.currentTerm, leader);
@@ -44,7 +44,7 @@ function heed<State, Command>(turn: Turn<State, Command>, leader: NodeId): void 
 
 /** The AppendEntries receiver (Figure 2). */
 export function onAppendEntries<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   from: NodeId,
   message: AppendEntries<Command>,
 ): void {
@@ -74,7 +74,7 @@ export function onAppendEntries<State, Command>(
  * to the end of the snapshot even if the snapshot is not new, because they are committed here either way.
  */
 export function onInstallSnapshot<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   from: NodeId,
   { term: senderTerm, snapshot, round }: InstallSnapshot<State>,
 ): void {

@@ -51,24 +51,48 @@ export {
   type KeyValueOutput,
   type KeyValues,
 } from './key-value.ts';
-export { patientClients, raftPromises, raftSystem, type Cluster, type ClusterOptions } from './cluster.ts';
+export {
+  retryingClients,
+  /** @deprecated Use `retryingClients`. */
+  retryingClients as patientClients,
+  raftProperties,
+  /** @deprecated Use `raftProperties`. */
+  raftProperties as raftPromises,
+  raftSystem,
+  type Cluster,
+  type ClusterOptions,
+} from './cluster.ts';
 export { observe, wordsOf, type Observed } from './server-view.ts';
 export {
   createChecker,
   watch,
-  type Broken,
+  type InvariantViolation,
+  /** @deprecated Use `InvariantViolation`. */
+  type InvariantViolation as Broken,
   type Checker,
   type CheckerOptions,
 } from './invariants/checker.ts';
 export { findBroken, lookAt } from './invariants/trace.ts';
 export { labHash, type LabLink } from './lab-link.ts';
-export { oneMachine } from './linearizable.ts';
+export {
+  checkLinearizability,
+  /** @deprecated Use `checkLinearizability`. */
+  checkLinearizability as oneMachine,
+} from './linearizable.ts';
 export {
   checkClusterInSteps,
   checkCluster,
   type AnyServer,
   type TrialOptions,
 } from './conformance/check-cluster.ts';
-export type { Asked, NamedTrial, Trial } from './conformance/trial.ts';
+export type {
+  Asked,
+  ClusterTestCase,
+  /** @deprecated Use `ClusterTestCase`. */
+  ClusterTestCase as NamedTrial,
+  ClusterTest,
+  /** @deprecated Use `ClusterTest`. */
+  ClusterTest as Trial,
+} from './conformance/trial.ts';
 export { trialRandom, trials } from './conformance/trials.ts';
 export type { Traffic } from './conformance/traffic.ts';

@@ -20,14 +20,14 @@ export interface LabLink {
 export const labAddress = '/lab/';
 
 /** The start of the hash of such a link. */
-export const labName = '#lab=';
+export const labHashPrefix = '#lab=';
 
 /**
  * The hash of a link to the lab. It is not compressed, because compression is asynchronous. The lab itself creates
  * shorter links.
  */
 export const labHash = (link: LabLink): string =>
-  `${labName}${plainly}${encodeURIComponent(JSON.stringify(link))}`;
+  `${labHashPrefix}${uncompressedPrefix}${encodeURIComponent(JSON.stringify(link))}`;
 
 /** The prefix of uncompressed JSON in a link. A test that prints a link cannot wait for compression. */
-export const plainly = '0.';
+export const uncompressedPrefix = '0.';

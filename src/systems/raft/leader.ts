@@ -9,14 +9,14 @@ import type { Outcome } from './progress.ts';
 import { answerReads, confirmedRound } from './reads.ts';
 import { beginRound, sendLastEntry, sendTo } from './replication.ts';
 import { draftLeader, othersOf, refused, setLog, withValue } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Entry, Leader, LogIndex } from './types.ts';
 
 /**
  * A new leader guesses that all other members have its log, but knows of no entry that they have (Figure 2). Its first
  * entry is a no-op: see `advanceCommit`.
  */
-export function becomeLeader<State, Command>(turn: Turn<State, Command>): void {
+export function becomeLeader<State, Command>(turn: StepContext<State, Command>): void {
   const { raft, server, effects } = turn;
   effects.push(raft.electionTimer, raft.heartbeatTimer);
   const role = track(newLeader, othersOf(server), lastIndex(server.log) + 1);
@@ -47,7 +47,7 @@ export function track(before: Leader, others: readonly NodeId[], nextIndex: LogI
 
 /** A leader only ever appends to its log (Leader Append-Only, §5.3). */
 export function appendEntry<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   role: Leader,
   entry: Entry<Command>,
 ): void {
@@ -58,10 +58,11 @@ export function appendEntry<State, Command>(
 }
 
 /** A single member is a majority, and there is no one whose answer could trigger the commit. */
-const isAlone = <State, Command>({ server }: Turn<State, Command>): boolean => othersOf(server).length === 0;
+const isAlone = <State, Command>({ server }: StepContext<State, Command>): boolean =>
+  othersOf(server).length === 0;
 
 /** A heartbeat also sends lost entries again. */
-export function onHeartbeatTimeout<State, Command>(turn: Turn<State, Command>): void {
+export function onHeartbeatTimeout<State, Command>(turn: StepContext<State, Command>): void {
   const { raft, server, effects } = turn;
   if (server.role.kind !== 'leader') return;
   effects.push(raft.heartbeatTimer);
@@ -69,8 +70,8 @@ export function onHeartbeatTimeout<State, Command>(turn: Turn<State, Command>): 
 }
 
 /** Handles a member's answer: it has the entries or the snapshot, or it refused the entries. */
-export function onAnswer<State, Command>(
-  turn: Turn<State, Command>,
+export function onReplicationReply<State, Command>(
+  turn: StepContext<State, Command>,
   from: NodeId,
   answer: Outcome & { readonly term: number; readonly round: number },
 ): void {
@@ -100,7 +101,7 @@ export function onAnswer<State, Command>(
 }
 
 /** Does everything that has become possible: commits and applies entries, answers reads, or leaves the cluster. */
-export function advance<State, Command>(turn: Turn<State, Command>): void {
+export function advance<State, Command>(turn: StepContext<State, Command>): void {
   const { raft, server } = turn;
   const { role, log, commitIndex, currentTerm } = server;
   if (role.kind !== 'leader') return;
@@ -116,7 +117,7 @@ export function advance<State, Command>(turn: Turn<State, Command>): void {
  * forever, because they grant no pre-votes. A leader that still hears from a majority, and has not been able to hand over in this
  * time, takes requests again (§3.10).
  */
-export function checkQuorum<State, Command>(turn: Turn<State, Command>, before: Leader): void {
+export function checkQuorum<State, Command>(turn: StepContext<State, Command>, before: Leader): void {
   const { raft, server, effects } = turn;
   if (confirmedRound(server, before) <= before.checkedRound)
     return becomeFollower(turn, server.currentTerm, null);

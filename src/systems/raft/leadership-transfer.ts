@@ -1,15 +1,15 @@
 import { reply, send, type Request } from '../../sim/index.ts';
 import { lastIndex } from './log.ts';
 import { done, draftLeader, refused } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Administration, Leader } from './types.ts';
 
 /**
  * Hands the leadership over to another member (dissertation §3.10). From now on, the leader takes no requests: if its log grew,
  * the others would soon have more than the next leader, and refuse it their votes.
  */
-export function handOver<State, Command>(
-  turn: Turn<State, Command>,
+export function transferLeadership<State, Command>(
+  turn: StepContext<State, Command>,
   before: Leader,
   asked: Request<Administration & { readonly kind: 'transfer-leadership' }>,
 ): void {
@@ -29,7 +29,7 @@ export function handOver<State, Command>(
 }
 
 /** Once the next leader has the whole log, it need not wait for its election timeout. */
-export function continueHandover<State, Command>({ server, effects }: Turn<State, Command>): void {
+export function continueHandover<State, Command>({ server, effects }: StepContext<State, Command>): void {
   const { role, log, currentTerm: term } = server;
   if (role.kind !== 'leader' || !role.handover) return;
   const { to } = role.handover;

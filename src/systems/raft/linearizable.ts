@@ -34,7 +34,7 @@ const model: SequentialModel<KeyValues, KeyValueCommand, KeyValueOutput> = {
 const budget = 50_000;
 
 /** Judges whether the cluster answered its clients like one machine. */
-export const oneMachine = (trace: Trace, log: ClusterLog): CheckResult<WrongAnswer> =>
+export const checkLinearizability = (trace: Trace, log: ClusterLog): CheckResult<WrongAnswer> =>
   checkLinearizable(model, operationsOf(trace, placesIn(log)), {
     budget,
     isLogged: (key) => log.isCertain && !mayTakeEffectAgain(log, key),

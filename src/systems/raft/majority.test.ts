@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ofEachMember, reachedByMajority } from './majority.ts';
+import { ofEachMember, quorumValue } from './majority.ts';
 import { node } from './testing.ts';
 
 describe('reachedByMajority', () => {
@@ -8,7 +8,7 @@ describe('reachedByMajority', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(12), { minLength: 1, maxLength: 7 }), (values) => {
         const reached = (at: number) => values.filter((value) => value >= at).length > values.length / 2;
-        const answer = reachedByMajority(values);
+        const answer = quorumValue(values);
         expect(reached(answer)).toBe(true);
         expect(reached(answer + 1)).toBe(false);
       }),
@@ -16,7 +16,7 @@ describe('reachedByMajority', () => {
   });
 
   it('compares numbers as numbers: 9 is less than 10', () => {
-    expect(reachedByMajority([100, 10, 9])).toBe(10);
+    expect(quorumValue([100, 10, 9])).toBe(10);
   });
 });
 

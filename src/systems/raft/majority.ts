@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/index.ts';
 import type { Server } from './types.ts';
 
 /** The highest value that a majority has reached, given the value of each member. */
-export function reachedByMajority(values: readonly number[]): number {
+export function quorumValue(values: readonly number[]): number {
   let highest = 0;
   for (const value of values)
     if (value > highest && countReached(values, value) >= majorityOf(values.length)) highest = value;

@@ -1,9 +1,9 @@
 import { reply, type Request } from '../../sim/index.ts';
 import { lastIndex, termAt } from './log.ts';
-import { ofEachMember, reachedByMajority } from './majority.ts';
+import { ofEachMember, quorumValue } from './majority.ts';
 import { beginRound } from './replication.ts';
 import { draftLeader } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Leader, Log, LogIndex, PendingRead, Server, Term } from './types.ts';
 
 /**
@@ -29,11 +29,11 @@ export const isReadReady = (read: PendingRead, confirmedRound: number, lastAppli
   confirmedRound >= read.round && lastApplied >= read.index;
 
 export const confirmedRound = (server: Server<unknown, unknown>, role: Leader): number =>
-  reachedByMajority(ofEachMember(server, role.acknowledged, role.round));
+  quorumValue(ofEachMember(server, role.acknowledged, role.round));
 
 /** Writes nothing, but asks a majority whether this server is still the leader. */
 export function onRead<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   before: Leader,
   { client, request, command }: Request<Command>,
 ): void {
@@ -46,7 +46,7 @@ export function onRead<State, Command>(
   answerReads(turn);
 }
 
-export function answerReads<State, Command>({ raft, server, effects }: Turn<State, Command>): void {
+export function answerReads<State, Command>({ raft, server, effects }: StepContext<State, Command>): void {
   const { role: before, lastApplied } = server;
   if (before.kind !== 'leader' || before.reads.length === 0) return;
   const round = confirmedRound(server, before);

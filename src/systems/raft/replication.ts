@@ -1,7 +1,7 @@
 import { send, type NodeId } from '../../sim/index.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
 import { draftLeader, othersOf } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Leader, LogIndex, Message } from './types.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { Leader, LogIndex, Message } from './types.ts';
  * heartbeat, or the snapshot that replaced them (§7).
  */
 function messageFrom<State, Command>(
-  { raft, server }: Turn<State, Command>,
+  { raft, server }: StepContext<State, Command>,
   { round }: Leader,
   nextIndex: LogIndex,
 ): Message<State, Command> {
@@ -26,7 +26,7 @@ function messageFrom<State, Command>(
   };
 }
 
-export function sendTo<State, Command>(turn: Turn<State, Command>, role: Leader, to: NodeId): void {
+export function sendTo<State, Command>(turn: StepContext<State, Command>, role: Leader, to: NodeId): void {
   turn.effects.push(send(to, messageFrom(turn, role, role.nextIndex[to]!)));
 }
 
@@ -35,7 +35,7 @@ export function sendTo<State, Command>(turn: Turn<State, Command>, role: Leader,
  * the next entry can follow without waiting for an answer. If a message is lost, the follower refuses the next one, and
  * its answer says where to continue. A member that is behind gets no more entries until it answers.
  */
-export function sendLastEntry<State, Command>(turn: Turn<State, Command>, before: Leader): void {
+export function sendLastEntry<State, Command>(turn: StepContext<State, Command>, before: Leader): void {
   const { server, effects } = turn;
   const index = lastIndex(server.log);
   const message = messageFrom(turn, before, index);
@@ -54,7 +54,7 @@ export function sendLastEntry<State, Command>(turn: Turn<State, Command>, before
  * Sends a message to every other member, even if there is nothing new. An answer to this round must have been sent
  * after this moment.
  */
-export function beginRound<State, Command>(turn: Turn<State, Command>, before: Leader): void {
+export function beginRound<State, Command>(turn: StepContext<State, Command>, before: Leader): void {
   const role = draftLeader(before);
   role.round += 1;
   turn.server.role = role;

@@ -3,14 +3,14 @@ import { isAdministration, onAdministration } from './admin-commands.ts';
 import { appendEntry } from './leader.ts';
 import { onRead } from './reads.ts';
 import { notLeader } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Administration } from './types.ts';
 
 /**
  * A repeated request is appended to the log again. Whether it was already executed is checked when it is applied (§8).
  */
 export function onRequest<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   input: Request<Command | Administration>,
 ): void {
   const { raft, server, effects } = turn;

@@ -4,7 +4,7 @@ import { membersAfter } from './membership.ts';
 import type { Leader, Log, Reply, Role, Server } from './types.ts';
 
 /** A mutable copy that only the current step can see. */
-export type Draft<Data> = { -readonly [Field in keyof Data]: Data[Field] };
+export type MutableServer<Data> = { -readonly [Field in keyof Data]: Data[Field] };
 
 export const newServer = <State>(
   self: NodeId,
@@ -29,7 +29,7 @@ export const newServer = <State>(
 /** Copies field by field, because `{ ...server }` takes V8 about fifty times longer. */
 export const draftServer = <State, Command>(
   server: Server<State, Command>,
-): Draft<Server<State, Command>> => ({
+): MutableServer<Server<State, Command>> => ({
   self: server.self,
   currentTerm: server.currentTerm,
   votedFor: server.votedFor,
@@ -45,7 +45,7 @@ export const draftServer = <State, Command>(
   heardAt: server.heardAt,
 });
 
-export const draftLeader = (leader: Leader): Draft<Leader> => ({
+export const draftLeader = (leader: Leader): MutableServer<Leader> => ({
   kind: 'leader',
   nextIndex: leader.nextIndex,
   matchIndex: leader.matchIndex,
@@ -70,7 +70,7 @@ export const isSame = (one: Server<unknown, unknown>, other: Server<unknown, unk
   one.members === other.members;
 
 /** Replaces the log, and updates the members, which depend on it. */
-export function setLog<Command>(server: Draft<Server<unknown, Command>>, log: Log<Command>): void {
+export function setLog<Command>(server: MutableServer<Server<unknown, Command>>, log: Log<Command>): void {
   server.members = membersAfter(server, log);
   server.log = log;
 }

@@ -1,7 +1,7 @@
 import type { NodeId, Scenario } from '../../sim/index.ts';
 import type { ClusterOptions } from './cluster.ts';
 import { termAt } from './log.ts';
-import { reachedByMajority } from './majority.ts';
+import { quorumValue } from './majority.ts';
 import { figure2, type Rules } from './rules.ts';
 
 /**
@@ -114,7 +114,7 @@ export function clusterFor({ system, nodes }: Pick<Scenario, 'system' | 'nodes'>
 const rulesOf = ({ commitRule, reads, disk, changeRule }: Setup): Partial<Rules> => ({
   ...(!commitRule && {
     advanceCommit: (_log, commitIndex, _term, matchIndexes) =>
-      Math.max(commitIndex, reachedByMajority(matchIndexes)),
+      Math.max(commitIndex, quorumValue(matchIndexes)),
   }),
   ...(reads === 'leader-alone' && {
     isReadReady: (read, _round, lastApplied) => figure2.isReadReady(read, Infinity, lastApplied),

@@ -1,15 +1,15 @@
 import type { Effect, Time } from '../../sim/index.ts';
 import type { Raft } from './options.ts';
-import type { Draft } from './server.ts';
+import type { MutableServer } from './server.ts';
 import type { Message, Reply, Server } from './types.ts';
 
 /**
  * One step of one server. The handlers change `server` in place, as the rules of the paper describe, and add to
  * `effects`. `server` is a copy, so the step as a whole is a pure function.
  */
-export interface Turn<State, Command> {
+export interface StepContext<State, Command> {
   readonly raft: Raft<State, Command>;
-  readonly server: Draft<Server<State, Command>>;
+  readonly server: MutableServer<Server<State, Command>>;
   readonly effects: Effects<State, Command>;
   /** The time on the server's own clock. */
   readonly clock: Time;

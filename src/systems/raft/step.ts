@@ -3,11 +3,11 @@ import type { Input, NodeId, Program } from '../../sim/index.ts';
 import { onElectionTimeout, onTimeoutNow, onVoteReply } from './candidate.ts';
 import { restore } from './disk.ts';
 import { becomeFollower, onAppendEntries, onInstallSnapshot } from './follower.ts';
-import { onAnswer, onHeartbeatTimeout } from './leader.ts';
+import { onReplicationReply, onHeartbeatTimeout } from './leader.ts';
 import { setUp, type RaftOptions } from './options.ts';
 import { onRequest } from './requests.ts';
 import { draftServer, isSame, newServer } from './server.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Administration, Message, Reply, Server } from './types.ts';
 import { onPreVote, onRequestVote } from './voter.ts';
 
@@ -29,7 +29,7 @@ export function raftServer<State, Command>(
     step(before, input) {
       if (input.kind === 'start')
         return { state: restore(before, input.disk), effects: [raft.electionTimer] };
-      const turn: Turn<State, Command> = {
+      const turn: StepContext<State, Command> = {
         raft,
         server: draftServer(before),
         effects: [],
@@ -47,7 +47,7 @@ type Happening<State, Command> = Exclude<
   { readonly kind: 'start' }
 >;
 
-function handle<State, Command>(turn: Turn<State, Command>, input: Happening<State, Command>): void {
+function handle<State, Command>(turn: StepContext<State, Command>, input: Happening<State, Command>): void {
   switch (input.kind) {
     case 'message':
       return onMessage(turn, input.from, input.message);
@@ -67,7 +67,7 @@ function handle<State, Command>(turn: Turn<State, Command>, input: Happening<Sta
  * pre-vote is an exception: it asks about a term that has not started, and does not start it.
  */
 function onMessage<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   from: NodeId,
   message: Message<State, Command>,
 ): void {
@@ -86,9 +86,9 @@ function onMessage<State, Command>(
     case 'InstallSnapshot':
       return onInstallSnapshot(turn, from, message);
     case 'AppendEntriesReply':
-      return onAnswer(turn, from, message);
+      return onReplicationReply(turn, from, message);
     case 'InstallSnapshotReply':
-      return onAnswer(turn, from, { ...message, success: true });
+      return onReplicationReply(turn, from, { ...message, success: true });
     case 'TimeoutNow':
       return onTimeoutNow(turn, message.term);
     default:

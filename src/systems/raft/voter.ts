@@ -1,5 +1,5 @@
 import { send, type NodeId } from '../../sim/index.ts';
-import type { Turn } from './step-context.ts';
+import type { StepContext } from './step-context.ts';
 import type { Candidacy } from './types.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { Candidacy } from './types.ts';
  * has enough time to win (§5.2).
  */
 export function onRequestVote<State, Command>(
-  { raft, server, effects }: Turn<State, Command>,
+  { raft, server, effects }: StepContext<State, Command>,
   candidate: NodeId,
   request: Candidacy,
 ): void {
@@ -21,7 +21,7 @@ export function onRequestVote<State, Command>(
 
 /** A pre-vote changes nothing in the voter: not its term, not its vote, and not its timer. */
 export function onPreVote<State, Command>(
-  turn: Turn<State, Command>,
+  turn: StepContext<State, Command>,
   from: NodeId,
   request: Candidacy,
 ): void {
@@ -35,7 +35,7 @@ export function onPreVote<State, Command>(
  * Whether the server heard from a leader within the shortest election timeout. After its clock was set back, it cannot
  * tell how long ago that was.
  */
-function heardLately<State, Command>({ raft, server, clock }: Turn<State, Command>): boolean {
+function heardLately<State, Command>({ raft, server, clock }: StepContext<State, Command>): boolean {
   const elapsed = server.heardAt === null ? Infinity : clock - server.heardAt;
   return elapsed >= 0 && elapsed < raft.electionTimeout[0];
 }

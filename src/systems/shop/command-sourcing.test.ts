@@ -8,7 +8,7 @@ import { journalOf } from './replay/record.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
 import type { Running } from './service-runtime.ts';
-import { tell } from './workloads.ts';
+import { parseWorkload } from './workloads.ts';
 import { flawsOf, shortStory, storm } from './testing.ts';
 
 const { nodes } = commandSourcing.system();
@@ -84,7 +84,7 @@ describe('a shop with command sourcing', () => {
 
   it('replays each command under the rules that were in force at the time, even after a fix is deployed', () => {
     const { architecture, trace } = runShop(commandSourcing, {
-      story: tell(
+      story: parseWorkload(
         [20, 'ana', 'create ana in Berlin, DE'],
         [60, 'ana', 'order 1: lamp for 100.00 by ana'],
         [200, 'ana', 'order 2: lamp for 100.00 by ana'],
@@ -103,7 +103,10 @@ describe('a shop with command sourcing', () => {
 
   it('keeps the deployed rules after a crash', () => {
     const { trace } = runShop(commandSourcing, {
-      story: tell([20, 'ana', 'create ana in Berlin, DE'], [200, 'ana', 'order 2: lamp for 100.00 by ana']),
+      story: parseWorkload(
+        [20, 'ana', 'create ana in Berlin, DE'],
+        [200, 'ana', 'order 2: lamp for 100.00 by ana'],
+      ),
       script: [
         { at: 50, do: { kind: 'fire', node: 'orders', timer: 'deploy' } },
         { at: 100, do: { kind: 'crash', node: 'orders' } },

@@ -5,6 +5,10 @@ export { runShop, type ShopRun } from './run.ts';
 export { deployFix } from './replay/deploy-fix.ts';
 export { rebuild as rebuildPast } from './replay/rebuild.ts';
 export type { Outcome } from './outcome/outcome.ts';
-export { tell } from './workloads.ts';
+export {
+  parseWorkload,
+  /** @deprecated Use `parseWorkload`. */
+  parseWorkload as tell,
+} from './workloads.ts';
 export { printCents } from './domain/money.ts';
 export { totalOf, type Release } from './protocol.ts';

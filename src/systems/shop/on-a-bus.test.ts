@@ -5,7 +5,7 @@ import type { Member } from './on-a-bus/member.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
 import type { Running } from './service-runtime.ts';
-import { tell } from './workloads.ts';
+import { parseWorkload } from './workloads.ts';
 
 describe.each([notification, carriedState])('The shop by $name', (shop) => {
   it('cannot tell who deleted a user, because the rows do not contain it', () => {
@@ -24,7 +24,7 @@ describe.each([notification, carriedState])('The shop by $name', (shop) => {
 });
 
 const ordersDown = { kind: 'down', node: 'orders', from: 126, until: 700 } as const;
-const paidAndDown = tell(
+const paidAndDown = parseWorkload(
   [10, 'ana', 'create ana in Berlin, DE'],
   [60, 'ana', 'order 7: lamp for 40.00 by ana'],
   [100, 'ana', 'pay 7'],

@@ -2,10 +2,10 @@ import type { NodeId, ScriptLine, Time, Trace } from '../../sim/index.ts';
 import type { Architecture } from './architecture.ts';
 import { brokenInvariants } from './outcome/invariants.ts';
 import { runShop, type ShopRun, type ShopRunOptions } from './run.ts';
-import { tell } from './workloads.ts';
+import { parseWorkload } from './workloads.ts';
 
 /** One user and two orders: short enough to run once for every point at which a node can crash. */
-export const shortStory = tell(
+export const shortStory = parseWorkload(
   [10, 'ana', 'create ana in Berlin, DE'],
   [60, 'ana', 'order 1: lamp for 40.00 by ana'],
   [100, 'ana', 'pay 1'],

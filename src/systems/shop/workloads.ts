@@ -2,8 +2,9 @@ import type { Story } from './protocol.ts';
 import { readRequest } from './request-syntax.ts';
 
 /** Reads a story: when each request is made, by which client, and its words. */
-export const tell = (...lines: readonly (readonly [at: number, client: string, words: string])[]): Story =>
-  lines.map(([at, client, words]) => ({ at, client, request: readRequest(words) }));
+export const parseWorkload = (
+  ...lines: readonly (readonly [at: number, client: string, words: string])[]
+): Story => lines.map(([at, client, words]) => ({ at, client, request: readRequest(words) }));
 
 /**
  * The story that runs on all five architectures. Each line either shows a difference between two of them, or is
@@ -11,7 +12,7 @@ export const tell = (...lines: readonly (readonly [at: number, client: string, w
  * before it is shipped. Two users are deleted, for different causes. User zoe and order 9 do not exist, and order 3 is
  * paid twice.
  */
-export const standardStory: Story = tell(
+export const standardStory: Story = parseWorkload(
   [50, 'ana', 'create ana in Berlin, DE'],
   [60, 'bob', 'create bob in Lyon, FR'],
   [70, 'cem', 'create cem in Kassel, DE'],

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { journal } from '../../../src/systems/ordering/index.ts';
 import { raftServer, type Message, type Server } from '../../../src/systems/raft/index.ts';
-import { reachedByMajority } from '../../../src/systems/raft/majority.ts';
+import { quorumValue } from '../../../src/systems/raft/majority.ts';
 import { findCounterexample } from '../../../src/sim/model-check/bfs.ts';
 import type { ModelAction, GlobalState } from '../../../src/sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../../../src/sim/model-check/state-space.ts';
@@ -26,7 +26,7 @@ function world(hasRule: boolean): StateSpace<At, By> {
     entriesPerMessage: 1,
     rules: hasRule
       ? {}
-      : { advanceCommit: (_log, index, _term, reached) => Math.max(index, reachedByMajority(reached)) },
+      : { advanceCommit: (_log, index, _term, reached) => Math.max(index, quorumValue(reached)) },
   });
   const space = createStateSpace<Nodes, Sent>({
     nodes: { n1: server, n2: server, n3: server },

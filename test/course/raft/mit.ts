@@ -5,12 +5,12 @@ import {
   raftServer,
   trialRandom,
   trials,
-  type NamedTrial,
+  type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
 import { snapshotAfter, snapshots } from '../../../src/systems/raft/conformance/snapshots.ts';
 
 export const seedsOfEach = 100;
-export const allTrials: readonly NamedTrial[] = [...trials, ...snapshots];
+export const allTrials: readonly ClusterTestCase[] = [...trials, ...snapshots];
 
 /** The test for Figure 8 makes election timers fire unexpectedly. With a pre-vote, that would start no election. */
 const options = { isRead, preVote: false };
@@ -22,7 +22,7 @@ const withSnapshots = raftServer(keyValues, { ...options, snapshotAfter });
  * Every eighth run also refuses states that are changed in place, like the storms. @throws Error that describes the
  * first seed that fails
  */
-export function holdUnderSeeds(trial: NamedTrial): void {
+export function holdUnderSeeds(trial: ClusterTestCase): void {
   const { drive, ...how } = trial;
   const program = snapshots.includes(trial) ? withSnapshots : server;
   for (let seed = 1; seed <= seedsOfEach; seed++) {

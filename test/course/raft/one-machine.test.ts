@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
-import { createChecker, oneMachine, watch } from '../../../src/systems/raft/index.ts';
-import { drawRaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
+import { createChecker, checkLinearizability, watch } from '../../../src/systems/raft/index.ts';
+import { generateRaftScenario } from '../../../src/systems/raft/fuzz/storm.ts';
 import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { clients } from './planted-bugs/clients.ts';
 
@@ -10,7 +10,7 @@ const until = 800;
 
 /** Judges the answers in the storm of a seed along the log, and without a log. Undefined if another invariant breaks first. */
 function judgeTwice(seed: number, bug?: WrongServer): readonly CheckResult['kind'][] | undefined {
-  const { cluster, scenario } = drawRaftStorm(seed);
+  const { cluster, scenario } = generateRaftScenario(seed);
   const checker = createChecker();
   let look: ReturnType<typeof watch> | undefined;
   let kinds: readonly CheckResult['kind'][] | undefined;
@@ -19,7 +19,7 @@ function judgeTwice(seed: number, bug?: WrongServer): readonly CheckResult['kind
     always: (world) => (look ??= watch(world, checker))()?.sentence,
     inTheEnd(trace) {
       const logs = [checker.log(), { entries: [], isCertain: false }];
-      kinds = logs.map((log) => oneMachine(trace, log).kind);
+      kinds = logs.map((log) => checkLinearizability(trace, log).kind);
       return kept;
     },
   } satisfies ReturnType<typeof clusterWith>;

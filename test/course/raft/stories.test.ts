@@ -7,7 +7,7 @@ import {
   trialRandom,
   trials,
   type AnyServer,
-  type NamedTrial,
+  type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
 import { readMistakes, type Mistake } from '../../../src/grading/cli/solution-patches.ts';
 import { mostEvents } from '../../../src/systems/raft/conformance/failure-message.ts';
@@ -40,7 +40,7 @@ interface Told {
   readonly pieces: readonly number[];
 }
 
-function tell(server: AnyServer, { drive, ...trial }: NamedTrial, seed: number): Told | null {
+function tell(server: AnyServer, { drive, ...trial }: ClusterTestCase, seed: number): Told | null {
   const pieces: number[] = [];
   const counted: AnyServer = {
     ...server,

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../src/systems/raft/cluster.ts';
 import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { recovered } from '../../../src/systems/raft/fuzz/liveness.ts';
-import { drawRaftStorm, soonCalm, type RaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftScenario, soonCalm, type RaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
 import {
   keptUnless,
   printScenario,
@@ -38,7 +38,7 @@ export function clusterIn({ cluster, recovers, peace }: RaftStorm, bug?: WrongSe
 
 /** Whether the cluster keeps its promises in the storm of a seed. Every eighth run also refuses states that are changed in place. */
 export function runStorm(seed: number, bug?: WrongServer): CheckResult<RunViolation> {
-  const storm = drawRaftStorm(seed);
+  const storm = generateRaftScenario(seed);
   const system = clusterIn(storm, bug);
   const options = { checks: seed % 8 === 0, trace: 'clients' } as const;
   const soon = runScenario(system, { ...storm.scenario, until: soonCalm }, options).judgement;
@@ -53,7 +53,7 @@ export function storyOf(seed: number, bug?: WrongServer): string {
   const again = `The whole storm: npm run storm -- --seed ${seed}`;
   const judgement = runStorm(seed, bug);
   if (judgement.kind !== 'broken') return `${tellJudgement(judgement)}\n${again}`;
-  const storm = drawRaftStorm(seed);
+  const storm = generateRaftScenario(seed);
   const shrunk = shrink(clusterIn(storm, bug), storm.scenario);
   if (!shrunk) return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${again}`;
   return `${describeFailure(shrunk)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n${again}`;
@@ -61,7 +61,7 @@ export function storyOf(seed: number, bug?: WrongServer): string {
 
 /** Describes a storm event by event, and what broke. */
 export function tellStorm(seed: number): string {
-  const storm = drawRaftStorm(seed);
+  const storm = generateRaftScenario(seed);
   const run = runScenario(clusterIn(storm), storm.scenario);
   const story = run.judgement.kind === 'broken' ? `\n${storyOf(seed)}\n` : '';
   return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${story}`;

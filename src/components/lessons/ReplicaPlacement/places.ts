@@ -1,4 +1,4 @@
-import { reachedByMajority } from '../../../systems/raft/majority.ts';
+import { quorumValue } from '../../../systems/raft/majority.ts';
 
 export const names = ['A', 'B', 'C'] as const;
 export type Name = (typeof names)[number];
@@ -13,7 +13,7 @@ export const countIn = (places: Places): number => places.A + places.B + places.
 
 /** Whether the remaining servers can commit an entry, by Raft's majority rule. */
 export const survives = (places: Places, burnt: Name): boolean =>
-  reachedByMajority(
+  quorumValue(
     names.flatMap((name) => Array.from({ length: places[name] }, () => (name === burnt ? 0 : 1))),
   ) === 1;
 

@@ -14,7 +14,7 @@ const load = () =>
 
 /** Loads a picture together with all systems that a lesson's scenario can name. */
 async function withSystems(picture: Promise<ComponentType<RunPictureProps>>): Promise<Parts> {
-  const [Picture, { runText, sentencesOf }] = await Promise.all([
+  const [Picture, { runText, errorMessages: sentencesOf }] = await Promise.all([
     picture,
     import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/registry.ts'),
   ]);

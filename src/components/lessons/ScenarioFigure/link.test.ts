@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runText, sentencesOf } from '../../../systems/registry.ts';
+import { runText, errorMessages } from '../../../systems/registry.ts';
 import { readRunHash, runHash } from './link.ts';
 
 const text = 'system quorum\nseed 3\nlatency 10ms\nat 10ms client A sends A to n1\nuntil 200ms\n';
@@ -38,7 +38,7 @@ describe('the text of a scenario', () => {
     try {
       runText(text);
     } catch (error) {
-      return sentencesOf(error);
+      return errorMessages(error);
     }
     return [];
   };

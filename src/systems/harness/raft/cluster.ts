@@ -3,8 +3,8 @@ import {
   figure2,
   isRead,
   keyValues,
-  patientClients,
-  raftPromises,
+  retryingClients,
+  raftProperties,
   raftServer,
   readCommand,
   writes,
@@ -121,11 +121,11 @@ export const beginningWith = (
 
 /** The five properties of Raft after every event, and in the end an answer for every client, as from a single machine. */
 export function clusterOf(servers: readonly NodeId[], program: (node: NodeId) => Program): System {
-  const promises = raftPromises();
+  const promises = raftProperties();
   return {
     nodes: servers,
     program,
-    clients: patientClients,
+    clients: retryingClients,
     readCommand,
     ...promises,
     inTheEnd: (trace, world) => together([promises.inTheEnd(trace, world), keptUnless(unanswered(trace))]),

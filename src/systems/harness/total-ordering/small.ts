@@ -2,7 +2,7 @@ import type { Entry } from '#solution/total-ordering/sequencer';
 import type { ReplicaState, SequencerMessage, SequencerState } from '../../ordering/index.ts';
 import type { GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId, Program, System } from '../../../sim/index.ts';
-import type { OrderedWorld } from '../model-spec.ts';
+import type { ModelInstance } from '../model-spec.ts';
 import { client, served, startingFrom, worldIn } from '../small-model.ts';
 
 type Sequencing = Program<SequencerState, SequencerMessage, string, never>;
@@ -17,7 +17,7 @@ const entry = (sequence: number): Entry => ({
 /** Two of them are equal: these are different requests. */
 const commands = ['deposit 5', 'deposit 5', 'withdraw 1'];
 
-interface SmallOrder extends Partial<OrderedWorld> {
+interface SmallOrder extends Partial<ModelInstance> {
   /** The numbers of the entries in the sequencer's journal, which nobody has heard yet. */
   readonly journal?: readonly number[];
   /** How many requests each client sends. */
@@ -28,7 +28,7 @@ interface SmallOrder extends Partial<OrderedWorld> {
 export function sequencedOrders(
   { nodes, program, always }: System,
   { journal = [], asks, ...rest }: SmallOrder,
-): OrderedWorld {
+): ModelInstance {
   return {
     nodes: {
       ...Object.fromEntries(nodes.map((name) => [name, served(program(name), nodes)])),

@@ -1,4 +1,4 @@
-import type { Night } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 
 export default {
   id: 'a-healthy-cluster',
@@ -36,4 +36,4 @@ export default {
     'Which of our alerts monitors the system from the outside, as a customer sees it?',
   ],
   lessons: ['/raft/client-sessions/', '/in-production/where-the-servers-stand/'],
-} satisfies Night;
+} satisfies Incident;

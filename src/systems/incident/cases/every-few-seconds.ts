@@ -1,4 +1,4 @@
-import type { Night } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 
 const deaf = ['n1', 'n2', 'n3', 'n4'].map((from) => `at 5s cut ${from} -> n5`).join('\n');
 
@@ -38,4 +38,4 @@ export default {
     'Would our on-call engineer feel safe shutting down a server at night? What would the runbook need to say?',
   ],
   lessons: ['/raft/pre-vote/', '/raft/leader-election/'],
-} satisfies Night;
+} satisfies Incident;

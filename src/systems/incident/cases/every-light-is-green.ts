@@ -1,4 +1,4 @@
-import type { Night } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 
 const slowDisks = 'at 3s syncs take 600ms on n3\nat 6s syncs take 500ms on n1';
 
@@ -45,4 +45,4 @@ export default {
     'Which command moves work off a slow server, and who on the team has run it?',
   ],
   lessons: ['/in-production/slow-is-worse-than-dead/', '/raft/leader-election/'],
-} satisfies Night;
+} satisfies Incident;

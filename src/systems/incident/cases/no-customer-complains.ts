@@ -1,4 +1,4 @@
-import type { Night } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 
 export default {
   id: 'no-customer-complains',
@@ -36,4 +36,4 @@ export default {
     'What stops one of our upgrades if a server is already down?',
   ],
   lessons: ['/total-ordering/quorums-and-commit/', '/in-production/where-the-servers-stand/'],
-} satisfies Night;
+} satisfies Incident;

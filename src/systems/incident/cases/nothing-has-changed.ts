@@ -1,4 +1,4 @@
-import type { Night } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 
 export default {
   id: 'nothing-has-changed',
@@ -50,4 +50,4 @@ export default {
     'What do we shut down to save money, and would the on-call engineer know?',
   ],
   lessons: ['/total-ordering/quorums-and-commit/', '/in-production/slow-is-worse-than-dead/'],
-} satisfies Night;
+} satisfies Incident;

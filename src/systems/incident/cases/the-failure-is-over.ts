@@ -1,4 +1,4 @@
-import type { Night } from '../incident.ts';
+import type { Incident } from '../incident.ts';
 
 const onlyN3 = 'at 6s partition n1 | n2 | n4 | n5';
 
@@ -42,4 +42,4 @@ export default {
     'Which of our servers has the most recent data right now, and how would we find out?',
   ],
   lessons: ['/raft/leader-election/', '/raft/log-replication/'],
-} satisfies Night;
+} satisfies Incident;

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { commands, askAll, but, draw, expectFew, expectNoAnswer } from './steps.ts';
-import type { NamedTrial } from './trial.ts';
+import type { ClusterTestCase } from './trial.ts';
 
 /** Half of an even number of servers is not a majority. */
-const halves = (servers: number, words: string): NamedTrial => ({
+const halves = (servers: number, words: string): ClusterTestCase => ({
   title: `of ${words} elects no leader and commits nothing while it is partitioned in half`,
   servers,
   drive(trial, random) {
@@ -25,7 +25,7 @@ const halves = (servers: number, words: string): NamedTrial => ({
   },
 });
 
-export const agreement: readonly NamedTrial[] = [
+export const agreement: readonly ClusterTestCase[] = [
   {
     title: 'sends few messages while idle',
     servers: 3,

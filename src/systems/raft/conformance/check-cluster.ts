@@ -12,7 +12,7 @@ import {
 import { raftSystem } from '../cluster.ts';
 import { serversOf } from '../setup.ts';
 import { mostEvents, tellBroken, tellLacking } from './failure-message.ts';
-import { createTrial, TrialError, type Trial } from './trial.ts';
+import { createTrial, TrialError, type ClusterTest } from './trial.ts';
 
 export interface TrialOptions {
   readonly servers: number;
@@ -40,7 +40,7 @@ export type AnyServer = Program<any, any, any, any>;
 export const checkCluster = (
   program: AnyServer,
   options: TrialOptions,
-  drive: (trial: Trial) => void,
+  drive: (trial: ClusterTest) => void,
 ): CheckResult<never> => runToCompletion(checkClusterInSteps(program, options, drive));
 
 /**
@@ -51,7 +51,7 @@ export const checkCluster = (
 export function* checkClusterInSteps(
   program: AnyServer,
   options: TrialOptions,
-  drive: (trial: Trial) => void,
+  drive: (trial: ClusterTest) => void,
 ): Steps<CheckResult<never>> {
   const { servers, seed, network, checks, again } = options;
   const nodes = serversOf(servers);

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { but, draw } from './steps.ts';
-import type { NamedTrial } from './trial.ts';
+import type { ClusterTestCase } from './trial.ts';
 
-export const crashes: readonly NamedTrial[] = [
+export const crashes: readonly ClusterTestCase[] = [
   {
     title: 'recovers after any one server crashes, and after all of them crash',
     servers: 3,

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { but, draw, expectFew, expectNoLeader, expectOneLeader } from './steps.ts';
-import type { NamedTrial } from './trial.ts';
+import type { ClusterTestCase } from './trial.ts';
 
-export const elections: readonly NamedTrial[] = [
+export const elections: readonly ClusterTestCase[] = [
   {
     title: 'elects a leader, and keeps it while nothing fails',
     servers: 3,

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { but } from './steps.ts';
-import type { NamedTrial, Trial } from './trial.ts';
+import type { ClusterTestCase, ClusterTest } from './trial.ts';
 
 /** Fires the election timer of a server every 35 ms until it leads. Returns false if it cannot win. */
-function tryToLead(trial: Trial, node: NodeId): boolean {
+function tryToLead(trial: ClusterTest, node: NodeId): boolean {
   for (let glances = 0; glances < 56; glances++) {
     if (trial.look(node)?.role === 'leader') return true;
     if (glances % 7 === 0) trial.do({ kind: 'fire', node, timer: 'election' });
@@ -12,7 +12,7 @@ function tryToLead(trial: Trial, node: NodeId): boolean {
   return false;
 }
 
-function lead(trial: Trial, node: NodeId): void {
+function lead(trial: ClusterTest, node: NodeId): void {
   trial.expect(
     tryToLead(trial, node),
     `${node} didn’t become leader, although its log is at least as up to date as a majority’s.`,
@@ -23,13 +23,13 @@ function lead(trial: Trial, node: NodeId): void {
  * Sends one request, and then blocks the client's messages to all other servers, so that the next leader does not get
  * the request again and commit it.
  */
-function askOnce(trial: Trial, client: NodeId, to: NodeId): void {
+function askOnce(trial: ClusterTest, client: NodeId, to: NodeId): void {
   trial.ask('add x 1', { client, to });
   for (const other of but(trial.servers, to))
     trial.do({ kind: 'network', link: { from: client, to: other, ways: 'one' }, faults: { loss: 1 } });
 }
 
-export const figure8: readonly NamedTrial[] = [
+export const figure8: readonly ClusterTestCase[] = [
   {
     title: 'does not commit an entry from an older term by counting replicas',
     servers: 5,

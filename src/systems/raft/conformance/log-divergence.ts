@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { commands, askAll, but, expectFew } from './steps.ts';
-import type { NamedTrial } from './trial.ts';
+import type { ClusterTestCase } from './trial.ts';
 
-export const divergence: readonly NamedTrial[] = [
+export const divergence: readonly ClusterTestCase[] = [
   {
     title: 'never serves a stale read',
     servers: 3,

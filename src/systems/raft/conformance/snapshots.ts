@@ -1,6 +1,6 @@
 import type { Random } from '../../../sim/index.ts';
 import { askAll, but, commands, draw } from './steps.ts';
-import type { NamedTrial, Trial } from './trial.ts';
+import type { ClusterTestCase, ClusterTest } from './trial.ts';
 import { rough } from './storms.ts';
 
 /** The number of applied entries in the log at which the servers must take a snapshot. */
@@ -9,7 +9,7 @@ export const snapshotAfter = 10;
 /** Sometimes more commands than a snapshot needs, and sometimes fewer. */
 const someCommands = (random: Random) => commands(snapshotAfter / 2 + random.integer(snapshotAfter));
 
-function expectShortLogs(trial: Trial): void {
+function expectShortLogs(trial: ClusterTest): void {
   const longest = 3 * snapshotAfter;
   for (const server of trial.servers) {
     const length = trial.look(server)?.log.entries.length ?? 0;
@@ -25,7 +25,7 @@ function expectShortLogs(trial: Trial): void {
  * trial does not test them.
  */
 const inRoughNetwork =
-  (drive: NamedTrial['drive']): NamedTrial['drive'] =>
+  (drive: ClusterTestCase['drive']): ClusterTestCase['drive'] =>
   (trial, random) => {
     for (const from of trial.servers)
       for (const to of but(trial.servers, from))
@@ -37,7 +37,7 @@ const inRoughNetwork =
  * Disconnects or crashes a follower and the leader in turn. Meanwhile, the others commit so many entries that they
  * discard those that the absent server needs.
  */
-function whileOneIsAway(leave: 'cutOff' | 'crash', comeBack: 'rejoin' | 'restart'): NamedTrial['drive'] {
+function whileOneIsAway(leave: 'cutOff' | 'crash', comeBack: 'rejoin' | 'restart'): ClusterTestCase['drive'] {
   return (trial, random) => {
     for (let round = 0; round < 4; round++) {
       const leader = trial.leader();
@@ -52,16 +52,16 @@ function whileOneIsAway(leave: 'cutOff' | 'crash', comeBack: 'rejoin' | 'restart
   };
 }
 
-const highestCommitIndex = (trial: Trial): number =>
+const highestCommitIndex = (trial: ClusterTest): number =>
   Math.max(...trial.servers.map((server) => trial.look(server)!.commitIndex));
 
-function crashAll(trial: Trial): void {
+function crashAll(trial: ClusterTest): void {
   trial.crash(...trial.servers);
   trial.restart(...trial.servers);
 }
 
 /** Part D of MIT's tests (see `trials`), for servers that take snapshots by themselves. A learner's server does not. */
-export const snapshots: readonly NamedTrial[] = [
+export const snapshots: readonly ClusterTestCase[] = [
   {
     title: 'keeps its logs short',
     servers: 3,

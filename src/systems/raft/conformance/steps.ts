@@ -1,5 +1,5 @@
 import type { NodeId, Random } from '../../../sim/index.ts';
-import type { Asked, Trial } from './trial.ts';
+import type { Asked, ClusterTest } from './trial.ts';
 
 /** Steps that several trials share. */
 
@@ -7,7 +7,7 @@ export const commands = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, at) => `add x ${at + 1}`);
 
 /** Sends several requests at the same time, each from its own client. */
-export const askAll = (trial: Trial, words: readonly string[], to = trial.leader()): readonly Asked[] =>
+export const askAll = (trial: ClusterTest, words: readonly string[], to = trial.leader()): readonly Asked[] =>
   words.map((command, at) => trial.ask(command, { client: `c${at + 1}`, to }));
 
 export const but = (servers: readonly NodeId[], ...left: readonly NodeId[]): readonly NodeId[] =>
@@ -20,7 +20,7 @@ export function draw(random: Random, servers: readonly NodeId[], count: number):
   return drawn;
 }
 
-export function expectFew(trial: Trial, what: string, budget: number, act: () => void): void {
+export function expectFew(trial: ClusterTest, what: string, budget: number, act: () => void): void {
   const before = trial.traffic().messages;
   act();
   const count = trial.traffic().messages - before;
@@ -30,7 +30,7 @@ export function expectFew(trial: Trial, what: string, budget: number, act: () =>
   );
 }
 
-export function expectNoAnswer(trial: Trial, asked: readonly Asked[], why: string): void {
+export function expectNoAnswer(trial: ClusterTest, asked: readonly Asked[], why: string): void {
   for (const each of asked)
     trial.expect(
       !trial.isAnswered(each),
@@ -38,16 +38,16 @@ export function expectNoAnswer(trial: Trial, asked: readonly Asked[], why: strin
     );
 }
 
-const leaders = (trial: Trial): readonly NodeId[] =>
+const leaders = (trial: ClusterTest): readonly NodeId[] =>
   trial.connected().filter((server) => trial.look(server)!.role === 'leader');
 
-export function expectNoLeader(trial: Trial): void {
+export function expectNoLeader(trial: ClusterTest): void {
   const [leader] = leaders(trial);
   trial.expect(leader === undefined, `${leader} is the leader, although it can’t reach a majority.`);
 }
 
 /** Call this when a leader that was replaced has had time to learn of it. */
-export function expectOneLeader(trial: Trial): void {
+export function expectOneLeader(trial: ClusterTest): void {
   trial.leader();
   const [one, another] = leaders(trial);
   trial.expect(

@@ -1,12 +1,12 @@
 import type { NodeId, Random } from '../../../sim/index.ts';
 import { majorityOf } from '../../ordering/quorum/quorum.ts';
 import { commands, askAll, but } from './steps.ts';
-import type { Asked, NamedTrial, Trial } from './trial.ts';
+import type { Asked, ClusterTestCase, ClusterTest } from './trial.ts';
 
 export const rough = { latency: { kind: 'uniform', from: 1, to: 26 }, loss: 0.1 } as const;
 
 /** Ends all faults. The requests that were sent during them must then be answered. */
-function makePeace(trial: Trial, asked: readonly Asked[]): void {
+function makePeace(trial: ClusterTest, asked: readonly Asked[]): void {
   trial.do({ kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } });
   trial.cutOff();
   trial.restart(...trial.servers);
@@ -14,7 +14,7 @@ function makePeace(trial: Trial, asked: readonly Asked[]): void {
   trial.agree();
 }
 
-function churn(trial: Trial, random: Random): void {
+function churn(trial: ClusterTest, random: Random): void {
   const asked: Asked[] = [];
   const away = new Set<NodeId>();
   for (let round = 0; round < 12; round++) {
@@ -33,7 +33,7 @@ function churn(trial: Trial, random: Random): void {
   makePeace(trial, asked);
 }
 
-export const storms: readonly NamedTrial[] = [
+export const storms: readonly ClusterTestCase[] = [
   {
     title: 'reaches agreement when one message in ten is lost',
     servers: 5,

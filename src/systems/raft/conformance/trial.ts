@@ -14,7 +14,7 @@ export interface Asked {
  * cut off. Everything that is done to the cluster is added to the script of its world, so that the run can be described
  * and repeated.
  */
-export interface Trial {
+export interface ClusterTest {
   readonly servers: readonly NodeId[];
   /** Null for a server that is down. */
   look(server: NodeId): Observed | null;
@@ -48,12 +48,12 @@ export interface Trial {
 }
 
 /** A trial. Its title says what the servers must do. */
-export interface NamedTrial {
+export interface ClusterTestCase {
   readonly title: string;
   readonly servers: number;
   /** The faults of the network from the start. */
   readonly network?: Partial<LinkFaults>;
-  drive(trial: Trial, random: Random): void;
+  drive(trial: ClusterTest, random: Random): void;
 }
 
 /** The servers have not done something that they should have done by now. No invariant is broken. */
@@ -69,7 +69,11 @@ const glance: Time = 5;
  * @param run lets time pass up to a moment, and throws if an invariant breaks on the way
  * @param committed returns the highest index that is committed so far
  */
-export function createTrial(world: World, run: (until: Time) => void, committed: () => LogIndex): Trial {
+export function createTrial(
+  world: World,
+  run: (until: Time) => void,
+  committed: () => LogIndex,
+): ClusterTest {
   let apart: readonly NodeId[] = [];
   const requests = new Map<NodeId, number>();
   const isAnswered = answersIn(world);
@@ -153,7 +157,7 @@ export function createTrial(world: World, run: (until: Time) => void, committed:
   };
 }
 
-function leading(servers: readonly NodeId[], look: Trial['look']): NodeId | undefined {
+function leading(servers: readonly NodeId[], look: ClusterTest['look']): NodeId | undefined {
   const seen = servers.map((server) => look(server)!);
   const latest = Math.max(...seen.map(({ currentTerm }) => currentTerm));
   return servers.find((_, at) => seen[at]!.role === 'leader' && seen[at]!.currentTerm === latest);

@@ -6,13 +6,13 @@ import { divergence } from './log-divergence.ts';
 import { elections } from './elections.ts';
 import { figure8 } from './figure-8.ts';
 import { storms } from './storms.ts';
-import type { NamedTrial } from './trial.ts';
+import type { ClusterTestCase } from './trial.ts';
 
 /**
  * The situations that a complete Raft server must handle. They are those that MIT's course on distributed systems tests
  * (6.5840, Raft, parts A to C), in virtual time and with seeds. Part D is in `snapshots`.
  */
-export const trials: readonly NamedTrial[] = [
+export const trials: readonly ClusterTestCase[] = [
   ...elections,
   ...agreement,
   ...divergence,

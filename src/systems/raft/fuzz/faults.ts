@@ -29,7 +29,7 @@ export function settings(random: Random, servers: readonly NodeId[]): ScriptLine
 }
 
 /** Crashes, pauses, cuts and partitions between events. */
-export function troubles(random: Random, servers: readonly NodeId[]): ScriptLine[] {
+export function randomFaults(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   return (['crashes', 'pauses', 'cuts', 'partitions'] as const).flatMap((of) => {
     if (random.chance(0.5)) return [];
     const lasting = random.pick<readonly [Time, Time]>([
@@ -76,7 +76,7 @@ export function lateMessages(random: Random, servers: readonly NodeId[]): Script
  * while clients continue to send requests. So logs diverge, and old leaders return with entries that no other server
  * has. Figure 8 is such a run. After each candidate, a client reads, perhaps from a leader that has been replaced.
  */
-export function overthrows(
+export function leaderFaults(
   random: Random,
   servers: readonly NodeId[],
   changesMembers: boolean,

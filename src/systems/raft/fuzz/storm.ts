@@ -2,7 +2,7 @@ import { randomStream } from '../../../sim/random-streams.ts';
 import type { NodeId, Scenario, Script, ScriptLine, Time } from '../../../sim/index.ts';
 import type { ClusterOptions } from '../cluster.ts';
 import { line, over } from './random.ts';
-import { crashesWithinSteps, lateMessages, overthrows, settings, troubles } from './faults.ts';
+import { crashesWithinSteps, lateMessages, leaderFaults, settings, randomFaults } from './faults.ts';
 import { administration, requests } from './workload.ts';
 
 /** A cluster and everything that happens to it, determined by one seed. */
@@ -26,7 +26,7 @@ const calm: Time = over + 10_000;
  * Each storm has some kinds of faults and not others, so that no kind hides what another would find (Groce and others
  * 2012, "Swarm Testing"). When it is over, everything is repaired, and the cluster must recover.
  */
-export function drawRaftStorm(seed: number): RaftStorm {
+export function generateRaftScenario(seed: number): RaftStorm {
   const random = randomStream(seed, 'raft storm');
   const size = random.pick([3, 3, 3, 4, 5, 5, 5, 6, 7]);
   const changesMembers = random.chance(0.5);
@@ -35,13 +35,13 @@ export function drawRaftStorm(seed: number): RaftStorm {
   const isOverthrown = random.chance(0.5);
   const trouble = [
     ...settings(random, servers),
-    ...(isOverthrown ? overthrows(random, servers, changesMembers) : troubles(random, servers)),
+    ...(isOverthrown ? leaderFaults(random, servers, changesMembers) : randomFaults(random, servers)),
     ...crashesWithinSteps(random, servers),
     ...lateMessages(random, servers),
     ...administration(random, servers, changesMembers),
     ...requests(random, clients, servers),
   ];
-  const peace = makePeace(servers, trouble);
+  const peace = healAll(servers, trouble);
   const script = [...trouble, ...peace].sort((one, other) => one.at - other.at);
   const preVote = random.chance(isOverthrown ? 0.2 : 0.7);
   return {
@@ -64,7 +64,7 @@ const names = (letter: string, count: number): NodeId[] =>
   Array.from({ length: count }, (_, index) => `${letter}${index + 1}`);
 
 /** Some servers still have a planned crash that waits for an effect. Shutting them down cancels it. */
-export const makePeace = (servers: readonly NodeId[], script: readonly ScriptLine[]): ScriptLine[] => [
+export const healAll = (servers: readonly NodeId[], script: readonly ScriptLine[]): ScriptLine[] => [
   line(over, { kind: 'heal-all' }),
   line(over, { kind: 'network', faults: quiet }),
   ...servers.map((node) => line(over, { kind: 'resume', node })),

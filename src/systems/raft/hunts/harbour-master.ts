@@ -1,4 +1,4 @@
-import { reachedByMajority } from '../majority.ts';
+import { quorumValue } from '../majority.ts';
 import type { Hunt } from './hunt.ts';
 
 export const harbourMaster: Hunt = {
@@ -10,7 +10,7 @@ export const harbourMaster: Hunt = {
     rules: {
       // BEGIN SWITCH: bug
       advanceCommit: (_log, commitIndex, _term, matchIndexes) =>
-        Math.max(commitIndex, reachedByMajority(matchIndexes)),
+        Math.max(commitIndex, quorumValue(matchIndexes)),
       // END SWITCH
     },
   },

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/index.ts';
 import { lastIndex, termAt } from '../log.ts';
 import { observe, type Observed } from '../server-view.ts';
 import type { Entry } from '../types.ts';
-import { createChecker, type Broken } from './checker.ts';
+import { createChecker, type InvariantViolation } from './checker.ts';
 
 const entry = (term: number, command = `of ${term}`): Entry<string> => ({
   term,
@@ -28,7 +28,7 @@ const server = (part: Partial<Observed> & { readonly terms?: readonly number[] }
 type Step = readonly [node: NodeId, state: unknown];
 
 /** The result of the last step. No earlier step may break an invariant. */
-function verdictOn(...steps: readonly Step[]): Broken | undefined {
+function verdictOn(...steps: readonly Step[]): InvariantViolation | undefined {
   const checker = createChecker();
   const said = steps.map(([node, state], index) => checker.see(node, state, index * 10));
   expect(said.slice(0, -1).filter(Boolean)).toEqual([]);

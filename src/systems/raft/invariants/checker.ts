@@ -9,13 +9,13 @@ import { electionSafety } from './election-safety.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
-import { neverBack } from './monotonicity.ts';
+import { monotonicity } from './monotonicity.ts';
 import { oneVote } from './one-vote.ts';
 import { sameMachine } from './replica-consistency.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 
 /** The first invariant that a run broke, and a sentence that says how. */
-export interface Broken {
+export interface InvariantViolation {
   readonly invariant: string;
   readonly sentence: string;
 }
@@ -32,7 +32,7 @@ export interface Checker {
    * Checks the state of a server after an event. The state of a server that is down is null. Each invariant is reported
    * only once, so that it does not hide others.
    */
-  see(node: NodeId, state: unknown, at: Time): Broken | undefined;
+  see(node: NodeId, state: unknown, at: Time): InvariantViolation | undefined;
 }
 
 /** All committed entries, and those that the latest leader has added to them. */
@@ -54,7 +54,7 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
   const entries = createEntries();
   const reported = new Set<string>();
   const invariants: readonly Invariant[] = [
-    neverBack(),
+    monotonicity(),
     oneVote(),
     electionSafety(),
     leaderAppendOnly(),
@@ -65,13 +65,13 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
   ];
   const known = new Map<NodeId, Observed>();
 
-  function report(invariant: string, sentence: string): Broken | undefined {
+  function report(invariant: string, sentence: string): InvariantViolation | undefined {
     if (reported.has(invariant)) return undefined;
     reported.add(invariant);
     return { invariant, sentence };
   }
 
-  function checkRounds(node: NodeId, state: unknown, { role }: Observed): Broken | undefined {
+  function checkRounds(node: NodeId, state: unknown, { role }: Observed): InvariantViolation | undefined {
     if (role !== 'leader') return undefined;
     const sentence = acknowledgedRounds.broken(node, state as { readonly role: Partial<Leader> });
     return sentence === undefined ? undefined : report(acknowledgedRounds.name, sentence);
@@ -94,7 +94,7 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
       if (before !== null && isSame(before, after)) return checkRounds(node, state, after);
       const change = changeOf(node, at, before, after);
       known.set(node, after);
-      let first: Broken | undefined;
+      let first: InvariantViolation | undefined;
       for (const invariant of invariants) {
         const sentence = invariant.broken(change);
         if (sentence !== undefined) first ??= report(invariant.name, sentence);
@@ -105,7 +105,10 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
 }
 
 /** Watches a world. Call the returned function after every event and every manual change. */
-export function watch(world: World, checker: Checker = createChecker()): () => Broken | undefined {
+export function watch(
+  world: World,
+  checker: Checker = createChecker(),
+): () => InvariantViolation | undefined {
   const seen = world.nodes.map((node) => ({
     node,
     view: world.view(node),

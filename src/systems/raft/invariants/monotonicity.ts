@@ -6,7 +6,7 @@ import type { Change, Invariant } from './change.ts';
  * The term never decreases, not even in a crash. The commit index and the last applied index never decrease while a
  * server is up.
  */
-export function neverBack(): Invariant {
+export function monotonicity(): Invariant {
   const terms = new Map<NodeId, Term>();
 
   function broken({ node, before, after }: Change): string | undefined {

@@ -1,11 +1,11 @@
 import type { Trace, TraceEvent } from '../../../sim/index.ts';
-import { createChecker, type Broken, type Checker } from './checker.ts';
+import { createChecker, type InvariantViolation, type Checker } from './checker.ts';
 
 /** The first event of a trace that breaks an invariant, and a sentence that says how; null if none does. */
 export function findBroken(
   { events }: Trace,
   checker: Checker = createChecker(),
-): (Broken & { readonly event: number }) | null {
+): (InvariantViolation & { readonly event: number }) | null {
   for (const event of events.keys()) {
     const broken = lookAt(events, event, checker);
     if (broken) return { ...broken, event };
@@ -14,7 +14,11 @@ export function findBroken(
 }
 
 /** Shows the checker the server that one event changed. The checker must have seen all earlier events. */
-export function lookAt(events: readonly TraceEvent[], index: number, checker: Checker): Broken | undefined {
+export function lookAt(
+  events: readonly TraceEvent[],
+  index: number,
+  checker: Checker,
+): InvariantViolation | undefined {
   const event = events[index]!;
   if (event.kind === 'crash' || event.kind === 'stop') checker.see(event.node, null, event.at);
   // If a crash interrupts a step, the server never reaches the state after that step.

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { notification } from '../notification.ts';
 import { runShop } from '../run.ts';
-import { tell } from '../workloads.ts';
+import { parseWorkload } from '../workloads.ts';
 import { brokenInvariants } from './invariants.ts';
 
-const paid = tell(
+const paid = parseWorkload(
   [50, 'ana', 'create ana in Berlin, DE'],
   [200, 'ana', 'order 1: lamp for 200.00 by ana'],
   [300, 'ana', 'pay 1'],

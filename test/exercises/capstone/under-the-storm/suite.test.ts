@@ -1,4 +1,4 @@
-import { promises, stormInSteps, type BankParts, type BankPromise, type BrokenStorm } from '#course/bank';
+import { promises, stormInSteps, type BankParts, type BankProperty, type BrokenStorm } from '#course/bank';
 import type { AnyServer } from '#course/raft';
 import { alone, runLink, seeds, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
@@ -159,7 +159,7 @@ async function findBroken(): Promise<Broken | null> {
 
 let found: Promise<Broken | null> | undefined;
 
-const titles: Readonly<Record<BankPromise, string>> = {
+const titles: Readonly<Record<BankProperty, string>> = {
   rules: 'the bank gives one result for each line, whatever machine it runs on',
   once: 'every order takes effect once',
   money: 'no cent appears, vanishes, or goes to the wrong account',

@@ -11,7 +11,7 @@ import {
 } from '#solution/in-production/fencing';
 import { persist, send, WorldError, type NodeId, type Program, type StepResult } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { handle, begin, nextRequest, onReply };
 
@@ -33,8 +33,8 @@ export const orders: ExerciseOrders = {
     const member = memberWith(answer) as AnyProgram;
     const world = (
       tells: readonly (readonly [NodeId, Message])[],
-      rest: Partial<OrderedWorld>,
-    ): OrderedWorld => ({
+      rest: Partial<ModelInstance>,
+    ): ModelInstance => ({
       nodes: {
         Ada: member,
         database: databaseWith(answer) as AnyProgram,
@@ -183,7 +183,7 @@ interface Past {
 
 const termOf = (price: string): Term => Number(price.split(' ').at(-1));
 
-const past: NonNullable<OrderedWorld['past']> = {
+const past: NonNullable<ModelInstance['past']> = {
   start: { values: {}, latest: 0, wrong: null } satisfies Past,
   add(past, nodes) {
     const before = past as Past;

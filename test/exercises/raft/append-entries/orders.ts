@@ -1,4 +1,4 @@
-import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
   beginningWith,
   serverWith,
@@ -19,7 +19,7 @@ export const orders: ExerciseOrders = {
   worlds(own, lent) {
     const node = (program: Program, beginning: Beginning, ...hear: readonly string[]) =>
       muted(served(beginningWith(program, beginning), members), (_, to) => hear.includes(to));
-    const world = (follower: Beginning, leader: Beginning, perMessage = 1): OrderedWorld => {
+    const world = (follower: Beginning, leader: Beginning, perMessage = 1): ModelInstance => {
       const { currentTerm, votedFor } = follower.vote!;
       return {
         nodes: {

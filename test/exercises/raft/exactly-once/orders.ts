@@ -14,7 +14,7 @@ import {
 } from '#solution/raft/exactly-once';
 import { persist, send, type NodeId, type Program } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { openSession, executeOnce, takeSnapshot, restore };
 
@@ -36,7 +36,7 @@ export const orders: ExerciseOrders = {
   worlds(own, lent) {
     const bank = bankWith(withReference(own, reference, lent)) as Program<unknown, unknown>;
     const world = (
-      faults: OrderedWorld['faults'],
+      faults: ModelInstance['faults'],
       requests: Readonly<Record<NodeId, readonly number[]>>,
     ) => ({
       nodes: {

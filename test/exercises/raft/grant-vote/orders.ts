@@ -1,6 +1,6 @@
 import { isUpToDate } from '#solution/raft/grant-vote';
 import { muted } from '#systems/harness/small-model';
-import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import { beginningWith, type Program, type Server } from '#systems/harness/raft/cluster';
 import {
   elected,
@@ -35,7 +35,7 @@ export const orders: ExerciseOrders = {
   within: 'three servers, one duplicated message or one crash of the voter',
   worlds(own, lent) {
     const { program } = system.build(own, lent);
-    const world = (candidate: Terms, voters: Terms, rest: Partial<OrderedWorld>): OrderedWorld => ({
+    const world = (candidate: Terms, voters: Terms, rest: Partial<ModelInstance>): ModelInstance => ({
       nodes: Object.fromEntries(
         ['n1', 'n2', 'n3'].map((name) => [
           name,
@@ -59,7 +59,7 @@ export const orders: ExerciseOrders = {
         broken: (at) =>
           wrongElection(at) ?? wrongLog(at, candidate, voters) ?? wrongWinner(at, canWin(candidate, voters)),
       });
-    const together = (faults: OrderedWorld['faults']) =>
+    const together = (faults: ModelInstance['faults']) =>
       world([1], [1], { faults, broken: (at) => wrongElection(at) ?? nobodyLeads(at) });
     const both = { 'n1 election': 1, 'n3 election': 1 };
     return [

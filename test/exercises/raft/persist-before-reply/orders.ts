@@ -10,7 +10,7 @@ import {
 } from '#solution/raft/persist-before-reply';
 import { append, apply, persist, send } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, OrderedWorld, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
   beginningWith,
   logOf,
@@ -34,7 +34,7 @@ export const orders: ExerciseOrders = {
   worlds(own, lent) {
     const program = persisting(withReference(own, reference, lent));
     const voting = muted(program, ({ kind }) => kind.startsWith('RequestVote'));
-    const elections = (crashes: Readonly<Record<string, number>>): OrderedWorld => ({
+    const elections = (crashes: Readonly<Record<string, number>>): ModelInstance => ({
       nodes: { n1: voting, n2: voting, n3: voting },
       isTorn: true,
       faults: { timeouts: { 'n1 election': 1, 'n3 election': 1 }, crashes },

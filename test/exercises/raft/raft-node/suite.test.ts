@@ -1,4 +1,4 @@
-import { checkClusterInSteps, trialRandom, trials, type AnyServer, type NamedTrial } from '#course/raft';
+import { checkClusterInSteps, trialRandom, trials, type AnyServer, type ClusterTestCase } from '#course/raft';
 import { parseScenario, runScenario, send, type CheckResult, type NodeId, type Program } from '#course/sim';
 import { alone, atFullSize, seeds, stepsBefore } from '#suite';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -663,7 +663,7 @@ const watched: AnyServer = {
 /** Lets the event loop run, so that the page sees that the tests are still running. */
 const turn = () => new Promise((done) => setTimeout(done));
 
-async function hold({ drive, ...trial }: NamedTrial, seed: number): Promise<CheckResult> {
+async function hold({ drive, ...trial }: ClusterTestCase, seed: number): Promise<CheckResult> {
   const again = alone('raft/raft-node', seed);
   const run = checkClusterInSteps(watched, { ...trial, seed, again }, (cluster) =>
     drive(cluster, trialRandom(seed)),

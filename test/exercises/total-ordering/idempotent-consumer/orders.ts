@@ -1,6 +1,6 @@
 import type { PaymentRecord, Saved } from '#solution/total-ordering/idempotent-consumer';
 import { WorldError, type Program } from '#course/sim';
-import type { ExerciseOrders, OrderedWorld } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance } from '#systems/harness/model-spec';
 import { worldIn } from '#systems/harness/small-model';
 import { system } from './system.ts';
 
@@ -28,7 +28,7 @@ export const orders: ExerciseOrders = {
   within: 'two partitions, four reads, one crash, one duplicated message',
   worlds(own, lent) {
     const { program, always, inTheEnd } = system.build(own, lent);
-    const world = (faults: OrderedWorld['faults']): OrderedWorld => ({
+    const world = (faults: ModelInstance['faults']): ModelInstance => ({
       nodes: {
         log: { ...program('log'), init: () => records },
         consumer: judged(program('consumer') as Program<Consumer, Fetched>) as Program<unknown, unknown>,

@@ -1,6 +1,6 @@
 import { WorldError, type Program } from '#course/sim';
 import type { ReplicaState, SequencerMessage } from '#course/ordering';
-import type { ExerciseOrders, OrderedWorld } from '#systems/harness/model-spec';
+import type { ExerciseOrders, ModelInstance } from '#systems/harness/model-spec';
 import { sequencedWith } from '#systems/harness/total-ordering/sequenced';
 import { neverApplied, sequencedOrders } from '#systems/harness/total-ordering/small';
 import { worldIn } from '#systems/harness/small-model';
@@ -18,7 +18,7 @@ export const orders: ExerciseOrders = {
     const world = (
       journal: readonly number[],
       asks: Readonly<Record<string, number>>,
-      faults: OrderedWorld['faults'],
+      faults: ModelInstance['faults'],
     ) =>
       sequencedOrders(asking, {
         journal,
