@@ -1,7 +1,7 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
 import { inProse } from '../src/lib/text/value-in-prose.ts';
 import { sentenceOf } from '../src/figures/describe-event.ts';
-import { framesOf } from '../src/figures/trace-index.ts';
+import { indexTrace } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
@@ -23,7 +23,7 @@ const command = {
 
 /** The time of each step, and a sentence about it, as the page’s list has them. */
 function stepsOf(trace: Trace): readonly (readonly [string, string])[] {
-  const frames = framesOf(trace);
+  const frames = indexTrace(trace);
   return frames.steps.map(({ at, start, end }) => [`${at} ms`, sentenceOf(frames, start, end, inProse)]);
 }
 

@@ -5,7 +5,7 @@
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Demo } from '../src/demos/demo.ts';
-import { madeOf } from '../src/demos/seeds.ts';
+import { precompute } from '../src/demos/seeds.ts';
 import { recordNights } from '../src/systems/alert-data/record.ts';
 import { transcript } from '../src/grading/sandbox/transcript.ts';
 import { demoFiles } from '../test/course/demos.ts';
@@ -27,7 +27,7 @@ for (const { name, source, made } of demoFiles()) {
   // A new demo imports this file before it has been written.
   if (!existsSync(made)) writeFileSync(made, '{ "code": "", "line": -1, "nights": {} }\n');
   const { default: demo } = (await import(`../${source}`)) as { readonly default: Demo };
-  write(made, madeOf(demo, readText(source)), `The demo ${name}`);
+  write(made, precompute(demo, readText(source)), `The demo ${name}`);
 }
 const lessons = lessonFiles(root).filter(isSelected);
 const workers = await openWorkers();

@@ -17,15 +17,15 @@ export interface Demo {
   /** Formats a time. By default `125 ms`, or `1.5 s` on an axis of several seconds. */
   readonly timeOf?: (at: Time) => string;
   readonly legend?: Legend;
-  readonly bet?: Bet;
+  readonly bet?: PredictionPrompt;
   readonly fork?: Fork;
-  readonly move?: Move;
+  readonly move?: DraggableFault;
   /** What varies in the 100 other runs: "In those runs, the event takes 20 to 100 ms." */
   readonly nights?: string;
   /** The JSON file of the same name, which `npm run examples` writes. */
-  readonly made: Made;
+  readonly made: Precomputed;
   /** Pure: the same setting gives the same run. */
-  play(setting: Setting): Run;
+  play(setting: DemoInput): DemoResult;
 }
 
 /** Replaces the legend's general wording with what the marks mean in one demo. */
@@ -40,7 +40,7 @@ export interface Legend {
   readonly message?: string;
 }
 
-export interface Setting {
+export interface DemoInput {
   /** The time to which the reader has dragged the fault. In a fork, the index of the chosen action. */
   readonly at: Time;
   /** Whether the fix is applied. */
@@ -50,7 +50,7 @@ export interface Setting {
 }
 
 /** Compute its sentences from the run, so that they're true for every setting. */
-export interface Run {
+export interface DemoResult {
   readonly isBroken: boolean;
   /** The outcome in at most 70 characters, shown above the lanes. */
   readonly headline: string;
@@ -61,7 +61,7 @@ export interface Run {
 }
 
 /** A prediction. Its answers are listed under the figure. */
-export interface Bet {
+export interface PredictionPrompt {
   /** Stored in the learner's progress, so it never changes. */
   readonly id: string;
   readonly question: string;
@@ -94,7 +94,7 @@ export interface Fork {
 }
 
 /** A fault or an action whose time the reader chooses by dragging a handle. */
-export interface Move {
+export interface DraggableFault {
   /** The text on the handle: "n1 crashes". */
   readonly label: string;
   /** The task: "Drag the crash to a time at which Ana keeps her seat." */
@@ -109,7 +109,7 @@ export interface Move {
   readonly step: Time;
 }
 
-export interface Made {
+export interface Precomputed {
   /** The demo's own code between `BEGIN LINE` and `END LINE`; empty if there is none. */
   readonly code: string;
   /** The index of the line that is the fix. */

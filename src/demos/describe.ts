@@ -1,5 +1,5 @@
 import type { Time } from '../sim/index.ts';
-import type { Demo, Made, Run } from './demo.ts';
+import type { Demo, Precomputed, DemoResult } from './demo.ts';
 
 export interface Told {
   readonly headline: string;
@@ -9,7 +9,12 @@ export interface Told {
 }
 
 /** Describes a run and suggests the next step. @param fails how many of the other runs fail in the same setting */
-export function tell({ fork, move, made, nights }: Demo, run: Run, hasLine: boolean, fails: number): Told {
+export function tell(
+  { fork, move, made, nights }: Demo,
+  run: DemoResult,
+  hasLine: boolean,
+  fails: number,
+): Told {
   const { headline, why, isBroken } = run;
   const canFix = made.code !== '' && !hasLine;
   const fix = canFix ? 'Now apply the fix.' : '';
@@ -35,7 +40,7 @@ export const sentence = (text: string): string => (/[.?!]["”]?$/.test(text) ? 
  * The code of a demo as a diff that applies the fix. A fix that would leave its neighbor unreachable or useless replaces that line: a `return`
  * above another `return`, or an assignment under the declaration whose value it discards.
  */
-export function diffOf({ code, line }: Pick<Made, 'code' | 'line'>) {
+export function diffOf({ code, line }: Pick<Precomputed, 'code' | 'line'>) {
   const lines: { text: string; change?: 'ins' | 'del' }[] = code.split('\n').map((text) => ({ text }));
   const [before, fix, after] = [lines[line - 1], lines[line], lines[line + 1]];
   if (!fix) return lines;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Demo } from './demo.ts';
-import { codeIn, nightsAt, placesOf, runNights } from './seeds.ts';
+import { codeIn, nightsAt, placesOf, runSeeds } from './seeds.ts';
 import { diffOf } from './describe.ts';
 
 it('the code of a demo is shown without the condition that applies the fix', () => {
@@ -23,7 +23,7 @@ it('the other runs keep their order in the stored bits', () => {
     play: ({ at, night }) => ({ ...run, isBroken: night % 10 === at }),
   };
   expect(placesOf(demo)).toEqual([1, 5, 9]);
-  const made = { ...demo.made, nights: runNights(demo, false) };
+  const made = { ...demo.made, nights: runSeeds(demo, false) };
   const failing = [...nightsAt({ made }, 5, false)].flatMap((fails, nth) => (fails ? [nth + 1] : []));
   expect(failing).toEqual([5, 15, 25, 35, 45, 55, 65, 75, 85, 95]);
   expect(nightsAt({ made }, 5, true).some(Boolean)).toBe(false);

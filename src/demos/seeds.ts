@@ -1,6 +1,6 @@
-import type { Demo, Made } from './demo.ts';
+import type { Demo, Precomputed } from './demo.ts';
 
-export const manyNights = 100;
+export const seedCount = 100;
 
 /** Every position of the handle, or the index of every action of a fork. */
 export function placesOf({ move, fork }: Pick<Demo, 'move' | 'fork'>): readonly number[] {
@@ -10,12 +10,12 @@ export function placesOf({ move, fork }: Pick<Demo, 'move' | 'fork'>): readonly 
 }
 
 /** Which of the other runs fail at each position, four to a hexadecimal digit. */
-export const runNights = (demo: Demo, hasLine: boolean): Made['nights'] =>
+export const runSeeds = (demo: Demo, hasLine: boolean): Precomputed['nights'] =>
   demo.nights === undefined
     ? {}
     : Object.fromEntries(
         placesOf(demo).map((at) => {
-          const fails = Array.from({ length: manyNights }, (_, nth) =>
+          const fails = Array.from({ length: seedCount }, (_, nth) =>
             Number(demo.play({ at, hasLine, night: nth + 1 }).isBroken),
           );
           return [at, fails.join('').replace(/.{4}/g, (four) => parseInt(four, 2).toString(16))];
@@ -26,7 +26,7 @@ export const runNights = (demo: Demo, hasLine: boolean): Made['nights'] =>
 export function nightsAt({ made }: Pick<Demo, 'made'>, at: number, hasLine: boolean): Uint8Array {
   const digits = (!hasLine && made.nights[at]) || '';
   return Uint8Array.from(
-    { length: manyNights },
+    { length: seedCount },
     (_, nth) => (parseInt(digits[nth >> 2] ?? '0', 16) >> (3 - (nth & 3))) & 1,
   );
 }
@@ -35,7 +35,7 @@ export function nightsAt({ made }: Pick<Demo, 'made'>, at: number, hasLine: bool
 const condition = /if \(hasLine\) |hasLine && /;
 
 /** @param source the file of a demo. What it runs is what the reader sees. */
-export function codeIn(source: string): Pick<Made, 'code' | 'line'> {
+export function codeIn(source: string): Pick<Precomputed, 'code' | 'line'> {
   const lines = (/\/\/ BEGIN LINE\n([\s\S]*?)\n *\/\/ END LINE/.exec(source)?.[1] ?? '').split('\n');
   const indent = /^ */.exec(lines[0]!)![0].length;
   return {
@@ -45,5 +45,5 @@ export function codeIn(source: string): Pick<Made, 'code' | 'line'> {
 }
 
 /** The text of the JSON file beside a demo. @param source the file of the demo */
-export const madeOf = (demo: Demo, source: string): string =>
-  `${JSON.stringify({ ...codeIn(source), nights: runNights(demo, false) }, null, 2)}\n`;
+export const precompute = (demo: Demo, source: string): string =>
+  `${JSON.stringify({ ...codeIn(source), nights: runSeeds(demo, false) }, null, 2)}\n`;

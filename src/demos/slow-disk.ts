@@ -1,6 +1,6 @@
 import type { Band, Lane, Lanes, Message } from '../figures/lanes/lanes.ts';
 import { livesOf } from '../figures/timeline/node-activity.ts';
-import { framesOf } from '../figures/trace-index.ts';
+import { indexTrace } from '../figures/trace-index.ts';
 import { historyOf, parseScenario, startScenario, type Time, type Trace } from '../sim/index.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
@@ -156,7 +156,7 @@ function outcomesOf(payments: readonly Payment[]): readonly Band[] {
 }
 
 function lanesOf(trace: Trace, payments: readonly Payment[], longestTimeout: Time): Lanes {
-  const frames = framesOf(trace, undefined, end);
+  const frames = indexTrace(trace, undefined, end);
   const lives = livesOf(frames);
   /** Rounded to 20 ms, because anything shorter is invisible at this scale. */
   const timeOf = (step: number): Time => Math.min(end, Math.round((frames.steps[step]?.at ?? end) / 20) * 20);

@@ -5,11 +5,11 @@ import { readTrace } from '../sim/trace/read.ts';
 import type { Trace } from '../sim/trace/trace.ts';
 import { momentAfter } from './playhead.ts';
 import { drawingOf } from './timeline/drawing.ts';
-import { along, planOf } from './timeline/layout.ts';
-import { storyOf } from './timeline/view-model.ts';
+import { along, computeLayout } from './timeline/layout.ts';
+import { buildTimelineModel } from './timeline/view-model.ts';
 import { tellStep } from './timeline/describe-step.ts';
 import { sentenceOf } from './describe-event.ts';
-import { framesOf } from './trace-index.ts';
+import { indexTrace } from './trace-index.ts';
 
 /** What a program could put into a trace in place of what belongs there. */
 const wrong: readonly unknown[] = [
@@ -81,10 +81,10 @@ const twice = (events: readonly unknown[], place: number) => {
 
 /** All that a picture calculates. */
 function draw(trace: Trace): void {
-  const frames = framesOf(trace);
-  const story = storyOf(frames);
+  const frames = indexTrace(trace);
+  const story = buildTimelineModel(frames);
   for (const isDown of [false, true]) {
-    const plan = planOf(story, { width: 500, isDown, open: 0 });
+    const plan = computeLayout(story, { width: 500, isDown, open: 0 });
     drawingOf(story, plan);
     along(plan, story, momentAfter(frames, 7));
   }

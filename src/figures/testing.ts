@@ -10,7 +10,7 @@ import {
   type System,
   type Trace,
 } from '../sim/index.ts';
-import { framesOf, type Frames } from './trace-index.ts';
+import { indexTrace, type Frames } from './trace-index.ts';
 
 /** Runs a cluster with this many servers. Every message takes 10 ms, unless the lines say otherwise. */
 export function run(count: number, lines: string, options: ClusterOptions = {}): Trace {
@@ -20,7 +20,7 @@ export function run(count: number, lines: string, options: ClusterOptions = {}):
 }
 
 export const film = (count: number, lines: string, options?: ClusterOptions): Frames =>
-  framesOf(run(count, lines, options));
+  indexTrace(run(count, lines, options));
 
 export const serversOf = (count: number): NodeId[] => Array.from({ length: count }, (_, at) => `n${at + 1}`);
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { storyOf } from '../figures/timeline/view-model.ts';
-import { framesOf } from '../figures/trace-index.ts';
+import { buildTimelineModel } from '../figures/timeline/view-model.ts';
+import { indexTrace } from '../figures/trace-index.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { History } from './replica.ts';
 import { measure } from './measure.ts';
@@ -84,7 +84,7 @@ it('shows when a server dies, leads and returns', () => {
   expect(pick('crash')).toMatchObject([{ node: 'n2', at: 495 }]);
   expect(pick('start').at(-1)).toMatchObject({ node: 'n2', at: 3_700 });
   // The lab saw the new leader at 3,595 ms, but a command was stored before.
-  const { spells, frames } = storyOf(framesOf(trace));
+  const { spells, frames } = buildTimelineModel(indexTrace(trace));
   const told = spells
     .filter(({ node }) => node.startsWith('n'))
     .map(({ node, from, status, head }) => ({

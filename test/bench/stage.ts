@@ -10,7 +10,7 @@ import { frameAt } from '../../src/figures/cluster/frame.ts';
 import { momentAfter } from '../../src/figures/playhead.ts';
 import { lastSentence } from '../../src/figures/describe-event.ts';
 import { run } from '../../src/figures/testing.ts';
-import { framesOf } from '../../src/figures/trace-index.ts';
+import { indexTrace } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { launch } from '../e2e/browser.ts';
 import { bundleStage, crowd, openStage } from '../e2e/stage-browser.ts';
@@ -31,14 +31,14 @@ const requests = Array.from(
 );
 const long = run(7, `latency 5ms to 15ms\nloss 2%\n${requests.join('\n')}\nuntil 9s`);
 const trace = { ...long, events: long.events.slice(0, 20_000) };
-const frames = framesOf(trace);
+const frames = indexTrace(trace);
 const moments = Array.from({ length: 1_000 }, (_, at) =>
   momentAfter(frames, (at * 7_919) % trace.events.length),
 );
 
 console.log(`a run of ${trace.events.length} events, medians`);
 const rows: readonly (readonly [string, number])[] = [
-  ['index', median(Array.from({ length: 15 }, () => timed(() => framesOf(trace))))],
+  ['index', median(Array.from({ length: 15 }, () => timed(() => indexTrace(trace))))],
   ['a moment', median(moments.map((moment) => timed(() => frameAt(frames, moment))))],
   ['its sentence', median(moments.map(({ event }) => timed(() => lastSentence(frames, event))))],
 ];

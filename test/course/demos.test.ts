@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
-import { madeOf, manyNights, nightsAt, placesOf, runNights } from '../../src/demos/seeds.ts';
+import { precompute, seedCount, nightsAt, placesOf, runSeeds } from '../../src/demos/seeds.ts';
 import { labelsOf, meet } from '../../src/figures/lanes/labels.ts';
 import { isAlike, partsOf, until, type Lane } from '../../src/figures/lanes/lanes.ts';
 import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout.ts';
@@ -68,9 +68,11 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
 
   it('has up-to-date stored runs, all of which pass with the fix', async () => {
     await proven(`nights-of-${name}`, [source, made, 'src/demos/seeds.ts', 'src/systems', 'src/sim'], () => {
-      expect(madeOf(demo, read(source)), 'Run npm run examples, and read the difference').toBe(read(made));
+      expect(precompute(demo, read(source)), 'Run npm run examples, and read the difference').toBe(
+        read(made),
+      );
       if (hasCode)
-        for (const [at, fails] of Object.entries(runNights(demo, true)))
+        for (const [at, fails] of Object.entries(runSeeds(demo, true)))
           expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
     });
   });
@@ -125,7 +127,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
   });
 
   it('has short sentences and well-formed lanes at every handle position', () => {
-    for (const night of nights === undefined ? [0] : [0, 1, 50, manyNights])
+    for (const night of nights === undefined ? [0] : [0, 1, 50, seedCount])
       for (const hasLine of hasCode ? [false, true] : [false])
         for (const at of places) {
           const run = demo.play({ at, hasLine, night });

@@ -15,7 +15,7 @@ import { layOut, type Text } from '../../src/figures/diagram/layout.ts';
 import { actionsIn, scenarioOf, traceOf, type Fault } from '../../src/figures/diagram/run.ts';
 import { snapshotAt } from '../../src/figures/diagram/snapshot.ts';
 import { stepsOf, withAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
-import { framesOf } from '../../src/figures/trace-index.ts';
+import { indexTrace } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 
 /** The texts in a box, or on a link such as `n1>n2`. */
@@ -149,7 +149,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
 
     it('skips no message between its first and last step', () => {
       const shown = new Set(stepsOf(diagram, of).flatMap(({ frame }) => frame.messages.map(({ id }) => id)));
-      const frames = framesOf(traceOf(of, []));
+      const frames = indexTrace(traceOf(of, []));
       const skipped = [...new Set(frames.trace.events.map(({ at }) => at))]
         .filter((at) => at > of.steps[0]!.at && at < of.steps.at(-1)!.at)
         .flatMap((at) => frameOf(architectureOf(diagram, of), snapshotAt(frames, at)).messages)

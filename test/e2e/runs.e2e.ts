@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { sentenceOf } from '../../src/figures/describe-event.ts';
-import { framesOf } from '../../src/figures/trace-index.ts';
+import { indexTrace } from '../../src/figures/trace-index.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import type { Trace } from '../../src/sim/trace/trace.ts';
@@ -26,7 +26,7 @@ let told: readonly string[];
 beforeAll(async () => {
   const messages = await (await openWorkers()).run(drawing.files, drawing.entry);
   const { trace } = messages.find(({ say }) => say === 'trace') as { trace: Trace };
-  const frames = framesOf(trace);
+  const frames = indexTrace(trace);
   told = trace.events.map((_, event) => sentenceOf(frames, event));
 });
 

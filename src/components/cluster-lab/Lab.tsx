@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Trace } from '../../sim/index.ts';
 import type { Lab as State } from '../../features/cluster-lab/lab.ts';
 import { storedNode } from '../../features/exercise/stored.ts';
-import { framesOf, type Frames } from '../../figures/trace-index.ts';
+import { indexTrace, type Frames } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
 import { useAddress } from './useUrlState.ts';
 import { useLab } from './useLab.ts';
@@ -63,7 +63,7 @@ function useFrames(trace: Trace | undefined): Frames | undefined {
   const last = useRef<Frames>(undefined);
   return useMemo(() => {
     if (!trace) return undefined;
-    const frames = known.current.get(trace) ?? framesOf(trace, last.current);
+    const frames = known.current.get(trace) ?? indexTrace(trace, last.current);
     known.current.set(trace, frames);
     last.current = frames;
     return frames;

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { momentAt } from '../../figures/playhead.ts';
-import { storyOf } from '../../figures/timeline/view-model.ts';
+import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import type { Intervention, Time } from '../../sim/index.ts';
 import { shownOf, type Which } from '../../features/cluster-lab/lab.ts';
@@ -24,7 +24,7 @@ export function LabPicture({ controller, view, other }: LabPictureProps) {
   const { story, selected, select, act } = view;
   const { clock, lab, runOn } = controller;
   const { frames } = story;
-  const behind = useMemo(() => other && storyOf(other), [other]);
+  const behind = useMemo(() => other && buildTimelineModel(other), [other]);
   const touched: Touched | null = selected?.kind === 'node' ? { node: selected.name } : null;
   const touch = (touched: Touched) => {
     if ('node' in touched) return select({ kind: 'node', name: touched.node });

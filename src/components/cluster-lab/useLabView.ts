@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { frameAt } from '../../figures/cluster/frame.ts';
 import { momentAfter } from '../../figures/playhead.ts';
-import { storyOf } from '../../figures/timeline/view-model.ts';
+import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import { describeIntervention, type Intervention } from '../../sim/index.ts';
 import type { Selection } from '../figures/inspector/Details.tsx';
@@ -16,7 +16,7 @@ export function useLabView(controller: LabController, frames: Frames, other: Fra
   const [done, setDone] = useState('');
   const frame = useMemo(() => frameAt(frames, moment), [frames, moment]);
   const story = useMemo(
-    () => storyOf(frames, { behind: other ? storyOf(other) : undefined }),
+    () => buildTimelineModel(frames, { behind: other ? buildTimelineModel(other) : undefined }),
     [frames, other],
   );
   const goTo = useCallback(

@@ -4,7 +4,7 @@ import type { Case, Diagram, Outcome } from '../../figures/diagram/diagram.ts';
 import { scenarioOf, traceOf, type Fault } from '../../figures/diagram/run.ts';
 import { snapshotAt } from '../../figures/diagram/snapshot.ts';
 import { stepsOf, type DiagramStep } from '../../figures/diagram/steps.ts';
-import { framesOf } from '../../figures/trace-index.ts';
+import { indexTrace } from '../../figures/trace-index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { FailureKind } from '../../grading/verdict/verdict.ts';
 import type { Time, Trace } from '../../sim/index.ts';
@@ -168,7 +168,7 @@ function runOf(request: SolutionRequest, trace: Trace, violation: string | undef
 
 /** A solution that makes no progress violates no invariant, and its outcome can sound fine on its own. */
 function comparedWithReference({ diagram, of, faults }: SolutionRequest, own: Outcome): Outcome {
-  const expected = diagram.outcome(snapshotAt(framesOf(traceOf(of, faults)), scenarioOf(of, faults).until));
+  const expected = diagram.outcome(snapshotAt(indexTrace(traceOf(of, faults)), scenarioOf(of, faults).until));
   return own.text === expected.text
     ? { ...own, text: `${own.text} The course’s solution gives the same result in this run.` }
     : {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { messagesOf, spansOf, stateOf, type Trace } from '../../sim/index.ts';
 import { beginning, momentAfter, momentAt } from '../playhead.ts';
 import { calm, film, run, stormy } from '../testing.ts';
-import { storyOf } from '../timeline/view-model.ts';
-import { framesOf, type Frames } from '../trace-index.ts';
+import { buildTimelineModel } from '../timeline/view-model.ts';
+import { indexTrace, type Frames } from '../trace-index.ts';
 import { frameAt, nodeOf, type Frame } from './frame.ts';
 
 const frame = (frames: Frames, time: number): Frame => frameAt(frames, momentAt(frames, time));
@@ -15,7 +15,7 @@ const lossOf = (trace: Trace, from: string, to: string) =>
 
 describe('at any moment of a run', () => {
   const trace = run(3, stormy);
-  const frames = framesOf(trace);
+  const frames = indexTrace(trace);
   const events = trace.events.map((_, index) => index + 1);
 
   it('every node has its last state from the trace', () => {
@@ -68,26 +68,26 @@ describe('at any moment of a run', () => {
   it('a run that grew in parts looks the same as one made at once', () => {
     let grown: Frames | undefined;
     for (let count = 0; count <= trace.events.length; count += 97)
-      grown = framesOf({ ...trace, events: trace.events.slice(0, count) }, grown);
-    grown = framesOf(trace, grown);
+      grown = indexTrace({ ...trace, events: trace.events.slice(0, count) }, grown);
+    grown = indexTrace(trace, grown);
     expect(grown.steps).toEqual(frames.steps);
     for (const event of events.filter((event) => event % 50 === 0))
       expect(frameAt(grown, momentAfter(grown, event))).toEqual(frameAt(frames, momentAfter(frames, event)));
   });
 
   it('older frames do not change when the run continues', () => {
-    const short = framesOf({ ...trace, events: trace.events.slice(0, 200) });
+    const short = indexTrace({ ...trace, events: trace.events.slice(0, 200) });
     const steps = [...short.steps];
-    framesOf(trace, short);
+    indexTrace(trace, short);
     expect(short.steps).toEqual(steps);
     expect(frameAt(short, { event: 9_999, time: short.until }).event).toBe(200);
   });
 
   it('two futures of one run do not affect each other', () => {
-    const past = framesOf({ ...trace, events: trace.events.slice(0, 200) });
-    const one = framesOf(trace, past);
+    const past = indexTrace({ ...trace, events: trace.events.slice(0, 200) });
+    const one = indexTrace(trace, past);
     const events = [...trace.events.slice(0, 200), { at: 9_000, kind: 'crash', node: 'n1' } as never];
-    const other = framesOf({ ...trace, events }, past);
+    const other = indexTrace({ ...trace, events }, past);
     expect(nodeOf(frame(other, 9_000), 'n1')!.status).toBe('down');
     expect(one.steps).toEqual(frames.steps);
   });
@@ -158,7 +158,7 @@ describe('a server', () => {
       matchIndex: { n2: 1 },
     };
     const events = [{ at: 0, kind: 'start', node: 'n1', disk: {}, state }] as const;
-    const learners = framesOf({
+    const learners = indexTrace({
       version: 1,
       seed: 1,
       nodes: ['n1', 'n2'],
@@ -206,7 +206,7 @@ describe('a message', () => {
 
   it('that has already passed the cut is lost where it is', () => {
     const trace = run(3, `${calm}at 108ms cut n1 -> n2\nuntil 400ms`);
-    const frames = framesOf(trace);
+    const frames = indexTrace(trace);
     expect(lossOf(trace, 'n1', 'n2')).toBeGreaterThan(0);
     expect(flying(frame(frames, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, fate: 'lost' });
   });
@@ -224,7 +224,7 @@ describe('a message', () => {
     const frames = film(3, `${calm}${slow}at 420ms client e sends set z 4 to n1\nuntil 600ms`);
     const asked = ({ flights }: Frame) => flights.filter(({ flight }) => flight.role === 'request');
     expect(asked(frame(frames, 435))).toMatchObject([{ progress: 1, fate: 'waits', flight: { from: 'e' } }]);
-    const { syncs, messages } = storyOf(frames);
+    const { syncs, messages } = buildTimelineModel(frames);
     const at = (step: number) => frames.steps[step]?.at;
     expect(syncs.map(({ node, from, until }) => [node, at(from), at(until)])).toEqual([
       ['n1', 410, 510],
@@ -245,7 +245,7 @@ describe('a message', () => {
 
   it('never arrives if the run ends first', () => {
     const trace = run(3, `${calm}until 104ms`);
-    const frames = framesOf(trace, undefined, 150);
+    const frames = indexTrace(trace, undefined, 150);
     const [open] = flying(frameAt(frames, { event: trace.events.length, time: 149 }), 'n1', 'n2');
     expect(open).toMatchObject({ fate: 'flies' });
     expect(open!.progress).toBeLessThan(1);

@@ -3,7 +3,7 @@ import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/cluster.ts';
 import { fewestServers, mostServers } from '../../systems/raft/setup.ts';
 import { momentAt } from '../playhead.ts';
-import { framesOf } from '../trace-index.ts';
+import { indexTrace } from '../trace-index.ts';
 import { clusterFrame, clusterLayout, trafficAt } from './cluster.ts';
 import { layouts, widths } from './diagram.ts';
 import { around, contains, grow, overlap } from './geometry.ts';
@@ -20,7 +20,7 @@ describe.each(sizes)('a cluster of %s', (size) => {
   const script = ['seed 1', 'latency 10ms', 'at 0ms fire election of n1', ...writes, 'until 200ms'].join(
     '\n',
   );
-  const frames = framesOf(runScenario(system, parseScenario(script, system)).trace);
+  const frames = indexTrace(runScenario(system, parseScenario(script, system)).trace);
 
   it('shows vote requests, and then the replies', () => {
     const at = (time: number) => trafficAt(frames, momentAt(frames, time));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { append, apply, parseScenario, runScenario, type System } from '../../sim/index.ts';
-import { framesOf } from '../trace-index.ts';
+import { indexTrace } from '../trace-index.ts';
 import { describeFrame, messageText } from './describe.ts';
 import type { Architecture, Rect } from './diagram.ts';
 import { frameOf } from './frame.ts';
@@ -55,7 +55,7 @@ const architecture: Architecture = {
 function frameAt(time: number, ...faults: string[]) {
   const script = ['latency 10ms', 'syncs take 10ms', 'at 10ms client c sends a to n1', ...faults];
   const { trace } = runScenario(system, parseScenario(script.join('\n'), system));
-  const frame = frameOf(architecture, snapshotAt(framesOf(trace), time));
+  const frame = frameOf(architecture, snapshotAt(indexTrace(trace), time));
   return { messages: frame.messages.map(messageText), lines: describeFrame(frame) };
 }
 

@@ -1,6 +1,6 @@
 import type { Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { framesOf, type Frames } from '../trace-index.ts';
+import { indexTrace, type Frames } from '../trace-index.ts';
 import { architectureOf, type Case, type Diagram, type Outcome, type Prediction } from './diagram.ts';
 import { list, nameIn, nounOf } from './describe.ts';
 import { frameOf, type Frame, type MessageFrame } from './frame.ts';
@@ -41,7 +41,7 @@ export function stepsOf(
   ownTrace?: Trace,
 ): readonly DiagramStep[] {
   const architecture = architectureOf(diagram, of);
-  const frames = framesOf(ownTrace ?? traceOf(of, faults));
+  const frames = indexTrace(ownTrace ?? traceOf(of, faults));
   const stops = ownTrace
     ? [{ at: of.steps[0]!.at, caption: 'This run uses your solution. Select Next to follow it.' }]
     : of.steps;

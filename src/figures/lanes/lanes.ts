@@ -5,16 +5,16 @@ import { formatList } from '../../lib/text/format-list.ts';
 export interface Lanes {
   readonly lanes: readonly Lane[];
   readonly messages: readonly Message[];
-  readonly evenings?: Evenings;
+  readonly evenings?: Branches;
 }
 
 /** Two scenarios, each with half of the lanes. The last lane of each half belongs to the node that can't tell them apart. */
-export interface Evenings {
+export interface Branches {
   readonly alikeUntil: Time;
-  readonly both: readonly [Evening, Evening];
+  readonly both: readonly [Branch, Branch];
 }
 
-export interface Evening {
+export interface Branch {
   readonly name: string;
   /** What only the reader knows: "A has crashed." */
   readonly truth: string;

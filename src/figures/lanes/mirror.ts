@@ -1,11 +1,11 @@
 import type { Time } from '../../sim/index.ts';
-import type { Evening, Lanes } from './lanes.ts';
+import type { Branch, Lanes } from './lanes.ts';
 
 /**
  * Two scenarios in one figure, one above the other.
  * @param drawn draws one scenario. Its last lane is the node that can't tell them apart.
  */
-export function beside<Played extends Evening>(
+export function beside<Played extends Branch>(
   alikeUntil: Time,
   both: readonly [Played, Played],
   drawn: (evening: Played) => Lanes,

@@ -5,9 +5,9 @@ import { serverOf } from '../raft-state.ts';
 import { headOf } from '../timeline/node-summaries.ts';
 import { hueOf } from '../timeline/colors.ts';
 import type { Flight } from '../cluster-state.ts';
-import type { Arrow, Story } from '../timeline/segments.ts';
-import { storyOf } from '../timeline/view-model.ts';
-import { flightAt, framesOf, stepOf } from '../trace-index.ts';
+import type { Arrow, TimelineModel } from '../timeline/segments.ts';
+import { buildTimelineModel } from '../timeline/view-model.ts';
+import { flightAt, indexTrace, stepOf } from '../trace-index.ts';
 import type { Band, Hue, Lane, Lanes, Message, Span } from './lanes.ts';
 
 interface Telling {
@@ -53,7 +53,7 @@ export function lanesOf(
   { names, time, says = {}, tells, via, shows, hues, logs, ...reads }: Telling,
 ): Lanes {
   // A commit may change a balance, and no head.
-  const story = storyOf(framesOf(trace, undefined, time[1]), { isWhole: reads.isAll ?? false });
+  const story = buildTimelineModel(indexTrace(trace, undefined, time[1]), { isWhole: reads.isAll ?? false });
   const held = Object.keys(names).map((name) => ({
     name,
     spells: trace.clients.includes(name)
@@ -285,7 +285,7 @@ const isLike = (some: readonly Cell[], others: readonly Cell[]): boolean =>
 
 /** The messages between the lanes for which there are words, even if they arrive in vain. */
 function chosen(
-  { frames }: Story,
+  { frames }: TimelineModel,
   { names, time, tells, via }: Pick<Telling, 'names' | 'time' | 'via'> & Required<Pick<Telling, 'tells'>>,
 ): readonly Message[] {
   const { steps, index } = frames;
@@ -303,7 +303,7 @@ function chosen(
 
 /** The messages between the lanes that ask, answer or change something. Of several that say the same at the same time, one is named. */
 function told(
-  { messages }: Story,
+  { messages }: TimelineModel,
   names: Telling['names'],
   [first, last]: Span,
   hasEffect: (flight: Flight) => boolean,

@@ -1,9 +1,9 @@
-import type { Lives } from './node-activity.ts';
+import type { NodeActivity } from './node-activity.ts';
 
 const many = 6;
 
 /** The commands of a run, in the order in which they come. */
-export const commandsIn = ({ notes, requests }: Lives): readonly string[] => [
+export const commandsIn = ({ notes, requests }: NodeActivity): readonly string[] => [
   ...new Set(
     [
       ...requests.map(({ words }) => words),

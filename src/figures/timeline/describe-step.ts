@@ -4,13 +4,13 @@ import { sentenceOf } from '../describe-event.ts';
 import { serverOf, type ServerFrame } from '../raft-state.ts';
 import { stateAfter } from '../trace-index.ts';
 import { headOf, type Read } from './node-summaries.ts';
-import { saidBy } from './message-labels.ts';
-import type { Story } from './segments.ts';
+import { messageLabel } from './message-labels.ts';
+import type { TimelineModel } from './segments.ts';
 
 const numbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 /** A step in plain words, for a reader who does not know the protocol. */
-export function tellStep(story: Story, nth: number): string {
+export function tellStep(story: TimelineModel, nth: number): string {
   const step = story.frames.steps[nth];
   const waits = step && story.frames.trace.events.slice(step.start, step.end).find(isSyncing);
   const wait = waits ? ` ${waits.node} waits for its disk, which takes ${waits.until - waits.at} ms.` : '';
@@ -19,7 +19,7 @@ export function tellStep(story: Story, nth: number): string {
 
 const isSyncing = (event: TraceEvent) => event.kind === 'syncing';
 
-function tellInput(story: Story, nth: number): string {
+function tellInput(story: TimelineModel, nth: number): string {
   const { frames } = story;
   const step = frames.steps[nth];
   if (!step) return 'Nothing has happened yet.';
@@ -50,7 +50,7 @@ interface Change {
   readonly after: ServerFrame;
 }
 
-function tellServer({ frames }: Story, { node, from, before, after }: Change): string | undefined {
+function tellServer({ frames }: TimelineModel, { node, from, before, after }: Change): string | undefined {
   const all = after.members?.length ?? frames.trace.nodes.length;
   const votes = (many: number) => `${numbers[many] ?? many} of ${numbers[all] ?? all}`;
   const { currentTerm: term, log } = after;
@@ -108,14 +108,14 @@ function entryIn(log: ServerFrame['log'], index: number): string {
 }
 
 /** For any system: what arrived, and what the node holds since. */
-function tellMessage({ frames, messages, requests }: Story, nth: number): string | undefined {
+function tellMessage({ frames, messages, requests }: TimelineModel, nth: number): string | undefined {
   const { start, end } = frames.steps[nth]!;
   const input = frames.trace.events[start]!;
   if (input.kind === 'invoke') return `${input.node} requests “${abbreviateCommand(input.command)}”.`;
   const flight = frames.index.flights.find(({ end }) => end?.event === start);
   if (!flight) return undefined;
   const { from, to, end: arrival } = flight;
-  const { words } = messages.find((message) => message.flight === flight) ?? saidBy(flight);
+  const { words } = messages.find((message) => message.flight === flight) ?? messageLabel(flight);
   if (arrival?.lost != null) return `“${words}” from ${from} to ${to} is lost.`;
   if (flight.role === 'reply') {
     const asked = requests.find(({ client, request }) => client === to && request === flight.request);

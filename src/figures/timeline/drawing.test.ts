@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { momentAfter } from '../playhead.ts';
 import { run } from '../testing.ts';
-import { framesOf } from '../trace-index.ts';
+import { indexTrace } from '../trace-index.ts';
 import { drawingOf, partOf } from './drawing.ts';
 import { faultsIn, keyMove, nextFault } from './keyboard-navigation.ts';
-import { planOf } from './layout.ts';
-import { storyOf } from './view-model.ts';
+import { computeLayout } from './layout.ts';
+import { buildTimelineModel } from './view-model.ts';
 import { strokesOf } from './shapes.ts';
 
 /** Fifteen servers that all want to lead, again and again, on slow links that lose a message now and then. */
-const riot = framesOf(run(15, 'latency 20ms to 200ms\nloss 3%\nuntil 1s', { electionTimeout: [60, 90] }));
+const riot = indexTrace(run(15, 'latency 20ms to 200ms\nloss 3%\nuntil 1s', { electionTimeout: [60, 90] }));
 
 describe('a picture with all messages', () => {
-  const story = storyOf(riot, { isWhole: true });
-  const plan = planOf(story, { width: 1113, isDown: true, open: 0 });
+  const story = buildTimelineModel(riot, { isWhole: true });
+  const plan = computeLayout(story, { width: 1113, isDown: true, open: 0 });
   const drawing = drawingOf(story, plan);
 
   it('has every message that was sent', () => {

@@ -2,16 +2,16 @@ import type { NodeId } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { NodeSummary } from '../../sim/trace/node-summary.ts';
 import { lostWay } from '../cluster-state.ts';
-import type { Request, Spell, Turn } from './node-activity.ts';
+import type { Request, StatusInterval, FaultMark } from './node-activity.ts';
 import { widthOf, wrap } from './text-metrics.ts';
-import { along, type PlacedScene, type Plan } from './layout.ts';
-import { createRoom, isIn, type Box, type Point, type Room } from './label-placement.ts';
-import { hillsOf, type Hill } from './timer-areas.ts';
-import type { Arrow, Story } from './segments.ts';
+import { along, type PlacedScene, type Layout } from './layout.ts';
+import { createLabelPlacer, isIn, type Box, type Point, type LabelPlacer } from './label-placement.ts';
+import { timerAreas, type TimerArea } from './timer-areas.ts';
+import type { Arrow, TimelineModel } from './segments.ts';
 
 /** Everything in the picture that does not depend on the moment, with its place in pixels. */
 export interface Drawing {
-  readonly sands: readonly Hill[];
+  readonly sands: readonly TimerArea[];
   readonly bars: readonly Bar[];
   /** Where a node waits for its disk. */
   readonly syncs: readonly Line[];
@@ -21,7 +21,7 @@ export interface Drawing {
   /** Where a node has written or lost something, and there is no room to say what. */
   readonly ticks: readonly Tick[];
   /** All words. */
-  readonly room: Room;
+  readonly room: LabelPlacer;
 }
 
 export interface Line {
@@ -31,7 +31,7 @@ export interface Line {
 
 /** A spell of a node on its row. */
 export interface Bar extends Line {
-  readonly spell: Spell;
+  readonly spell: StatusInterval;
   /** Around the words for what the node is; undefined if there are none. */
   readonly box: Box | undefined;
 }
@@ -50,7 +50,7 @@ export interface DrawnArrow extends Line {
 }
 
 export interface Mark extends Point {
-  readonly turn: Turn;
+  readonly turn: FaultMark;
 }
 
 interface Tick extends Box {
@@ -61,7 +61,7 @@ interface Tick extends Box {
 /** Nothing can be seen in a scene that is narrower than this. In a long run, most are. */
 const narrowest = 12;
 
-export function drawingOf(story: Story, plan: Plan): Drawing {
+export function drawingOf(story: TimelineModel, plan: Layout): Drawing {
   const { isDown, lanes } = plan;
   const point = (along: number, across: number): Point =>
     isDown ? { x: across, y: along } : { x: along, y: across };
@@ -78,7 +78,7 @@ export function drawingOf(story: Story, plan: Plan): Drawing {
       : [{ from: point(start, across), to: point(end, across) }];
   };
   const [width, height] = isDown ? [plan.breadth, plan.length] : [plan.length, plan.breadth - plan.below + 4];
-  const room = createRoom({ x: 0, y: 0, width, height });
+  const room = createLabelPlacer({ x: 0, y: 0, width, height });
 
   // Whatever comes first has the better place.
   if (plan.above > 20) putTitles(plan, room);
@@ -131,7 +131,7 @@ export function drawingOf(story: Story, plan: Plan): Drawing {
       if (to.x - from.x > widthOf(disk))
         room.put({ words: disk, kind: 'quiet', at: [{ x: (from.x + to.x) / 2, y: from.y - 16 }] });
   putQuiet(plan, room);
-  return { sands: hillsOf(story, plan), bars, syncs, waits, arrows, marks, ticks, room };
+  return { sands: timerAreas(story, plan), bars, syncs, waits, arrows, marks, ticks, room };
 }
 
 /** No reader reads more words at once, and no page could hold those of every run. */
@@ -161,11 +161,11 @@ export function partOf(drawing: Drawing, from: number, until: number): Drawing {
 /** What a node waits for, in the picture. */
 const disk = 'writes to disk';
 
-const sceneOf = ({ scenes }: Plan, beat: number): PlacedScene | undefined =>
+const sceneOf = ({ scenes }: Layout, beat: number): PlacedScene | undefined =>
   scenes[partitionPoint(scenes, ({ from }) => from <= beat) - 1];
 
 /** How a run goes on: on the open scene in full, on the others in short. */
-function putTitles({ scenes, open, isDown, breadth }: Plan, room: Room): void {
+function putTitles({ scenes, open, isDown, breadth }: Layout, room: LabelPlacer): void {
   const order = scenes.toSorted(
     (one, other) => Number(other === scenes[open]) - Number(one === scenes[open]),
   );
@@ -192,7 +192,7 @@ function putTitles({ scenes, open, isDown, breadth }: Plan, room: Room): void {
 }
 
 /** A question stands where it is asked. Its arrow begins at the edge of its frame. */
-function putQuestion(room: Room, { request: { words }, from: { x, y } }: Wait): Box | undefined {
+function putQuestion(room: LabelPlacer, { request: { words }, from: { x, y } }: Wait): Box | undefined {
   const half = widthOf(words) / 2;
   return room.put({
     words,
@@ -210,7 +210,7 @@ const barOf = ({ from, to }: Line, isDown: boolean): Box =>
     ? { x: from.x - 8, y: from.y, width: 16, height: to.y - from.y }
     : { x: from.x, y: from.y - 9, width: to.x - from.x, height: 18 };
 
-function putRole(room: Room, { says, role, term }: NodeSummary, { x, y, width }: Box): void {
+function putRole(room: LabelPlacer, { says, role, term }: NodeSummary, { x, y, width }: Box): void {
   const wanted = widthOf(says!) + 8;
   const kind = role === 'leads' ? role : 'is';
   if (width > wanted)
@@ -236,7 +236,7 @@ function betweenBoxes({ from, to }: Line, boxes: readonly Box[]): Line {
 const shares = [0.5, 0.35, 0.65, 0.25, 0.78];
 
 /** One text for messages that say the same at the same time, on the arrow that has most room for it. */
-function putWords(arrows: readonly DrawnArrow[], room: Room, plan: Plan): void {
+function putWords(arrows: readonly DrawnArrow[], room: LabelPlacer, plan: Layout): void {
   const named = new Set<string>();
   const fans = new Map<string, DrawnArrow[]>();
   for (const drawn of arrows) fans.set(drawn.arrow.fan, [...(fans.get(drawn.arrow.fan) ?? []), drawn]);
@@ -263,11 +263,16 @@ export const pointOn = ({ from, to }: Line, share: number): Point => ({
   y: from.y + (to.y - from.y) * share,
 });
 
-const isOnRow = ({ isDown, lanes }: Plan, { y }: Point): boolean =>
+const isOnRow = ({ isDown, lanes }: Layout, { y }: Point): boolean =>
   !isDown && [...lanes.values()].some(({ at, size }) => size > 30 && Math.abs(at - y) < 15);
 
 /** What the nodes have written and lost, in frames below their rows. @returns what has no room */
-function notesOf(story: Story, plan: Plan, placeOf: (step: number) => number, room: Room): readonly Tick[] {
+function notesOf(
+  story: TimelineModel,
+  plan: Layout,
+  placeOf: (step: number) => number,
+  room: LabelPlacer,
+): readonly Tick[] {
   const { isDown, lanes, scenes } = plan;
   return story.notes.flatMap(({ node, step, cells, isGone }) => {
     const lane = lanes.get(node);
@@ -293,7 +298,7 @@ function notesOf(story: Story, plan: Plan, placeOf: (step: number) => number, ro
   });
 }
 
-function putQuiet({ folds, isDown }: Plan, room: Room): void {
+function putQuiet({ folds, isDown }: Layout, room: LabelPlacer): void {
   for (const { start, size, ms, isSilent } of folds) {
     const words = isSilent ? 'silence' : 'idle';
     if (isDown && size > 8)
@@ -304,7 +309,7 @@ function putQuiet({ folds, isDown }: Plan, room: Room): void {
 }
 
 /** The part of the picture that the rows take. */
-export const rowsOf = ({ isDown, length, breadth, above, below }: Plan): Box =>
+export const rowsOf = ({ isDown, length, breadth, above, below }: Layout): Box =>
   isDown
     ? { x: 0, y: 0, width: breadth, height: length }
     : { x: 0, y: above - 4, width: length, height: breadth - above - below + 8 };

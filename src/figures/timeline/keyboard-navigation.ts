@@ -1,9 +1,9 @@
 import { momentAfter, momentAt, type Moment } from '../playhead.ts';
 import { stepOf } from '../trace-index.ts';
-import type { Story } from './segments.ts';
+import type { TimelineModel } from './segments.ts';
 
 /** Where a key leads, from one step that matters to the next; undefined for all other keys. */
-export function keyMove(key: string, { frames, steps }: Story, now: Moment): Moment | undefined {
+export function keyMove(key: string, { frames, steps }: TimelineModel, now: Moment): Moment | undefined {
   const after = (step: number | undefined) =>
     momentAfter(frames, step === undefined ? 0 : frames.steps[step]!.end);
   switch (key) {
@@ -25,7 +25,7 @@ export function keyMove(key: string, { frames, steps }: Story, now: Moment): Mom
 }
 
 /** The moments at which something fails: a node, a link, a message or a promise. */
-export function faultsIn({ frames, turns, messages }: Story): readonly Moment[] {
+export function faultsIn({ frames, turns, messages }: TimelineModel): readonly Moment[] {
   const steps = [
     ...turns.flatMap(({ step, isBad }) => (isBad ? [step] : [])),
     ...messages.flatMap(({ isLost, flight }) => (isLost ? [stepOf(frames.steps, flight.end!.event)] : [])),

@@ -50,7 +50,7 @@ interface Wish extends Pick<Label, 'kind' | 'hue' | 'tone'> {
 }
 
 /** The one list of what is taken in a picture. What comes later stands elsewhere, or is left out. */
-export function createRoom(area: Box) {
+export function createLabelPlacer(area: Box) {
   // In bands, because a long run has thousands of words.
   const bands = new Map<number, Box[]>();
   const bandsOf = ({ y, height }: Box) =>
@@ -93,7 +93,7 @@ export function createRoom(area: Box) {
 /** In pixels. */
 const band = 40;
 
-export type Room = ReturnType<typeof createRoom>;
+export type LabelPlacer = ReturnType<typeof createLabelPlacer>;
 
 const meet = (one: Box, other: Box): boolean =>
   one.x < other.x + other.width &&

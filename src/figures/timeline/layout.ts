@@ -2,13 +2,13 @@ import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isOver, momentAt, type Moment } from '../playhead.ts';
 import { wrap } from './text-metrics.ts';
-import { lengthOf, wayBetween, type Scene } from './segments.ts';
-import type { Lane, Story } from './segments.ts';
+import { lengthOf, wayBetween, type Segment } from './segments.ts';
+import type { Lane, TimelineModel } from './segments.ts';
 
 /**
  * Where everything is drawn, in pixels. Time runs along the picture: to the right, or down on a narrow page. The nodes stand across it.
  */
-export interface Plan {
+export interface Layout {
   readonly isDown: boolean;
   readonly length: number;
   readonly breadth: number;
@@ -17,14 +17,14 @@ export interface Plan {
   readonly below: number;
   /** The place of each beat on the axis of time. */
   readonly beats: readonly number[];
-  readonly lanes: ReadonlyMap<NodeId, Place>;
+  readonly lanes: ReadonlyMap<NodeId, LaneLayout>;
   readonly scenes: readonly PlacedScene[];
-  readonly folds: readonly Fold[];
+  readonly folds: readonly CollapsedGap[];
   /** The scene that the reader looks at. */
   readonly open: number;
 }
 
-export interface Place {
+export interface LaneLayout {
   /** Where its room begins, and how much it has. */
   readonly start: number;
   readonly size: number;
@@ -34,7 +34,7 @@ export interface Place {
   readonly sand: number;
 }
 
-export interface PlacedScene extends Scene {
+export interface PlacedScene extends Segment {
   readonly start: number;
   readonly size: number;
   /** Whether there is room for words on its messages. */
@@ -42,7 +42,7 @@ export interface PlacedScene extends Scene {
 }
 
 /** A time in which nothing that matters is on its way. */
-export interface Fold {
+export interface CollapsedGap {
   readonly start: number;
   readonly size: number;
   readonly ms: Time;
@@ -50,7 +50,7 @@ export interface Fold {
   readonly isSilent: boolean;
 }
 
-export interface Frame {
+export interface Viewport {
   /** The width of the page that the picture has. */
   readonly width: number;
   readonly isDown: boolean;
@@ -66,10 +66,10 @@ const margin = 10;
 const room = { above: 48, below: 24 } as const;
 const noRoom = { above: 8, below: 6 } as const;
 
-export const planOf = (story: Story, frame: Frame): Plan =>
+export const computeLayout = (story: TimelineModel, frame: Viewport): Layout =>
   frame.isDown ? downwards(story, frame) : across(story, frame);
 
-function across(story: Story, { width, open, isLow = false }: Frame): Plan {
+function across(story: TimelineModel, { width, open, isLow = false }: Viewport): Layout {
   const { scenes, beats } = story;
   const gaps = gapsOf(story);
   const narrow = (width * (width < 650 ? 0.14 : 0.2)) / gaps.length;
@@ -84,7 +84,7 @@ function across(story: Story, { width, open, isLow = false }: Frame): Plan {
   const sizes = sizesOf(story, width - sumOf(folded), open);
   const places: number[] = [];
   const placed: PlacedScene[] = [];
-  const folds: Fold[] = [];
+  const folds: CollapsedGap[] = [];
   let start = 0;
   const fold = (nth: number) => {
     folds.push({ start, size: folded[nth]!, ...gaps[nth]! });
@@ -105,7 +105,7 @@ function across(story: Story, { width, open, isLow = false }: Frame): Plan {
     start += size;
   });
   fold(scenes.length);
-  const lanes = new Map<NodeId, Place>();
+  const lanes = new Map<NodeId, LaneLayout>();
   const { above, below } = isLow ? noRoom : room;
   let top = above;
   for (const lane of story.lanes) {
@@ -138,12 +138,12 @@ const lowHeightOf = ({ kind, isBusy, rows }: Lane): number =>
   kind === 'client' ? 24 : isBusy ? 46 + Math.max(0, rows - 1) * 18 : 26;
 
 /** On a narrow page, time has all the room that it needs: the page scrolls. */
-function downwards(story: Story, { width, open }: Frame): Plan {
+function downwards(story: TimelineModel, { width, open }: Viewport): Layout {
   const { scenes, beats } = story;
   const gaps = gapsOf(story);
   const places: number[] = [];
   const placed: PlacedScene[] = [];
-  const folds: Fold[] = [];
+  const folds: CollapsedGap[] = [];
   let start = 8;
   const fold = (nth: number) => {
     const { ms, isSilent } = gaps[nth]!;
@@ -184,7 +184,7 @@ function downwards(story: Story, { width, open }: Frame): Plan {
 }
 
 /** What lies before each scene, and after the last one. */
-function gapsOf({ scenes, beats, frames }: Story): readonly Omit<Fold, 'start' | 'size'>[] {
+function gapsOf({ scenes, beats, frames }: TimelineModel): readonly Omit<CollapsedGap, 'start' | 'size'>[] {
   const { index, until } = frames;
   const arrivals = index.flights
     .flatMap(({ end }) => (end && end.lost === null ? [end.at] : []))
@@ -198,7 +198,7 @@ function gapsOf({ scenes, beats, frames }: Story): readonly Omit<Fold, 'start' |
 }
 
 /** How wide each scene is: the open one first, then what follows from it, then what led to it. The others keep a short title. */
-function sizesOf(story: Story, room: number, open: number): readonly number[] {
+function sizesOf(story: TimelineModel, room: number, open: number): readonly number[] {
   const { scenes } = story;
   const natural = scenes.map(
     ({ from, to }) => Math.max(46, Math.min(1100, lengthOf(story, from, to) * unit)) + 2 * margin,
@@ -227,15 +227,15 @@ function sizesOf(story: Story, room: number, open: number): readonly number[] {
   return sizes.map((size) => size + (spare * size) / used);
 }
 
-const closedWidth = ({ short }: Scene): number =>
+const closedWidth = ({ short }: Segment): number =>
   Math.max(30, Math.min(60, 10 + 6.2 * Math.max(0, ...short.map((words) => words.length))));
 
 const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
 
 /** The place of a moment on the axis of time. */
 export function along(
-  { beats: places, length }: Plan,
-  { beats, frames }: Story,
+  { beats: places, length }: Layout,
+  { beats, frames }: TimelineModel,
   { event, time }: Moment,
 ): number {
   const passed = partitionPoint(beats, ({ at, start }) => at < time || (at === time && start < event)) - 1;
@@ -249,8 +249,8 @@ export function along(
 
 /** The moment at a place on the axis of time. */
 export function momentThere(
-  { beats: places, length }: Plan,
-  { beats, frames }: Story,
+  { beats: places, length }: Layout,
+  { beats, frames }: TimelineModel,
   there: number,
 ): Moment {
   const passed = partitionPoint(places, (place) => place <= there) - 1;
@@ -275,8 +275,8 @@ export function momentThere(
 export function createPlayer(speed: number) {
   let shown: Moment | undefined;
   let [beat, share] = [-1, 0];
-  const edges = ({ beats, length }: Plan) => [beats[beat] ?? 0, beats[beat + 1] ?? length] as const;
-  return (story: Story, plan: Plan, now: Moment, ms: number): Moment => {
+  const edges = ({ beats, length }: Layout) => [beats[beat] ?? 0, beats[beat + 1] ?? length] as const;
+  return (story: TimelineModel, plan: Layout, now: Moment, ms: number): Moment => {
     const [from, to] = edges(plan);
     const place =
       (now === shown ? from + share * (to - from) : along(plan, story, now)) + (speed * ms) / 1_000;
@@ -288,11 +288,11 @@ export function createPlayer(speed: number) {
 }
 
 /** The scene of a moment: the one that lasts, or the last one before. */
-export const sceneAt = ({ scenes, beats }: Story, { event }: Moment): number =>
+export const sceneAt = ({ scenes, beats }: TimelineModel, { event }: Moment): number =>
   Math.max(0, partitionPoint(scenes, ({ from }) => beats[from]!.start < event) - 1);
 
 /** The scene with which a picture opens: at the end of a run, the last one in which something came about. */
-export function firstScene(story: Story, opening: Moment): number {
+export function firstScene(story: TimelineModel, opening: Moment): number {
   const last = isOver(story.frames, opening)
     ? story.scenes.findLastIndex(({ short }) => short.length > 0)
     : -1;

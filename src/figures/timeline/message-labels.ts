@@ -3,7 +3,7 @@ import type { Flight } from '../cluster-state.ts';
 import { inFewWords } from '../message-summary.ts';
 
 /** The label of a message on a timeline. */
-export interface Said {
+export interface MessageLabel {
   readonly words: string;
   /** What a Raft or Aeron message is, for code that must not depend on the wording of its label. */
   readonly type?:
@@ -25,16 +25,16 @@ export interface Said {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Messages are immutable, so each is read only once. */
-const read = new WeakMap<object, Said>();
+const read = new WeakMap<object, MessageLabel>();
 
-export function saidBy({ message, role }: Pick<Flight, 'message' | 'role'>): Said {
+export function messageLabel({ message, role }: Pick<Flight, 'message' | 'role'>): MessageLabel {
   if (typeof message !== 'object' || message === null) return readSaid(message, role);
   let said = read.get(message);
   if (!said) read.set(message, (said = readSaid(message, role)));
   return said;
 }
 
-function readSaid(message: unknown, role: Flight['role']): Said {
+function readSaid(message: unknown, role: Flight['role']): MessageLabel {
   if (role === 'request')
     return { words: abbreviateCommand(message), tone: 'asks', hue: abbreviateCommand(message) };
   const fields = (typeof message === 'object' && message !== null ? message : {}) as Fields;
@@ -47,7 +47,7 @@ function readSaid(message: unknown, role: Flight['role']): Said {
   }
 }
 
-function answered(message: unknown, { kind, leader, output }: Fields): Said {
+function answered(message: unknown, { kind, leader, output }: Fields): MessageLabel {
   if (kind === 'not-leader')
     return {
       words: typeof leader === 'string' ? `redirect to ${leader}` : 'leader unknown',
@@ -62,12 +62,12 @@ function answered(message: unknown, { kind, leader, output }: Fields): Said {
   };
 }
 
-const voteReply = (isGranted: unknown): Said =>
+const voteReply = (isGranted: unknown): MessageLabel =>
   isGranted === true
     ? { words: 'granted', type: 'voteGranted', tone: 'yes' }
     : { words: 'denied', type: 'voteDenied', tone: 'no' };
 
-function raftSaid(fields: Fields): Said | undefined {
+function raftSaid(fields: Fields): MessageLabel | undefined {
   const { kind, term, voteGranted, success, entries } = fields;
   switch (kind) {
     case 'PreVote':
@@ -93,7 +93,7 @@ function raftSaid(fields: Fields): Said | undefined {
 }
 
 /** Aeron's messages do the same as Raft's, under other names. */
-function aeronSaid(fields: Fields): Said | undefined {
+function aeronSaid(fields: Fields): MessageLabel | undefined {
   const { kind, code, vote, leadershipTermId, entries } = fields;
   const hue = `term ${String(leadershipTermId)}`;
   switch (kind) {
@@ -129,7 +129,7 @@ function aeronSaid(fields: Fields): Said | undefined {
   }
 }
 
-function storing(entries: readonly Fields[], term: unknown): Omit<Said, 'tone'> {
+function storing(entries: readonly Fields[], term: unknown): Omit<MessageLabel, 'tone'> {
   const commands = entries.filter(({ kind }) => kind !== 'no-op').map((entry) => abbreviateCommand(entry));
   const last = entries.at(-1)?.['term'] ?? term;
   const words =
@@ -142,7 +142,7 @@ function storing(entries: readonly Fields[], term: unknown): Omit<Said, 'tone'> 
 }
 
 /** A refusal names its reason: `no: not enough replicas`. */
-function otherSaid(message: unknown, { error }: Fields): Said {
+function otherSaid(message: unknown, { error }: Fields): MessageLabel {
   if (typeof error === 'string')
     return { words: `no: ${error.toLowerCase().replaceAll('_', ' ')}`, tone: 'no' };
   const words = inFewWords(message, 20);
@@ -156,6 +156,6 @@ export function isOutdated({ message }: Flight, answer: Flight): boolean {
   return isRefusal(answer) && Number(old) < Number(now);
 }
 
-export const isRefusal = (flight: Flight): boolean => saidBy(flight).tone === 'no';
+export const isRefusal = (flight: Flight): boolean => messageLabel(flight).tone === 'no';
 export const isVote = ({ message }: Flight): boolean =>
   /^(PreVoteReply|RequestVoteReply|Vote)$/.test(String((message as Fields | null)?.['kind']));

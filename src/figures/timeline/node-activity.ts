@@ -5,23 +5,23 @@ import { stepOf, type Frames } from '../trace-index.ts';
 import { headOf, type Read } from './node-summaries.ts';
 
 /** What happened to each node and each client: the marks on the rows, from one pass through the trace. */
-export interface Lives {
+export interface NodeActivity {
   /** The times during which a node was the same. */
-  readonly spells: readonly Spell[];
+  readonly spells: readonly StatusInterval[];
   /** The moments at which a node came to hold something, or lost it. */
   readonly notes: readonly Note[];
   /** What was done to the nodes and the links. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly FaultMark[];
   /** The times during which a node waited for its disk. */
   readonly syncs: readonly Sync[];
   readonly requests: readonly Request[];
-  readonly sands: readonly Sand[];
+  readonly sands: readonly TimerInterval[];
   /** The steps after which the head of a node is another one. */
   readonly changes: ReadonlySet<number>;
 }
 
 /** Moments are numbers of steps: several steps can happen in the same millisecond. */
-export interface Spell {
+export interface StatusInterval {
   readonly node: NodeId;
   readonly from: number;
   /** The first step after it, or Infinity. */
@@ -38,7 +38,7 @@ export interface Note {
   readonly isGone: boolean;
 }
 
-export interface Turn {
+export interface FaultMark {
   /** Null for links, which belong to several nodes. */
   readonly node: NodeId | null;
   readonly step: number;
@@ -55,7 +55,7 @@ export interface Sync {
 }
 
 /** The patience of a node that follows. When it runs out, the node wants to lead; a message of the leader turns the hourglass in time. */
-export interface Sand {
+export interface TimerInterval {
   readonly node: NodeId;
   readonly from: Moment;
   readonly until: Moment;
@@ -82,7 +82,7 @@ export interface Request {
 const endOf = (reply: unknown): Request['end'] =>
   (reply as { readonly kind?: unknown } | null | undefined)?.kind === 'refused' ? 'refused' : 'done';
 
-const fates: Partial<Readonly<Record<TraceEvent['kind'], Omit<Turn, 'node' | 'step'>>>> = {
+const fates: Partial<Readonly<Record<TraceEvent['kind'], Omit<FaultMark, 'node' | 'step'>>>> = {
   crash: { words: 'crashes', isBad: true },
   stop: { words: 'is shut down', isBad: true },
   pause: { words: 'pauses', isBad: true },
@@ -93,7 +93,7 @@ const fates: Partial<Readonly<Record<TraceEvent['kind'], Omit<Turn, 'node' | 'st
 
 const yourTurn = { words: 'needs your code', isBad: false };
 
-const statusAfter: Partial<Readonly<Record<TraceEvent['kind'], Spell['status']>>> = {
+const statusAfter: Partial<Readonly<Record<TraceEvent['kind'], StatusInterval['status']>>> = {
   crash: 'down',
   stop: 'down',
   pause: 'paused',
@@ -101,25 +101,25 @@ const statusAfter: Partial<Readonly<Record<TraceEvent['kind'], Spell['status']>>
   start: 'up',
 };
 
-export function livesOf(frames: Frames): Lives {
+export function livesOf(frames: Frames): NodeActivity {
   const { trace, steps, until } = frames;
-  const spells: Spell[] = [];
+  const spells: StatusInterval[] = [];
   const notes: Note[] = [];
-  const turns: Turn[] = [];
+  const turns: FaultMark[] = [];
   const syncs: Sync[] = [];
   const requests: Request[] = [];
-  const sands: Sand[] = [];
+  const sands: TimerInterval[] = [];
   const changes = new Set<number>();
-  const now = new Map<NodeId, Spell>();
+  const now = new Map<NodeId, StatusInterval>();
 
-  const become = (next: Spell) => {
+  const become = (next: StatusInterval) => {
     const before = now.get(next.node);
     if (before && isAlike(before, next)) return void now.set(next.node, { ...next, from: before.from });
     if (before && before.from < next.from) spells.push({ ...before, until: next.from });
     now.set(next.node, next);
   };
 
-  const turned = new Map<NodeId, Sand>();
+  const turned = new Map<NodeId, TimerInterval>();
   /** Whatever happens to an hourglass ends what was in it. */
   const turn = (node: NodeId, at: number, due?: Time) => {
     const [before, moment] = [turned.get(node), momentAfter(frames, at + 1)];
@@ -181,7 +181,7 @@ export function livesOf(frames: Frames): Lives {
   };
 }
 
-const isAlike = (one: Spell, other: Spell): boolean =>
+const isAlike = (one: StatusInterval, other: StatusInterval): boolean =>
   one.status === other.status &&
   one.head.says === other.head.says &&
   one.head.role === other.head.role &&
@@ -203,8 +203,8 @@ function notesBetween(before: Read, after: Read): Pick<Note, 'cells' | 'isGone'>
 }
 
 /** Links are cut and healed one by one, and mostly at the same time: the groups that remain say more. */
-function linkTurns(events: readonly TraceEvent[], steps: Frames['steps']): readonly Turn[] {
-  const turns: Turn[] = [];
+function linkTurns(events: readonly TraceEvent[], steps: Frames['steps']): readonly FaultMark[] {
+  const turns: FaultMark[] = [];
   const cuts = new Set<string>();
   const names = new Set<NodeId>();
   events.forEach((event, at) => {

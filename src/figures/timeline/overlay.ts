@@ -1,33 +1,38 @@
 import { momentAt } from '../playhead.ts';
 import { drawingOf, pointOn, type Drawing, type DrawnArrow, type Line } from './drawing.ts';
-import { along, type Plan } from './layout.ts';
-import type { Box, Point, Room } from './label-placement.ts';
-import type { Arrow, Story } from './segments.ts';
+import { along, type Layout } from './layout.ts';
+import type { Box, Point, LabelPlacer } from './label-placement.ts';
+import type { Arrow, TimelineModel } from './segments.ts';
 
 /** Another run, and its name in a word: `before`. */
 export interface Other {
   readonly name: string;
-  readonly story: Story;
+  readonly story: TimelineModel;
 }
 
 /** What happens in another run, and not in this one: dots behind the picture, from where the two differ. */
-export interface Behind {
+export interface Overlay {
   readonly arrows: readonly Line[];
   readonly bars: readonly Box[];
 }
 
 interface Pair {
   readonly drawing: Drawing;
-  readonly behind: Behind | undefined;
+  readonly behind: Overlay | undefined;
 }
 
 /** The two share one room, so that their words do not touch. */
-export function pairOf(story: Story, plan: Plan, other?: Other): Pair {
+export function drawWithOverlay(story: TimelineModel, plan: Layout, other?: Other): Pair {
   const drawing = drawingOf(story, plan);
   return { drawing, behind: other && behindOf(story, plan, other, drawing.room) };
 }
 
-function behindOf(story: Story, plan: Plan, { name, story: other }: Other, room: Room): Behind {
+function behindOf(
+  story: TimelineModel,
+  plan: Layout,
+  { name, story: other }: Other,
+  room: LabelPlacer,
+): Overlay {
   const same = new Set(story.messages.map(keyOf));
   // Its times, on the axis of this run.
   const beats = other.beats.map(({ at }) => along(plan, story, momentAt(story.frames, at)));
@@ -77,4 +82,4 @@ const wayOf = ({ flight }: Arrow): string => [flight.from, flight.to, flight.sen
 const keyOf = ({ flight, words, isLost }: Arrow): string =>
   [flight.from, flight.to, words, flight.sentAt, flight.end?.at, isLost].join(' ');
 
-const timeOf = ({ frames }: Story, step: number) => frames.steps[step]?.at;
+const timeOf = ({ frames }: TimelineModel, step: number) => frames.steps[step]?.at;

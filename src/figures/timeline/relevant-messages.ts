@@ -1,7 +1,7 @@
 import type { Frames } from '../trace-index.ts';
 import { stepOf } from '../trace-index.ts';
 import type { Flight } from '../cluster-state.ts';
-import { isOutdated, isRefusal, isVote, saidBy } from './message-labels.ts';
+import { isOutdated, isRefusal, isVote, messageLabel } from './message-labels.ts';
 
 /** Which messages a reader must see to understand the run. The others are folded. */
 export function messagesThatMatter(
@@ -61,15 +61,17 @@ function lostOnes(
   steps: Frames['steps'],
 ): readonly Flight[] {
   const together = ({ from, sent, message, role }: Flight) =>
-    `${from} ${stepOf(steps, sent)} ${saidBy({ message, role }).words}`;
+    `${from} ${stepOf(steps, sent)} ${messageLabel({ message, role }).words}`;
   const sent = new Set([...found].map(together));
   const said = new Set(
-    [...found].flatMap((flight) => (flight.role === 'message' ? [saidBy(flight).words.split(' ')[0]] : [])),
+    [...found].flatMap((flight) =>
+      flight.role === 'message' ? [messageLabel(flight).words.split(' ')[0]] : [],
+    ),
   );
   const seen = new Set<string>();
   return lost.filter((flight) => {
     if (sent.has(together(flight))) return true;
-    const { words, tone } = saidBy(flight);
+    const { words, tone } = messageLabel(flight);
     const key = `${flight.to} ${words}`;
     if (
       flight.role !== 'message' ||

@@ -5,18 +5,18 @@ import { beatOf, type Beat, type Caption } from './time-points.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
 import type { Frames } from '../trace-index.ts';
-import type { Lives } from './node-activity.ts';
-import type { Said } from './message-labels.ts';
+import type { NodeActivity } from './node-activity.ts';
+import type { MessageLabel } from './message-labels.ts';
 
 /** A run as its picture tells it: who took part, which messages matter, and the scenes that they form. */
-export interface Story extends Lives {
+export interface TimelineModel extends NodeActivity {
   readonly frames: Frames;
   readonly lanes: readonly Lane[];
   readonly messages: readonly Arrow[];
   /** The numbers of the steps that matter. */
   readonly steps: readonly number[];
   readonly beats: readonly Beat[];
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly Segment[];
   /** All commands. Each has a colour (hues.ts). */
   readonly commands: readonly string[];
   /** Whether it tells every step, and not only what matters. */
@@ -34,7 +34,7 @@ export interface Lane {
   readonly isBusy: boolean;
 }
 
-export interface Arrow extends Said {
+export interface Arrow extends MessageLabel {
   readonly flight: Flight;
   /** The beats in which it is sent and ends. */
   readonly from: number;
@@ -45,7 +45,7 @@ export interface Arrow extends Said {
 }
 
 /** A part of the run in which something that matters is on its way. What lies between two scenes is folded. */
-export interface Scene {
+export interface Segment {
   /** Its first and its last beat. */
   readonly from: number;
   readonly to: number;
@@ -61,7 +61,10 @@ const closeBy: Time = 6;
 const longest = 13;
 const shortest = 5.5;
 
-export function scenesOf(story: Omit<Story, 'scenes'>, captions: readonly Caption[]): readonly Scene[] {
+export function scenesOf(
+  story: Omit<TimelineModel, 'scenes'>,
+  captions: readonly Caption[],
+): readonly Segment[] {
   const turns = captions.length > 0 ? captionTurns(story, captions) : turningBeats(story);
   const isTurn = (from: number, beat: number) =>
     turns.has(beat) && (captions.length > 0 || lengthOf(story, from, beat - 1) > shortest);
@@ -72,7 +75,7 @@ export function scenesOf(story: Omit<Story, 'scenes'>, captions: readonly Captio
     return starts.map((start, nth) => [start, (starts[nth + 1] ?? to + 1) - 1] as const);
   });
   const parts = partsOf(story, spans);
-  return spans.map(([from, to], nth): Scene => ({
+  return spans.map(([from, to], nth): Segment => ({
     from,
     to,
     ...titlesOf(parts[nth]!, from, to, captions),
@@ -81,9 +84,9 @@ export function scenesOf(story: Omit<Story, 'scenes'>, captions: readonly Captio
 
 /** The story of each scene. A run can have thousands of scenes, and none of them may read the whole story. */
 function partsOf(
-  story: Omit<Story, 'scenes'>,
+  story: Omit<TimelineModel, 'scenes'>,
   spans: readonly (readonly [number, number])[],
-): readonly Omit<Story, 'scenes'>[] {
+): readonly Omit<TimelineModel, 'scenes'>[] {
   const { beats, frames } = story;
   const sceneAt = (step: number) =>
     partitionPoint(spans, ([from]) => beats[from]!.start <= (frames.steps[step]?.start ?? Infinity)) - 1;
@@ -114,7 +117,10 @@ function partsOf(
 }
 
 /** From beat to beat: while something that matters is on its way. */
-function busyTimes({ beats, messages }: Omit<Story, 'scenes'>): readonly (readonly [number, number])[] {
+function busyTimes({
+  beats,
+  messages,
+}: Omit<TimelineModel, 'scenes'>): readonly (readonly [number, number])[] {
   const times: (readonly [number, number])[] = [];
   const reach = beats.map((_, beat) => beat);
   for (const { from, to } of messages) reach[from] = Math.max(reach[from]!, to);
@@ -136,7 +142,7 @@ function turningBeats({
   turns,
   requests,
   spells,
-}: Omit<Story, 'scenes'>): ReadonlySet<number> {
+}: Omit<TimelineModel, 'scenes'>): ReadonlySet<number> {
   const steps = [
     ...[...turns, ...requests].map(({ step }) => step),
     ...spells.flatMap(({ head, from }) => (head.votes === 1 ? [from] : [])),
@@ -144,14 +150,16 @@ function turningBeats({
   return new Set(steps.flatMap((step) => (step < 0 ? [] : [beatOf(beats, frames.steps[step]!)])));
 }
 
-const captionTurns = ({ beats }: Omit<Story, 'scenes'>, captions: readonly Caption[]): ReadonlySet<number> =>
-  new Set(captions.map(({ at }) => beats.findIndex((beat) => beat.at >= at)));
+const captionTurns = (
+  { beats }: Omit<TimelineModel, 'scenes'>,
+  captions: readonly Caption[],
+): ReadonlySet<number> => new Set(captions.map(({ at }) => beats.findIndex((beat) => beat.at >= at)));
 
 /** How much room the way between two beats needs: a long wait is short, and what happens at once is apart. */
 export const wayBetween = (one: Time, next: Time): number =>
   next === one ? 0.9 : Math.min(14, Math.max(3, next - one)) / 10;
 
-export function lengthOf({ beats }: Pick<Story, 'beats'>, from: number, to: number): number {
+export function lengthOf({ beats }: Pick<TimelineModel, 'beats'>, from: number, to: number): number {
   let length = 0;
   for (let beat = from + 1; beat <= to; beat++) length += wayBetween(beats[beat - 1]!.at, beats[beat]!.at);
   return length;
@@ -170,11 +178,11 @@ interface Happening {
 }
 
 function titlesOf(
-  story: Omit<Story, 'scenes'>,
+  story: Omit<TimelineModel, 'scenes'>,
   from: number,
   to: number,
   captions: readonly Caption[],
-): Pick<Scene, 'title' | 'short'> {
+): Pick<Segment, 'title' | 'short'> {
   const { beats, frames, spells } = story;
   const caption = captions.findLast(({ at }) => at <= beats[to]!.at);
   if (caption && (from === 0 || caption.at > beats[from - 1]!.at))
@@ -221,7 +229,7 @@ const plural = (does: string): string =>
     .replace(/^(\w+)s\b/, '$1');
 
 /** Where nothing changes, something is said: what was lost, or else the first words. */
-function saidIn({ messages }: Omit<Story, 'scenes'>, from: number, to: number): string {
+function saidIn({ messages }: Omit<TimelineModel, 'scenes'>, from: number, to: number): string {
   const said = messages.filter((message) => message.from >= from && message.from <= to);
   const told = said.find(({ isLost }) => isLost) ?? said[0];
   if (!told) return '';
@@ -229,7 +237,7 @@ function saidIn({ messages }: Omit<Story, 'scenes'>, from: number, to: number): 
 }
 
 function happeningsOf(
-  { turns, spells, requests }: Omit<Story, 'scenes'>,
+  { turns, spells, requests }: Omit<TimelineModel, 'scenes'>,
   isIn: (step: number) => boolean,
 ): Happening[] {
   const found: Happening[] = [];

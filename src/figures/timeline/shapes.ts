@@ -1,9 +1,9 @@
-import type { Behind } from './overlay.ts';
+import type { Overlay } from './overlay.ts';
 import { pointOn, rowsOf, type Drawing, type Line } from './drawing.ts';
 import { hueOf } from './colors.ts';
-import type { Plan } from './layout.ts';
+import type { Layout } from './layout.ts';
 import { isFramed, type Box, type Point } from './label-placement.ts';
-import type { Story } from './segments.ts';
+import type { TimelineModel } from './segments.ts';
 
 /** One path of the picture. What looks the same is one path, so that thousands of messages are few elements. */
 export interface Stroke {
@@ -17,10 +17,10 @@ export interface Stroke {
 
 /** Everything in the picture that has no words, in the order in which it is painted. */
 export function strokesOf(
-  { commands }: Pick<Story, 'commands'>,
-  plan: Plan,
+  { commands }: Pick<TimelineModel, 'commands'>,
+  plan: Layout,
   { sands, bars, syncs, waits, arrows, ticks, marks, room }: Drawing,
-  behind?: Behind,
+  behind?: Overlay,
 ): readonly Stroke[] {
   const found = new Map<string, Omit<Stroke, 'path'> & { readonly paths: string[] }>();
   const draw = (look: string, path: string, name?: string, tone?: string) => {

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { runText } from '../../systems/registry.ts';
-import { framesOf } from '../trace-index.ts';
-import { storyOf } from './view-model.ts';
+import { indexTrace } from '../trace-index.ts';
+import { buildTimelineModel } from './view-model.ts';
 
 const tell = (path: string) =>
-  storyOf(framesOf(runText(readText(`${root}/src/systems/${path}.scenario`)).trace));
+  buildTimelineModel(indexTrace(runText(readText(`${root}/src/systems/${path}.scenario`)).trace));
 
 describe('the sand in the lanes', () => {
   it.each([

@@ -1,12 +1,12 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import type { Sand } from './node-activity.ts';
-import { along, type Plan } from './layout.ts';
+import type { TimerInterval } from './node-activity.ts';
+import { along, type Layout } from './layout.ts';
 import type { Point } from './label-placement.ts';
-import type { Story } from './segments.ts';
+import type { TimelineModel } from './segments.ts';
 
 /** The patience of a node, as sand on its row: it runs to the right, or down on a narrow page. */
-export interface Hill {
+export interface TimerArea {
   readonly hue: string | undefined;
   /** Its upper edge. */
   readonly top: readonly Point[];
@@ -24,7 +24,7 @@ interface Level {
 const narrow = 12;
 
 /** Sand runs at the same pace everywhere. Where time is folded, it is steep. */
-export function hillsOf(story: Story, plan: Plan): readonly Hill[] {
+export function timerAreas(story: TimelineModel, plan: Layout): readonly TimerArea[] {
   const most = Math.max(...story.sands.map(({ due, from }) => due - from.time));
   const hills: { node: NodeId; hue: string | undefined; levels: Level[]; isNarrow: boolean }[] = [];
   const latest = new Map<NodeId, (typeof hills)[number]>();
@@ -54,7 +54,7 @@ export function hillsOf(story: Story, plan: Plan): readonly Hill[] {
   });
 }
 
-function levelsOf({ from, until, due }: Sand, story: Story, plan: Plan): Level[] {
+function levelsOf({ from, until, due }: TimerInterval, story: TimelineModel, plan: Layout): Level[] {
   const [start, end] = [along(plan, story, from), along(plan, story, until)];
   const levels: Level[] = [{ at: start, left: due - from.time }];
   for (let beat = partitionPoint(plan.beats, (at) => at <= start); plan.beats[beat]! < end; beat++)

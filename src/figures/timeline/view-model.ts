@@ -6,22 +6,25 @@ import { headOf } from './node-summaries.ts';
 import { commandsIn } from './colors.ts';
 import { livesOf } from './node-activity.ts';
 import { messagesThatMatter } from './relevant-messages.ts';
-import { isOutdated, saidBy, type Said } from './message-labels.ts';
-import { scenesOf, type Arrow, type Lane, type Story } from './segments.ts';
+import { isOutdated, messageLabel, type MessageLabel } from './message-labels.ts';
+import { scenesOf, type Arrow, type Lane, type TimelineModel } from './segments.ts';
 
 /** In a learner’s scenario, this comment stands before the lines to write: it says nothing about the run. */
 const task = /^(?:To do|BEGIN SOLUTION)\b/;
 
 interface Telling {
   /** Another run, which is drawn pale behind this one. What matters in it needs room, too. */
-  readonly behind?: Story | undefined;
+  readonly behind?: TimelineModel | undefined;
   /** Nodes and clients without a row. */
   readonly hidden?: readonly NodeId[];
   /** Whether to tell every step, also those that change nothing. */
   readonly isWhole?: boolean;
 }
 
-export function storyOf(frames: Frames, { behind, hidden = [], isWhole = false }: Telling = {}): Story {
+export function buildTimelineModel(
+  frames: Frames,
+  { behind, hidden = [], isWhole = false }: Telling = {},
+): TimelineModel {
   const { steps, index, trace } = frames;
   const captions = trace.script.flatMap(({ at, says }) =>
     says === undefined || task.test(says) ? [] : [{ at, words: says }],
@@ -69,8 +72,8 @@ export function storyOf(frames: Frames, { behind, hidden = [], isWhole = false }
 }
 
 /** A refusal of a message whose term is over says so: the old leader must learn it. */
-function saidIn(frames: Frames, flight: Flight): Said {
-  const said = saidBy(flight);
+function saidIn(frames: Frames, flight: Flight): MessageLabel {
+  const said = messageLabel(flight);
   if (said.tone !== 'no') return said;
   const asked = flightAt(frames, frames.steps[stepOf(frames.steps, flight.sent)]!.start);
   if (!asked || !isOutdated(asked, flight)) return said;

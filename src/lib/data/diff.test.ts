@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changesBetween, diffLists, inOneLine, linesOf, maxChanges, unchangedFields } from './diff.ts';
+import { changesBetween, diffLists, inOneLine, prettyPrint, maxChanges, unchangedFields } from './diff.ts';
 
 describe('what changed between two states', () => {
   it('is listed place by place', () => {
@@ -40,7 +40,7 @@ describe('what changed between two states', () => {
 
 describe('a state in words', () => {
   it('stays on one line while it fits', () => {
-    expect(linesOf({ kind: 'ack', number: 1 })).toEqual(["{ kind: 'ack', number: 1 }"]);
+    expect(prettyPrint({ kind: 'ack', number: 1 })).toEqual(["{ kind: 'ack', number: 1 }"]);
     expect(inOneLine([])).toBe('[]');
   });
 
@@ -48,7 +48,7 @@ describe('a state in words', () => {
     const long = {
       log: Array.from({ length: 300 }, (_, index) => ({ command: `deposit ${index}`, request: index })),
     };
-    const lines = linesOf(long, 50);
+    const lines = prettyPrint(long, 50);
     expect(lines[0]).toBe('{');
     expect(lines[2]).toBe("    { command: 'deposit 0', request: 0 }");
     expect(lines).toHaveLength(51);

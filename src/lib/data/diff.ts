@@ -84,7 +84,7 @@ export function unchangedFields(before: unknown, after: unknown): number {
 }
 
 /** A state over several lines, similar to TypeScript, but with less punctuation. */
-export function linesOf(value: unknown, most = 200): readonly string[] {
+export function prettyPrint(value: unknown, most = 200): readonly string[] {
   const lines = [...unfold(value, '', '')];
   return lines.length <= most ? lines : [...lines.slice(0, most), `… ${lines.length - most} more lines`];
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runAnswer, scenarioOf, systems } from '../../systems/harness/index.ts';
 import { inProse } from './value-in-prose.ts';
 import { sentenceOf } from '../../figures/describe-event.ts';
-import { framesOf } from '../../figures/trace-index.ts';
+import { indexTrace } from '../../figures/trace-index.ts';
 
 it.each<[unknown, string]>([
   ['deposit 5', 'deposit 5'],
@@ -36,7 +36,7 @@ it.each(systems.map((own) => [own.exercise, own] as const))(
       own,
       own.faults.map(() => true),
     );
-    const frames = framesOf(runAnswer(exercise, {}, scenario).trace);
+    const frames = indexTrace(runAnswer(exercise, {}, scenario).trace);
     const sentences = frames.trace.events.map((_, event) => sentenceOf(frames, event, event + 1, inProse));
     expect(sentences.filter((sentence) => /[{}[\]=]|#\d|undefined/.test(sentence))).toEqual([]);
   },

@@ -6,7 +6,7 @@ import {
   type Action,
 } from '../../../features/cluster-lab/actions.ts';
 import { headOf } from '../../../figures/timeline/node-summaries.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { stateAfter } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -16,7 +16,7 @@ import styles from './FaultMenu.module.css';
 export type Touched = { readonly node: NodeId } | { readonly flight: number };
 
 interface DeedsProps {
-  readonly story: Story;
+  readonly story: TimelineModel;
   readonly event: number;
   readonly touched: Touched;
   readonly onAct: (what: readonly Intervention[]) => void;
@@ -60,7 +60,7 @@ export const ActionList = ({ actions, onAct, hasKeys = false }: ActionListProps)
 );
 
 function ofNode(
-  { frames }: Story,
+  { frames }: TimelineModel,
   event: number,
   node: NodeId,
 ): { title: string; actions: readonly Action[] } {
@@ -84,7 +84,10 @@ function ofNode(
   };
 }
 
-function ofMessage({ messages }: Story, number: number): { title: string; actions: readonly Action[] } {
+function ofMessage(
+  { messages }: TimelineModel,
+  number: number,
+): { title: string; actions: readonly Action[] } {
   const found = messages.find(({ flight }) => flight.number === number)!;
   const { from, to } = found.flight;
   return { title: `“${found.words}” from ${from} to ${to}`, actions: messageActions(found.flight) };

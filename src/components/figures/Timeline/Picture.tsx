@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { momentAfter, type Moment } from '../../../figures/playhead.ts';
-import { pairOf, type Other } from '../../../figures/timeline/overlay.ts';
+import { drawWithOverlay, type Other } from '../../../figures/timeline/overlay.ts';
 import { partOf } from '../../../figures/timeline/drawing.ts';
 import { faultsIn, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
-import { along, firstScene, planOf, sceneAt } from '../../../figures/timeline/layout.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import { along, firstScene, computeLayout, sceneAt } from '../../../figures/timeline/layout.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import type { Intervention, NodeId, Time } from '../../../sim/index.ts';
 import { partitionPoint } from '../../../lib/data/partition-point.ts';
@@ -21,7 +21,7 @@ import { usePlay } from './usePlay.ts';
 import styles from './Timeline.module.css';
 
 export interface PictureProps {
-  readonly story: Story;
+  readonly story: TimelineModel;
   readonly clock: Clock;
   /** Describes the picture for readers who cannot see it. */
   readonly alt?: string | undefined;
@@ -83,12 +83,12 @@ export function Picture(props: PictureProps) {
   // When time runs down, there is room for all scenes.
   const open = isDown ? 0 : held?.moment === now ? held.scene : (isMoved ? sceneAt : firstScene)(story, now);
   const plan = useMemo(
-    () => planOf(story, { width: width - heads, isDown, isLow, open }),
+    () => computeLayout(story, { width: width - heads, isDown, isLow, open }),
     [story, width, heads, isDown, isLow, open],
   );
   const { name, story: other } = behind ?? {};
   const pair = useMemo(
-    () => pairOf(story, plan, other && { name: name!, story: other }),
+    () => drawWithOverlay(story, plan, other && { name: name!, story: other }),
     [story, plan, name, other],
   );
   const here = story.isWhole ? Math.floor(along(plan, story, now) / screen) : undefined;
@@ -168,5 +168,5 @@ export function Picture(props: PictureProps) {
 export const headsWidth = (width: number): number => (width < 900 ? 218 : 262);
 
 /** The latest step that matters, and not the latest heartbeat. */
-export const lastTold = ({ steps, frames }: Story, { event }: Moment): number =>
+export const lastTold = ({ steps, frames }: TimelineModel, { event }: Moment): number =>
   steps[partitionPoint(steps, (step) => frames.steps[step]!.start < event) - 1] ?? -1;

@@ -1,16 +1,16 @@
 import type { Moment } from '../../../figures/playhead.ts';
 import { pointOn, rowsOf, type Line as Way } from '../../../figures/timeline/drawing.ts';
 import { hueOf } from '../../../figures/timeline/colors.ts';
-import { along, type Plan } from '../../../figures/timeline/layout.ts';
-import type { Arrow, Story } from '../../../figures/timeline/segments.ts';
+import { along, type Layout } from '../../../figures/timeline/layout.ts';
+import type { Arrow, TimelineModel } from '../../../figures/timeline/segments.ts';
 import { lineOf } from '../../../figures/timeline/shapes.ts';
 import { useTime, type Source } from '../inspector/live.ts';
 import rows from './rows.module.css';
 import styles from './now.module.css';
 
 interface MomentProps {
-  readonly story: Story;
-  readonly plan: Plan;
+  readonly story: TimelineModel;
+  readonly plan: Layout;
   readonly clock: Source<Moment>;
   /** Whether the reader has moved the time. Until then, all of the run is there to be read. */
   readonly isMoved: boolean;
@@ -85,15 +85,15 @@ export function Now({ story, plan, clock, isMoved, isHidden }: NowProps) {
   );
 }
 
-const lookOf = ({ tone, hue, isLost }: Arrow, { commands }: Story) => ({
+const lookOf = ({ tone, hue, isLost }: Arrow, { commands }: TimelineModel) => ({
   'data-tone': isLost ? 'no' : tone,
   'data-hue': hueOf(commands, hue),
 });
 
 /** The messages that have been sent and have not ended. */
 function underway(
-  story: Story,
-  plan: Plan,
+  story: TimelineModel,
+  plan: Layout,
   now: Moment,
 ): readonly { readonly line: Way; readonly arrow: Arrow }[] {
   const here = along(plan, story, now);

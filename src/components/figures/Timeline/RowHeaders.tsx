@@ -4,8 +4,8 @@ import type { NodeState } from '../../../figures/cluster-state.ts';
 import { headOf, type Read } from '../../../figures/timeline/node-summaries.ts';
 import { hueOf } from '../../../figures/timeline/colors.ts';
 import { widthOf, wrap } from '../../../figures/timeline/text-metrics.ts';
-import type { Plan } from '../../../figures/timeline/layout.ts';
-import type { Lane, Story } from '../../../figures/timeline/segments.ts';
+import type { Layout } from '../../../figures/timeline/layout.ts';
+import type { Lane, TimelineModel } from '../../../figures/timeline/segments.ts';
 import { latestStep, stateAfter } from '../../../figures/trace-index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { formatList } from '../../../lib/text/format-list.ts';
@@ -14,8 +14,8 @@ import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import styles from './RowHeaders.module.css';
 
 interface HeadsProps {
-  readonly story: Story;
-  readonly plan: Plan;
+  readonly story: TimelineModel;
+  readonly plan: Layout;
   /** The room beside the rows, in pixels. */
   readonly width: number;
   /** The number of events that have happened. */
@@ -114,7 +114,7 @@ const firstThatFits = (texts: readonly string[], space: Space): string | undefin
   });
 
 /** The heads of columns are as high as the fullest one will be: one that grew would move what is below it. */
-function standing({ lanes }: Story, plan: Plan): CSSProperties {
+function standing({ lanes }: TimelineModel, plan: Layout): CSSProperties {
   const names = lanes.flatMap(({ name }) => {
     const place = plan.lanes.get(name);
     return place && isTurned(name, column(place.size)) ? [widthOf(name, 11) + 6] : [];
@@ -248,7 +248,7 @@ function headInWords(name: NodeId, node: NodeState, head: Read): string {
 }
 
 interface ClientProps {
-  readonly story: Story;
+  readonly story: TimelineModel;
   readonly lane: Lane;
   readonly event: number;
   readonly style: CSSProperties;

@@ -1,17 +1,17 @@
 import { memo } from 'react';
-import type { Behind } from '../../../figures/timeline/overlay.ts';
+import type { Overlay } from '../../../figures/timeline/overlay.ts';
 import type { Drawing } from '../../../figures/timeline/drawing.ts';
 import { hueOf } from '../../../figures/timeline/colors.ts';
-import type { Plan } from '../../../figures/timeline/layout.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import type { Layout } from '../../../figures/timeline/layout.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { strokesOf } from '../../../figures/timeline/shapes.ts';
 import styles from './rows.module.css';
 
 interface RowsProps {
-  readonly story: Story;
-  readonly plan: Plan;
+  readonly story: TimelineModel;
+  readonly plan: Layout;
   readonly drawing: Drawing;
-  readonly behind: Behind | undefined;
+  readonly behind: Overlay | undefined;
 }
 
 /** Everything in the picture that stays the same while time moves, without its words. */

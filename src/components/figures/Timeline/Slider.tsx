@@ -11,9 +11,9 @@ import {
 import type { Moment } from '../../../figures/playhead.ts';
 import type { DrawnArrow } from '../../../figures/timeline/drawing.ts';
 import { faultsIn, keyMove, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
-import { along, momentThere, type Plan } from '../../../figures/timeline/layout.ts';
+import { along, momentThere, type Layout } from '../../../figures/timeline/layout.ts';
 import type { Point } from '../../../figures/timeline/label-placement.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { lineOf } from '../../../figures/timeline/shapes.ts';
 import type { Intervention, Time } from '../../../sim/index.ts';
 import { useSettled, type Clock } from '../inspector/live.ts';
@@ -22,8 +22,8 @@ import type { Touched } from './FaultMenu.tsx';
 import styles from './Timeline.module.css';
 
 interface SliderProps {
-  readonly story: Story;
-  readonly plan: Plan;
+  readonly story: TimelineModel;
+  readonly plan: Layout;
   readonly clock: Clock;
   readonly arrows: readonly DrawnArrow[];
   readonly words: string;
@@ -172,8 +172,8 @@ const off = 26;
 function pull(
   { arrow, to }: DrawnArrow,
   at: Point,
-  plan: Plan,
-  story: Story,
+  plan: Layout,
+  story: TimelineModel,
 ): Intervention | 'touched' | undefined {
   if (distance(to, at) < 4) return 'touched';
   const { from, to: receiver, nth, end } = arrow.flight;
@@ -190,8 +190,8 @@ const eyeLine = 0.55;
 function useScrolling(
   isOn: boolean,
   place: RefObject<HTMLElement | null>,
-  story: Story,
-  plan: Plan,
+  story: TimelineModel,
+  plan: Layout,
   clock: Clock,
 ): void {
   const now = useSettled(clock);
@@ -228,7 +228,7 @@ const scrollerOf = (place: Element): Element | null => place.closest('[data-scro
  * How far along the picture the line of the moment is, and how far a pixel of scrolling moves it. A picture that scrolls by itself cannot leave
  * the screen, so its line goes from its first moment, at the top, to its last one, at the bottom.
  */
-function lineOver(place: Element, { length }: Plan): { readonly at: number; readonly pace: number } {
+function lineOver(place: Element, { length }: Layout): { readonly at: number; readonly pace: number } {
   const scroller = scrollerOf(place);
   if (!scroller) return { at: innerHeight * eyeLine - place.getBoundingClientRect().top, pace: 1 };
   const pace = length / (scroller.scrollHeight - scroller.clientHeight);

@@ -1,7 +1,7 @@
 import type { Moment } from '../../../figures/playhead.ts';
 import { drawingOf } from '../../../figures/timeline/drawing.ts';
-import { firstScene, planOf } from '../../../figures/timeline/layout.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import { firstScene, computeLayout } from '../../../figures/timeline/layout.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import { Heads } from './RowHeaders.tsx';
 import { Line, Now } from './Playhead.tsx';
@@ -10,7 +10,7 @@ import { Rows, Words } from './Rows.tsx';
 import styles from './Timeline.module.css';
 
 interface StillRunProps {
-  readonly story: Story;
+  readonly story: TimelineModel;
   readonly now: Moment;
   readonly width: number;
   readonly isDown: boolean;
@@ -22,7 +22,7 @@ interface StillRunProps {
 /** The picture of a run at one moment, for readers without JavaScript and until the live one has loaded. */
 export function StillRun({ story, now, width, isDown, isPaused, broken }: StillRunProps) {
   const heads = isDown ? 0 : headsWidth(width);
-  const plan = planOf(story, { width: width - heads, isDown, open: firstScene(story, now) });
+  const plan = computeLayout(story, { width: width - heads, isDown, open: firstScene(story, now) });
   const [across, down] = isDown ? [plan.breadth, plan.length] : [plan.length, plan.breadth];
   const drawing = drawingOf(story, plan);
   const clock = { now: () => now, subscribe: () => () => {} };

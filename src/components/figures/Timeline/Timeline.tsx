@@ -1,10 +1,10 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { eventAt, isOver, momentAfter, momentAt, openingAt, type Moment } from '../../../figures/playhead.ts';
-import { storyOf } from '../../../figures/timeline/view-model.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { sentenceOf } from '../../../figures/describe-event.ts';
-import { framesOf } from '../../../figures/trace-index.ts';
+import { indexTrace } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId, Time, Trace } from '../../../sim/index.ts';
 import { late } from '../../ui/lazy.ts';
 import { createLive, useSettled } from '../inspector/live.ts';
@@ -81,14 +81,14 @@ export function Run(props: RunProps) {
   } = props;
   const otherTrace = behind?.trace;
   const other = useMemo(
-    () => (otherTrace ? storyOf(framesOf(otherTrace, undefined, until)) : undefined),
+    () => (otherTrace ? buildTimelineModel(indexTrace(otherTrace, undefined, until)) : undefined),
     [otherTrace, until],
   );
-  const frames = useMemo(() => framesOf(trace, undefined, until), [trace, until]);
+  const frames = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
   const [panel, setPanel] = useState(panels.find(({ isOpen }) => isOpen)?.name);
   const isWhole = panel === everything;
   const story = useMemo(
-    () => storyOf(frames, { behind: other, hidden, isWhole }),
+    () => buildTimelineModel(frames, { behind: other, hidden, isWhole }),
     [frames, other, hidden, isWhole],
   );
   const [clock] = useState(() =>
@@ -166,7 +166,7 @@ export function Run(props: RunProps) {
 }
 
 /** A message is changed when it is sent, and a node after everything that has happened so far. */
-const timeOf = ({ frames }: Story, touched: Touched, { time }: Moment): Time =>
+const timeOf = ({ frames }: TimelineModel, touched: Touched, { time }: Moment): Time =>
   'flight' in touched ? frames.index.flights[touched.flight]!.sentAt : Math.floor(time) + 1;
 
 interface PanelsProps {

@@ -1,9 +1,9 @@
-import type { Story } from '../../../figures/timeline/segments.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { tellStep } from '../../../figures/timeline/describe-step.ts';
 import styles from './Timeline.module.css';
 
 interface WhatHappenedProps {
-  readonly story: Story;
+  readonly story: TimelineModel;
   /** The latest step that matters. */
   readonly said: number;
   readonly onStep: (step: number) => void;

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { beginning, isOver, momentAfter } from '../../../figures/playhead.ts';
-import { createPlayer, type Plan } from '../../../figures/timeline/layout.ts';
-import type { Story } from '../../../figures/timeline/segments.ts';
+import { createPlayer, type Layout } from '../../../figures/timeline/layout.ts';
+import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import type { Clock } from '../inspector/live.ts';
 import { useSettled } from '../inspector/live.ts';
 import { useReducedMotion } from '../inspector/useReducedMotion.ts';
@@ -15,8 +15,8 @@ const settleFrames = 12;
 const beatMs = 900;
 
 interface Playing {
-  readonly story: Story;
-  readonly plan: Plan;
+  readonly story: TimelineModel;
+  readonly plan: Layout;
   readonly clock: Clock;
   /** The run plays only while this element is in view. */
   readonly element: RefObject<Element | null>;

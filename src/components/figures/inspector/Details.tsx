@@ -2,7 +2,7 @@ import { memo, useMemo, type ReactNode } from 'react';
 import {
   changesBetween,
   inOneLine,
-  linesOf,
+  prettyPrint,
   maxChanges,
   shortened,
   unchangedFields,
@@ -90,7 +90,7 @@ const EventDetails = memo(function EventDetails({
         {message !== undefined && (
           <section>
             <p className={styles.name}>Message</p>
-            <pre>{linesOf(message, 60).join('\n')}</pre>
+            <pre>{prettyPrint(message, 60).join('\n')}</pre>
           </section>
         )}
       </div>
@@ -133,7 +133,7 @@ function StateChange({ trace, selected, event }: { trace: Trace; selected: numbe
       )}
       {after !== null &&
         (before === null ? (
-          <pre>{linesOf(after).join('\n')}</pre>
+          <pre>{prettyPrint(after).join('\n')}</pre>
         ) : (
           <Whole name={`${node}’s full state`} state={after} />
         ))}
@@ -196,7 +196,7 @@ function Whole({ name, state }: { name: string; state: unknown }) {
   return (
     <details>
       <summary>{name}</summary>
-      <pre>{linesOf(state).join('\n')}</pre>
+      <pre>{prettyPrint(state).join('\n')}</pre>
     </details>
   );
 }

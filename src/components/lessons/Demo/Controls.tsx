@@ -1,5 +1,5 @@
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
-import type { Made, Move } from '../../../demos/demo.ts';
+import type { Precomputed, DraggableFault } from '../../../demos/demo.ts';
 import { diffOf } from '../../../demos/describe.ts';
 import type { Places } from '../../../figures/lanes/layout.ts';
 import { widthOf } from '../../../figures/timeline/text-metrics.ts';
@@ -41,7 +41,7 @@ export const Options = ({ label, question, options, chosen, onChoose, onPoint }:
 );
 
 interface HandleProps {
-  readonly move: Move;
+  readonly move: DraggableFault;
   /** The index of its lane. */
   readonly lane: number;
   readonly places: Places;
@@ -109,13 +109,13 @@ export function Handle({ move, lane, places, at, timeOf, calls, onMove }: Handle
 const isHeld = ({ currentTarget, pointerId, isTrusted }: PointerEvent) =>
   !isTrusted || currentTarget.hasPointerCapture(pointerId);
 
-function keyed({ key }: KeyboardEvent, at: Time, { from, to, step }: Move): Time | undefined {
+function keyed({ key }: KeyboardEvent, at: Time, { from, to, step }: DraggableFault): Time | undefined {
   const by = { ArrowRight: step, ArrowDown: step, ArrowLeft: -step, ArrowUp: -step }[key];
   return by === undefined ? { Home: from, End: to }[key] : at + by;
 }
 
 interface CodeProps {
-  readonly made: Made;
+  readonly made: Precomputed;
   readonly hasLine: boolean;
   /** Applies or removes the fix. Without it, there is no button. */
   readonly onLine?: () => void;

@@ -1,6 +1,6 @@
 import { Fragment, useMemo, useRef, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
-import type { Demo, Run, Setting } from '../../../demos/demo.ts';
+import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
 import { nightsAt } from '../../../demos/seeds.ts';
 import { sentence, tell } from '../../../demos/describe.ts';
 import { logsAt, partsOf, tellLane, timeIn, until, type Lanes } from '../../../figures/lanes/lanes.ts';
@@ -61,7 +61,7 @@ export function DemoView({ demo, lesson, hash, width: assumed = 758 }: DemoProps
   const fails = nights.reduce((sum, each) => sum + each, 0);
   const told = tell(demo, run, hasLine, fails);
 
-  const change = (to: Partial<Setting>) => {
+  const change = (to: Partial<DemoInput>) => {
     stop();
     setMoved(true);
     setSetting({ ...setting, ...to });
@@ -211,7 +211,7 @@ export function DemoView({ demo, lesson, hash, width: assumed = 758 }: DemoProps
   );
 }
 
-const Outcome = ({ headline, isBroken }: Run) => (
+const Outcome = ({ headline, isBroken }: DemoResult) => (
   <p className={styles.outcome} data-fails={isBroken}>
     <span>{headline}</span>
   </p>
@@ -327,7 +327,7 @@ function Paper({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>>) {
 /** The width of an A4 page between its margins (src/css/print.css), in pixels. */
 const paper = 670;
 
-const startOf = ({ move }: Demo): Setting => ({ at: move?.start ?? 0, hasLine: false, night: 0 });
+const startOf = ({ move }: Demo): DemoInput => ({ at: move?.start ?? 0, hasLine: false, night: 0 });
 
 /** The failing run that a demo starts with, without controls. */
 const StillDemo = ({ demo, width, other }: Pick<TimelineProps, 'demo' | 'width' | 'other'>) => (

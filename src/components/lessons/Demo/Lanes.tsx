@@ -1,4 +1,4 @@
-import type { Legend, Move } from '../../../demos/demo.ts';
+import type { Legend, DraggableFault } from '../../../demos/demo.ts';
 import { labelsOf, ticksOf, type Label } from '../../../figures/lanes/labels.ts';
 import {
   differing,
@@ -30,7 +30,7 @@ interface PictureProps {
   /** The name of a lane to highlight. */
   readonly highlight?: string | undefined;
   /** The handle's lane and time. */
-  readonly held?: (Pick<Move, 'on' | 'sign'> & { readonly at: Time }) | undefined;
+  readonly held?: (Pick<DraggableFault, 'on' | 'sign'> & { readonly at: Time }) | undefined;
   /** Until this time, the last lane is the same in the other scenario. */
   readonly alikeUntil?: Time | undefined;
 }
@@ -128,7 +128,10 @@ export function LanesPicture({
   );
 }
 
-const signs: Partial<Record<Move['sign'], string>> = { crash: 'M-3 -3l6 6m0 -6l-6 6', cut: 'M-3 3l6 -6' };
+const signs: Partial<Record<DraggableFault['sign'], string>> = {
+  crash: 'M-3 -3l6 6m0 -6l-6 6',
+  cut: 'M-3 3l6 -6',
+};
 
 interface LaneProps {
   readonly lane: Lane;

@@ -10,8 +10,8 @@ import { allShops } from '../../../systems/shop/shops.ts';
 import { openingAt } from '../../../figures/playhead.ts';
 import { runText } from '../../../systems/registry.ts';
 import { sentenceOf } from '../../../figures/describe-event.ts';
-import { framesOf } from '../../../figures/trace-index.ts';
-import { storyOf } from '../../../figures/timeline/view-model.ts';
+import { indexTrace } from '../../../figures/trace-index.ts';
+import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
 import { tellJudgement } from '../../../sim/check-result.ts';
 import { comparedBy } from '../../../features/shop-comparison/comparison.ts';
 import { firstFault, opening, switchesOf } from '../../../features/shop-comparison/comparison-state.ts';
@@ -87,9 +87,9 @@ const inBothWidths = (draw: (width: number, name: string) => ReactNode) => (
 function runStill({ text, at, find, hidden, isPaused }: StillOptions): string {
   const { scenario, trace, judgement } = runText(text);
   const broken = judgement.kind === 'broken' ? tellJudgement(judgement) : undefined;
-  const frames = framesOf(trace, undefined, scenario.until ?? 0);
+  const frames = indexTrace(trace, undefined, scenario.until ?? 0);
   const now = openingAt(frames, at, find, (event) => sentenceOf(frames, event), isPaused);
-  const story = storyOf(frames, { hidden });
+  const story = buildTimelineModel(frames, { hidden });
   return renderToStaticMarkup(
     inBothWidths((width, name) => (
       <StillRun {...{ story, now, width, broken, isPaused }} isDown={name === 'narrow'} />
