@@ -11,7 +11,7 @@ import chosen from '../src/features/review/chosen.json' with { type: 'json' };
 import { readCandidates, readWrongAnswers } from '../src/features/review/read-cards.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { say } from '../src/lib/node/terminal.ts';
+import { printLine } from '../src/lib/node/terminal.ts';
 import { isBrokenByRun } from '../test/course/broken-by-run.ts';
 import { commandLine } from './command-line.ts';
 
@@ -45,16 +45,16 @@ writeFileSync(`${root}/src/features/review/broken-by-run.json`, `${JSON.stringif
 
 const known = new Set<string>(chosen);
 const isNew = next.filter(({ id }) => !known.has(id)).length;
-say(
+printLine(
   `${next.length} cards, ${next.filter(({ breaks }) => breaks).length} of them with a bug. ${isNew} are new.`,
 );
 
 const inPercent = (share: number) => `${Math.round(share * 100)} %`;
 for (const rule of blindRules)
-  say(`The heuristic “${rule.name}” gets ${inPercent(shareRight(rule, next))} right.`);
-say(`The violated guarantee is the longest option on ${inPercent(shareLongest(next))} of the cards.`);
+  printLine(`The heuristic “${rule.name}” gets ${inPercent(shareRight(rule, next))} right.`);
+printLine(`The violated guarantee is the longest option on ${inPercent(shareLongest(next))} of the cards.`);
 
-say(`It’s the option most similar to the code on ${inPercent(shareMostLikeCode(next))}.`);
+printLine(`It’s the option most similar to the code on ${inPercent(shareMostLikeCode(next))}.`);
 
 const others = [
   ...leftOut,
@@ -62,4 +62,4 @@ const others = [
     .filter((card) => !next.includes(card))
     .map(({ id }) => ({ id, why: `It’s valid, but ${count} other cards are enough.` })),
 ];
-if (why) for (const { id, why } of others) say(`${id}: ${why}`);
+if (why) for (const { id, why } of others) printLine(`${id}: ${why}`);

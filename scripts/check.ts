@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { root } from '../src/lib/node/repo-root.ts';
 import { proveCourse } from './unit-tests.ts';
-import { say } from '../src/lib/node/terminal.ts';
+import { printLine } from '../src/lib/node/terminal.ts';
 
 /** What was found and what to do about it; undefined when all is well. */
 type Finding = string | undefined;
@@ -37,7 +37,7 @@ async function read(): Promise<Finding[]> {
     // TypeScript 7 is ten times as fast as the one that the page uses, which is still written in JavaScript.
     await tool('Types', 'typescript-7/bin/tsc', ['-p', '.'], 'npx tsc -p . after each fix.'),
     await proveCourse({ fresh }).then(({ holds, sentence }) => {
-      if (holds) say(sentence);
+      if (holds) printLine(sentence);
       return holds ? undefined : sentence;
     }),
   ];
@@ -57,7 +57,7 @@ async function tool(
   remedy: string,
 ): Promise<Finding> {
   const { code, said } = await run(script, options, 'pipe');
-  say(`${name}: ${code === 0 ? 'passed' : 'failed, details at the end'}`);
+  printLine(`${name}: ${code === 0 ? 'passed' : 'failed, details at the end'}`);
   return code === 0 ? undefined : `${said.trim()}\n${name}: run ${remedy}`;
 }
 
@@ -71,5 +71,5 @@ function run(script: string, options: readonly string[], stdio: 'inherit' | 'pip
 }
 
 const findings = (await Promise.all([read(), runTests()])).flat().filter((each) => each !== undefined);
-say(findings.length === 0 ? '\nEverything passed.' : `\n${findings.join('\n\n')}`);
+printLine(findings.length === 0 ? '\nEverything passed.' : `\n${findings.join('\n\n')}`);
 process.exit(findings.length === 0 ? 0 : 1);

@@ -16,7 +16,7 @@ import { gradeAnswers, type Graded } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { siteAddress } from '../src/grading/cli/site.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { columns, link, say, sayNow } from '../src/lib/node/terminal.ts';
+import { columns, link, printLine, printStatus } from '../src/lib/node/terminal.ts';
 import { tidyVerdicts } from '../src/grading/cli/verdict-store.ts';
 import { isScenario } from '../src/grading/verdict/answer-file.ts';
 import { hasRun } from '../src/grading/verdict/hint.ts';
@@ -90,12 +90,12 @@ export async function grade({
     {
       fresh,
       onStart: ({ exercise }) =>
-        sayNow(`Grading ${exercise} (${++started} of ${begun.length} that you have started)`),
+        printStatus(`Grading ${exercise} (${++started} of ${begun.length} that you have started)`),
     },
   );
   const broken = exercises && !core && !watch ? graded.find(hasFailedInSystem)?.answer.exercise : undefined;
   const run = broken && (await runInSystem(broken));
-  sayNow('');
+  printStatus('');
   tidyVerdicts();
   const found = new Map(graded.map((each) => [each.answer.exercise, each]));
   const judged = chosen.map(({ id, hints }) => found.get(id)?.verdict ?? untouched(id, Object.keys(hints)));
@@ -135,7 +135,7 @@ export function show({ scoreboard, report }: Grades, json?: string): void {
   console.log(scoreboard);
   if (json === undefined) return;
   writeFileSync(json, report);
-  say(`Wrote the results to ${json}.`);
+  printLine(`Wrote the results to ${json}.`);
 }
 
 /** An untouched stub needs no run: every test is still to do. */
@@ -201,7 +201,7 @@ export async function watch(options: GradeOptions): Promise<never> {
   });
   show(await grade(options), options.json);
   for (;;) {
-    say(colours.dim('Watching exercises/ for changes. Press Ctrl+C to stop.'));
+    printLine(colours.dim('Watching exercises/ for changes. Press Ctrl+C to stop.'));
     if (saved.size === 0) await new Promise<void>((resolve) => (wake = resolve));
     // A missing file may be about to return: an editor or Git is replacing it.
     const exercises = [...saved].filter((id) => existsSync(filesOf(id, root).answer));

@@ -12,7 +12,7 @@ import { mine } from '../src/labs/service-tester/cli.ts';
 import { labCommand, readOptions } from '../src/labs/options.ts';
 import { setpriv, strace } from '../src/labs/prerequisites.ts';
 import { slowLeader } from '../src/labs/slow-leader.ts';
-import { columns, say, warn } from '../src/lib/node/terminal.ts';
+import { columns, printLine, warn } from '../src/lib/node/terminal.ts';
 import { commandLine, here } from './command-line.ts';
 
 if (process.argv[2] === 'mine') {
@@ -35,17 +35,17 @@ if (!engine) {
 try {
   if (slowDisk !== undefined) {
     requirePrograms({ ...engine, programs: [...engine.programs, strace, setpriv] });
-    process.exit((await slowLeader(slowDisk, engine.megabytes, say)) ? 0 : 1);
+    process.exit((await slowLeader(slowDisk, engine.megabytes, printLine)) ? 0 : 1);
   }
   requirePrograms(engine);
   const task = await (capstone ? bankTask(plan.commands) : accountTask());
   if (engine.client) installClients();
   const whose = task.whose === 'own' ? 'your' : 'the reference';
-  say(
+  printLine(
     `${engine.title}: ${plan.commands} commands to ${whose} ${task.name}, on three servers and three replicas.`,
   );
-  for (const sentence of task.why) say(sentence);
-  process.exit((await runLab({ engine, task, plan, keep }, say)) ? 0 : 1);
+  for (const sentence of task.why) printLine(sentence);
+  process.exit((await runLab({ engine, task, plan, keep }, printLine)) ? 0 : 1);
 } catch (error) {
   warn((error as Error).message);
   process.exit(1);

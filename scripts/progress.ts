@@ -6,7 +6,7 @@ import { answerFile } from '../src/grading/verdict/answer-file.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { say } from '../src/lib/node/terminal.ts';
+import { printLine } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import { changesOnDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
 import { replaceFiles } from '../src/features/cli/replace-file.ts';
@@ -35,7 +35,7 @@ function exportTo(file: string): void {
   const text = `${JSON.stringify(exportFromDisk(root), null, 2)}\n`;
   if (file === '-') return void process.stdout.write(text);
   replaceFiles([{ path: placeFor(file, 'format'), text }]);
-  say(
+  printLine(
     `Your progress is saved in ${file}. To load it in the browser, use “Import progress” on the progress page.`,
   );
 }
@@ -45,20 +45,21 @@ async function importFrom(file: string): Promise<void> {
   const text = readText(here(file));
   const changes = changesOnDisk(root, text);
   if (changes.length > 0 && !values.yes && !(await isAgreed(changes, file)))
-    return say('Nothing was changed.');
+    return printLine('Nothing was changed.');
   const { report, written, saved, older } = importToDisk(root, text);
   if (report.kind === 'refused') refuse(report.sentence);
-  say(report.sentence);
-  for (const id of written) say(`exercises/${answerFile(id)} now has the imported code, which is newer.`);
+  printLine(report.sentence);
+  for (const id of written)
+    printLine(`exercises/${answerFile(id)} now has the imported code, which is newer.`);
   for (const path of older)
-    say(`The imported code is older than yours. It is saved as ${path.slice(root.length + 1)}.`);
-  for (const path of saved) say(`Your previous code is saved as ${path.slice(root.length + 1)}.`);
+    printLine(`The imported code is older than yours. It is saved as ${path.slice(root.length + 1)}.`);
+  for (const path of saved) printLine(`Your previous code is saved as ${path.slice(root.length + 1)}.`);
 }
 
 /** A progress file can bring a stranger's code, and `npm test` runs it. */
 async function isAgreed(changes: readonly ExerciseId[], file: string): Promise<boolean> {
   const files = changes.map((id) => `  exercises/${answerFile(id)}`).join('\n');
-  say(`${file} contains different code for:\n${files}`);
+  printLine(`${file} contains different code for:\n${files}`);
   if (!process.stdin.isTTY)
     refuse(
       `Nothing was changed. If you trust the author of this code, import it with --yes: npm run progress -- import ${file} --yes`,

@@ -11,8 +11,8 @@ import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
 import { readMistakes } from '../src/grading/cli/solution-patches.ts';
 import { gradeAnswers } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { columns, say } from '../src/lib/node/terminal.ts';
-import { storyOf } from '../src/grading/verdict/explain-failure.ts';
+import { columns, printLine } from '../src/lib/node/terminal.ts';
+import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { inColumns, wrap } from '../src/lib/text/word-wrap.ts';
 import { exportFromDisk, recordReview } from '../src/features/cli/disk-progress.ts';
 import { isSolved } from '../src/features/progress/graded.ts';
@@ -42,8 +42,8 @@ const met = decks.flatMap(({ exercise, cards }) => [
 ]);
 const chosen = cardsFor(met, reviews, Date.now());
 if (met.length === 0)
-  say('There’s nothing to review yet. Solve an exercise and run npm test to unlock its cards.');
-else if (chosen.length === 0) say('No cards are due today.');
+  printLine('There’s nothing to review yet. Solve an exercise and run npm test to unlock its cards.');
+else if (chosen.length === 0) printLine('No cards are due today.');
 
 const input = createInterface({ input: process.stdin });
 const lines = input[Symbol.asyncIterator]();
@@ -55,13 +55,13 @@ const lines = input[Symbol.asyncIterator]();
  */
 async function ask(question: string, answers: readonly string[]): Promise<string> {
   for (;;) {
-    say(question);
+    printLine(question);
     const { value, done } = await lines.next();
     if (done) process.exit();
     const line = value.trim().toLowerCase();
     const answer = answers.find((answer) => line !== '' && answer.startsWith(line));
     if (answer !== undefined) return answer;
-    say(`“${value}” isn’t one of the options.`);
+    printLine(`“${value}” isn’t one of the options.`);
   }
 }
 
@@ -69,15 +69,15 @@ let right = 0;
 for (const [nth, id] of chosen.entries()) {
   const deck = decks.find(({ exercise }) => exercise === exerciseOf(id))!;
   const card = deck.cards.find((card) => card.id === id);
-  say(`${colours.bold(`Card ${nth + 1} of ${chosen.length}: ${deck.title}`)}\n`);
+  printLine(`${colours.bold(`Card ${nth + 1} of ${chosen.length}: ${deck.title}`)}\n`);
   const { isRight, why } = card ? await judge(card) : await answer(id);
   recordReview(root, id, { right: isRight, at: Date.now() });
   if (isRight) right++;
-  say(isRight ? colours.green('Correct.') : colours.red('Not quite.'));
-  say(`${why}\n`);
+  printLine(isRight ? colours.green('Correct.') : colours.red('Not quite.'));
+  printLine(`${why}\n`);
 }
 if (chosen.length > 0)
-  say(
+  printLine(
     `You got ${right} of ${chosen.length} right.${right < chosen.length ? ' The cards you missed will be due again tomorrow.' : ''}`,
   );
 input.close();
@@ -114,18 +114,18 @@ async function failureOf({ id }: Card): Promise<string | undefined> {
   const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
   const [graded] = await gradeAnswers([{ exercise, text: mistake.text, parts, checkTypes: false }]);
   const { failure } = graded!.verdict.tests.find(({ name }) => name === mistake.caughtBy) ?? {};
-  return failure && storyOf(failure);
+  return failure && explainFailure(failure);
 }
 
 async function answer(id: string): Promise<Judged> {
   const kind = questionKinds.find((kind) => kind.id === id)!;
   const { facts, ask, answers, right, because } = questionOf(kind, Date.now() % 1_000_000);
-  for (const [who, what] of facts) say(`${colours.dim(who)}  ${what}`);
+  for (const [who, what] of facts) printLine(`${colours.dim(who)}  ${what}`);
   return { isRight: (await choose(`\n${ask}`, answers)) === right, why: `${right}. ${because}` };
 }
 
 async function choose(question: string, answers: readonly string[]): Promise<string> {
-  say(question);
+  printLine(question);
   console.log(
     inColumns(
       answers.map((answer, nth) => [String(nth + 1), answer]),

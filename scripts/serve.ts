@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { keepOneAddress } from '../src/plugins/canonical-origin.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { say } from '../src/lib/node/terminal.ts';
+import { printLine } from '../src/lib/node/terminal.ts';
 import { commandLine, refuse } from './command-line.ts';
 import { serveFolder } from './serve-folder.ts';
 
@@ -40,13 +40,13 @@ await serveFolder(`${root}/build`, {
       : error.message,
   ),
 );
-say(`Lockstep is at http://localhost:${port}${base}. Press Ctrl+C to stop.`);
+printLine(`Lockstep is at http://localhost:${port}${base}. Press Ctrl+C to stop.`);
 if (lan) {
   const addresses = Object.values(networkInterfaces())
     .flatMap((all) => all ?? [])
     .filter(({ family, internal }) => family === 'IPv4' && !internal)
     .map(({ address }) => `http://${address}:${port}${base}incident-night/`);
-  say(
+  printLine(
     addresses.length === 0
       ? 'This machine isn’t on a network, so other devices can’t connect.'
       : `Anyone on your network can open the built site (but not your files) at ${addresses.join(' or ')}`,

@@ -4,7 +4,7 @@ import { readArguments } from '../src/lib/node/arguments.ts';
 import { exerciseIds, filesOf, listOfExercises, readStub } from '../src/grading/cli/catalogue.ts';
 import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { say } from '../src/lib/node/terminal.ts';
+import { printLine } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import { replaceFiles } from '../src/features/cli/replace-file.ts';
 import { saveBeside } from '../src/features/cli/backup.ts';
@@ -42,13 +42,13 @@ for (const id of exercises) {
   const stub = readStub(id, root);
   const before = existsSync(path) ? readText(path) : undefined;
   if (before === stub) {
-    if (!all) say(`${name} already contains the starter code.`);
+    if (!all) printLine(`${name} already contains the starter code.`);
     continue;
   }
   if (before !== undefined)
-    say(`Your previous code is saved as ${saveBeside(path, before).slice(root.length + 1)}.`);
+    printLine(`Your previous code is saved as ${saveBeside(path, before).slice(root.length + 1)}.`);
   replaceFiles([{ path, text: stub }]);
   restored++;
-  say(before === undefined ? `Created ${name}.` : `${name} was reset to the starter code.`);
+  printLine(before === undefined ? `Created ${name}.` : `${name} was reset to the starter code.`);
 }
-if (all && restored === 0) say('All exercises already contain the starter code.');
+if (all && restored === 0) printLine('All exercises already contain the starter code.');

@@ -2,7 +2,7 @@
  * `npm test`: grades the learner's exercises. When the code of the course has changed, its own quick tests run as well,
  * unless the command names an exercise.
  */
-import { say, warn } from '../src/lib/node/terminal.ts';
+import { printLine, warn } from '../src/lib/node/terminal.ts';
 import { grade, readOptions, show, watch } from './grade.ts';
 import { proveCourse } from './unit-tests.ts';
 
@@ -12,6 +12,6 @@ const [grades, own] = await Promise.all([
   grade(options),
   options.exercises === undefined ? proveCourse(options) : undefined,
 ]);
-if (own) (options.json === '-' ? warn : say)(own.sentence);
+if (own) (options.json === '-' ? warn : printLine)(own.sentence);
 show(grades, options.json);
 process.exit(Math.max(grades.code, own?.holds === false ? 1 : 0));

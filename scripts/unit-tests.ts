@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buildCache } from '../src/grading/cli/build-cache.ts';
 import { prepareGrading } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { sayNow } from '../src/lib/node/terminal.ts';
+import { printStatus } from '../src/lib/node/terminal.ts';
 import { tally } from './tally.ts';
 
 export interface OwnTests {
@@ -37,7 +37,7 @@ export async function proveCourse({ fresh }: { readonly fresh?: boolean }): Prom
       sentence: `The course’s own ${before} quick tests are cached: nothing has changed since they passed.`,
     };
   }
-  sayNow('The course’s code has changed, so its own tests run as well. Your next run will skip them.');
+  printStatus('The course’s code has changed, so its own tests run as well. Your next run will skip them.');
   const [{ passed, cached = 0, failures, crashed }] = await Promise.all([runVitest(fresh), prepareGrading()]);
   tally(passed, crashed === undefined ? failures.length : 1, cached);
   if (crashed !== undefined || failures.length > 0)

@@ -9,8 +9,8 @@ import { readMistakes, readVariants } from '../src/grading/cli/solution-patches.
 import { findExercises } from '../src/grading/cli/exercise-names.ts';
 import { gradeAnswers } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { storyOf } from '../src/grading/verdict/explain-failure.ts';
-import { troubleInWords } from '../src/grading/verdict/messages.ts';
+import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
+import { failureLabel } from '../src/grading/verdict/messages.ts';
 import { programs } from '../test/course/mutants.ts';
 import { commandLine, here } from './command-line.ts';
 
@@ -58,7 +58,7 @@ for (const exercise of ids) {
     if (verdict.outcome === 'solved') console.log('  solved');
     for (const { name, failure, todo } of failed)
       console.log(
-        `  ✗ ${name}\n    ${failure ? `${troubleInWords(failure)}: ${storyOf(failure)}` : `to do: ${todo}`}`,
+        `  ✗ ${name}\n    ${failure ? `${failureLabel(failure)}: ${explainFailure(failure)}` : `to do: ${todo}`}`,
       );
   }
 }

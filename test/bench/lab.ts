@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { labAddress, labHash, uncompressedPrefix } from '../../src/systems/raft/lab-link.ts';
-import { stageName } from '../../src/grading/verdict/run-link.ts';
+import { runHashPrefix } from '../../src/grading/verdict/run-link.ts';
 import { exercisePath } from '../../src/features/course/catalogue.ts';
 import { framesIn, median } from './frames.ts';
 
@@ -32,7 +32,7 @@ export async function labFrames(browser: Browser, origin: string, width: number)
 /** Frames of a learner's answer in its system, on the page of its exercise, while the run plays. */
 export async function ownRunFrames(browser: Browser, origin: string, width: number): Promise<string> {
   const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
-  await page.goto(`${origin}${exercisePath('raft/grant-vote')}${stageName}${uncompressedPrefix}{}`);
+  await page.goto(`${origin}${exercisePath('raft/grant-vote')}${runHashPrefix}${uncompressedPrefix}{}`);
   const stage = page.locator('[data-column-start]');
   await stage.locator('[data-play]').first().click();
   const told = await framesIn(page);

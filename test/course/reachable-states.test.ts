@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
 import { gradeAnswers } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { storyOf } from '../../src/grading/verdict/explain-failure.ts';
+import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
 
 const log = 'sorted(it.log, "term")';
 const logOfTerm = `${log} && (it.log ?? []).every(({ term }) => !(term > it.currentTerm))`;
@@ -77,7 +77,7 @@ describe('the grader passes only reachable states', () => {
     });
     const { failure, tests, outcome } = graded!.verdict;
     const problems = [{ name: 'the file', failure }, ...tests].flatMap(({ name, failure }) =>
-      failure ? [`${name}: ${storyOf(failure)}`] : [],
+      failure ? [`${name}: ${explainFailure(failure)}`] : [],
     );
     expect(outcome, problems.join('\n')).toBe('solved');
   });

@@ -4,7 +4,7 @@ import { useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import * as client from '../../grading/sandbox/client.ts';
 import { isScenario } from '../../grading/verdict/answer-file.ts';
-import { stageName } from '../../grading/verdict/run-link.ts';
+import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import { verdictSentence } from '../../grading/verdict/messages.ts';
 import type { Case } from '../../features/exercise/feedback.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
@@ -169,7 +169,7 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
   const [harder, setHarder] = useState<string>();
   const [linked, setLinked] = useState<HTMLDivElement | null>(null);
   // Some exercises show the failing call, until a link or the reader asks for a run.
-  const isAsked = useLocation().hash.startsWith(stageName) || harder !== undefined;
+  const isAsked = useLocation().hash.startsWith(runHashPrefix) || harder !== undefined;
   const runs = isHunt || ((exercise.hasSystem || exercise.hasOrders) && (isAsked || !exercise.runsOnRequest));
   const lessonUrl = useBaseUrl(lesson.to);
   const [isReadOn, setIsReadOn] = useState(false);

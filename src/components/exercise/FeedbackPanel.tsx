@@ -1,9 +1,9 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
 import { drawFailure } from '../../figures/failed-call.ts';
-import { storyOf } from '../../grading/verdict/explain-failure.ts';
+import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
-import { leadingOn } from '../../grading/verdict/messages.ts';
+import { extractLink } from '../../grading/verdict/messages.ts';
 import type { Case } from '../../features/exercise/feedback.ts';
 import type { Blank } from '../../features/course/blanks.ts';
 import { Button } from '../ui/Button.tsx';
@@ -113,7 +113,7 @@ export function Stage(props: StageProps) {
 /** The picture of a failure and, for those who scroll, all that is known of it. */
 function Told({ failure }: { readonly failure: Failure }) {
   const { kind, frame } = failure;
-  const { way } = leadingOn(failure);
+  const { way } = extractLink(failure);
   const drawn = drawFailure(failure);
   if (kind === 'does-not-compile') return frame !== undefined && <pre className={styles.frame}>{frame}</pre>;
   return (
@@ -126,7 +126,7 @@ function Told({ failure }: { readonly failure: Failure }) {
         drawn && <CallPicture drawn={drawn} />
       )}
       <p className={styles.whole}>
-        <WithCode text={storyOf(failure)} /> {way && <Link to={way.to}>{way.label}</Link>}
+        <WithCode text={explainFailure(failure)} /> {way && <Link to={way.to}>{way.label}</Link>}
       </p>
     </>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { scenarioOf, type AnswerSystem } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { stageName } from '../../grading/verdict/run-link.ts';
+import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import type { Answers } from '../../features/exercise/answers.ts';
 import { readStageHash, type SharedStage } from '../../features/exercise/run-link.ts';
 
@@ -17,7 +17,7 @@ export function useSharedRun(
   useEffect(() => {
     let isOver = false;
     const open = () => {
-      if (!location.hash.startsWith(stageName)) return;
+      if (!location.hash.startsWith(runHashPrefix)) return;
       readStageHash(location.hash).then(
         (link) => {
           if (isOver) return;

@@ -1,4 +1,4 @@
-import type { Lending } from '../../grading/verdict/reference-fallback.ts';
+import type { ResolvedDependencies } from '../../grading/verdict/reference-fallback.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { Answers } from './answers.ts';
 import { lendInPage } from './grade-with-parts.ts';
@@ -7,7 +7,7 @@ import { loadExercise } from './load-exercise.ts';
 import { storedAnswer, storedParts } from './stored.ts';
 
 /** The parts with which a check would grade this answer now. @throws Error if they cannot be loaded */
-export async function lendNow(exercise: ExerciseId, answer: string): Promise<Lending> {
+export async function lendNow(exercise: ExerciseId, answer: string): Promise<ResolvedDependencies> {
   const files = await loadExercise(exercise);
   return lendInPage(answer, files, storedParts(files.parts), pageGrader());
 }

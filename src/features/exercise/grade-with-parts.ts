@@ -1,4 +1,9 @@
-import { lendParts, troubleIn, withLent, type Lending } from '../../grading/verdict/reference-fallback.ts';
+import {
+  resolveDependencies,
+  troubleIn,
+  withLent,
+  type ResolvedDependencies,
+} from '../../grading/verdict/reference-fallback.ts';
 import type { Parts } from '../../grading/verdict/dependencies.ts';
 import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
 import { isFinal, type ExerciseId } from '../../grading/verdict/verdict.ts';
@@ -54,7 +59,7 @@ export function lendInPage(
   own: Parts,
   grader: Grader,
   running = new Running(),
-): Promise<Lending> {
+): Promise<ResolvedDependencies> {
   const judge = async (part: ExerciseId, answer: string): Promise<string | undefined> => {
     const files = await grader.load(part);
     const parts = Object.fromEntries(Object.keys(files.parts).map((each) => [each, own[each] ?? '']));
@@ -69,7 +74,7 @@ export function lendInPage(
     if (!running.isStopped && isFinal(verdict)) grader.memory.writePlain(name, key + (trouble ?? ''));
     return trouble;
   };
-  return lendParts(answer, { own, stubs, references, judge });
+  return resolveDependencies(answer, { own, stubs, references, judge });
 }
 
 /** The gradings of one check, one after the other. */

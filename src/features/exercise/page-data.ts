@@ -1,6 +1,6 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExampleTask } from '../../grading/cli/catalogue.ts';
-import type { Program } from '../../grading/compiler/program.ts';
+import type { CompiledProgram } from '../../grading/compiler/program.ts';
 import type { Blank } from '../course/blanks.ts';
 
 /** What the build adds to a lesson's page about the code it shows (src/plugins/remark-lesson-files.ts). */
@@ -10,7 +10,7 @@ export interface LiveExampleSource {
   /** Virtual path → source, in the order of the tabs. */
   readonly files: Readonly<Record<string, string>>;
   /** The compiled files. */
-  readonly program: Program;
+  readonly program: CompiledProgram;
   /** The lines that it prints, from its `.out` file. */
   readonly expected: readonly string[];
   readonly task?: ExampleTask;

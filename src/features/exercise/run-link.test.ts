@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runLink, stageName } from '../../grading/verdict/run-link.ts';
+import { runLink, runHashPrefix } from '../../grading/verdict/run-link.ts';
 import { readStageHash } from './run-link.ts';
 
 it('a link that a test prints opens its run with the reader’s own answer', async () => {
@@ -8,6 +8,6 @@ it('a link that a test prints opens its run with the reader’s own answer', asy
   const [, label, path, hash] = /^(.+): (\/\S*\/)(#\S+)$/.exec(line)!;
   expect(label).toBe('See this run on a timeline');
   expect(path).toBe('/exercises/capstone/under-the-storm/');
-  expect(hash!.startsWith(stageName)).toBe(true);
+  expect(hash!.startsWith(runHashPrefix)).toBe(true);
   expect(await readStageHash(hash!)).toEqual({ scenario });
 });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { stageName } from '../../grading/verdict/run-link.ts';
+import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import type { Answers } from './answers.ts';
 import { recordOf } from '../progress/record-of.ts';
 import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
@@ -18,7 +18,7 @@ export interface SharedStage {
 }
 
 const format: HashFormat<SharedStage> = {
-  name: stageName,
+  name: runHashPrefix,
   noun: 'run',
   schema: v.object({
     answers: v.optional(recordOf(v.string())),

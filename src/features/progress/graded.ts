@@ -1,4 +1,4 @@
-import { storyOf } from '../../grading/verdict/explain-failure.ts';
+import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
 
@@ -67,7 +67,7 @@ export function withFewCalls(verdict: Verdict): Verdict {
     if (test === first || !test.failure?.calls) return test;
     const { calls: _, differences: _told, moreDifferences: _more, ...failure } = test.failure;
     // Like that of a value that is no error, this name has a space: the message is a whole sentence.
-    return { ...test, failure: { ...failure, name: 'Told call', message: storyOf(test.failure) } };
+    return { ...test, failure: { ...failure, name: 'Told call', message: explainFailure(test.failure) } };
   });
   return { ...verdict, tests };
 }

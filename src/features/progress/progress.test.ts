@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { storyOf } from '../../grading/verdict/explain-failure.ts';
+import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { createJournal } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
@@ -398,7 +398,7 @@ it('stores the call of the first failed test, and the stories of all', () => {
   });
   const { tests } = withFewCalls(concludeVerdict('raft/grant-vote', ['a', 'b'].map(failed)));
   expect(tests.map(({ failure }) => failure?.calls?.length)).toEqual([1, undefined]);
-  expect(tests.map(({ failure }) => storyOf(failure!))).toEqual(
+  expect(tests.map(({ failure }) => explainFailure(failure!))).toEqual(
     Array(2).fill('`step` was called. It threw RangeError.'),
   );
 });

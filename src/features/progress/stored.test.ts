@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { storyOf } from '../../grading/verdict/explain-failure.ts';
+import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { leadingOn, troubleInWords, verdictSentence } from '../../grading/verdict/messages.ts';
+import { extractLink, failureLabel, verdictSentence } from '../../grading/verdict/messages.ts';
 import { createJournal } from './versioned-store.ts';
 import { drawMap, nextStep, standingInWords } from '../course/progress-overview.ts';
 import { createProgress } from './progress.ts';
@@ -61,7 +61,8 @@ function show(storage: Storage): void {
   if (!verdict) return;
   verdictSentence(verdict, 2);
   const failures = [verdict, ...verdict.tests].flatMap(({ failure }) => failure ?? []);
-  for (const failure of failures) [storyOf(failure), leadingOn(failure), troubleInWords(failure)].join();
+  for (const failure of failures)
+    [explainFailure(failure), extractLink(failure), failureLabel(failure)].join();
 }
 
 function showTime(at: number): void {

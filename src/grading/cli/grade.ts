@@ -1,13 +1,19 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { conclude } from '../verdict/build-verdict.ts';
-import { printedEntry, type JournalEntry } from '../verdict/test-events.ts';
+import { buildVerdict } from '../verdict/build-verdict.ts';
+import { printedEntry, type TestEvent } from '../verdict/test-events.ts';
 import { editorPath, isScenario } from '../verdict/answer-file.ts';
 import { openTypeCheck } from './checker.ts';
 import { filesOf, importsOf, partsOf, readAbout, readSolution, readStub } from './catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { lendParts, troubleIn, withLent, type Lender, type Lending } from '../verdict/reference-fallback.ts';
+import {
+  resolveDependencies,
+  troubleIn,
+  withLent,
+  type Lender,
+  type ResolvedDependencies,
+} from '../verdict/reference-fallback.ts';
 import { partFiles, type Parts } from '../verdict/dependencies.ts';
 import { withTypeProblems, type TypeProblem } from '../verdict/type-problems.ts';
 import { concludeVerdict, type ExerciseId, type Failure, type Verdict } from '../verdict/verdict.ts';
@@ -93,8 +99,12 @@ export async function gradeAnswers(
 }
 
 /** The parts with which an answer is graded, if its exercise lends: the learner's files, or the reference solutions. */
-export const lendFromDisk = (exercise: ExerciseId, text: string, course = root): Promise<Lending> =>
-  lendParts(
+export const lendFromDisk = (
+  exercise: ExerciseId,
+  text: string,
+  course = root,
+): Promise<ResolvedDependencies> =>
+  resolveDependencies(
     text,
     lenderOf(exercise, readParts({ exercise, text }, course), course, async (answer) => {
       const [graded] = await gradeAnswers([answer], course);
@@ -115,12 +125,12 @@ async function requestFor(
   answer: Answer,
   course: string,
   judge: (answer: Answer) => Promise<Verdict>,
-): Promise<{ readonly request: JudgeRequest; readonly lent: Lending['lent'] }> {
+): Promise<{ readonly request: JudgeRequest; readonly lent: ResolvedDependencies['lent'] }> {
   const { exercise, seed, checkTypes = true } = answer;
   const text = 'path' in answer ? readOrNothing(answer.path) : answer.text;
   const own = ('parts' in answer && answer.parts) || readParts(answer, course);
   const { parts, lent } = readAbout(exercise, course).lends
-    ? await lendParts(text, lenderOf(exercise, own, course, judge))
+    ? await resolveDependencies(text, lenderOf(exercise, own, course, judge))
     : { parts: own, lent: [] };
   const request: JudgeRequest = {
     exercise,
@@ -170,7 +180,7 @@ const readOrNothing = (path: string): string => (existsSync(path) ? readText(pat
 
 async function judgeAnswer(request: JudgeRequest, suite: CompiledSuite, workers: Workers): Promise<Verdict> {
   const { exercise, answer, stub, parts, seed, checkTypes } = request;
-  const journal: JournalEntry[] = [];
+  const journal: TestEvent[] = [];
   let refused: Verdict | undefined;
   const run = workers.work({ do: 'grade', exercise, answer, stub, parts, suite, seed }, (message) => {
     if (message.say === 'journal') journal.push(message.entry);
@@ -181,7 +191,7 @@ async function judgeAnswer(request: JudgeRequest, suite: CompiledSuite, workers:
   // The worker uses another processor, so the types are checked while it runs.
   const problems = refused || !checkTypes ? [] : await typeProblems(request);
   const ending = await run;
-  const verdict = refused ?? conclude(exercise, answer, journal, ending);
+  const verdict = refused ?? buildVerdict(exercise, answer, journal, ending);
   if (!problems) return concludeVerdict(exercise, verdict.tests, compileTimedOut);
   return withTypeProblems(verdict, problems, answer);
 }

@@ -7,13 +7,13 @@ import { foldInWords, foldTests } from '../verdict/group-tests.ts';
 import { showPlain } from '../verdict/serialize-value.ts';
 import { printable } from '../../lib/text/escape-control.ts';
 import type { Call } from '../verdict/verdict.ts';
-import { storyOf } from '../verdict/explain-failure.ts';
+import { explainFailure } from '../verdict/explain-failure.ts';
 import {
   differenceInWords,
   differencesBeside,
-  leadingOn,
+  extractLink,
   marks,
-  troubleInWords,
+  failureLabel,
 } from '../verdict/messages.ts';
 import { usualSite } from '../verdict/dev-server-url.ts';
 import { wrap } from '../../lib/text/word-wrap.ts';
@@ -133,10 +133,13 @@ function newRequirements({ exercise, failure, tests }: Verdict, paint: Paint): s
   if (!failure && open.length === 0) return [];
   return [
     '      This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
-    ...(failure ? indent(storyOf(failure)) : []),
+    ...(failure ? indent(explainFailure(failure)) : []),
     ...open
       .slice(0, told)
-      .flatMap((test) => [`      ${paint.doing('!')} ${test.name}`, ...indent(storyOf(test.failure!))]),
+      .flatMap((test) => [
+        `      ${paint.doing('!')} ${test.name}`,
+        ...indent(explainFailure(test.failure!)),
+      ]),
     ...(open.length > 0 ? [`      For a hint: npm test -- ${exercise} --hint`] : []),
   ];
 }
@@ -172,7 +175,7 @@ function problems({ verdict, run, isFull = false }: Row, paint: Paint, columns: 
   const inSystem =
     run === undefined
       ? []
-      : ['', ...indent(leadingOn({ message: run }).text), ...linkOn({ message: run }, paint)];
+      : ['', ...indent(extractLink({ message: run }).text), ...linkOn({ message: run }, paint)];
   if (failure) out.push(...describe(failure, exercise, paint, columns), ...linkOn(failure, paint));
   out.push(...whatItPrinted(printed, paint));
   if (failure) out.push(...inSystem);
@@ -209,7 +212,7 @@ function firstLine(failure: Failure): string {
 
 /** It comes last, because its address can take many lines. */
 function linkOn(failure: Pick<Failure, 'message'>, paint: Paint): string[] {
-  const { way } = leadingOn(failure);
+  const { way } = extractLink(failure);
   if (!way) return [];
   const address = `${paint.site ?? usualSite}${way.to}`;
   const short = paint.link?.(way.label, address);
@@ -230,7 +233,7 @@ const indent = (text: string): string[] => text.split('\n').map((line) => `     
 
 function describe(failure: Failure, exercise: ExerciseId, paint: Paint, columns: number): string[] {
   const { differences = [], moreDifferences = 0, line, column, frame } = failure;
-  const out = indent(`${paint.bad(troubleInWords(failure))}: ${storyOf(failure)}`);
+  const out = indent(`${paint.bad(failureLabel(failure))}: ${explainFailure(failure)}`);
   if (differences.length > 1)
     out.push(...differences.flatMap((difference) => indent(`  ${differenceInWords(difference)}`)));
   if (moreDifferences > 0) out.push(...indent(`  … and ${moreDifferences} more`));

@@ -16,7 +16,7 @@ export const builtinNames: readonly string[] = [
 export type Files = Readonly<Record<string, string>>;
 
 /** A program that a worker can evaluate without a compiler. */
-export interface Program {
+export interface CompiledProgram {
   readonly entry: string;
   /** By path. Paths begin with a slash. */
   readonly modules: Readonly<Record<string, ProgramModule>>;
@@ -34,7 +34,7 @@ export type Resolve = (specifier: string, importer: string) => string | undefine
 /**
  * @throws CompileError when a file that the entry needs does not compile, or imports something that does not exist
  */
-export function compileProgram(files: Files, entry: string): Program {
+export function compileProgram(files: Files, entry: string): CompiledProgram {
   const has = (path: string) => Object.hasOwn(files, path);
   const resolve: Resolve = (specifier, importer) => {
     if (builtinNames.includes(specifier)) return specifier;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createCopier, lengthOf, rest, type Plain } from '../verdict/serialize-value.ts';
-import type { Callable, Exports, Right } from './oracle.ts';
+import type { Callable, Exports, ReferenceSet } from './oracle.ts';
 import { createRecorder, parametersIn } from './call-recorder.ts';
 
 const guard = { turn() {}, suspectLine: undefined, answeredOn: () => undefined, lastReturn: undefined };
@@ -38,7 +38,7 @@ describe('a recorder', () => {
     answer: Answer,
     reference: Exports,
     ask: (seen: Answer) => void,
-    more: Partial<Right> = {},
+    more: Partial<ReferenceSet> = {},
   ) {
     const recorder = createRecorder(guard);
     recorder.compareWith({ reference, variants: [], seen: {}, mayAskAgain: false, ...more });

@@ -3,12 +3,12 @@ import type { Guard } from '../compiler/loop-guard.ts';
 import { showBriefly } from '../compiler/print.ts';
 import { asError } from '../compiler/to-error.ts';
 import {
-  besideRight,
+  createOracle,
   functionIn,
   type Callable,
   type Exports,
   type Outcome,
-  type Right,
+  type ReferenceSet,
   type WrongCall,
 } from './oracle.ts';
 import { copyOf } from '../verdict/data.ts';
@@ -17,7 +17,7 @@ import { createCopier } from '../verdict/serialize-value.ts';
 import type { Call } from '../verdict/verdict.ts';
 
 /** The call that is to blame for a failed test, and where its result differs from the right one. */
-export interface Blame extends Differences {
+export interface FirstWrongCall extends Differences {
   readonly call: Call;
   /** Such as `It gave 3, and should throw RangeError.`, if that is not a matter of different values. */
   readonly sentence?: string;
@@ -32,7 +32,7 @@ export interface Blame extends Differences {
 }
 
 /** A call as it was made. */
-export interface Made {
+export interface RecordedCall {
   readonly name: string;
   readonly given: readonly unknown[];
 }
@@ -55,15 +55,15 @@ const mostExamples = 2_000;
 export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answeredOn' | 'lastReturn'>) {
   const views = new WeakMap<object, unknown>();
   const parameters = new Map<string, Names>();
-  const examples: Made[] = [];
-  let right: Right | undefined;
-  let beside: ReturnType<typeof besideRight> | undefined;
+  const examples: RecordedCall[] = [];
+  let right: ReferenceSet | undefined;
+  let beside: ReturnType<typeof createOracle> | undefined;
   let restarted: Exports | undefined;
   let isRestarted = false;
   let isInside = false;
-  let last: Made | undefined;
+  let last: RecordedCall | undefined;
   let steps: string[] = [];
-  let blame: Blame | undefined;
+  let blame: FirstWrongCall | undefined;
 
   function call(name: string, ask: Callable, given: readonly unknown[]): unknown {
     if (isInside) return ask(...given);
@@ -128,7 +128,7 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
     });
   }
 
-  function callOf(made: Made): Call {
+  function callOf(made: RecordedCall): Call {
     const copier = createCopier();
     const given = namesFor(made).map((name, at) => ({
       ...(name !== undefined && { name }),
@@ -138,7 +138,7 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
   }
 
   /** The names of the arguments. `entries.reduce(evolve, order)` passes more of them than the function has parameters. */
-  function namesFor({ name, given }: Made): Names {
+  function namesFor({ name, given }: RecordedCall): Names {
     const own = parameters.get(name)!;
     const rest = own.findIndex((parameter) => parameter?.startsWith('...'));
     if (rest < 0) return own;
@@ -161,7 +161,7 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
       ),
 
     /** Provides the right answers. Without them, no call is to blame. */
-    compareWith(answers: Right) {
+    compareWith(answers: ReferenceSet) {
       right = answers;
     },
 
@@ -189,7 +189,7 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
     /** From now on, each call is also made to the right answers. @param isBlind see `besideRight` */
     beginComparison(isBlind = false) {
       blame = undefined;
-      beside = besideRight(right!, isBlind);
+      beside = createOracle(right!, isBlind);
       isRestarted = false;
     },
 
@@ -198,7 +198,7 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
     },
 
     /** @returns the first call that was answered wrongly */
-    endComparison(): Blame | undefined {
+    endComparison(): FirstWrongCall | undefined {
       const found = blame;
       blame = undefined;
       beside = undefined;
@@ -221,7 +221,7 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
     },
 
     /** Calls of the suite so far: examples of what can be asked. */
-    get examples(): readonly Made[] {
+    get examples(): readonly RecordedCall[] {
       return examples;
     },
   };
@@ -231,9 +231,9 @@ export type Recorder = ReturnType<typeof createRecorder>;
 
 function blameOf(
   { changed, earlier, outcome, received, expected, ...made }: WrongCall,
-  callOf: (made: Made) => Call,
+  callOf: (made: RecordedCall) => Call,
   line?: number,
-): Blame {
+): FirstWrongCall {
   const copy = (value: unknown) => createCopier().copy(value);
   const asked = callOf(made);
   const isSpoilt = (at: number) => at === changed && 'gave' in received;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { LostGame } from './stateful-test.ts';
-import { askMixed } from './fuzz-calls.ts';
+import { StatefulTestFailure } from './stateful-test.ts';
+import { fuzzCalls } from './fuzz-calls.ts';
 import { createRecorder } from './call-recorder.ts';
 
 type Book = Readonly<Record<string, number>>;
@@ -23,7 +23,7 @@ async function wrongOf(answer: typeof put, name = 'ana') {
   watched.put({ [name]: 1 }, name, 9);
   watched.put({}, 'bo', 10);
   try {
-    await askMixed({
+    await fuzzCalls({
       examples: recorder.examples,
       answer: watched,
       reference: { put },
@@ -33,7 +33,7 @@ async function wrongOf(answer: typeof put, name = 'ana') {
       pause: async () => {},
     });
   } catch (lost) {
-    if (!(lost instanceof LostGame)) throw lost;
+    if (!(lost instanceof StatefulTestFailure)) throw lost;
     return lost.blame?.call;
   }
   return undefined;
@@ -64,7 +64,15 @@ it('never gives two items of a list the same name, and never edits a state in on
   const log = ['ana', 'bo', 'cy'].map((id, nth) => ({ id, term: nth === 0 ? 1 : 2 }));
   for (const id of ['ana', 'cy', 'dee']) (answer['find'] as typeof find)(log, id);
   const { examples } = recorder;
-  await askMixed({ examples, answer, reference: { find }, code: '', recorder, guard, pause: async () => {} });
+  await fuzzCalls({
+    examples,
+    answer,
+    reference: { find },
+    code: '',
+    recorder,
+    guard,
+    pause: async () => {},
+  });
 
   expect(logs.length).toBeGreaterThan(300);
   expect(logs.filter((each) => new Set(each.map(({ id }) => id)).size < each.length)).toEqual([]);
@@ -81,7 +89,7 @@ it('grows a log to a thousand entries, although the commands in the known logs a
   });
   (answer['count'] as typeof count)(['set x 1', 'set x 2'].map((command) => ({ term: 1, command })));
   const { examples } = recorder;
-  await askMixed({
+  await fuzzCalls({
     examples,
     answer,
     reference: { count },

@@ -1,10 +1,10 @@
 import type { Guard } from '../compiler/loop-guard.ts';
 import { functionIn, type Exports } from './oracle.ts';
 import { isFields, natureOf } from '../verdict/data.ts';
-import { drawFrom, LostGame, type Draw } from './stateful-test.ts';
+import { drawFrom, StatefulTestFailure, type RandomSource } from './stateful-test.ts';
 import { inferInvariants } from '../verdict/invariants.ts';
-import { parametersIn, type Made, type Recorder } from './call-recorder.ts';
-import { worldsOf } from './input-mutators.ts';
+import { parametersIn, type RecordedCall, type Recorder } from './call-recorder.ts';
+import { inputMutators } from './input-mutators.ts';
 
 /** How many calls of a function are mixed: the last ones, because suites begin with small cases. */
 const mostOfEach = 200;
@@ -17,9 +17,9 @@ const [calls, callsOfEachWithMany] = [40, 4];
 
 interface Asked {
   /** Calls that the suite has made. */
-  readonly examples: readonly Made[];
+  readonly examples: readonly RecordedCall[];
   /** Calls of a game that the reference solution has played. */
-  readonly played?: readonly Made[];
+  readonly played?: readonly RecordedCall[];
   /** See `Play`. */
   readonly triesOrders?: boolean | undefined;
   readonly answer: Exports;
@@ -42,7 +42,7 @@ interface Asked {
  *
  * @throws LostGame
  */
-export async function askMixed({
+export async function fuzzCalls({
   examples,
   played = [],
   triesOrders = false,
@@ -53,8 +53,8 @@ export async function askMixed({
   guard,
   pause,
 }: Asked): Promise<void> {
-  const byName = (calls: readonly Made[]) => {
-    const made = new Map<string, readonly Made[]>();
+  const byName = (calls: readonly RecordedCall[]) => {
+    const made = new Map<string, readonly RecordedCall[]>();
     // Functions and objects of a class cannot be asked twice, unless they are pure.
     for (const call of calls)
       if (recorder.mayAskAgain || call.given.every((value) => natureOf(value) === 'fixed'))
@@ -79,7 +79,7 @@ export async function askMixed({
         takers.set(shape, (takers.get(shape) ?? new Set()).add(`${name} ${at}`));
       }
 
-  const worlds = worldsOf(all, code, parameters);
+  const worlds = inputMutators(all, code, parameters);
   const originalNames = new Set(worlds[0]!.names);
   const invariants = new Map(
     functions.map((name) => [
@@ -149,7 +149,7 @@ export async function askMixed({
     const blame = recorder.endComparison();
     // A loop over all numbers up to one that nobody would ever send takes long, and is not endless.
     if (guard.endlessLine !== undefined) return guard.begin();
-    if (blame) throw new LostGame(blame);
+    if (blame) throw new StatefulTestFailure(blame);
   }
 }
 
@@ -168,7 +168,7 @@ const inherited = (names: readonly string[]): readonly string[] =>
   names.some((name) => name in {}) ? ['__proto__', 'constructor'] : names;
 
 /** The lowest number of each field and argument. Nobody asks for an index of -1, or for the bid before the first one. */
-function lowestIn(calls: readonly Made[]): ReadonlyMap<string, number> {
+function lowestIn(calls: readonly RecordedCall[]): ReadonlyMap<string, number> {
   const lowest = new Map<string, number>();
   const look = (value: unknown, field: string): void => {
     if (typeof value === 'number') lowest.set(field, Math.min(value, lowest.get(field) ?? value));
@@ -186,7 +186,7 @@ interface Known {
 }
 
 /** The same value with another number or name in one place. @param field its name, or that of the call with its place */
-function changed(value: unknown, field: string, known: Known, draw: Draw): unknown {
+function changed(value: unknown, field: string, known: Known, draw: RandomSource): unknown {
   const { names, lowest } = known;
   const nth = typeof value === 'string' ? names.indexOf(value) : -1;
   if (nth >= 0) {

@@ -1,6 +1,6 @@
 import { isFields } from '../verdict/data.ts';
-import type { Draw } from './stateful-test.ts';
-import type { Made } from './call-recorder.ts';
+import type { RandomSource } from './stateful-test.ts';
+import type { RecordedCall } from './call-recorder.ts';
 
 /**
  * Changes an argument, or a part of one: all names, all times or all tables in the same way, so that a state remains one
@@ -10,32 +10,32 @@ import type { Made } from './call-recorder.ts';
  */
 type Change = (value: unknown, field: string) => unknown;
 
-export interface World {
+export interface InputMutator {
   readonly change: Change;
   /** Whether its lists and tables have more items than those of the suite. */
   readonly isLarger?: true;
   /** All names in it. In a world of its own names, two in a row are nearly the same. */
   readonly names: readonly string[];
   /** Swaps a name with one that is nearly the same, in this argument only. */
-  readonly exchange?: (value: unknown, draw: Draw) => unknown;
+  readonly exchange?: (value: unknown, draw: RandomSource) => unknown;
 }
 
 /** Mistakes live in names that are nearly the same, in times of this century, and in tables of a thousand rows. */
-export function worldsOf(
-  calls: readonly Made[],
+export function inputMutators(
+  calls: readonly RecordedCall[],
   code: string,
   parameters: ReadonlyMap<string, readonly (string | undefined)[]>,
-): readonly World[] {
+): readonly InputMutator[] {
   const { names, alone, constants, inherited, repeating } = namesIn(calls, code, parameters);
-  const all = (change: Change): World => ({
+  const all = (change: Change): InputMutator => ({
     change,
     names: [...[...names].map((name) => change(name, '') as string), ...constants, ...inherited],
   });
-  const renamed = (nameOf: (nth: number) => string): World => {
+  const renamed = (nameOf: (nth: number) => string): InputMutator => {
     const places = new Map([...names].map((name, nth) => [name, nameOf(nth)]));
     const own = [...places.values()];
     const capitals = constants.map((text) => text.replace(/^./u, (letter) => letter.toUpperCase()));
-    const exchange = (value: unknown, draw: Draw) => {
+    const exchange = (value: unknown, draw: RandomSource) => {
       const inside = textsIn(value).filter((text) => own.includes(text));
       if (inside.length === 0) return undefined;
       const name = draw.pick(inside);
@@ -112,7 +112,7 @@ function another(one: unknown, other: unknown, name: string, names: ReadonlySet<
 
 /** Texts that name something. One that the code of an answer mentions may be a kind, and one with blanks a format. */
 function namesIn(
-  calls: readonly Made[],
+  calls: readonly RecordedCall[],
   code: string,
   parameters: ReadonlyMap<string, readonly (string | undefined)[]>,
 ) {

@@ -8,13 +8,13 @@ export type Exports = Readonly<Record<string, unknown>>;
  * What others can observe of a result, by the name of the function. All else is free. Without an entry, nothing is.
  * `own`: only the answer itself can read it, such as a snapshot in a format of its choice.
  */
-export type Seen = Readonly<Record<string, 'own' | ((result: never, ...given: never[]) => unknown)>>;
+export type Observables = Readonly<Record<string, 'own' | ((result: never, ...given: never[]) => unknown)>>;
 
-export interface Right {
+export interface ReferenceSet {
   readonly reference: Exports;
   /** Other right answers: where they differ from the reference, each of them is right. */
   readonly variants: readonly Exports[];
-  readonly seen: Seen;
+  readonly seen: Observables;
   /** Whether functions among the arguments are pure, so that the right answers can call them, too. */
   readonly mayAskAgain: boolean;
 }
@@ -54,7 +54,7 @@ interface Past {
  * @param isBlind whether the calls are drawn, and may ask what never happens. Then a call counts only if all right answers
  *   give one result, and if the answer does not stumble over what it is given
  */
-export function besideRight({ reference, variants, seen, mayAskAgain }: Right, isBlind = false) {
+export function createOracle({ reference, variants, seen, mayAskAgain }: ReferenceSet, isBlind = false) {
   const past: Past[] = [];
   /** The lists and objects that came back, with the call that returned them. */
   const returned = new Map<unknown, Past>();

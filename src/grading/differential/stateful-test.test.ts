@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Exports } from './oracle.ts';
-import { LostGame, playGames, type Play } from './stateful-test.ts';
+import { StatefulTestFailure, runStatefulTests, type StatefulTest } from './stateful-test.ts';
 import { createRecorder } from './call-recorder.ts';
 
 type Book = Readonly<Record<string, number>>;
@@ -28,20 +28,20 @@ function tableFor<Answer extends Exports>(answer: Answer, reference: Answer) {
 }
 
 /** @returns the game that is lost, or nothing */
-const lostIn = (games: Promise<void>): Promise<LostGame | undefined> =>
+const lostIn = (games: Promise<void>): Promise<StatefulTestFailure | undefined> =>
   games.then(
     () => undefined,
     (lost) => {
-      if (!(lost instanceof LostGame)) throw lost;
+      if (!(lost instanceof StatefulTestFailure)) throw lost;
       return lost;
     },
   );
 
-const play = <Answer extends Exports>(answer: Answer, reference: Answer, chosen: Play<Answer>) =>
-  lostIn(playGames(chosen as unknown as Play<Exports>, tableFor(answer, reference)));
+const play = <Answer extends Exports>(answer: Answer, reference: Answer, chosen: StatefulTest<Answer>) =>
+  lostIn(runStatefulTests(chosen as unknown as StatefulTest<Exports>, tableFor(answer, reference)));
 
 it('is lost by an answer that keeps only a dozen things, at the call that loses one', async () => {
-  const writing: Play<{ put: typeof put }> = {
+  const writing: StatefulTest<{ put: typeof put }> = {
     begin({ put }) {
       let book: Book = {};
       return (draw) => void (book = put(book, `n${draw.integer(100)}`, 1));
@@ -64,7 +64,7 @@ it('shows a class by what it does, in the shortest story', async () => {
   class Tired extends Counter {
     override add = () => (this.count = Math.min(3, this.count + 1));
   }
-  const counting: Play<{ Counter: typeof Counter }> = {
+  const counting: StatefulTest<{ Counter: typeof Counter }> = {
     begin({ Counter }) {
       const counter = new Counter();
       return (draw) => (draw.chance(0.5) ? undefined : ['It counts', { count: counter.add() }]);

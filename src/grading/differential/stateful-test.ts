@@ -2,19 +2,19 @@ import { seededRandom, type Random } from '../../sim/random.ts';
 import { ddmin } from '../../sim/shrink/ddmin.ts';
 import type { Steps } from '../../lib/data/generator-task.ts';
 import type { Guard } from '../compiler/loop-guard.ts';
-import type { Exports, Seen } from './oracle.ts';
+import type { Exports, Observables } from './oracle.ts';
 import { isSameData } from '../verdict/data.ts';
 import { differencesBetween } from '../verdict/differences.ts';
-import { createRecorder, type Blame, type Made, type Recorder } from './call-recorder.ts';
+import { createRecorder, type FirstWrongCall, type RecordedCall, type Recorder } from './call-recorder.ts';
 import { differenceInWords } from '../verdict/messages.ts';
 
 /**
  * The content of an exercise's `play.ts`: a game with its functions, at full size. It expects nothing, because each call
  * is also made to the reference solution.
  */
-export interface Play<Answer> {
+export interface StatefulTest<Answer> {
   /** What others can observe of a result, see `Seen`. */
-  readonly seen?: Seen;
+  readonly seen?: Observables;
   /** Whether functions among the arguments are pure, so that the reference solution can call them, too. */
   readonly mayAskAgain?: boolean;
   /** Whether a function tries every order of what it is given: a few items more, and it would take hours. */
@@ -25,10 +25,13 @@ export interface Play<Answer> {
    * Begins a game. The function that it returns plays one turn. A class cannot be asked twice, so a turn with one
    * returns what it did, in a sentence, and what others saw.
    */
-  begin?(answer: Answer, draw: Draw): (draw: Draw) => void | readonly [did: string, seen: unknown];
+  begin?(
+    answer: Answer,
+    draw: RandomSource,
+  ): (draw: RandomSource) => void | readonly [did: string, seen: unknown];
 }
 
-export interface Draw extends Random {
+export interface RandomSource extends Random {
   /**
    * One of these kinds of turns. Each game prefers some of them and leaves others out, because a hundred accounts exist
    * only in a game that opens many and closes none (swarm testing: Groce et al. 2012).
@@ -38,14 +41,14 @@ export interface Draw extends Random {
   near(...data: readonly unknown[]): number;
 }
 
-type Turn = (draw: Draw) => void | readonly [did: string, seen: unknown];
+type Turn = (draw: RandomSource) => void | readonly [did: string, seen: unknown];
 
 /** A game that the answer loses, as short as possible. */
-export class LostGame extends Error {
+export class StatefulTestFailure extends Error {
   override readonly name = 'AssertionError';
-  readonly blame: Blame | undefined;
+  readonly blame: FirstWrongCall | undefined;
   /** @param found the call that is to blame, or what happened in sentences */
-  constructor(found: Blame | string) {
+  constructor(found: FirstWrongCall | string) {
     super(typeof found === 'string' ? found : 'A call returned the wrong result.');
     this.blame = typeof found === 'string' ? undefined : found;
   }
@@ -61,21 +64,21 @@ interface Table {
 }
 
 /** @throws LostGame */
-export async function playGames(play: Play<Exports>, table: Table, games = 10): Promise<void> {
+export async function runStatefulTests(play: StatefulTest<Exports>, table: Table, games = 10): Promise<void> {
   for (let game = 0; game < games; game++) {
     const steps = shortestLoss(play, table, game);
     let step = steps.next();
     for (; !step.done; step = steps.next()) await table.pause();
-    if (step.value) throw new LostGame(step.value.found);
+    if (step.value) throw new StatefulTestFailure(step.value.found);
   }
 }
 
 /** The calls of a game that the reference solution plays alone: their states can exist, and are larger than those of a suite. */
 export async function callsOfGame(
-  { begin, turns = 200 }: Play<Exports>,
+  { begin, turns = 200 }: StatefulTest<Exports>,
   reference: Exports,
   { guard, pause }: Pick<Table, 'pause'> & { readonly guard: Guard },
-): Promise<readonly Made[]> {
+): Promise<readonly RecordedCall[]> {
   if (!begin) return [];
   const { watch, examples } = createRecorder(guard);
   const draw = drawFrom(0);
@@ -89,11 +92,11 @@ export async function callsOfGame(
 }
 
 interface Loss {
-  readonly found: Blame | string;
+  readonly found: FirstWrongCall | string;
   readonly turns: number;
 }
 
-function* shortestLoss(play: Play<Exports>, table: Table, game: number): Steps<Loss | undefined> {
+function* shortestLoss(play: StatefulTest<Exports>, table: Table, game: number): Steps<Loss | undefined> {
   const seeds = Array.from({ length: play.turns ?? 200 }, (_, turn) => game * 1_000_003 + turn);
   const lost = yield* playOnce(play, table, game, seeds);
   if (!lost) return undefined;
@@ -105,14 +108,14 @@ function* shortestLoss(play: Play<Exports>, table: Table, game: number): Steps<L
   return yield* playOnce(play, table, game, shortest);
 }
 
-const isAlike = (one: Blame | string, other: Blame | string | undefined) =>
+const isAlike = (one: FirstWrongCall | string, other: FirstWrongCall | string | undefined) =>
   typeof one === 'string' || typeof other !== 'object'
     ? typeof one === typeof other
     : one.call.name === other.call.name;
 
 /** @param seeds one for each turn, so that a turn can be left out without a change to the others */
 function* playOnce(
-  { begin }: Play<Exports>,
+  { begin }: StatefulTest<Exports>,
   { answer, reference, recorder, guard }: Table,
   game: number,
   seeds: readonly number[],
@@ -121,7 +124,7 @@ function* playOnce(
   const did: string[] = [];
   let right: Turn | undefined;
   let turns = 0;
-  let blame: Blame | undefined;
+  let blame: FirstWrongCall | undefined;
   recorder.beginComparison();
   try {
     const turn: Turn = begin!(answer, drawOf(game));
@@ -147,13 +150,13 @@ function* playOnce(
 }
 
 /** The draws of a game. */
-function drawingIn(game: number): (seed: number) => Draw {
+function drawingIn(game: number): (seed: number) => RandomSource {
   const tasteOf = tasteIn(game);
   return (seed) => withTaste(seededRandom(seed), tasteOf);
 }
 
 /** Draws without an end. */
-export const drawFrom = (seed: number): Draw => withTaste(seededRandom(seed), tasteIn(seed));
+export const drawFrom = (seed: number): RandomSource => withTaste(seededRandom(seed), tasteIn(seed));
 
 /** How often a game chooses a kind of turn. The first game has no taste. */
 function tasteIn(game: number): (kind: string) => number {
@@ -166,7 +169,7 @@ function tasteIn(game: number): (kind: string) => number {
   };
 }
 
-const withTaste = (random: Random, weightOf: (kind: string) => number): Draw => ({
+const withTaste = (random: Random, weightOf: (kind: string) => number): RandomSource => ({
   ...random,
   kind(kinds) {
     let left = random.next() * kinds.reduce((sum, kind) => sum + weightOf(kind), 0);

@@ -1,7 +1,7 @@
 import type { Prepared } from './prepare.ts';
 import type { Job } from './protocol.ts';
 import { compileTimedOut } from './slow-compile.ts';
-import { watchOver, type Watchdog } from './watchdog.ts';
+import { startWatchdog, type Watchdog } from './watchdog.ts';
 
 /** A worker that runs compiler.entry.ts. */
 export type CompilerWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
@@ -58,7 +58,7 @@ export function openCompiler(spawn: () => CompilerWorker, limitMs: number): Comp
     const [next] = jobs;
     if (current || !next) return;
     const [id, { job }] = next;
-    current = { id, watchdog: watchOver({ blocked: limitMs, total: limitMs }, giveUp) };
+    current = { id, watchdog: startWatchdog({ blocked: limitMs, total: limitMs }, giveUp) };
     (worker ??= start()).postMessage(job);
   }
 

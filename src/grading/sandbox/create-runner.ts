@@ -1,10 +1,10 @@
 import { courseModules, courseModulesIn, type CourseModule } from '../compiler/course-modules.ts';
-import { conclude, killed } from '../verdict/build-verdict.ts';
-import { printedEntry, type Ending, type JournalEntry } from '../verdict/test-events.ts';
+import { buildVerdict, killed } from '../verdict/build-verdict.ts';
+import { printedEntry, type Ending, type TestEvent } from '../verdict/test-events.ts';
 import { limits } from '../verdict/limits.ts';
 import { concludeVerdict, type Verdict } from '../verdict/verdict.ts';
 import type { ProgramModule } from '../compiler/program.ts';
-import type { FrameCommand, FrameMessage, Job, Order, RuntimeKind, RuntimePart } from './protocol.ts';
+import type { FrameCommand, FrameMessage, Job, CompiledJob, RuntimeKind, RuntimePart } from './protocol.ts';
 import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner.ts';
 import { createFrame, findFrame, frameLoaded } from './frame-element.ts';
 import { loadFailure } from './load-failure.ts';
@@ -58,7 +58,11 @@ export function createRunner(load: Loader) {
     course[name] = module;
   }
 
-  function start(kind: RuntimeKind, job: Job | Order, listener: (message: FrameMessage) => void): () => void {
+  function start(
+    kind: RuntimeKind,
+    job: Job | CompiledJob,
+    listener: (message: FrameMessage) => void,
+  ): () => void {
     const id = ++lastId;
     let over = false;
     const hear = (message: FrameMessage) => {
@@ -137,10 +141,10 @@ export function createRunner(load: Loader) {
 
     grade(request: GradeRequest): GradeHandle {
       const { exercise, answer } = request;
-      const journal: JournalEntry[] = [];
+      const journal: TestEvent[] = [];
       let stop = () => {};
       const verdict = new Promise<Verdict>((resolve) => {
-        const close = (ending: Ending) => resolve(conclude(exercise, answer, journal, ending));
+        const close = (ending: Ending) => resolve(buildVerdict(exercise, answer, journal, ending));
         stop = start('full', { do: 'grade', ...request }, (message) => {
           switch (message.say) {
             case 'journal':

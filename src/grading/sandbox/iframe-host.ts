@@ -6,11 +6,11 @@ import type {
   FrameMessage,
   KillReason,
   Limits,
-  Order,
+  CompiledJob,
   RuntimeKind,
   WorkerMessage,
 } from './protocol.ts';
-import { watchOver, type Watchdog } from './watchdog.ts';
+import { startWatchdog, type Watchdog } from './watchdog.ts';
 
 interface Run {
   readonly kind: RuntimeKind;
@@ -52,11 +52,11 @@ export function startFrame(parent: MessagePort, limits: Limits): void {
     else compiler!.compile(id, job, onPrepared);
   }
 
-  function give(id: number, kind: RuntimeKind, order: Order) {
+  function give(id: number, kind: RuntimeKind, order: CompiledJob) {
     const worker = spares[kind] ?? spawn(kind);
     delete spares[kind];
     const { port1, port2 } = new MessageChannel();
-    const watchdog = watchOver(limits, (why) => end(id, why));
+    const watchdog = startWatchdog(limits, (why) => end(id, why));
     runs.set(id, { kind, worker, port: port1, watchdog, limit: createOutputLimiter() });
     port1.onmessage = ({ data }: MessageEvent<WorkerMessage>) => hear(id, data);
     worker.onerror = (event) => {

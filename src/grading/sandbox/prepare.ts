@@ -12,11 +12,16 @@ import {
 import { answerModules, contractOf, precheck, type Contract } from '../verdict/precheck.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { CompileError } from '../compiler/compile.ts';
-import { compileModule, compileProgram, type Program, type ProgramModule } from '../compiler/program.ts';
-import type { Job, Order, WorkerMessage } from './protocol.ts';
+import {
+  compileModule,
+  compileProgram,
+  type CompiledProgram,
+  type ProgramModule,
+} from '../compiler/program.ts';
+import type { Job, CompiledJob, WorkerMessage } from './protocol.ts';
 import type { CompiledSuite, GradeRequest } from './runner.ts';
 
-export type Prepared = { readonly order: Order } | { readonly answer: WorkerMessage };
+export type Prepared = { readonly order: CompiledJob } | { readonly answer: WorkerMessage };
 
 /**
  * Compiles what a job needs outside the worker: a worker lives for one run only, and would have to compile from a
@@ -79,7 +84,7 @@ export function compileSuite(
 }
 
 /** The suite as it is, and the answer with its parts, which the right answers use as well. */
-function gradingProgram(request: GradeRequest): Program {
+function gradingProgram(request: GradeRequest): CompiledProgram {
   const { modules } = answerProgram(request, request.suite);
   return { entry: suitePath(request.exercise), modules: { ...request.suite.modules, ...modules } };
 }
@@ -97,7 +102,7 @@ export function answerProgram(
     stub,
   }: Pick<GradeRequest, 'exercise' | 'answer' | 'parts'> & { stub?: string },
   contract: Pick<Contract, 'mayImport'>,
-): Program {
+): CompiledProgram {
   const entry = answerPath(exercise);
   if (isScenario(exercise)) return { entry, modules: { [entry]: textModule(answer) } };
   const compiled = compileModule(answer, entry, resolveFor(exercise, contract), { stub });

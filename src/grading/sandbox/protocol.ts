@@ -1,8 +1,8 @@
 import type { limits } from '../verdict/limits.ts';
-import type { JournalEntry } from '../verdict/test-events.ts';
+import type { TestEvent } from '../verdict/test-events.ts';
 import type { ExerciseId, Failure } from '../verdict/verdict.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import type { Program } from '../compiler/program.ts';
+import type { CompiledProgram } from '../compiler/program.ts';
 import type { ConsoleEntry, Files, GradeRequest } from './runner.ts';
 
 /** A request from the page. */
@@ -11,13 +11,13 @@ export type Job =
   | ({ readonly do: 'grade' } & GradeRequest);
 
 /** The same request for a worker, compiled. */
-export type Order =
+export type CompiledJob =
   /** `files` are used to show the line that failed. */
-  | { readonly do: 'run'; readonly files: Files; readonly program: Program }
+  | { readonly do: 'run'; readonly files: Files; readonly program: CompiledProgram }
   | {
       readonly do: 'grade';
       readonly exercise: ExerciseId;
-      readonly program: Program;
+      readonly program: CompiledProgram;
       readonly right: number;
       readonly seed?: number;
     };
@@ -33,7 +33,7 @@ export type WorkerMessage =
   /** What the page's own file has told, see `tell`. */
   | { readonly say: 'told'; readonly value: unknown }
   | { readonly say: 'cleared' }
-  | { readonly say: 'journal'; readonly entry: JournalEntry }
+  | { readonly say: 'journal'; readonly entry: TestEvent }
   /** The answer is refused before any test runs. */
   | { readonly say: 'refused'; readonly failure: Failure }
   | { readonly say: 'finished'; readonly ms: number }
@@ -55,9 +55,9 @@ export type FrameCommand =
       readonly command: 'start';
       readonly id: number;
       readonly kind: RuntimeKind;
-      readonly job: Job | Order;
+      readonly job: Job | CompiledJob;
       /** The modules of the course that the program imports, and perhaps others. */
-      readonly course: Program['modules'];
+      readonly course: CompiledProgram['modules'];
     }
   | { readonly command: 'stop'; readonly id: number }
   | { readonly command: 'provide'; readonly part: RuntimePart; readonly source: string };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { traceVersion, type Trace } from '../../sim/trace/trace.ts';
-import type { JournalEntry } from '../verdict/test-events.ts';
+import type { TestEvent } from '../verdict/test-events.ts';
 import type { FrameMessage } from './protocol.ts';
 import { readMessage } from './read-message.ts';
 
@@ -23,7 +23,7 @@ const trace: Trace = {
   events: [],
   omitted: 0,
 };
-const entries: readonly JournalEntry[] = [
+const entries: readonly TestEvent[] = [
   { at: 'collected', tests: ['vote › counts'] },
   { at: 'start', test: 'vote › counts' },
   { at: 'printed', lines: ['hello'], dropped: 2 },

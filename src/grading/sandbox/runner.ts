@@ -1,6 +1,6 @@
 import type { Parts } from '../verdict/dependencies.ts';
 import type { Contract } from '../verdict/precheck.ts';
-import type { Files, Program, ProgramModule } from '../compiler/program.ts';
+import type { Files, CompiledProgram, ProgramModule } from '../compiler/program.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { ExerciseId, Failure, Verdict } from '../verdict/verdict.ts';
 
@@ -11,7 +11,7 @@ export interface RunRequest {
   /** The path of the file to run. */
   readonly entry: string;
   /** The files as compiled by the build, if they have not changed since. */
-  readonly program?: Program;
+  readonly program?: CompiledProgram;
 }
 
 export interface ConsoleEntry {

@@ -1,5 +1,5 @@
 /** In milliseconds: without a sign of progress, and as a whole. */
-export type Patience = Readonly<Record<'blocked' | 'total', number>>;
+export type TimeLimits = Readonly<Record<'blocked' | 'total', number>>;
 
 export interface Watchdog {
   /** The run has shown a sign of progress. */
@@ -16,8 +16,8 @@ const tick = 100;
  *
  * @param passed how many milliseconds of its time the run has used since the last tick, if the host knows
  */
-export function watchOver(
-  limits: Patience,
+export function startWatchdog(
+  limits: TimeLimits,
   end: (why: 'blocked' | 'overran') => void,
   passed: () => number | undefined = () => tick,
 ): Watchdog {

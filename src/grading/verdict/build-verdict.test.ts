@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { conclude } from './build-verdict.ts';
-import type { JournalEntry, RawResult } from './test-events.ts';
+import { buildVerdict } from './build-verdict.ts';
+import type { TestEvent, RawResult } from './test-events.ts';
 
 describe('a journal', () => {
   const tests = ['opens', 'closes', 'a cluster'];
-  const journal: JournalEntry[] = [
+  const journal: TestEvent[] = [
     { at: 'printed', lines: ['loaded'], dropped: 0 },
     { at: 'collected', tests },
     { at: 'start', test: 'opens' },
@@ -14,7 +14,7 @@ describe('a journal', () => {
   ];
 
   it('reports for each test its result, why it was skipped, and what it printed', () => {
-    const verdict = conclude('c/e', '', journal, 'completed');
+    const verdict = buildVerdict('c/e', '', journal, 'completed');
     expect(verdict.printed).toEqual(['loaded']);
     expect(verdict.tests).toEqual([
       { name: 'opens', state: 'passed', printed: expect.arrayContaining(['line 20', '… and 5 more lines']) },
@@ -25,7 +25,7 @@ describe('a journal', () => {
   });
 
   const failureOf = (result: Partial<RawResult>) =>
-    conclude(
+    buildVerdict(
       'c/e',
       '',
       [

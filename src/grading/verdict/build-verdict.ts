@@ -6,15 +6,15 @@ import { codeFrame } from '../compiler/code-frame.ts';
 import { elsewhere, endlessLoopMessage, seconds } from '../compiler/loop-guard.ts';
 import { whyMissing } from './missing-globals.ts';
 import type { Comparison } from './comparison.ts';
-import type { Ending, JournalEntry, RawError, RawResult } from './test-events.ts';
+import type { Ending, TestEvent, RawError, RawResult } from './test-events.ts';
 import { limits, mostPrinted } from './limits.ts';
 import { concludeVerdict, type ExerciseId, type Failure, type TestVerdict, type Verdict } from './verdict.ts';
 
 /** Turns a journal into a verdict, even if it ends early. Pure: the same journal gives the same verdict. */
-export function conclude(
+export function buildVerdict(
   exercise: ExerciseId,
   answer: string,
-  journal: readonly JournalEntry[],
+  journal: readonly TestEvent[],
   ending: Ending,
 ): Verdict {
   const collected = journal.find((entry) => entry.at === 'collected');
@@ -45,7 +45,7 @@ export function conclude(
 const whileLoading = '';
 
 /** By the name of the test that was running when it was printed. */
-function printedIn(journal: readonly JournalEntry[]): Map<string, { readonly printed: readonly string[] }> {
+function printedIn(journal: readonly TestEvent[]): Map<string, { readonly printed: readonly string[] }> {
   const lines = new Map<string, string[]>();
   const cut = new Map<string, number>();
   let test = whileLoading;

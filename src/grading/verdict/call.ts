@@ -1,5 +1,5 @@
 import { isList, isRecord, standIn, type Plain } from './serialize-value.ts';
-import { placeInWords, type Step } from './value-path.ts';
+import { formatPath, type PathSegment } from './value-path.ts';
 import type { Argument, Call } from './verdict.ts';
 import type { Difference } from './verdict.ts';
 
@@ -84,14 +84,14 @@ export function spoiltBy(
 }
 
 function wrongAt(value: Plain, differences: readonly Difference[]): readonly Wrong[] {
-  const paths = new Map([...pathsIn(value)].map((path) => [placeInWords(path), path.map(String)]));
+  const paths = new Map([...pathsIn(value)].map((path) => [formatPath(path), path.map(String)]));
   return differences.flatMap((difference) => {
     const path = paths.get(difference.at);
     return path ? [{ ...difference, path }] : [];
   });
 }
 
-function* pathsIn(value: Plain, path: readonly Step[] = []): Iterable<readonly Step[]> {
+function* pathsIn(value: Plain, path: readonly PathSegment[] = []): Iterable<readonly PathSegment[]> {
   yield path;
   if (standIn(value) !== undefined) return;
   if (isList(value)) for (const [at, inside] of value.entries()) yield* pathsIn(inside, [...path, at]);

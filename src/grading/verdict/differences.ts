@@ -1,6 +1,6 @@
 import { equals, iterableEquality, subsetEquality } from '@vitest/expect';
 import { showBriefly } from '../compiler/print.ts';
-import { placeInWords, type Step } from './value-path.ts';
+import { formatPath, type PathSegment } from './value-path.ts';
 import type { Difference } from './verdict.ts';
 
 /** More would hide the first one. */
@@ -32,14 +32,14 @@ export function differencesBetween(
 ): Differences {
   const found: Difference[] = [];
   const testers = subset ? [iterableEquality, subsetEquality] : [iterableEquality];
-  const add = (path: readonly Step[], expected?: string, received?: string) =>
+  const add = (path: readonly PathSegment[], expected?: string, received?: string) =>
     found.push({
-      at: placeInWords(path),
+      at: formatPath(path),
       ...(expected !== undefined && { expected }),
       ...(received !== undefined && { received }),
     });
 
-  function compare(expected: unknown, received: unknown, path: readonly Step[]): void {
+  function compare(expected: unknown, received: unknown, path: readonly PathSegment[]): void {
     if (equals(received, expected, testers)) return;
     if (isList(expected) && isList(received)) compareLists(expected, received, path);
     else if (isRecord(expected) && isRecord(received)) compareFields(expected, received, path);
@@ -49,7 +49,7 @@ export function differencesBetween(
   function compareLists(
     expected: readonly unknown[],
     received: readonly unknown[],
-    path: readonly Step[],
+    path: readonly PathSegment[],
   ): void {
     const whole = [show(expected), show(received)] as const;
     if (whole.every((text) => text.length <= short)) return void add(path, ...whole);
@@ -77,7 +77,7 @@ export function differencesBetween(
     }
   }
 
-  function compareFields(expected: Fields, received: Fields, path: readonly Step[]): void {
+  function compareFields(expected: Fields, received: Fields, path: readonly PathSegment[]): void {
     const before = found.length;
     for (const name of new Set([...Object.keys(expected), ...(subset ? [] : Object.keys(received))])) {
       const at = [...path, name];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Plain } from './serialize-value.ts';
 import type { Call } from './verdict.ts';
-import { storyOf } from './explain-failure.ts';
+import { explainFailure } from './explain-failure.ts';
 import type { Difference, Failure } from './verdict.ts';
 
 const voter = { currentTerm: 5, votedFor: 'n2', log: Array(9).fill({ term: 5, command: 'add' }) };
@@ -36,7 +36,7 @@ describe('the story of a failed test', () => {
         { at: 'voter.votedFor', expected: "'n2'", received: "'n3'" },
       ],
     );
-    expect(storyOf(failure)).toBe(
+    expect(explainFailure(failure)).toBe(
       "`handleRequestVote` was called with `from: 'n3'` and `request: { term: 5 }`. " +
         "Expected `voteGranted` to be `false`, but received `true`. Expected `votedFor` to stay `'n2'`, but it changed to `'n3'`.",
     );
@@ -45,7 +45,7 @@ describe('the story of a failed test', () => {
   it('tells what is in an event, up to a length', () => {
     const data = { customer: 'ana', version: 4, address: 'Berlin, beside the old post office' };
     const event = { name: 'event', value: { type: 'CustomerMoved', data } };
-    expect(storyOf(wrong([{ name: 'onEvent', given: [event], result: 0 }], []))).toContain(
+    expect(explainFailure(wrong([{ name: 'onEvent', given: [event], result: 0 }], []))).toContain(
       "`event: { type: 'CustomerMoved', data: { customer: 'ana', version: 4, … } }`",
     );
   });
@@ -58,7 +58,7 @@ describe('the story of a failed test', () => {
       { name: 'before', value: before },
       { name: 'after', value: { ...before, log: terms(1, 1, 4, 4) } },
     ];
-    expect(storyOf(wrong([{ name: 'effectsOf', given, result: [] }], []))).toContain(
+    expect(explainFailure(wrong([{ name: 'effectsOf', given, result: [] }], []))).toContain(
       '`before: { log: 1 1 3, … }` and `after: { log: 1 1 4 4, … }`',
     );
   });
@@ -66,7 +66,7 @@ describe('the story of a failed test', () => {
   it('tells the first items of a long list', () => {
     const names = Array.from({ length: 11 }, (_, nth) => `member ${nth + 1}`);
     expect(
-      storyOf(wrong([{ name: 'begin', given: [{ name: 'members', value: names }], result: 0 }], [])),
+      explainFailure(wrong([{ name: 'begin', given: [{ name: 'members', value: names }], result: 0 }], [])),
     ).toContain(
       "`members: [ 'member 1', 'member 2', 'member 3', 'member 4', 'member 5', 'member 6', … ]` (11 items)",
     );
@@ -74,7 +74,9 @@ describe('the story of a failed test', () => {
 
   it('blames no field for a value that the test computed from the result', () => {
     const call: Call = { name: 'commit', given: [{ name: 'position', value: 3 }], result: 0 };
-    expect(storyOf(wrong([call], [{ at: 'entry 3', expected: "'committed'", received: "'lost'" }]))).toBe(
+    expect(
+      explainFailure(wrong([call], [{ at: 'entry 3', expected: "'committed'", received: "'lost'" }])),
+    ).toBe(
       "`commit` was called with `position: 3`. It returned `0`. Expected “entry 3” to be `'committed'`, but received `'lost'`.",
     );
   });
@@ -86,7 +88,7 @@ describe('the story of a failed test', () => {
       result: { done: true },
     };
     expect(
-      storyOf(wrong([call], [{ at: 'votes', expected: "[ 'a' ]", received: "[ 'a', 'b' ]" }])),
+      explainFailure(wrong([call], [{ at: 'votes', expected: "[ 'a' ]", received: "[ 'a', 'b' ]" }])),
     ).toContain(
       "Your code mutated its argument `server`: `votes` should still be `[ 'a' ]`, but is `[ 'a', 'b' ]`.",
     );
@@ -94,7 +96,7 @@ describe('the story of a failed test', () => {
 
   it('says what a call deleted from its argument, or added to it', () => {
     const change = (value: Plain, after: Plain, difference: Difference) =>
-      storyOf(
+      explainFailure(
         wrong([{ name: 'free', given: [{ name: 'seats', value, after }], result: true }], [difference]),
       );
     expect(change({ A1: 'ana' }, {}, { at: 'A1', expected: "'ana'" })).toContain(
@@ -108,19 +110,21 @@ describe('the story of a failed test', () => {
   it('says what the call threw, or why it never came back', () => {
     const calls: readonly Call[] = [{ name: 'step', given: [], threw: 'RangeError: too far' }];
     const message = 'Expected it to return `3`, but it threw RangeError: too far.';
-    expect(storyOf({ kind: 'threw', name: 'RangeError', message, calls })).toBe(
+    expect(explainFailure({ kind: 'threw', name: 'RangeError', message, calls })).toBe(
       `\`step\` was called. ${message}`,
     );
-    expect(storyOf({ kind: 'timed-out', name: 'EndlessLoopError', message: 'The loop …', calls })).toBe(
-      '`step` was called. The loop …',
-    );
+    expect(
+      explainFailure({ kind: 'timed-out', name: 'EndlessLoopError', message: 'The loop …', calls }),
+    ).toBe('`step` was called. The loop …');
   });
 
   it('is the suite’s own if no call is to blame', () => {
-    expect(storyOf({ kind: 'threw', name: 'RangeError', message: 'too far' })).toBe('RangeError: too far');
-    const differences = [{ at: 'votedFor', expected: "'n2'", received: "'n3'" }];
-    expect(storyOf({ kind: 'wrong', name: 'AssertionError', message: 'n3 asks late.', differences })).toBe(
-      "n3 asks late. Expected `votedFor` to be `'n2'`, but received `'n3'`.",
+    expect(explainFailure({ kind: 'threw', name: 'RangeError', message: 'too far' })).toBe(
+      'RangeError: too far',
     );
+    const differences = [{ at: 'votedFor', expected: "'n2'", received: "'n3'" }];
+    expect(
+      explainFailure({ kind: 'wrong', name: 'AssertionError', message: 'n3 asks late.', differences }),
+    ).toBe("n3 asks late. Expected `votedFor` to be `'n2'`, but received `'n3'`.");
   });
 });

@@ -11,16 +11,16 @@ import {
 } from './serialize-value.ts';
 import type { Argument, Call } from './verdict.ts';
 import type { Difference, Failure } from './verdict.ts';
-import { differenceInWords, leadingOn } from './messages.ts';
+import { differenceInWords, extractLink } from './messages.ts';
 
 /** Describes a failed test in a few short sentences. Names and values of the program are between backticks. */
-export function storyOf(failure: Failure): string {
+export function explainFailure(failure: Failure): string {
   const { calls = [], differences = [], kind, name } = failure;
   const call = calls.at(-1);
   if (call)
     return [
       calls.map(callInWords).join(' Then '),
-      ...(differences.length > 0 ? outcomeInWords(call, differences) : [leadingOn(failure).text]),
+      ...(differences.length > 0 ? outcomeInWords(call, differences) : [extractLink(failure).text]),
     ].join(' ');
   const said = saidBySuite(failure);
   if (kind === 'wrong') return [said, ...differences.slice(0, 2).map(differenceInSentence)].join(' ').trim();
@@ -37,7 +37,9 @@ export function headlineOf(failure: Failure): string {
     ...(difference.received !== undefined && { received: cut(difference.received) }),
   }));
   if (!first) {
-    const [sentence] = /^.*?[.!?](?=\s|$)/s.exec(storyOf({ ...failure, calls: [] })) ?? [failure.message];
+    const [sentence] = /^.*?[.!?](?=\s|$)/s.exec(explainFailure({ ...failure, calls: [] })) ?? [
+      failure.message,
+    ];
     return sentence!.replace(/`([^`]+)`/g, (_, value: string) => `\`${cut(value)}\``);
   }
   const call = calls.at(-1);
@@ -48,7 +50,7 @@ const cut = (text: string): string => (text.length <= 32 ? text : `${text.slice(
 
 /** The suite's own message; empty if it only counts or repeats the differences. */
 function saidBySuite(failure: Failure): string {
-  const text = leadingOn(failure).text;
+  const text = extractLink(failure).text;
   const [first] = failure.differences ?? [];
   const isMade = first && (/^\d+ values differ\.$/.test(text) || text === `${differenceInWords(first)}.`);
   return isMade ? '' : text;

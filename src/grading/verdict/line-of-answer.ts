@@ -1,9 +1,9 @@
-import type { Blame } from '../differential/call-recorder.ts';
+import type { FirstWrongCall } from '../differential/call-recorder.ts';
 
 /** The line from which a wrong answer came, or the field of it at `at`, such as `voter.votedFor`. */
 export function lineOfAnswer(
   code: string,
-  { line, lastReturn = line }: Pick<Blame, 'line' | 'lastReturn'>,
+  { line, lastReturn = line }: Pick<FirstWrongCall, 'line' | 'lastReturn'>,
   at?: string,
 ): number | undefined {
   if (line === undefined || lastReturn === undefined) return undefined;

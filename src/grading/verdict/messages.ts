@@ -12,7 +12,7 @@ export const kindInWords: Record<Failure['kind'], string> = {
 };
 
 /** What went wrong, in two or three words. */
-export const troubleInWords = (failure: Failure): string =>
+export const failureLabel = (failure: Failure): string =>
   isTypeError(failure) ? 'type error' : kindInWords[failure.kind];
 
 export const stateInWords: Record<TestState, string> = {
@@ -32,7 +32,7 @@ export const marks: Record<TestState, string> = {
 };
 
 /** A message may end with a link to another page of the site: `Open in the cluster lab: /lab/#…`. */
-export function leadingOn({ message }: Pick<Failure, 'message'>): {
+export function extractLink({ message }: Pick<Failure, 'message'>): {
   readonly text: string;
   readonly way?: { readonly label: string; readonly to: string };
 } {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lendParts } from './reference-fallback.ts';
+import { resolveDependencies } from './reference-fallback.ts';
 
 const references = { 'bank/book': 'book', 'bank/coin': 'coin' };
 
@@ -11,7 +11,7 @@ async function lend(answer: string, own: Readonly<Record<string, string>> = {}) 
     judged.push(part);
     return text.includes('own') ? undefined : 'fails 1 of its 2 tests';
   };
-  return { ...(await lendParts(answer, { own, stubs, references, judge })), judged };
+  return { ...(await resolveDependencies(answer, { own, stubs, references, judge })), judged };
 }
 
 it.each([

@@ -3,7 +3,7 @@ import { isTypeError } from './type-problems.ts';
 import type { ExerciseId, Failure, Lent, Verdict } from './verdict.ts';
 
 /** The parts with which an answer is graded, and which of them are the reference solution's. */
-export interface Lending {
+export interface ResolvedDependencies {
   /** Only those that the answer imports, directly or indirectly. */
   readonly parts: Parts;
   readonly lent: readonly Lent[];
@@ -22,7 +22,10 @@ export interface Lender {
  * In an exercise that lends, a part is the learner's if it solves its own exercise. Otherwise the reference solution
  * does its work, so that no earlier exercise can block this one.
  */
-export async function lendParts(answer: string, { own, stubs, references, judge }: Lender): Promise<Lending> {
+export async function resolveDependencies(
+  answer: string,
+  { own, stubs, references, judge }: Lender,
+): Promise<ResolvedDependencies> {
   const parts: Record<ExerciseId, string> = {};
   const lent: Lent[] = [];
   const missing = (part: ExerciseId) => !Object.hasOwn(parts, part) && Object.hasOwn(references, part);

@@ -1,7 +1,7 @@
 import { afterEach, expect, inject, it, type TestContext } from 'vitest';
 import { unfinished } from './unfinished.ts';
 
-export type { Play } from '../differential/stateful-test.ts';
+export type { StatefulTest } from '../differential/stateful-test.ts';
 
 /**
  * Skips whole runs while a test of a single step fails, because they would teach nothing more. While a step is still

@@ -1,13 +1,13 @@
 import type { Comparison } from './comparison.ts';
 import type { Drawn } from './detect-nondeterminism.ts';
-import type { Blame } from '../differential/call-recorder.ts';
+import type { FirstWrongCall } from '../differential/call-recorder.ts';
 import type { Call } from './verdict.ts';
 
 /**
  * A record that a grading run writes entry by entry: as messages in the page, as lines of a file on the command line.
  * If the run has to be killed, the journal remains, and says which test was running.
  */
-export type JournalEntry =
+export type TestEvent =
   | {
       readonly at: 'collected';
       readonly tests: readonly string[];
@@ -26,7 +26,7 @@ export interface RawResult {
   /** The differences that an expectation found. */
   readonly compared?: Comparison;
   /** The call that is to blame for a failed test, if it is known. */
-  readonly blame?: Blame;
+  readonly blame?: FirstWrongCall;
   /** The last call, if the test never came back from it, or had to wait too long. */
   readonly last?: Call;
   /** How many milliseconds the test waited, if that was too long. */
@@ -61,7 +61,7 @@ export type Ending = 'completed' | 'blocked' | 'overran' | 'crashed' | 'stopped'
 export const printedEntry = (said: {
   readonly entries: readonly { readonly text: string; readonly depth: number }[];
   readonly dropped: number;
-}): JournalEntry => ({
+}): TestEvent => ({
   at: 'printed',
   lines: said.entries.flatMap(({ text, depth }) => text.split('\n').map((line) => '  '.repeat(depth) + line)),
   dropped: said.dropped,

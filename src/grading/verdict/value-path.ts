@@ -1,8 +1,8 @@
 /** A field, or the index of an item. */
-export type Step = string | number;
+export type PathSegment = string | number;
 
 /** `after a refusal › log[2].term` */
-export function placeInWords(path: readonly Step[]): string {
+export function formatPath(path: readonly PathSegment[]): string {
   let place = '';
   let isPhrase = false;
   for (const step of path) {

@@ -8,8 +8,8 @@ import { asError, asUncaught } from '../compiler/to-error.ts';
 import { onUncaught } from '../compiler/uncaught.ts';
 import { watchIntrinsics } from './detect-tampering.ts';
 import { comparisonIn, isToldBySuite } from './comparison.ts';
-import { LostGame } from '../differential/stateful-test.ts';
-import type { JournalEntry, RawError, RawResult } from './test-events.ts';
+import { StatefulTestFailure } from '../differential/stateful-test.ts';
+import type { TestEvent, RawError, RawResult } from './test-events.ts';
 import { limits } from './limits.ts';
 import { watchOutside, type Drawn } from './detect-nondeterminism.ts';
 import type { Recorder } from '../differential/call-recorder.ts';
@@ -22,7 +22,7 @@ interface Grading {
   load(): Promise<unknown>;
   /** Gives the recorder the right answers, if there are any. */
   loadRight(): Promise<void>;
-  write(entry: JournalEntry): void;
+  write(entry: TestEvent): void;
 }
 
 /**
@@ -171,7 +171,7 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
       ...(suspectLine !== undefined && { suspectLine }),
       ...(drawn && { drawn }),
     };
-    if (error instanceof LostGame) return { ...known, ...(error.blame && { blame: error.blame }) };
+    if (error instanceof StatefulTestFailure) return { ...known, ...(error.blame && { blame: error.blame }) };
     if (tampered !== undefined || uncaught || isUnfinished() || isToldBySuite(error) || !last) return known;
     await loadRight();
     if (!recorder.canCompare) return known;

@@ -2,7 +2,7 @@
  * The embedded default: three servers of the course’s own Raft, or of the learner’s, in processes of their own. There is
  * nothing to install.
  */
-import { say } from '../../lib/node/terminal.ts';
+import { printLine } from '../../lib/node/terminal.ts';
 import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
 import { openClient } from '../raft-server/client.ts';
 import { openLink } from '../raft-server/network.ts';
@@ -21,7 +21,7 @@ export const open: Open = (site, processes) => {
   // The replicas import this file, too, and do not need the compiler.
   const built = import('../raft-server/build.ts').then(({ buildServer }) => buildServer(site.folder));
   const started = built.then(({ program, raft, sentence }) => {
-    say(sentence);
+    printLine(sentence);
     return openServers(site, processes, (server) => {
       const plan: ServerPlan = { self: nameOf(server), ports, raft };
       return {

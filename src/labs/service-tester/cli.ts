@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { helpOf, readArguments } from '../../lib/node/arguments.ts';
-import { columns, say, sayNow, warn } from '../../lib/node/terminal.ts';
+import { columns, printLine, printStatus, warn } from '../../lib/node/terminal.ts';
 import { experiments } from './experiments.ts';
 import { templates } from './templates.ts';
 import { describeService, type Question } from './init-wizard.ts';
@@ -85,10 +85,10 @@ export async function mine(words: readonly string[], call: Call): Promise<number
     if (!(minutes > 0)) throw new Error(`--minutes takes a number, such as 10, not “${values.minutes}”.`);
     const screen = {
       say(text: string) {
-        sayNow('');
+        printStatus('');
         console.log(text);
       },
-      sayNow,
+      sayNow: printStatus,
     };
     const { only, all, unguarded } = values;
     const repeat = `${call.command} ${file}${unguarded ? ' --unguarded' : ''}`;
@@ -117,8 +117,10 @@ function writeSample({ command, extension }: Call): number {
   mkdirSync('wallet');
   writeFileSync('wallet/wallet.mjs', templates['wallet/wallet.mjs']!);
   writeFileSync(`wallet/mine.${extension}`, templates['wallet/mine.mjs']!);
-  say(`wallet/wallet.mjs is a small service with faults. Test it, and correct it until nothing is found:`);
-  say(`  ${command} wallet/mine.${extension}`);
+  printLine(
+    `wallet/wallet.mjs is a small service with faults. Test it, and correct it until nothing is found:`,
+  );
+  printLine(`  ${command} wallet/mine.${extension}`);
   return 0;
 }
 
@@ -131,7 +133,7 @@ function writeExample(name: string, file: string, call: Call): number {
 function write(file: string, text: string, { command }: Call): number {
   if (existsSync(file)) throw new Error(`There is a file ${file} already. Write another name at the end.`);
   writeFileSync(file, text);
-  say(`${file} describes your service. Read it, correct it, and start the test:\n  ${command} ${file}`);
+  printLine(`${file} describes your service. Read it, correct it, and start the test:\n  ${command} ${file}`);
   return 0;
 }
 

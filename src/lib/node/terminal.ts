@@ -7,19 +7,19 @@ export const columns = (): number => process.stdout.columns || 80;
  * Shows what a command is doing now, on one line of the terminal that the next message replaces. Prints nothing into
  * a pipe.
  */
-export function sayNow(text: string): void {
+export function printStatus(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text.slice(0, process.stderr.columns - 1)}`);
 }
 
 /** Prints lines that stay. */
-export function say(text: string): void {
-  sayNow('');
+export function printLine(text: string): void {
+  printStatus('');
   console.log(wrap(text, columns()));
 }
 
 /** Prints a sentence about something that is wrong. */
 export function warn(text: string): void {
-  sayNow('');
+  printStatus('');
   console.error(wrap(text, columns()));
 }
 

@@ -1,5 +1,5 @@
 import type { Ending } from '../../verdict/test-events.ts';
-import { watchOver, type Patience } from '../watchdog.ts';
+import { startWatchdog, type TimeLimits } from '../watchdog.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Sandbox } from './sandbox.ts';
 export function carryOut(
   sandbox: Sandbox,
   order: unknown,
-  limits: Patience,
+  limits: TimeLimits,
   onMessage: (message: unknown) => boolean,
 ): Promise<Ending> {
   return new Promise((resolve) => {
@@ -19,7 +19,7 @@ export function carryOut(
       sandbox.listener = () => {};
       resolve(ending);
     };
-    const watchdog = watchOver(limits, end, timeOf(sandbox));
+    const watchdog = startWatchdog(limits, end, timeOf(sandbox));
     sandbox.listener = (message) => {
       if (message === undefined) return end('crashed');
       watchdog.heard();

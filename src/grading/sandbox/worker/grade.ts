@@ -3,11 +3,11 @@ import { startTests } from '@vitest/runner';
 import * as vitest from 'vitest';
 import { answerPath } from '../../verdict/answer-file.ts';
 import type { Exports } from '../../differential/oracle.ts';
-import { callsOfGame, playGames, type Play } from '../../differential/stateful-test.ts';
+import { callsOfGame, runStatefulTests, type StatefulTest } from '../../differential/stateful-test.ts';
 import { journallingRunner, silently } from '../../verdict/vitest-runner.ts';
 import { limits } from '../../verdict/limits.ts';
 import { comparePlainCopies } from '../../verdict/matchers.ts';
-import { askMixed } from '../../differential/fuzz-calls.ts';
+import { fuzzCalls } from '../../differential/fuzz-calls.ts';
 import { partOf, playPath, rightPath } from '../../verdict/dependencies.ts';
 import { createRecorder, isRestart } from '../../differential/call-recorder.ts';
 import * as suite from '../../verdict/suite.ts';
@@ -32,7 +32,8 @@ export const grade: Grade = async ({ exercise, program, right, seed }, say, guar
     partOf(specifier) === undefined ? exports : recorder.watch(exports),
   );
   const hasPlay = Object.hasOwn(program.modules, playPath);
-  const loadPlay = async () => (hasPlay ? (await modules.load(playPath))['play'] : {}) as Play<Exports>;
+  const loadPlay = async () =>
+    (hasPlay ? (await modules.load(playPath))['play'] : {}) as StatefulTest<Exports>;
   /** Most answers pass, so the right ones are loaded only for a failure, and for the last test. */
   const loadRight = async () => {
     if (right === 0 || recorder.canCompare) return;
@@ -57,14 +58,14 @@ export const grade: Grade = async ({ exercise, program, right, seed }, say, guar
       ([path]) => path !== program.entry && path !== playPath,
     );
     const play = await loadPlay();
-    await askMixed({
+    await fuzzCalls({
       ...table,
       examples: recorder.examples,
       triesOrders: play.triesOrders,
       played: await callsOfGame(play, reference, table),
       code: answers.map(([, { body }]) => body).join('\n'),
     });
-    if (play.begin) await playGames(play, table);
+    if (play.begin) await runStatefulTests(play, table);
   };
   Object.assign(config, { testTimeout: 0, hookTimeout: limits.test }); // the runner itself limits the time of tests
   setFile(program.entry);

@@ -1,4 +1,4 @@
-import type { Order, Port } from '../protocol.ts';
+import type { CompiledJob, Port } from '../protocol.ts';
 import type { Builtins } from './modules.ts';
 import { serve, type Grade } from './serve.ts';
 
@@ -6,7 +6,7 @@ import { serve, type Grade } from './serve.ts';
 export function listen(builtins?: Builtins, grade?: Grade): void {
   addEventListener(
     'message',
-    ({ data }: MessageEvent<{ port: Port; order: Order }>) =>
+    ({ data }: MessageEvent<{ port: Port; order: CompiledJob }>) =>
       void serve(data.port, data.order, builtins, grade),
     { once: true },
   );

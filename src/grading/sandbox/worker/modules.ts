@@ -1,5 +1,5 @@
 import type { Guard } from '../../compiler/loop-guard.ts';
-import type { Program } from '../../compiler/program.ts';
+import type { CompiledProgram } from '../../compiler/program.ts';
 import { evaluate } from '../../compiler/script.ts';
 
 export type Exports = Record<string, unknown>;
@@ -25,7 +25,7 @@ interface Loaded {
  * @param toEntry replaces the exports of another module for the entry
  */
 export function createModules(
-  program: Program,
+  program: CompiledProgram,
   builtins: Builtins,
   guard: Guard,
   toEntry: (exports: Exports, specifier: string) => Exports = (exports) => exports,

@@ -5,8 +5,8 @@ import { unfinished } from '../../verdict/unfinished.ts';
 import { codeFrame } from '../../compiler/code-frame.ts';
 import { confine } from '../../compiler/restrict-globals.ts';
 import { createGuard, type Guard } from '../../compiler/loop-guard.ts';
-import type { Order, Port, WorkerFailure, WorkerMessage } from '../protocol.ts';
-import type { Program } from '../../compiler/program.ts';
+import type { CompiledJob, Port, WorkerFailure, WorkerMessage } from '../protocol.ts';
+import type { CompiledProgram } from '../../compiler/program.ts';
 import { asError, asUncaught } from '../../compiler/to-error.ts';
 import { onUncaught } from '../../compiler/uncaught.ts';
 import { installConsole } from './console.ts';
@@ -14,7 +14,7 @@ import { asModule, createModules, type Builtins } from './modules.ts';
 
 export type Say = (message: WorkerMessage) => void;
 export type Grade = (
-  order: Extract<Order, { do: 'grade' }>,
+  order: Extract<CompiledJob, { do: 'grade' }>,
   say: Say,
   guard: Guard,
   builtins: Builtins,
@@ -23,7 +23,7 @@ export type Grade = (
 /** Runs one order. Every run gets a new worker. @param workedMs see `createGuard` */
 export async function serve(
   port: Port,
-  order: Order,
+  order: CompiledJob,
   given: Builtins = {},
   grade?: Grade,
   workedMs?: () => number,
@@ -71,7 +71,7 @@ function withShortTrace(result: unknown): unknown {
   }
 }
 
-async function runProgram(program: Program, guard: Guard, builtins: Builtins): Promise<void> {
+async function runProgram(program: CompiledProgram, guard: Guard, builtins: Builtins): Promise<void> {
   // A built-in may throw deep inside its own calls: ten frames, V8’s default, would not include the program’s line.
   Error.stackTraceLimit = 50;
   const modules = createModules(program, builtins, guard);
@@ -143,7 +143,7 @@ function uncaught(guard: Guard): Promise<never> {
   });
 }
 
-function workerFailure(error: Error, order: Order): WorkerFailure {
+function workerFailure(error: Error, order: CompiledJob): WorkerFailure {
   const { name, message, stack = '' } = error;
   if (error instanceof StalledError) return { kind: 'timed-out', name, message };
   const files = order.do === 'run' ? order.files : {};

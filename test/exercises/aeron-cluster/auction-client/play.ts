@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Hundreds of customers, who send some bids again. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ attemptBid, newAuction }) {
     const sent: Answer.Bid[] = [];
     let auction = newAuction;

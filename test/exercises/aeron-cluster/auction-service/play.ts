@@ -1,9 +1,9 @@
 import { bufferOf, bytesOf, createSolo, ExpandableArrayBuffer, type LogEvent } from '#course/aeron';
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Hundreds of bids, with restarts from snapshots and changes of the role between them. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ AuctionClusteredService }, { pick }) {
     const member = createSolo({
       service: () => new AuctionClusteredService(),

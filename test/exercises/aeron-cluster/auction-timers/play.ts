@@ -1,9 +1,9 @@
 import { bufferOf, bytesOf, createSolo, ExpandableArrayBuffer } from '#course/aeron';
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Hundreds of auctions, with bids and withdrawals near their deadlines, and timers that fire late or too early. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 140,
   begin({ AuctionHouse, OPEN, BID, WITHDRAW }, { pick }) {
     const member = createSolo({

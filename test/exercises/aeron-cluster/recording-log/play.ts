@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** A recording log that grows to hundreds of entries, and a plan after each change. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 80,
   begin({ createRecoveryPlan, invalidateLatestSnapshot }, { pick }) {
     const services = pick([0, 1, 2]);

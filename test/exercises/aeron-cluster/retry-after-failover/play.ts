@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Hundreds of bids through a cluster whose leader changes, whose sessions end, and whose messages come late or twice. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ newClient, onInput }, { pick }) {
     let client = newClient(7, pick([1, 3, 5]));
     let term = 0;

@@ -1,9 +1,9 @@
 import { bufferOf, bytesOf, createSolo, ExpandableArrayBuffer } from '#course/aeron';
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Hundreds of reservations. Some are paid, some lapse, and the office starts again from its snapshots. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 30,
   begin({ BoxOfficeService }, { pick }) {
     let service!: Answer.BoxOfficeService;

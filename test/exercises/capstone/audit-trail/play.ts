@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 type Accounts = Parameters<typeof Answer.entryOf>[4];
@@ -7,7 +7,7 @@ const accountsOf = (balances: ReadonlyMap<string, number>): Accounts =>
   Object.fromEntries([...balances].map(([name, balance]) => [name, { status: 'open', balance }]));
 
 /** Money moves between accounts, and somebody forges the trail. In some games it begins with 300 entries. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     entryOf: (entry: Answer.Entry | null) =>
       entry && {

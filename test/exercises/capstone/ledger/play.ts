@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** A bank with customers who have odd names, and sometimes with 150 more. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 80,
   begin({ post, total }, draw) {
     const names = ['fees', 'Ana', 'Ben', '__proto__', 'constructor', '17'];

@@ -1,10 +1,10 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 type Entry = Parameters<typeof Answer.take>[1][number];
 
 /** The view follows a growing trail. Entries come again, but none comes early: whether it then waits is free. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   // The receiver belongs to the answer.
   seen: { take: ({ position, day, lines }: Answer.View) => ({ position, day, lines }) },
   turns: 50,

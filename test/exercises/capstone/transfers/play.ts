@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Orders come once, again, or with another content, while the days go by. In some games 150 have come before. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 100,
   begin({ execute, newBook, startDay }, draw) {
     const orders = Array.from({ length: draw.pick([1, 150]) }, (_, nth): Answer.Order => ({

@@ -1,5 +1,5 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** The storms are the game. */
-export const play: Play<typeof Answer> = { mayAskAgain: true };
+export const play: StatefulTest<typeof Answer> = { mayAskAgain: true };

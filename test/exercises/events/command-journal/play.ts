@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** The effects may come in any order in which a crash between two of them does no harm. */
@@ -45,7 +45,7 @@ const rulesOf = (year: number): Answer.Rules => ({
 });
 
 /** Clients send commands, new ones and old ones, and the process ends between any two effects. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   mayAskAgain: true,
   seen: { receive: seen, start: seen },
   begin({ receive, start }) {

@@ -9,7 +9,7 @@ import {
   type ExpectedVersion,
   type NewEvent,
 } from '#course/events';
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 type Booking = DomainEvent<'Booked' | 'Freed', { readonly seat: number; readonly guest: string }>;
@@ -32,7 +32,7 @@ const cinema: Decider<Readonly<Record<string, number>>, Wish, Booking> = {
 };
 
 /** Guests book seats while others do, answers and appends are lost, and old commands come again. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 60,
   begin({ carryOut }) {
     let store: EventStore<Booking> = emptyStore;

@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** A shop publishes events, and shipping hears them late, twice, or in another order. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 300,
   seen: {
     onEvent: ({ state, effects }: Answer.Step) => ({

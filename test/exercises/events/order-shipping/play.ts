@@ -1,5 +1,5 @@
 import type { Disk, Input } from '#course/sim';
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 type Message = Answer.Heard | Answer.Said;
@@ -43,7 +43,7 @@ function answerTo(message: Answer.Said, isCancelled: (order: number) => boolean)
 }
 
 /** Hundreds of orders, of which some are cancelled. Answers come late and again, and the process ends at any time. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: { 'shipping.step': seen },
   begin({ shipping }, draw) {
     const orders = draw.pick([5, 300]);

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const write = (saved: Answer.Saved, { fields }: Answer.Save): Answer.Saved => ({ ...saved, ...fields });
@@ -21,7 +21,7 @@ function saves(
 }
 
 /** A process reads the events of a store, in batches. It may end between any two saves, and starts again. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     take: (taken: Answer.Taken, saved: Answer.Saved) =>
       saves(

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Only answers have an order: those that are given at the same time come in the order of the queries. */
@@ -15,7 +15,7 @@ const seen = ({ gate, replies }: Answer.Step) => ({
 });
 
 /** Many clients write, and ask at once for what they have written, while the view lags. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 400,
   seen: { ask: seen, advanced: seen, tick: seen },
   begin({ ask, advanced, tick, wakeAt, newGate }, draw) {

@@ -1,11 +1,11 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const carryOut = (before: Answer.Stored, effects: readonly Answer.Effect[]): Answer.Stored =>
   effects.reduce((now, effect) => (effect.kind === 'save' ? { ...now, ...effect.fields } : now), before);
 
 /** A database, and a member that can lose and win elections while its jobs are open. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     // How many saves there are, and whether they repeat what is on the disk, is free.
     handle(effects: readonly Answer.Effect[], before: Answer.Stored) {

@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Each turn compares two other replicas. Some have no snapshot yet, some have one after each entry. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 50,
   begin:
     ({ firstDifference, lastEqual }) =>

@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Each turn is a millisecond: a sync may end, then the server is told the time, and then commands come. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     // The next sync may begin before or after the answers. After a failure the process ends, and its memory with it.
     onSyncEnd: (

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 // The order of the names has no meaning.
@@ -10,7 +10,7 @@ const seen = {
 };
 
 /** Each turn is another cluster after a fire. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen,
   turns: 50,
   begin:

@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Transfers between two groups. Steps and responses are delayed, duplicated or lost. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     // Each solution has its own format for step IDs, so they aren't compared.
     stepOf: (step: Answer.Step | null) => step && { account: step.account, cents: step.cents },

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** The fee of each version differs. */
@@ -12,7 +12,7 @@ const program = (release: number): Answer.Program => ({
 const newest = program(20);
 
 /** Members start with new and old programs, pay, switch and leave. In some runs there are 150 of them. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   mayAskAgain: true,
   turns: 60,
   begin({ announce, apply, begin }, draw) {

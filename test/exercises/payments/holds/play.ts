@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** In which order an account keeps its holds is free. */
@@ -8,7 +8,7 @@ const sorted = (account: Answer.Account) => ({
 });
 
 /** Holds, captures and releases that come late, again, or with a slow clock. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     tellTime: sorted,
     apply: ({ account, outcome }: Answer.Transition) => ({ outcome, account: sorted(account) }),

@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Batches of a few payments and of hundreds. Somebody pays themselves, and `fees` pays somebody. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     // The order of postings and writes is free, and a write of the old balance changes nothing.
     book: ({ outcomes, postings, writes }: Answer.Batch, balances: Answer.Balances) => ({

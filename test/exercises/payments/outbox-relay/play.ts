@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** A long log with many transactions at once. Now and then the broker confirms something, or the power fails. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 120,
   begin({ start, read, confirm, placeOf }) {
     const log: Answer.Entry[] = [];

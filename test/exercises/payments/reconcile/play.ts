@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** The order of payments and reports is free, and so is how long a payment waited that waits no longer. */
@@ -14,7 +14,7 @@ const seen = ({ books, reports }: Answer.Step) => ({
 });
 
 /** Each turn is a payment or a morning. Files come again or too early, and lines are late, wrong or doubled. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: { onLine: seen, onFile: seen },
   turns: 100,
   begin({ onFile }, draw) {

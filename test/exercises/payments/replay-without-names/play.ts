@@ -1,8 +1,8 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** A log of many customers. Some are forgotten, and some of the keys are gone before their entries are read. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   turns: 100,
   begin({ apply, emptyBank, statement }) {
     let bank = emptyBank;

@@ -1,10 +1,10 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const accounts = ['a', 'b', 'c'];
 
 /** Transactions that read and write a few accounts, in a database that takes turns between them or does not care. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     // Any order will do if it explains the run.
     findOrder: (

@@ -1,9 +1,9 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const turns = ['a new leader', 'the leader', 'an earlier leader', 'a commit', 'a vote', 'a restart'] as const;
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ handleAppendEntries }) {
     /** By term. Each leader began with the log of an earlier one, and has added entries of its own. */
     const leaders: { readonly log: Answer.Entry[]; committed: number }[] = [{ log: [], committed: 0 }];

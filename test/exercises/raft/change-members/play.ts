@@ -1,7 +1,7 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     /** If several rules forbid a change, any of them may be named. */
     decideChange(decision: Answer.Decision, leader: Answer.Leader, members: readonly string[]) {

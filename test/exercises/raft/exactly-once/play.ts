@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const turns = [
@@ -10,7 +10,7 @@ const turns = [
   'restart',
 ] as const;
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ applyEntry, restore, takeSnapshot }, begun) {
     const maxSessions = begun.pick([1, 2, 5, 120]);
     const sent: { readonly client: number; request: number; command: Answer.Command }[] = [];

@@ -1,9 +1,9 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const turns = ['append', 'commit', 'apply', 'take', 'install', 'send', 'a new leader'] as const;
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ installSnapshot, messageFor, takeSnapshot }) {
     /** What the leader of this term has, from the first entry on. */
     let whole: readonly Answer.Entry[] = [];

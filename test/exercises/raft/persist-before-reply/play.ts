@@ -1,7 +1,7 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     /** The writes may be divided and come in any order, and so may the messages to different servers. */
     effectsOf(effects: readonly Answer.Effect[], { currentTerm, votedFor, log }: Answer.Server) {

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /**
@@ -21,7 +21,7 @@ const seen = ({ server, effects }: Answer.Step) => {
   };
 };
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     onElectionTimeout: seen,
     onPreVote: seen,

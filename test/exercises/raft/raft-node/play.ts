@@ -1,11 +1,11 @@
 import type { Input, NodeId } from '#course/sim';
 import type * as Answer from './solution.ts';
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 
 type Happening = Input<Answer.Message, string>;
 
 /** A cluster with hundreds of requests, in which messages come late, twice or never, and one server is cut off. */
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ raftNode }, { pick }) {
     const members = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick([3, 4, 5]));
     const servers = new Map(members.map((name) => [name, raftNode.init(name, members)]));

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const turns = ['read', 'begin a round', 'hear', 'append', 'commit', 'apply', 'answer', 'step down'] as const;
@@ -7,7 +7,7 @@ const turns = ['read', 'begin a round', 'hear', 'append', 'commit', 'apply', 'an
 const sorted = (answers: readonly Answer.Answer[]) =>
   answers.toSorted((a, b) => a.request - b.request || (a.client < b.client ? -1 : 1));
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ answerReads, onAcknowledgement, onRead, stepDown }, begun) {
     const [size, crowd] = begun.pick([
       [0, 1],

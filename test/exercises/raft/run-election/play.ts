@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Neither the order of votes matters nor that of messages to different servers. */
@@ -13,7 +13,7 @@ function seen({ server, effects }: Answer.Step, maySetTimer = false) {
   };
 }
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     handleTimeout: (step: Answer.Step) => seen(step),
     /** A new leader may set its timer, and so may a server in a newer term. */

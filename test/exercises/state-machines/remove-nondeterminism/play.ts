@@ -1,9 +1,9 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 type Applied = ReturnType<typeof Answer.apply>;
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     // Releasing a free seat may be called `released` or `not-yours`.
     apply: ({ bookings, outcome }: Applied, before: Answer.Bookings, { kind, seat, at }: Answer.Input) => ({

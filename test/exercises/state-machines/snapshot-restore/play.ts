@@ -1,7 +1,7 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   // Only the answer can read its own snapshots. `apply` is given, and the game compares what it does.
   seen: { takeSnapshot: 'own', restore: 'own', replay: 'own', apply: 'own' },
   turns: 30,

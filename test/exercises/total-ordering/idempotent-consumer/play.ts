@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 type Saves = readonly Answer.Save[];
@@ -16,7 +16,7 @@ function fateAfter(saves: Saves, saved: Answer.Saved, all: Saves, record: Answer
   return now.offsets[record.partition] === saved.offsets[record.partition] ? 'safe' : 'forgotten';
 }
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: {
     onRecord(saves: Saves, saved: Answer.Saved, record: Answer.PaymentRecord) {
       const { offsets, balances, settled } = write(saved, saves);

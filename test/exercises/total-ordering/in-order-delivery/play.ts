@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** A step may first deliver or first ask for missing messages. */
@@ -10,7 +10,7 @@ const seen = ({ receiver, effects }: Answer.Step) => ({
 
 const messageOf = (sequence: number): Answer.Message => ({ sequence, command: `command ${sequence}` });
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: { onMessage: seen, onHeartbeat: seen, onTimer: seen },
   turns: 80,
   begin({ joinAt, onMessage, onHeartbeat, onTimer }, draw) {

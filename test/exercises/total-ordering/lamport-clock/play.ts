@@ -1,7 +1,7 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   // `sort` asks for the sign of the result, not for its size.
   seen: { compare: (order: number) => Math.sign(order) },
 };

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 const sent = (id: number, sequence: number, key = 'ana'): Answer.LogRecord => ({
@@ -14,7 +14,7 @@ const partition = (isr: readonly string[], records: readonly Answer.LogRecord[] 
   highWatermark: 0,
 });
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   begin({ partitionFor, append, onFollowerFetch, read }, draw) {
     const many = Array.from({ length: 150 }, (_, sequence) => sent(0, sequence));
     let topic: Answer.Topic = draw.pick([

@@ -1,4 +1,4 @@
-import type { Play } from '#suite';
+import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /** Only the other members count, and only positions above the commit position can still move it. */
@@ -14,7 +14,7 @@ const seen = ({ acknowledged, ...leader }: Answer.Leader, before: Answer.Leader)
   ),
 });
 
-export const play: Play<typeof Answer> = {
+export const play: StatefulTest<typeof Answer> = {
   seen: { append: seen, acknowledge: seen },
   turns: 80,
   begin({ newLeader, append, acknowledge }, draw) {
