@@ -30,7 +30,7 @@ export interface Engine {
 }
 
 /** Where a run happens. It is plain data, because the replicas are processes of their own. */
-export interface Site {
+export interface RunEnvironment {
   /** An empty folder for all files of the run. */
   readonly folder: string;
   /** The first of 30 free ports, ten for each server. See `portOf`. */
@@ -38,10 +38,10 @@ export interface Site {
 }
 
 /** The port of a server for one purpose, which is a number from 0 to 9. */
-export const portOf = ({ firstPort }: Site, server: number, purpose = 0): number =>
+export const portOf = ({ firstPort }: RunEnvironment, server: number, purpose = 0): number =>
   firstPort + 10 * (server - 1) + purpose;
 
-export type Open = (site: Site, processes: Processes) => Engine;
+export type Open = (site: RunEnvironment, processes: Processes) => Engine;
 
 /**
  * Runs in the process of a replica. It calls `onEntry` for every entry of the log, from the first one, and resolves
@@ -50,7 +50,7 @@ export type Open = (site: Site, processes: Processes) => Engine;
  *
  * Replica 1 reads from server 1, as long as that server lives. Later it may read from any other.
  */
-export type Subscribe = (site: Site, replica: number, onEntry: OnEntry) => Promise<void>;
+export type Subscribe = (site: RunEnvironment, replica: number, onEntry: OnEntry) => Promise<void>;
 
 export type OnEntry = (position: number, entry: Entry) => Promise<string>;
 

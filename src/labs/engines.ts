@@ -7,7 +7,7 @@ import {
   kafkaLibraries,
   natsServer,
   thisSystem,
-  type Program,
+  type Prerequisite,
 } from './prerequisites.ts';
 
 export interface EngineAbout {
@@ -16,7 +16,7 @@ export interface EngineAbout {
   readonly title: string;
   readonly about: string;
   /** What must be on this computer. */
-  readonly programs: readonly Program[];
+  readonly programs: readonly Prerequisite[];
   /** Whether it needs a package of `src/labs/package.json`. */
   readonly client: boolean;
   /** The space on the disk that a run needs, in megabytes. */
@@ -94,7 +94,7 @@ export function requirePrograms({ title, programs }: EngineAbout): void {
   throw new Error(`${title} cannot run on this computer yet.\n${missing.map(howToGet).join('\n')}`);
 }
 
-const howToGet = ({ name, variable, get }: Program): string =>
+const howToGet = ({ name, variable, get }: Prerequisite): string =>
   [
     `  To get ${name}:`,
     ...get[thisSystem].split('\n').map((line) => `    ${line}`),

@@ -4,7 +4,7 @@ import { unlessRefused, writeWhole } from '../lib/node/cache-file.ts';
 import { siteAddress } from '../grading/cli/site.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
 import type { Findings } from './bank/audit.ts';
-import { servers, type EngineModule, type Site } from './engine.ts';
+import { servers, type EngineModule, type RunEnvironment } from './engine.ts';
 import type { EngineAbout } from './engines.ts';
 import { runHash } from './link.ts';
 import { measure } from './measure.ts';
@@ -15,7 +15,7 @@ import type { LabReport } from './report.ts';
 import { run, seconds, type Plan, type Run } from './run.ts';
 import { openSite } from './run-environment.ts';
 import type { Task } from './workload.ts';
-import { judge, summaryLine, type Verdict } from './verdict.ts';
+import { checkReplicas, summaryLine, type LabResult } from './verdict.ts';
 
 export interface Lab {
   readonly engine: EngineAbout;
@@ -37,7 +37,7 @@ export async function runLab(lab: Lab, tell: (line: string) => void): Promise<bo
   const site = await openSite(folder, engine.megabytes);
   if (keep) tell(`The servers’ files are in ${site.folder}.`);
   const finished = await runOn(site, lab, tell);
-  const verdict = judge(
+  const verdict = checkReplicas(
     finished.acknowledged.map(({ id }) => id),
     finished.histories,
   );
@@ -64,7 +64,7 @@ export async function runLab(lab: Lab, tell: (line: string) => void): Promise<bo
 }
 
 async function runOn(
-  site: Site,
+  site: RunEnvironment,
   { engine, task, plan, keep }: Lab,
   tell: (line: string) => void,
 ): Promise<Run> {
@@ -102,12 +102,12 @@ async function runOn(
 const logOf = (folder: string): string =>
   existsSync(`${folder}/server.log`) ? readFileSync(`${folder}/server.log`, 'utf8').trim() : '';
 
-const diskIsFull = ({ folder }: Site): boolean =>
+const diskIsFull = ({ folder }: RunEnvironment): boolean =>
   servers.some((server) => /no space left|not enough space/i.test(logOf(`${folder}/n${server}`)));
 
 function inWords(
   { engine, acknowledged, silence, perSecond, repeated }: LabReport,
-  verdict: Verdict,
+  verdict: LabResult,
   { commandOf }: Task,
   findings: Findings | undefined,
 ): readonly string[] {

@@ -4,7 +4,7 @@ import { delimiter, dirname } from 'node:path';
 import { root } from '../lib/node/repo-root.ts';
 
 /** Something that an engine needs, and that is not in this repository. */
-export interface Program {
+export interface Prerequisite {
   readonly name: string;
   /** An environment variable that says where it is. */
   readonly variable: string;
@@ -13,18 +13,18 @@ export interface Program {
   /** Whether the program at a place can be used. By default, it is enough that it exists. */
   works?(path: string): boolean;
   /** Commands for a shell that install it. Their lines fit into a terminal of 80 columns, so that they can be copied. */
-  readonly get: Readonly<Record<System, string>>;
+  readonly get: Readonly<Record<Platform, string>>;
 }
 
-export type System = 'macOS' | 'Linux' | 'Windows';
+export type Platform = 'macOS' | 'Linux' | 'Windows';
 
-export const thisSystem: System =
+export const thisSystem: Platform =
   process.platform === 'darwin' ? 'macOS' : process.platform === 'win32' ? 'Windows' : 'Linux';
 
 /** Servers that only the labs use. Git ignores this folder. */
 const ownFolder = `${root}/.lockstep/engines`;
 
-export const natsServer: Program = {
+export const natsServer: Prerequisite = {
   name: 'the NATS server',
   variable: 'NATS_SERVER',
   places: () => [
@@ -39,7 +39,7 @@ export const natsServer: Program = {
   },
 };
 
-export const etcdServer: Program = {
+export const etcdServer: Prerequisite = {
   name: 'the etcd server',
   variable: 'ETCD_SERVER',
   places: () => [...given('ETCD_SERVER'), ...onPath('etcd'), ...executable(`${ownFolder}/etcd/usr/bin/etcd`)],
@@ -49,7 +49,7 @@ export const etcdServer: Program = {
 const onlyLinux = 'It’s only available on Linux. A Linux container or virtual machine works too.';
 
 /** It delays the syncs of a server. */
-export const strace: Program = {
+export const strace: Prerequisite = {
   name: 'strace',
   variable: 'STRACE',
   places: () => [...given('STRACE'), ...onPath('strace')],
@@ -57,14 +57,14 @@ export const strace: Program = {
 };
 
 /** It ends a server together with the program that has started it. */
-export const setpriv: Program = {
+export const setpriv: Prerequisite = {
   name: 'setpriv',
   variable: 'SETPRIV',
   places: () => [...given('SETPRIV'), ...onPath('setpriv')],
   get: { macOS: onlyLinux, Linux: 'sudo apt install util-linux', Windows: onlyLinux },
 };
 
-export const java: Program = {
+export const java: Prerequisite = {
   name: 'Java 17 or newer',
   variable: 'JAVA_HOME',
   places: () => [
@@ -90,7 +90,7 @@ const kafkaFolder = '.lockstep/engines/kafka';
 const kafkaArchive = 'https://archive.apache.org/dist/kafka/4.4.0/kafka_2.13-4.4.0.tgz';
 
 /** The folder with the jars of Apache Kafka. */
-export const kafkaLibraries: Program = {
+export const kafkaLibraries: Prerequisite = {
   name: 'Apache Kafka',
   variable: 'KAFKA_HOME',
   places: () => [
@@ -111,7 +111,7 @@ export const kafkaLibraries: Program = {
 const getAeron =
   'mvn dependency:copy -Dartifact=io.aeron:aeron-all:1.47.4 \\\n  -DoutputDirectory=.lockstep/engines/aeron';
 
-export const aeronJar: Program = {
+export const aeronJar: Prerequisite = {
   name: 'the Aeron JAR',
   variable: 'AERON_JAR',
   places: () => [...given('AERON_JAR'), ...filesIn(`${ownFolder}/aeron`, /^aeron-all-.*\.jar$/)],
@@ -123,11 +123,11 @@ export const aeronJar: Program = {
 };
 
 /** The path of a program, or undefined if it is not on this computer. */
-export const find = ({ places, works = () => true }: Program): string | undefined =>
+export const find = ({ places, works = () => true }: Prerequisite): string | undefined =>
   places().find((path) => existsSync(path) && works(path));
 
 /** The path of a program that the lab has found before. */
-export function pathOf(program: Program): string {
+export function pathOf(program: Prerequisite): string {
   const path = find(program);
   if (path === undefined) throw new Error(`The lab needs ${program.name}.`);
   return path;

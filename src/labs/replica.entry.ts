@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
 import { openAnswer, type CompiledAnswer } from './sandboxed-solution.ts';
-import type { EngineModule, Site } from './engine.ts';
+import type { EngineModule, RunEnvironment } from './engine.ts';
 import { machineOf } from './machine.ts';
 import { createReplica, type History } from './replica.ts';
 
 export interface ReplicaOrder {
   readonly engine: string;
-  readonly site: Site;
+  readonly site: RunEnvironment;
   readonly replica: number;
   /** The file that contains the `CompiledAnswer`, serialized. */
   readonly machine: string;

@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { servers, type Site } from './engine.ts';
+import { servers, type RunEnvironment } from './engine.ts';
 import type { Processes } from './processes.ts';
 import type { ReplicaMessage, ReplicaOrder } from './replica.entry.ts';
 import type { History } from './replica.ts';
@@ -13,7 +13,7 @@ import type { Replicas } from './run.ts';
  */
 export async function startReplicas(
   engine: string,
-  site: Site,
+  site: RunEnvironment,
   machine: string,
   processes: Processes,
   onFail: (sentence: string) => void,

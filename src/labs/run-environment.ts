@@ -3,14 +3,14 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, statfsSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { servers, type Site } from './engine.ts';
+import { servers, type RunEnvironment } from './engine.ts';
 
 const portsPerRun = 30;
 /** Below the ports that systems give to outgoing connections, which could take the port of a killed server. */
 const ports = { first: 20_000, end: 32_000 };
 
 /** Makes an empty folder for a run, and finds free ports. Ends what an earlier run has left in `folder`. */
-export async function openSite(folder: string, megabytes: number): Promise<Site> {
+export async function openSite(folder: string, megabytes: number): Promise<RunEnvironment> {
   mkdirSync(folder, { recursive: true });
   for (const name of readdirSync(folder)) endLeftover(folder, name);
   const free = freeMegabytes(folder);

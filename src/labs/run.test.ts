@@ -3,7 +3,7 @@ import { commandOf } from './commands.ts';
 import { createReplica } from './replica.ts';
 import { run, victimsOf, type Plan } from './run.ts';
 import { memoryEngine } from './testing.ts';
-import { judge } from './verdict.ts';
+import { checkReplicas } from './verdict.ts';
 
 /** Three replicas of a machine that counts, on an engine in memory. */
 async function runInMemory(plan: Partial<Plan>, lostAnswers = 0) {
@@ -28,7 +28,7 @@ async function runInMemory(plan: Partial<Plan>, lostAnswers = 0) {
   return {
     ...finished,
     told,
-    verdict: judge(
+    verdict: checkReplicas(
       finished.acknowledged.map(({ id }) => id),
       finished.histories,
     ),

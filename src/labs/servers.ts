@@ -1,14 +1,14 @@
-import { servers, type Engine, type Site } from './engine.ts';
+import { servers, type Engine, type RunEnvironment } from './engine.ts';
 import type { Processes, ServerCommand } from './processes.ts';
 
 export const nameOf = (server: number): string => `n${server}`;
 
 /** Where a server runs, and keeps its files. */
-export const folderOf = ({ folder }: Site, server: number): string => `${folder}/${nameOf(server)}`;
+export const folderOf = ({ folder }: RunEnvironment, server: number): string => `${folder}/${nameOf(server)}`;
 
 /** The three servers of an engine, as processes. @param commandOf says how to start one of them */
 export function openServers(
-  site: Site,
+  site: RunEnvironment,
   processes: Processes,
   commandOf: (server: number) => Pick<ServerCommand, 'command' | 'args'>,
 ): { start(server: number): void } & Pick<Engine, 'kill' | 'stop'> {

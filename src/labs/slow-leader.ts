@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { workFolder } from '../lib/node/work-folder.ts';
-import { servers, type Site } from './engine.ts';
+import { servers, type RunEnvironment } from './engine.ts';
 import { call, commandOf, leaderOf, type Status } from './engines/etcd.ts';
 import { openProcesses } from './processes.ts';
 import { pathOf, setpriv, strace } from './prerequisites.ts';
@@ -65,7 +65,11 @@ export async function slowLeader(
   }
 }
 
-async function watch(site: Site, syncTakes: number, tell: (line: string) => void): Promise<boolean> {
+async function watch(
+  site: RunEnvironment,
+  syncTakes: number,
+  tell: (line: string) => void,
+): Promise<boolean> {
   const slow = await until('a leader', () => leaderOf(site));
   const next = servers.find((server) => server !== slow)!;
   const writes = sendWrites(site);
@@ -124,12 +128,12 @@ async function watch(site: Site, syncTakes: number, tell: (line: string) => void
 }
 
 /** `etcdctl --endpoints=… move-leader ID` sends the same request. */
-async function moveLeadership(site: Site, from: number, to: number): Promise<void> {
+async function moveLeadership(site: RunEnvironment, from: number, to: number): Promise<void> {
   const { header } = await call<Status>(site, to, 'maintenance/status', {});
   await call(site, from, 'maintenance/transfer-leadership', { targetID: header.member_id }, 30_000);
 }
 
-function sendWrites(site: Site) {
+function sendWrites(site: RunEnvironment) {
   let answered: Write[] = [];
   let sent = 0;
   const value = Buffer.from('payment').toString('base64');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { History } from './replica.ts';
-import { judge, summaryLine } from './verdict.ts';
+import { checkReplicas, summaryLine } from './verdict.ts';
 
 /** A replica that has applied commands, written as their ids, and whose state is the text of all of them. */
 const history = (ids: readonly number[], change: (state: string) => string = (state) => state): History => ({
@@ -15,13 +15,13 @@ const history = (ids: readonly number[], change: (state: string) => string = (st
 });
 
 it('finds nothing when all replicas have applied every acknowledged command once', () => {
-  const verdict = judge([0, 1, 2], [history([0, 2, 1]), history([0, 2, 1]), history([0, 2, 1])]);
+  const verdict = checkReplicas([0, 1, 2], [history([0, 2, 1]), history([0, 2, 1]), history([0, 2, 1])]);
   expect(verdict).toEqual({ lost: 0, doubled: 0, difference: undefined });
   expect(summaryLine('etcd', 3, verdict)).toBe('etcd: 3 acknowledged, 0 lost, 0 doubled, replicas equal');
 });
 
 it('counts a command as lost if one replica does not have it', () => {
-  const verdict = judge([0, 1, 2], [history([0, 1, 2]), history([0, 1]), history([0, 1, 2])]);
+  const verdict = checkReplicas([0, 1, 2], [history([0, 1, 2]), history([0, 1]), history([0, 1, 2])]);
   expect(verdict.lost).toBe(1);
   expect(verdict.difference).toMatchObject([
     { replica: 1, step: { id: 2, position: 20 } },
@@ -32,18 +32,22 @@ it('counts a command as lost if one replica does not have it', () => {
 
 it('counts a command that was applied twice', () => {
   const doubled = history([0, 1, 1]);
-  expect(judge([0, 1], [doubled, doubled, doubled])).toEqual({ lost: 0, doubled: 1, difference: undefined });
+  expect(checkReplicas([0, 1], [doubled, doubled, doubled])).toEqual({
+    lost: 0,
+    doubled: 1,
+    difference: undefined,
+  });
 });
 
 it('does not mind a command that was applied without an acknowledgement', () => {
   const all = history([0, 1, 2]);
-  expect(judge([0, 2], [all, all, all])).toEqual({ lost: 0, doubled: 0, difference: undefined });
+  expect(checkReplicas([0, 2], [all, all, all])).toEqual({ lost: 0, doubled: 0, difference: undefined });
 });
 
 it('names the first entry after which two states differ, although the same commands were applied', () => {
   const ids = [0, 1, 2, 3];
   const late = history(ids, (state) => (state.length > 3 ? `${state}!` : state));
-  expect(judge(ids, [history(ids), history(ids), late]).difference).toMatchObject([
+  expect(checkReplicas(ids, [history(ids), history(ids), late]).difference).toMatchObject([
     { replica: 1, step: { id: 2, position: 20, state: '0 1 2' } },
     { replica: 3, step: { id: 2, position: 20, state: '0 1 2!' } },
   ]);

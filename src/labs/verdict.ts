@@ -1,6 +1,6 @@
 import type { History, Step } from './replica.ts';
 
-export interface Verdict {
+export interface LabResult {
   /** Acknowledged commands that at least one replica does not have. */
   readonly lost: number;
   /** Commands that at least one replica has applied more than once. */
@@ -19,7 +19,7 @@ export interface Differing {
 }
 
 /** Compares what was acknowledged with what the replicas have applied. */
-export function judge(acknowledged: Iterable<number>, histories: readonly History[]): Verdict {
+export function checkReplicas(acknowledged: Iterable<number>, histories: readonly History[]): LabResult {
   const applied = histories.map(({ steps }) => new Set(steps.map(({ id }) => id)));
   const lost = [...acknowledged].filter((id) => applied.some((ids) => !ids.has(id)));
   const doubled = new Set(histories.flatMap(({ steps }) => [...repeats(steps)]));
@@ -56,5 +56,5 @@ const same = (one: Step | undefined, other: Step | undefined): boolean =>
   one.state === other.state;
 
 /** The last line of a lab, which scripts can read. */
-export const summaryLine = (engine: string, acknowledged: number, { lost, doubled, difference }: Verdict) =>
+export const summaryLine = (engine: string, acknowledged: number, { lost, doubled, difference }: LabResult) =>
   `${engine}: ${acknowledged} acknowledged, ${lost} lost, ${doubled} doubled, replicas ${difference ? 'differ' : 'equal'}`;

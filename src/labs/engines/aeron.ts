@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
+import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
 import { aeronJar, java, pathOf } from '../prerequisites.ts';
 import { folderOf, openServers } from '../servers.ts';
 import { now, pause, until } from '../wait.ts';
@@ -107,9 +107,9 @@ export const subscribe: Subscribe = async (site, replica, onEntry) => {
 };
 
 /** The position up to which a member has given its log to its replica. */
-const positionFile = (site: Site, server: number) => `${folderOf(site, server)}/position`;
+const positionFile = (site: RunEnvironment, server: number) => `${folderOf(site, server)}/position`;
 
-const compile = ({ folder }: Site) =>
+const compile = ({ folder }: RunEnvironment) =>
   promisify(execFile)(pathOf(java), [
     ...[
       '--module',
@@ -123,7 +123,7 @@ const compile = ({ folder }: Site) =>
   ]);
 
 const options = (
-  { folder }: Site,
+  { folder }: RunEnvironment,
   settings: Readonly<Record<string, string | number>>,
 ): readonly string[] => [
   // Aeron reads the memory of the JDK directly.
@@ -138,7 +138,7 @@ const options = (
   ...Object.entries(settings).map(([name, value]) => `-D${name}=${value}`),
 ];
 
-const settingsOf = (site: Site, server: number) => ({
+const settingsOf = (site: RunEnvironment, server: number) => ({
   'lab.replica': portOf(site, server, 9),
   'aeron.dir': `${folderOf(site, server)}/media`,
   'aeron.dir.delete.on.start': 'true',
@@ -163,7 +163,7 @@ const settingsOf = (site: Site, server: number) => ({
   'aeron.cluster.leader.heartbeat.timeout': '2s',
 });
 
-const clientSettings = (site: Site) => ({
+const clientSettings = (site: RunEnvironment) => ({
   'aeron.threading.mode': 'SHARED',
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
   'aeron.cluster.ingress.endpoints': servers

@@ -1,7 +1,7 @@
 import { Agent, request, type IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
+import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
 import { etcdServer, pathOf } from '../prerequisites.ts';
 import { folderOf, nameOf, openServers } from '../servers.ts';
 import { pause, until } from '../wait.ts';
@@ -19,7 +19,7 @@ export interface Status {
 }
 
 /** How to start one of the servers. */
-export const commandOf = (site: Site, server: number) => {
+export const commandOf = (site: RunEnvironment, server: number) => {
   const args = {
     name: nameOf(server),
     'data-dir': `${folderOf(site, server)}/data`,
@@ -35,13 +35,13 @@ export const commandOf = (site: Site, server: number) => {
   };
 };
 
-const statusesOf = (site: Site) =>
+const statusesOf = (site: RunEnvironment) =>
   Promise.all(
     servers.map((server) => call<Status>(site, server, 'maintenance/status', {}, 500).catch(() => undefined)),
   );
 
 /** After a kill, the others still name the dead leader for a while. Only a leader that names itself is one. */
-export async function leaderOf(site: Site): Promise<number | null> {
+export async function leaderOf(site: RunEnvironment): Promise<number | null> {
   const found = (await statusesOf(site)).findIndex(
     (each) => each?.leader && each.leader === each.header.member_id,
   );
@@ -115,7 +115,7 @@ export const subscribe: Subscribe = async (site, replica, onEntry) => {
 
 /** Asks a server. @throws Error if it refuses, or does not answer in time */
 export async function call<Answer>(
-  site: Site,
+  site: RunEnvironment,
   server: number,
   path: string,
   body: object,
@@ -131,7 +131,7 @@ export async function call<Answer>(
 const agent = new Agent({ keepAlive: true });
 
 const post = (
-  site: Site,
+  site: RunEnvironment,
   server: number,
   path: string,
   body: object,
@@ -145,8 +145,8 @@ const post = (
     asking.end(JSON.stringify(body));
   });
 
-const clientUrl = (site: Site, server: number) => `http://127.0.0.1:${portOf(site, server)}`;
-const peerUrl = (site: Site, server: number) => `http://127.0.0.1:${portOf(site, server, 1)}`;
+const clientUrl = (site: RunEnvironment, server: number) => `http://127.0.0.1:${portOf(site, server)}`;
+const peerUrl = (site: RunEnvironment, server: number) => `http://127.0.0.1:${portOf(site, server, 1)}`;
 const after = (server: number) => 1 + (server % servers.length);
 
 function base64(text: string): string {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import kafkajs, { type Admin, type Kafka, type Producer } from 'kafkajs';
-import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
+import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
 import { java, kafkaLibraries, pathOf } from '../prerequisites.ts';
 import { folderOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
@@ -62,7 +62,7 @@ export const subscribe: Subscribe = async (site, replica, onEntry) => {
 const classes = () => ['-XX:TieredStopAtLevel=1', '-cp', `${pathOf(kafkaLibraries)}/*`];
 
 /** Writes the settings of a server, and prepares its folder, as Kafka demands before the first start. */
-async function format(site: Site, server: number): Promise<void> {
+async function format(site: RunEnvironment, server: number): Promise<void> {
   const folder = folderOf(site, server);
   const settings = {
     'process.roles': 'broker,controller',
@@ -95,7 +95,7 @@ async function format(site: Site, server: number): Promise<void> {
 }
 
 /** Connects to this server first. It asks again for up to 25 seconds, which is longer than an election takes. */
-function clientOf(site: Site, first = 1) {
+function clientOf(site: RunEnvironment, first = 1) {
   const others = servers.filter((server) => server !== first);
   return new kafkajs.Kafka({
     brokers: [first, ...others].map((server) => `127.0.0.1:${portOf(site, server)}`),

@@ -1,6 +1,6 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
+import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
 import { natsServer, pathOf } from '../prerequisites.ts';
 import { folderOf, nameOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
@@ -79,10 +79,10 @@ export const subscribe: Subscribe = async (site, replica, onEntry) => {
   })();
 };
 
-const routeTo = (site: Site, server: number) => `nats://127.0.0.1:${portOf(site, server, 1)}`;
+const routeTo = (site: RunEnvironment, server: number) => `nats://127.0.0.1:${portOf(site, server, 1)}`;
 
 /** Connects to this server, and to another one whenever the connection breaks. */
-const dial = (site: Site, first = 1): Promise<NatsConnection> =>
+const dial = (site: RunEnvironment, first = 1): Promise<NatsConnection> =>
   connect({
     servers: servers.map((_, nth) => `127.0.0.1:${portOf(site, 1 + ((first - 1 + nth) % servers.length))}`),
     noRandomize: true,

@@ -3,7 +3,7 @@
  * nothing to install.
  */
 import { printLine } from '../../lib/node/terminal.ts';
-import { portOf, servers, type Entry, type Open, type Site, type Subscribe } from '../engine.ts';
+import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
 import { openClient } from '../raft-server/client.ts';
 import { openLink } from '../raft-server/network.ts';
 import type { FromServer, Status, ToServer } from '../raft-server/protocol.ts';
@@ -96,7 +96,7 @@ function openMonitor(port: number) {
   };
 }
 
-export const subscribe: Subscribe = (site: Site, replica, onEntry) =>
+export const subscribe: Subscribe = (site: RunEnvironment, replica, onEntry) =>
   new Promise((resolve) => {
     let texts = 0;
     let position = 0;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { raftServer } from '../../systems/raft/index.ts';
-import { textLog, textsAfter } from './log.ts';
+import { textLogMachine, textsAfter } from './log.ts';
 import type { AnyRaft } from './raft.ts';
 import type { Storage } from './storage.ts';
 import { createComputers } from './testing.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 /** Frequent snapshots replace most of the disk’s content. */
-const program = raftServer(textLog, { snapshotAfter: 5 }) as unknown as AnyRaft;
+const program = raftServer(textLogMachine, { snapshotAfter: 5 }) as unknown as AnyRaft;
 
 /** The power fails again and again, for all servers at once, while a client sends one command after the other. */
 async function run(seed: number, spoil?: (storage: Storage) => Storage) {

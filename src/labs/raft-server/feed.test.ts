@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { createFeed } from './feed.ts';
-import { textLog, type TextLog } from './log.ts';
+import { textLogMachine, type TextLog } from './log.ts';
 import type { FromServer } from './protocol.ts';
 
 const logOf = (...texts: string[]): TextLog =>
-  texts.reduce((log, text) => textLog.apply(log, text).state, textLog.initial);
+  texts.reduce((log, text) => textLogMachine.apply(log, text).state, textLogMachine.initial);
 
 function follower() {
   const read: string[] = [];

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { lengthOf, textLog, textsAfter } from './log.ts';
+import { lengthOf, textLogMachine, textsAfter } from './log.ts';
 
 describe('the replicated log', () => {
   it('has every text after any position', () => {
     const texts = Array.from({ length: 600 }, (_, n) => `text ${n}`);
-    let log = textLog.initial;
+    let log = textLogMachine.initial;
     for (const [n, text] of texts.entries()) {
-      const { state, output } = textLog.apply(log, text);
+      const { state, output } = textLogMachine.apply(log, text);
       expect(output).toBe(n + 1);
       log = state;
     }

@@ -10,7 +10,7 @@ export interface TextLog {
 const partLength = 256;
 
 /** The output is the position of the text. The first one has position 1. */
-export const textLog = {
+export const textLogMachine = {
   initial: { full: [], last: [] } as TextLog,
   apply({ full, last }: TextLog, text: string): { readonly state: TextLog; readonly output: number } {
     const longer = [...last, text];

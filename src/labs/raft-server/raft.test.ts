@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { cancelTimer, persist, send, setTimer, type Effect } from '../../sim/index.ts';
-import { textLog } from './log.ts';
+import { textLogMachine } from './log.ts';
 import type { HostInput, HostOutput } from './protocol.ts';
 import { raftOrders, type AnyRaft } from './raft.ts';
 
 /** What a server wants from its process, if its program reacts to messages and timers in this way. */
 async function start(reactions: Readonly<Record<string, readonly Effect<string>[]>>) {
   const program: AnyRaft = {
-    init: () => ({ currentTerm: 1, role: { kind: 'follower' }, machine: textLog.initial }),
+    init: () => ({ currentTerm: 1, role: { kind: 'follower' }, machine: textLogMachine.initial }),
     step(state, input) {
       const name =
         input.kind === 'message' ? String(input.message) : input.kind === 'timer' ? input.timer : input.kind;

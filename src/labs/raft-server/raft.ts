@@ -2,7 +2,7 @@ import { retryingClients } from '../../systems/raft/index.ts';
 import { createWorld, type NodeId, type Program } from '../../sim/index.ts';
 import type { LoadedAnswer, Orders } from '../sandboxed-solution.ts';
 import { startHost, type Host, type Surroundings } from './host.ts';
-import { textLog, textsAfter, type TextLog } from './log.ts';
+import { textLogMachine, textsAfter, type TextLog } from './log.ts';
 import type { HostInput, HostOutput, Reply } from './protocol.ts';
 import { openStorage } from './storage.ts';
 
@@ -17,8 +17,8 @@ export type AnyRaft = Program<AnyServer, unknown, string, Reply>;
 
 /** A server that replicates a log of texts: the learner’s `raft/raft-node`, or the course’s Raft. */
 export function raftOrders({ exports, guarded }: LoadedAnswer): Orders {
-  const { createRaftNode } = exports as { createRaftNode(machine: typeof textLog): AnyRaft };
-  const raft = guarded(() => createRaftNode(textLog));
+  const { createRaftNode } = exports as { createRaftNode(machine: typeof textLogMachine): AnyRaft };
+  const raft = guarded(() => createRaftNode(textLogMachine));
   const program: AnyRaft = {
     init: (self, nodes) => guarded(() => raft.init(self, nodes)),
     step: (state, input) => guarded(() => raft.step(state, input)),

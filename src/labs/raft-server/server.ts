@@ -8,7 +8,7 @@ import { expected, openAnswer, type CompiledAnswer, type RunningAnswer } from '.
 import { inBatches } from '../batches.ts';
 import { createFeed } from './feed.ts';
 import { openFile } from './file.ts';
-import { lengthOf, textLog } from './log.ts';
+import { lengthOf, textLogMachine } from './log.ts';
 import { listen, openLink, type Connection } from './network.ts';
 import { hostOutput, type FromServer, type HostInput, type HostOutput, type ToServer } from './protocol.ts';
 import { raftOrders } from './raft.ts';
@@ -37,7 +37,7 @@ const links = new Map(nodes.map((node) => [node, openLink(ports[node]!)]));
 const clients = new Map<NodeId, Connection>();
 const timers = new Map<number, NodeJS.Timeout>();
 const feed = createFeed();
-let log = textLog.initial;
+let log = textLogMachine.initial;
 let status = { leads: false, term: 0 };
 
 /** The course’s Raft needs no sandbox, and so is faster. */
@@ -78,7 +78,7 @@ function carryOut(output: HostOutput): Promise<void> | void {
       return;
     case 'state':
       status = output;
-      for (const text of output.texts) log = textLog.apply(log, text).state;
+      for (const text of output.texts) log = textLogMachine.apply(log, text).state;
       feed.publish(log);
   }
 }

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { firstWords } from './http-proxy.ts';
-import type { Running } from './service-process.ts';
-import type { Service } from './config.ts';
+import type { ServiceUnderTest } from './service-process.ts';
+import type { ServiceConfig } from './config.ts';
 
 /** An account at the service. */
 export interface Account {
@@ -15,7 +15,11 @@ const patience = 5_000;
 const opened = new Set<string>();
 
 /** @throws Error if the account is not new, or cannot be read */
-export async function openAccount(service: Service, running: Running, name: string): Promise<Account> {
+export async function openAccount(
+  service: ServiceConfig,
+  running: ServiceUnderTest,
+  name: string,
+): Promise<Account> {
   const id = service.open ? await service.open(running.url, name) : name;
   if (!['string', 'number'].includes(typeof id) || id === '')
     throw new Error(

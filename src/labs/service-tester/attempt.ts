@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { money, openAccount, type Account } from './account.ts';
 import { firstWords, textOf, waitIn, type Request } from './http-proxy.ts';
 import { findFault, findGap, mayEnd, type Fault, type Sent } from './check-balance.ts';
-import type { Running } from './service-process.ts';
-import { send, type Answer, type Payment, type Service } from './config.ts';
+import type { ServiceUnderTest } from './service-process.ts';
+import { send, type Answer, type Payment, type ServiceConfig } from './config.ts';
 
 export const lanes = ['client', 'service', 'database'] as const;
 export type Lane = (typeof lanes)[number];
@@ -58,14 +58,14 @@ export interface Attempt {
 }
 
 export interface Bank {
-  readonly service: Service;
-  readonly running: Running;
+  readonly service: ServiceConfig;
+  readonly running: ServiceUnderTest;
   /** 1 if a payment adds to the balance, -1 if it takes from it. */
   readonly sign: number;
   /** Another account for all attempts. Undefined if each needs one of its own, because payments move money there. */
   readonly other: Account | undefined;
   /** Only to test refunds: makes the payments that can be refunded. */
-  readonly paid: Service['pay'] | undefined;
+  readonly paid: ServiceConfig['pay'] | undefined;
 }
 
 /** How many payments one account gets at most in an experiment. */

@@ -1,7 +1,7 @@
 import type { Answered } from './http-proxy.ts';
 
 /** What a team writes about its service, in one file. */
-export interface Service {
+export interface ServiceConfig {
   /** The command that starts the service in the foreground. It listens at the port in `PORT`. */
   readonly start: string;
   /** The folder in which it runs, as seen from the folder of this file. Usually the same folder. */
@@ -61,7 +61,7 @@ const patience = 5_000;
  * @param seen the last answer of the service, which tells more than an error of the client
  */
 export async function send(
-  service: Service,
+  service: ServiceConfig,
   url: string,
   payment: Payment,
   seen: () => Answered | undefined = () => undefined,
@@ -96,7 +96,7 @@ function meaningOf({ status, headers, body }: Answered): Answer {
 const fields = 'start cwd port instances env behind settles locks known open pay refund balance'.split(' ');
 
 /** @throws Error with a sentence that says which field is wrong, and how to write it */
-export function requireService(value: unknown): Service {
+export function requireService(value: unknown): ServiceConfig {
   const service = (value ?? {}) as Record<string, unknown>;
   const wrong = (what: string) => new Error(`${what} See the comments in the file that “mine” writes.`);
   const unknown = Object.keys(service).find((name) => !fields.includes(name));
@@ -124,5 +124,5 @@ export function requireService(value: unknown): Service {
     throw wrong("“known” must be a list of names, such as ['cut twice'].");
   if (![undefined, 1].includes(service['instances'] as undefined))
     throw wrong('“instances” can only be 1, for a service that never runs twice. Otherwise leave it out.');
-  return value as Service;
+  return value as ServiceConfig;
 }

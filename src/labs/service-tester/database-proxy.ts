@@ -20,7 +20,7 @@ export interface BackRules {
 }
 
 /** Stands between the service and a server that it needs, such as its database. */
-export interface Back {
+export interface DatabaseProxy {
   readonly port: number;
   /** When the service has ended a connection because it got no TLS, if it has never gone on without. */
   insistedAt: number | undefined;
@@ -29,7 +29,7 @@ export interface Back {
 }
 
 /** Opens a connection to a port of this machine, if somebody listens there. It reads nothing before it is resumed. */
-export const reach = (port: number): Promise<Socket | undefined> =>
+export const connectLocal = (port: number): Promise<Socket | undefined> =>
   new Promise((resolve) => {
     const socket = connect({ port, host: 'localhost', noDelay: true }).pause();
     socket.once('connect', () => resolve(socket)).once('error', () => resolve(undefined));
@@ -40,11 +40,11 @@ export const reach = (port: number): Promise<Socket | undefined> =>
  * @param open opens a connection to the server, if it listens
  * @param admits is asked about each packet to the server. If it refuses one, the connection breaks.
  */
-export async function openBack(
+export async function startDatabaseProxy(
   name: string,
   open: () => Promise<Socket | undefined>,
   admits: (bytes: Buffer, statement: string) => boolean,
-): Promise<Back> {
+): Promise<DatabaseProxy> {
   const links = new Set<Link>();
   let hasSpoken = false;
   const server = createServer({ noDelay: true, pauseOnConnect: true }, async (near) => {
@@ -87,7 +87,7 @@ export async function openBack(
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const back: Back = {
+  const back: DatabaseProxy = {
     port: (server.address() as AddressInfo).port,
     insistedAt: undefined,
     rules: {},

@@ -2,11 +2,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { openAttempt, type Attempt, type Bank } from './attempt.ts';
 import type { Link } from './database-proxy.ts';
 import type { Fault } from './check-balance.ts';
-import type { Running } from './service-process.ts';
+import type { ServiceUnderTest } from './service-process.ts';
 import { areAlike } from './wire-protocols.ts';
 
 /** One way to do an experiment. It returns a fault only if it had to read the balance before its end. */
-export type Way = (attempt: Attempt, running: Running) => Promise<Fault | undefined | void>;
+export type FaultPoint = (attempt: Attempt, running: ServiceUnderTest) => Promise<Fault | undefined | void>;
 
 export interface Experiment {
   /** Its name on the command line. */
@@ -17,7 +17,7 @@ export interface Experiment {
   /** Whether Lockstep must stand between the service and its database. */
   readonly needsBack: boolean;
   readonly isRefund?: boolean;
-  ways(bank: Bank): readonly Way[] | Promise<readonly Way[]>;
+  ways(bank: Bank): readonly FaultPoint[] | Promise<readonly FaultPoint[]>;
   /** What a fault usually means if no shorter experiment finds one. */
   readonly meaning: string;
   readonly lesson: Lesson;
@@ -41,27 +41,27 @@ const lessons = {
   leader: { title: 'Fencing tokens and distributed locks', path: '/in-production/the-leader-that-slept/' },
 } satisfies Record<string, Lesson>;
 
-const times = (count: number, ...ways: readonly Way[]): readonly Way[] =>
+const times = (count: number, ...ways: readonly FaultPoint[]): readonly FaultPoint[] =>
   ways.flatMap((way) => Array.from({ length: count }, () => way));
 
-const again: Way = async (attempt) => {
+const again: FaultPoint = async (attempt) => {
   await attempt.insist();
   await attempt.pay();
 };
 
 /** A service may refuse the second payment, or repeat its first answer. */
-const reuse: Way = async (attempt) => {
+const reuse: FaultPoint = async (attempt) => {
   await attempt.insist();
   await attempt.reuse();
 };
 
 /** Two customers may choose the same id, such as “order-1”. */
-const reuseByAnother: Way = async (attempt) => {
+const reuseByAnother: FaultPoint = async (attempt) => {
   await attempt.pay(0, { account: attempt.other.id, to: attempt.other.id });
   await attempt.reuse();
 };
 
-const loseAnswer: Way = async (attempt, { front }) => {
+const loseAnswer: FaultPoint = async (attempt, { front }) => {
   front.rules = {
     loses() {
       front.rules = {};
@@ -72,7 +72,7 @@ const loseAnswer: Way = async (attempt, { front }) => {
   await attempt.insist();
 };
 
-const read: Way = async (attempt) => {
+const read: FaultPoint = async (attempt) => {
   await attempt.balance();
   await attempt.insist();
 };
@@ -82,7 +82,7 @@ const read: Way = async (attempt) => {
  * each of them waits for its counterparts.
  */
 async function together<Result>(
-  { front }: Running,
+  { front }: ServiceUnderTest,
   count: number,
   send: (nth: number) => Promise<Result>,
 ): Promise<readonly Result[]> {
@@ -103,21 +103,21 @@ async function together<Result>(
 }
 
 const sameAtOnce =
-  (count: number): Way =>
+  (count: number): FaultPoint =>
   async (attempt, running) => {
     await together(running, count, () => attempt.pay());
     await attempt.insist();
   };
 
 const manyAtOnce =
-  (count: number): Way =>
+  (count: number): FaultPoint =>
   async (attempt, running) => {
     const answers = await together(running, count, (nth) => attempt.pay(nth));
     for (const [nth, answer] of answers.entries()) if (answer !== 'done') await attempt.insist(nth);
   };
 
 /** Keeps back what the database answers to a reader until a payment is done. */
-const slowRead: Way = async (attempt, running) => {
+const slowRead: FaultPoint = async (attempt, running) => {
   let reader: Link | undefined;
   const held: (() => void)[] = [];
   running.rule({
@@ -138,13 +138,13 @@ const slowRead: Way = async (attempt, running) => {
   await Promise.all([balance, paid]);
 };
 
-async function startAgain(attempt: Attempt, running: Running): Promise<void> {
+async function startAgain(attempt: Attempt, running: ServiceUnderTest): Promise<void> {
   await running.kill();
   await running.start(1);
   attempt.tell('up again', 'service');
 }
 
-const killAfterwards: Way = async (attempt, running) => {
+const killAfterwards: FaultPoint = async (attempt, running) => {
   await attempt.insist();
   attempt.tell('☠ kill -9', 'service');
   await startAgain(attempt, running);
@@ -183,7 +183,11 @@ async function placesIn(bank: Bank): Promise<readonly Place[]> {
  * Lets packets pass up to a place, and then none. The place is reached when the database has answered the last packet, or
  * when the service sends another: not every packet has an answer.
  */
-function stopAt(running: Running, { after, last, text }: Place, then: (link: Link, where: string) => void) {
+function stopAt(
+  running: ServiceUnderTest,
+  { after, last, text }: Place,
+  then: (link: Link, where: string) => void,
+) {
   let asked = 0;
   let latest = '';
   let isOver = false;
@@ -206,7 +210,7 @@ function stopAt(running: Running, { after, last, text }: Place, then: (link: Lin
 }
 
 const cutAt =
-  (place: Place, settles: number): Way =>
+  (place: Place, settles: number): FaultPoint =>
   async (attempt, running) => {
     stopAt(running, place, (link, where) => {
       attempt.tell(`✂ the connection to ${link.name} breaks ${where}`, 'service');
@@ -220,7 +224,7 @@ const cutAt =
 
 /** @param arm gets what kills the service, and calls it at the right moment */
 const killInside =
-  (settles: number, arm: (running: Running, kill: (where: string) => void) => void): Way =>
+  (settles: number, arm: (running: ServiceUnderTest, kill: (where: string) => void) => void): FaultPoint =>
   async (attempt, running) => {
     const killed = new Promise<void>((resolve) =>
       arm(running, (where) => {
@@ -238,7 +242,7 @@ const killInside =
   };
 
 /** Moments spread over the time that one payment takes, for a service whose database is a file. */
-async function killsInTime(bank: Bank): Promise<readonly Way[]> {
+async function killsInTime(bank: Bank): Promise<readonly FaultPoint[]> {
   const taken: number[] = [];
   for (let nth = 0; nth < 9; nth++) {
     const attempt = await openAttempt(bank);

@@ -1,5 +1,5 @@
 import { lanes, type Happening } from './attempt.ts';
-import type { Found } from './run-experiments.ts';
+import type { FaultFinding } from './run-experiments.ts';
 import { balanceInWords, causeOf, curlLines, headline } from './text-report.ts';
 
 const laneWidth = 300;
@@ -18,7 +18,7 @@ const mark = '<meta name="generator" content="Lockstep">';
 export const isPage = (text: string): boolean => text.includes(mark);
 
 /** One HTML file without scripts: each fault in words, and its run as a picture. */
-export const pageOf = (found: readonly Found[]): string => `<!doctype html>
+export const pageOf = (found: readonly FaultFinding[]): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 ${mark}
@@ -39,7 +39,7 @@ ${found.map(sectionOf).join('\n')}
 </html>
 `;
 
-function sectionOf(found: Found): string {
+function sectionOf(found: FaultFinding): string {
   const { meaning, lesson } = causeOf(found);
   return `<h1>${escaped(headline(found))}</h1>
 <p>${escaped(balanceInWords(found.fault))} The experiment: ${escaped(found.experiment.title)}.</p>

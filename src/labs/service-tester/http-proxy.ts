@@ -45,7 +45,7 @@ export interface FrontRules {
 }
 
 /** Stands between the clients and the service, and gives each request to the next instance. */
-export interface Front {
+export interface HttpProxy {
   readonly port: number;
   rules: FrontRules;
   /** All that the clients have sent since this was last emptied. */
@@ -59,7 +59,7 @@ export function firstWords({ status, body }: Answered): string {
   return `${status} ${text.length > 100 ? `${text.slice(0, 100)}…` : text}`;
 }
 
-export async function openFront(nextPort: () => number | undefined): Promise<Front> {
+export async function openFront(nextPort: () => number | undefined): Promise<HttpProxy> {
   let onTheirWay = 0;
   const server = createServer(async (incoming, outgoing) => {
     onTheirWay += 1;
@@ -92,7 +92,7 @@ export async function openFront(nextPort: () => number | undefined): Promise<Fro
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const front: Front = {
+  const front: HttpProxy = {
     port: (server.address() as AddressInfo).port,
     rules: {},
     seen: [],

@@ -4,10 +4,10 @@ import { createServer, type Socket } from 'node:net';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openProcesses } from '../processes.ts';
-import { reach } from './database-proxy.ts';
+import { connectLocal } from './database-proxy.ts';
 import type { Connection } from './connections.ts';
 import { experiments } from './experiments.ts';
-import { hunt, type Ending, type Plan } from './run-experiments.ts';
+import { runExperiments, type Ending, type TestOptions } from './run-experiments.ts';
 import { isPage, pageOf } from './html-report.ts';
 import { resultOf, type Result } from './reports.ts';
 import { prepare, type Machine } from './service-process.ts';
@@ -16,7 +16,7 @@ import { requireService } from './config.ts';
 export interface Order {
   /** The path of the description. */
   readonly path: string;
-  readonly plan: Plan;
+  readonly plan: TestOptions;
   /** What the user has written before the options. */
   readonly command: string;
   /** An empty folder for this run. */
@@ -81,7 +81,7 @@ async function test({ path, plan, command, scratch, listeners, beyond }: Order):
   const running = await prepare(service, folder, scratch, processes, { listeners, reach: reachFrom(beyond) });
   try {
     const report = await Promise.race([
-      hunt(service, running, plan, { tell: say, now: (text) => tell({ now: text }) }),
+      runExperiments(service, running, plan, { tell: say, now: (text) => tell({ now: text }) }),
       running.danger,
     ]);
     const { found, outcomes } = report;
@@ -121,7 +121,7 @@ function reachFrom(beyond: readonly number[]): Machine['reach'] {
       tell({ port, nth: asked });
     });
   // A server that the description itself has opened is on this side.
-  return async (port) => (beyond.includes(port) ? undefined : await reach(port)) ?? borrow(port);
+  return async (port) => (beyond.includes(port) ? undefined : await connectLocal(port)) ?? borrow(port);
 }
 
 async function load(path: string): Promise<unknown> {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
 /** What stands before a command, so that it runs behind the wall. All that the command has started ends with it. */
-export type Wall = readonly string[];
+export type IsolationCommand = readonly string[];
 
 /**
  * The first process behind the wall, with which all others there end.
@@ -26,9 +26,9 @@ set +e
 exit $?`;
 
 /** @throws Error that says why this system has no wall, and what to do */
-export function buildWall(): Wall {
+export function isolationCommand(): IsolationCommand {
   if (process.platform !== 'linux') throw lackOf('only Linux can do that');
-  const walled = (...rights: string[]): Wall => [
+  const walled = (...rights: string[]): IsolationCommand => [
     ...['unshare', ...rights, '--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'],
     ...['sh', '-c', guard, 'sh', String(process.pid), socketFiles().join('\n')],
   ];

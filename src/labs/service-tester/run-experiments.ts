@@ -1,13 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { money } from './account.ts';
 import { openAttempt, type Attempt, type Bank } from './attempt.ts';
-import { experiments, type Experiment, type Way } from './experiments.ts';
+import { experiments, type Experiment, type FaultPoint } from './experiments.ts';
 import { firstWords, textOf } from './http-proxy.ts';
 import { mayEnd, type Fault } from './check-balance.ts';
-import type { Running } from './service-process.ts';
-import type { Service } from './config.ts';
+import type { ServiceUnderTest } from './service-process.ts';
+import type { ServiceConfig } from './config.ts';
 
-export interface Found {
+export interface FaultFinding {
   readonly experiment: Experiment;
   readonly attempt: Attempt;
   readonly fault: Fault;
@@ -18,7 +18,7 @@ export interface Found {
   readonly tries: number;
 }
 
-export interface Plan {
+export interface TestOptions {
   /** The name of the only experiment, and perhaps the number of its only way, as in “cut:7”. */
   readonly only: string | undefined;
   /** Whether it goes on after the first fault. */
@@ -46,7 +46,7 @@ export interface Outcome {
 }
 
 export interface Report {
-  readonly found: readonly Found[];
+  readonly found: readonly FaultFinding[];
   /** Of all experiments before the first fault, or of those that were asked for. */
   readonly outcomes: readonly Outcome[];
   /** A reason to doubt the description, if something was charged twice. */
@@ -66,7 +66,7 @@ const confirmations = 3;
 const repetitions = 10;
 
 /** Under this name, a team can list a fault as known. */
-export const nameOf = ({ experiment, fault }: Pick<Found, 'experiment' | 'fault'>): string =>
+export const nameOf = ({ experiment, fault }: Pick<FaultFinding, 'experiment' | 'fault'>): string =>
   `${experiment.name} ${fault.kind}`;
 
 /**
@@ -74,14 +74,14 @@ export const nameOf = ({ experiment, fault }: Pick<Found, 'experiment' | 'fault'
  *
  * @param tell gets a line about each experiment, and `now` what happens at the moment
  */
-export async function hunt(
-  service: Service,
-  running: Running,
-  { only, all, minutes }: Plan,
+export async function runExperiments(
+  service: ServiceConfig,
+  running: ServiceUnderTest,
+  { only, all, minutes }: TestOptions,
   { tell, now }: { readonly tell: (line: string) => void; readonly now: (text: string) => void },
 ): Promise<Report> {
   const deadline = performance.now() + minutes * 60_000;
-  const found: Found[] = [];
+  const found: FaultFinding[] = [];
   const right: { readonly experiment: Experiment; readonly attempt: Attempt }[] = [];
   const outcomes: Outcome[] = [];
   const known = new Set(service.known);
@@ -185,10 +185,15 @@ export async function hunt(
     if (place !== undefined && !places[place - 1])
       throw new Error(`“${experiment.name}” has the places 1 to ${places.length} now, and not ${onlyPlace}.`);
     const ways = place === undefined ? places : Array.from({ length: repetitions }, () => places[place - 1]!);
-    const end = (fault: Found | undefined, isWhole = true) => ({ fault, isWhole, endedItself, isSilent });
+    const end = (fault: FaultFinding | undefined, isWhole = true) => ({
+      fault,
+      isWhole,
+      endedItself,
+      isSilent,
+    });
     let endedItself = false;
     let isSilent = false;
-    const once = async (way: Way) => {
+    const once = async (way: FaultPoint) => {
       const { attempt, fault } = await tryOnce(experiment, way);
       endedItself ||= attempt.endedItself;
       isSilent ||= attempt.isSilent;
@@ -226,7 +231,7 @@ export async function hunt(
     return isRefund ? refunds! : payments;
   }
 
-  async function tryOnce(experiment: Experiment, way: Way) {
+  async function tryOnce(experiment: Experiment, way: FaultPoint) {
     const bank = bankOf(experiment);
     // The service has a connection to its database now, and does not open one inside the next payment.
     if (running.hasBack) await (await openAttempt(bank)).insist();
@@ -242,7 +247,7 @@ export async function hunt(
   }
 
   /** A retry inside the service may charge again long after its answer. */
-  async function findLateCharge(): Promise<readonly Found[]> {
+  async function findLateCharge(): Promise<readonly FaultFinding[]> {
     now('Reading all balances once more');
     for (const { experiment, attempt } of right) {
       // Two instances that do not know each other may have overwritten these accounts.
@@ -281,7 +286,11 @@ const aboutStrangers = ({ title }: Experiment, { message }: Error): string =>
  * @param paid only for refunds: makes the payments before them
  * @returns how to pay, and a reason to doubt the file
  */
-async function checkDescription(service: Service, running: Running, paid: Service['pay'] | undefined) {
+async function checkDescription(
+  service: ServiceConfig,
+  running: ServiceUnderTest,
+  paid: ServiceConfig['pay'] | undefined,
+) {
   const bank = { service, running, sign: 1, other: undefined, paid };
   const attempt = await openAttempt(bank);
   // Many services connect to their database only when they need it. Nothing has been written yet.
@@ -310,7 +319,7 @@ async function checkDescription(service: Service, running: Running, paid: Servic
 }
 
 /** @returns 1 or -1 */
-async function changeAfter(attempt: Attempt, before: number, cents: number, { settles = 0 }: Service) {
+async function changeAfter(attempt: Attempt, before: number, cents: number, { settles = 0 }: ServiceConfig) {
   let change = 0;
   for (const end = performance.now() + 3_000 + settles; performance.now() < end; await pause(20)) {
     change = (await attempt.balance()) - before;

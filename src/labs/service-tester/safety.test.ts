@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { expect, it, vi } from 'vitest';
 import { root } from '../../lib/node/repo-root.ts';
 import { until } from '../wait.ts';
-import { openBack, reach } from './database-proxy.ts';
+import { startDatabaseProxy, connectLocal } from './database-proxy.ts';
 import { connectionsOf, readLsof } from './connections.ts';
 import { portOfTest, requireTestIn, requireTestRedis, strayIn, withPort } from './safety.ts';
 import { obstacle, testFolder } from './testing.ts';
@@ -152,7 +152,7 @@ it.each([
       ),
     );
     await once(redis.listen(0, '127.0.0.1'), 'listening');
-    const socket = (await reach((redis.address() as AddressInfo).port))!;
+    const socket = (await connectLocal((redis.address() as AddressInfo).port))!;
     const checked = requireTestRedis('REDIS', value, socket);
     await (why ? expect(checked).rejects.toThrow(why) : checked);
     if (size === 0) await until('the mark', () => heard.some((text) => text.startsWith('SET lockstep-test')));
@@ -181,9 +181,9 @@ it('reads that name although the driver prefers TLS, and sees a driver that insi
   const database = createServer((socket) => socket.on('data', (bytes) => heard.push(String(bytes))));
   await once(database.listen(0, '127.0.0.1'), 'listening');
   const { port } = database.address() as AddressInfo;
-  const back = await openBack(
+  const back = await startDatabaseProxy(
     'DB',
-    () => reach(port),
+    () => connectLocal(port),
     () => true,
   );
   const askForTls = async () => {

@@ -4,9 +4,9 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:f
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Processes } from '../processes.ts';
-import { openBack, reach, type Back, type BackRules } from './database-proxy.ts';
+import { startDatabaseProxy, connectLocal, type DatabaseProxy, type BackRules } from './database-proxy.ts';
 import { connectionsOf, processesFrom, type Connection } from './connections.ts';
-import { openFront, type Front } from './http-proxy.ts';
+import { openFront, type HttpProxy } from './http-proxy.ts';
 import { ownLines } from './log.ts';
 import {
   insistsOnTls,
@@ -19,11 +19,11 @@ import {
   strayIn,
   withPort,
 } from './safety.ts';
-import type { Service } from './config.ts';
+import type { ServiceConfig } from './config.ts';
 
 /** The service as it runs, between its clients and the servers that it needs. */
-export interface Running {
-  readonly front: Front;
+export interface ServiceUnderTest {
+  readonly front: HttpProxy;
   readonly url: string;
   /** Whether Lockstep stands between the service and a server that it needs. */
   readonly hasBack: boolean;
@@ -70,16 +70,16 @@ const longestStart = 120_000;
 
 /** @param folder in which the service runs, and `scratch` an empty one for this run */
 export async function prepare(
-  service: Service,
+  service: ServiceConfig,
   folder: string,
   scratch: string,
   processes: Processes,
   machine: Machine,
-): Promise<Running> {
+): Promise<ServiceUnderTest> {
   const home = `${scratch}/home`;
   mkdirSync(home, { recursive: true });
   const env: Record<string, string> = {};
-  const back: Back[] = [];
+  const back: DatabaseProxy[] = [];
   for (const [name, value] of Object.entries(service.env ?? {})) {
     requireHere(name, value);
     env[name] = value.replaceAll('{folder}', scratch);
@@ -118,7 +118,7 @@ export async function prepare(
         return false;
       }
     };
-    const proxy = await openBack(name, () => machine.reach(port), admits);
+    const proxy = await startDatabaseProxy(name, () => machine.reach(port), admits);
     back.push(proxy);
     env[name] = name.endsWith('PORT') ? String(proxy.port) : withPort(value, proxy.port);
   }
@@ -288,7 +288,7 @@ async function freePort(): Promise<number> {
 }
 
 async function listens(port: number): Promise<boolean> {
-  const socket = await reach(port);
+  const socket = await connectLocal(port);
   socket?.destroy();
   return socket !== undefined;
 }

@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { openProcesses } from '../processes.ts';
-import { reach } from './database-proxy.ts';
+import { connectLocal } from './database-proxy.ts';
 import { connectionsOf, takenPorts } from './connections.ts';
-import type { Plan } from './run-experiments.ts';
+import type { TestOptions } from './run-experiments.ts';
 import type { LastMessage, Message, Order } from './isolated-process.ts';
 import type { Result } from './reports.ts';
-import { buildWall } from './network-namespace.ts';
+import { isolationCommand } from './network-namespace.ts';
 
 export interface Screen {
   /** Prints lines that stay. */
@@ -29,7 +29,7 @@ export interface Screen {
  */
 export async function testService(
   file: string,
-  plan: Plan,
+  plan: TestOptions,
   command: string,
   { say, sayNow }: Screen,
 ): Promise<Result> {
@@ -38,7 +38,7 @@ export async function testService(
     throw new Error(`There is no file ${path}. Without a file, “mine” helps you to write one.`);
   // A system that does not tell is refused, with and without a wall.
   const listeners = connectionsOf().filter(({ far }) => !far);
-  const wall = plan.unguarded ? [] : buildWall();
+  const wall = plan.unguarded ? [] : isolationCommand();
   if (plan.artifacts) mkdirSync(plan.artifacts, { recursive: true });
   const scratch = mkdtempSync(`${tmpdir()}/lockstep-mine-`);
   const processes = openProcesses(scratch, () => {});
@@ -58,7 +58,8 @@ export async function testService(
     child.on('message', async (message: Message) => {
       if ('say' in message) say(message.say);
       else if ('now' in message) sayNow(message.now);
-      else if ('port' in message) child.send({ nth: message.nth }, await reach(message.port), () => {});
+      else if ('port' in message)
+        child.send({ nth: message.nth }, await connectLocal(message.port), () => {});
       else last = message;
     });
     // Nothing runs behind the wall any more.

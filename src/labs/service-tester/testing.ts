@@ -1,10 +1,10 @@
 import { testService } from './test-service.ts';
-import { buildWall } from './network-namespace.ts';
+import { isolationCommand } from './network-namespace.ts';
 
 /** Why this system cannot keep a service away from other servers. Undefined if it can. */
 export const obstacle = (() => {
   try {
-    return void buildWall();
+    return void isolationCommand();
   } catch (error) {
     return (error as Error).message;
   }

@@ -2,12 +2,12 @@ import { money } from './account.ts';
 import type { Attempt, Happening } from './attempt.ts';
 import { experiments, type Experiment } from './experiments.ts';
 import { textOf, type Request } from './http-proxy.ts';
-import { nameOf, type Found } from './run-experiments.ts';
+import { nameOf, type FaultFinding } from './run-experiments.ts';
 import { ownLines } from './log.ts';
 import { mayEnd, type Fault } from './check-balance.ts';
 
 /** What happened, in money. */
-export function headline({ fault, experiment }: Found): string {
+export function headline({ fault, experiment }: FaultFinding): string {
   const { kind, payment, times } = fault;
   const what = {
     twice: `was charged ${times === 2 ? 'twice' : `${times} times`}`,
@@ -29,7 +29,11 @@ export function balanceInWords({ kind, balance, expected }: Fault): string {
 }
 
 /** What a fault usually means, and the lesson with the repair. */
-export function causeOf({ experiment, fault, attempt }: Found): Pick<Experiment, 'meaning' | 'lesson'> {
+export function causeOf({
+  experiment,
+  fault,
+  attempt,
+}: FaultFinding): Pick<Experiment, 'meaning' | 'lesson'> {
   if (fault.kind === 'late') return experiments.find(({ name }) => name === 'read')!;
   if (fault.kind === 'uneven') return { ...experiment, meaning: halfWay };
   if (fault.kind === 'refused') {
@@ -56,7 +60,7 @@ const failing =
 
 /** A finding as text, for the terminal. */
 export function inWords(
-  found: Found,
+  found: FaultFinding,
   { doubt, repeat }: { doubt: string | undefined; repeat: string },
 ): string {
   const { attempt, fault, place, again, tries, experiment } = found;
