@@ -9,7 +9,7 @@ const hour = 3_600_000;
  * Registers the service worker, and tells the reader about a new edition. A page reloads only when the reader asks for
  * it.
  */
-export async function keep(workers: ServiceWorkerContainer) {
+export async function registerServiceWorker(workers: ServiceWorkerContainer) {
   // The very first worker takes over the page as well, but brings no new edition.
   let isNews = workers.controller !== null;
   let reloads = false;

@@ -7,7 +7,7 @@ if (process.env.NODE_ENV === 'production' && typeof window !== 'undefined' && 's
     setTimeout(
       () =>
         void import(/* webpackChunkName: "lockstep-offline" */ './register-service-worker.ts')
-          .then(({ keep }) => keep(navigator.serviceWorker))
+          .then(({ registerServiceWorker: keep }) => keep(navigator.serviceWorker))
           .catch(() => {}),
       1_000,
     );

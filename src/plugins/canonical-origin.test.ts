@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { bring, bringPath, itemsToBring } from '../features/progress/migrate-origin.ts';
-import { createJournal } from '../features/progress/versioned-store.ts';
+import { createVersionedStore } from '../features/progress/versioned-store.ts';
 import { createProgress } from '../features/progress/progress.ts';
 import { memoryStorage } from '../features/progress/storage.ts';
 import { itemsOf, smallStorage } from '../features/progress/testing.ts';
@@ -73,7 +73,7 @@ it('rejects a body that is too large, before reading it', async () => {
 it('brings all work along, and the work at localhost stays', () => {
   const subject = 'exercise:c/e';
   const open = (storage = memoryStorage()) => {
-    const journal = createJournal(storage);
+    const journal = createVersionedStore(storage);
     return { storage, journal, progress: createProgress(journal) };
   };
   const there = open();
@@ -93,7 +93,7 @@ it('brings all work along, and the work at localhost stays', () => {
   const once = itemsOf(here.storage);
   bring(brought, here.journal);
   expect(itemsOf(here.storage)).toEqual(once);
-  expect(bring(brought, createJournal(smallStorage(10)))).toEqual({
+  expect(bring(brought, createVersionedStore(smallStorage(10)))).toEqual({
     file: expect.stringContaining('there'),
     why: expect.stringContaining('isn’t enough browser storage'),
   });
@@ -101,6 +101,6 @@ it('brings all work along, and the work at localhost stays', () => {
 
 it('brings nothing from a browser in which nobody has worked', () => {
   const storage = memoryStorage();
-  createProgress(createJournal(storage)).saveSetting('x', true);
+  createProgress(createVersionedStore(storage)).saveSetting('x', true);
   expect([itemsToBring(storage), itemsToBring(undefined)]).toEqual([undefined, undefined]);
 });

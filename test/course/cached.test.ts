@@ -17,7 +17,7 @@ vi.mock('vitest', async (original) => ({
 async function prove(holds = true): Promise<void> {
   vi.resetModules();
   onFinished.length = 0;
-  const { proven } = await import('./cached.ts');
+  const { cachedTest: proven } = await import('./cached.ts');
   await proven('a proof of a test', [`${folder}/gate.ts`], () => {
     runs++;
     if (!holds) throw new Error('It does not hold.');
@@ -116,7 +116,7 @@ describe('of a hundred seeds,', () => {
   const tried = async (asked?: string) => {
     vi.resetModules();
     vi.stubEnv('LOCKSTEP_SEEDS', asked);
-    const { provenOfSeeds } = await import('./cached.ts');
+    const { cachedSeedTest: provenOfSeeds } = await import('./cached.ts');
     const seeds: number[] = [];
     await provenOfSeeds('seeds of a test', [`${folder}/gate.ts`], 100, (seed) => seeds.push(seed));
     return seeds;

@@ -24,7 +24,11 @@ const configuration = ['package.json', 'tsconfig.json', 'vitest.config.ts', 'tes
  * @param name unique within the test
  * @param sources what the test reads or loads without importing it, see `fingerprint`
  */
-export async function proven(name: string, sources: readonly string[], prove: () => unknown): Promise<void> {
+export async function cachedTest(
+  name: string,
+  sources: readonly string[],
+  prove: () => unknown,
+): Promise<void> {
   const { testPath, currentTestName } = expect.getState();
   if (!testPath || !currentTestName) throw new Error(`Call proven('${name}') inside a test.`);
   const testFile = relative(root, testPath).replaceAll('\\', '/');
@@ -55,14 +59,14 @@ export async function proven(name: string, sources: readonly string[], prove: ()
  *
  * @param prove must throw an error that names the seed, and the command that repeats it
  */
-export function provenOfSeeds(
+export function cachedSeedTest(
   name: string,
   sources: readonly string[],
   count: number,
   prove: (seed: number) => unknown,
 ): Promise<void> {
   const [first, size] = seedsToTry(sources, count);
-  return proven(`${name}-${first}-${size}`, sources, async () => {
+  return cachedTest(`${name}-${first}-${size}`, sources, async () => {
     for (let seed = first; seed < first + size; seed++) await prove(seed);
   });
 }

@@ -4,10 +4,10 @@ import chosen from '../../src/features/review/chosen.json' with { type: 'json' }
 import { readWrongAnswers } from '../../src/features/review/read-cards.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isBrokenByRun } from './broken-by-run.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 it('a run shows how the code of these cards breaks its promise, and no other', () =>
-  proven(
+  cachedTest(
     'broken-by-run',
     ['src/systems/harness', 'src/sim', 'src/features/review', 'test/exercises', 'test/course/own.ts'],
     async () => {

@@ -6,7 +6,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { editorPath } from '../../src/grading/verdict/answer-file.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { nothingKept, progressFile } from '../../src/features/progress/progress-file.ts';
+import { emptyProgress, progressFile } from '../../src/features/progress/progress-file.ts';
 
 /** Runs a command of package.json without npm. */
 function run(command: keyof typeof packageJson.scripts, ...words: readonly string[]) {
@@ -48,7 +48,7 @@ describe.concurrent('npm run', () => {
     const folder = mkdtempSync(`${tmpdir()}/lockstep-import-`);
     writeFileSync(
       `${folder}/theirs.json`,
-      JSON.stringify(progressFile({ ...nothingKept, exercises: { [id]: { versions } } }, 1)),
+      JSON.stringify(progressFile({ ...emptyProgress, exercises: { [id]: { versions } } }, 1)),
     );
     const { code, said } = await run('progress', 'import', `${folder}/theirs.json`);
     rmSync(folder, { recursive: true });

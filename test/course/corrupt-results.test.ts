@@ -9,7 +9,7 @@ import { brokenRun } from '../../src/features/exercise/counterexample.ts';
 import { readStageHash } from '../../src/features/exercise/run-link.ts';
 import { exportsOf } from './own.ts';
 import { pathsIn, replaceable, spoil, type Path } from './own-results.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { openRunner } from '../../src/features/cli/runner.ts';
 
 const misbehaviours: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
@@ -32,7 +32,7 @@ const misbehaviours: Readonly<Record<string, readonly [() => unknown, RegExp]>> 
 describe.each(systems.map((own) => [own.exercise, own] as const))('an answer to %s', (exercise, own) => {
   const proof = (name: string, prove: () => Promise<void>) => {
     const sources = [`test/exercises/${exercise}`, 'test/course/corrupt-results.test.ts'];
-    return proven(`own-results-${name}-${exercise}`, sources, prove);
+    return cachedTest(`own-results-${name}-${exercise}`, sources, prove);
   };
 
   it('that returns something else ends its run with a sentence, and not the page', () =>

@@ -7,7 +7,7 @@ import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 const read = (file: string) => readText(`${root}/${file}`);
 
@@ -67,14 +67,18 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
   );
 
   it('has up-to-date stored runs, all of which pass with the fix', async () => {
-    await proven(`nights-of-${name}`, [source, made, 'src/demos/seeds.ts', 'src/systems', 'src/sim'], () => {
-      expect(precompute(demo, read(source)), 'Run npm run examples, and read the difference').toBe(
-        read(made),
-      );
-      if (hasCode)
-        for (const [at, fails] of Object.entries(runSeeds(demo, true)))
-          expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
-    });
+    await cachedTest(
+      `nights-of-${name}`,
+      [source, made, 'src/demos/seeds.ts', 'src/systems', 'src/sim'],
+      () => {
+        expect(precompute(demo, read(source)), 'Run npm run examples, and read the difference').toBe(
+          read(made),
+        );
+        if (hasCode)
+          for (const [at, fails] of Object.entries(runSeeds(demo, true)))
+            expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
+      },
+    );
   });
 
   it('has a prediction with one right answer, and a reason for each', () => {

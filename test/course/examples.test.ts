@@ -5,7 +5,7 @@ import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { lineToChange } from '../../src/features/course/example-task.ts';
 import { shownLines } from '../../src/features/course/shown-lines.ts';
 import { readExamples } from './examples.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -24,7 +24,7 @@ const runner = [
 describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entry, expectation, task }) => {
   it('prints the output that the lesson shows', async () => {
     expect(existsSync(expectation), 'Run: npm run examples').toBe(true);
-    await proven(`run-of-${sources[0]}`, [...sources, `${sources[0]}.out`, ...runner], async () =>
+    await cachedTest(`run-of-${sources[0]}`, [...sources, `${sources[0]}.out`, ...runner], async () =>
       expect(
         transcript(await workers.run(files, entry)),
         'If you intended this change, run npm run examples, and read the difference',
@@ -33,7 +33,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
   });
 
   it('has nothing that the editor would underline', () =>
-    proven(
+    cachedTest(
       `types-of-${sources[0]}`,
       [...sources, 'src/grading/typecheck', 'test/course/examples.test.ts'],
       async () => {
@@ -43,22 +43,26 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
     ));
 
   it.runIf(task)('has a task that the right line solves, and no other', () =>
-    proven(`task-of-${sources[0]}`, [lesson, ...sources, 'src/grading/typecheck', ...runner], async () => {
-      const { file, change, prints, answer, wrong } = task!;
-      const changed = (line: string) => ({
-        ...files,
-        [`/${file}`]: files[`/${file}`]!.replace(change, () => line),
-      });
-      const source = files[`/${file}`]!;
-      expect(lineToChange(source, task!)(source), 'is folded').toBeLessThanOrEqual(shownLines(source));
-      const solved: string[] = [];
-      for (const line of [change, ...wrong, answer]) {
-        const printed = transcript(await workers.run(changed(line), entry)).split('\n');
-        if (printed.some((text) => text.startsWith(prints))) solved.push(line);
-      }
-      expect(solved).toEqual([answer]);
-      expect((await openTypeCheck())(changed(answer), `/${file}`)).toEqual([]);
-    }),
+    cachedTest(
+      `task-of-${sources[0]}`,
+      [lesson, ...sources, 'src/grading/typecheck', ...runner],
+      async () => {
+        const { file, change, prints, answer, wrong } = task!;
+        const changed = (line: string) => ({
+          ...files,
+          [`/${file}`]: files[`/${file}`]!.replace(change, () => line),
+        });
+        const source = files[`/${file}`]!;
+        expect(lineToChange(source, task!)(source), 'is folded').toBeLessThanOrEqual(shownLines(source));
+        const solved: string[] = [];
+        for (const line of [change, ...wrong, answer]) {
+          const printed = transcript(await workers.run(changed(line), entry)).split('\n');
+          if (printed.some((text) => text.startsWith(prints))) solved.push(line);
+        }
+        expect(solved).toEqual([answer]);
+        expect((await openTypeCheck())(changed(answer), `/${file}`)).toEqual([]);
+      },
+    ),
   );
 
   it('fits its editor', () => {

@@ -14,7 +14,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import { runToCompletion } from '../../src/sim/index.ts';
 import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { combinationsOf, exportsOf, firstFaultsOf, tryOut } from './own.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 /** Mistakes that the learner sees at once, with the faults that are on at first, and what the run says. */
 function shownBy(exercise: string): readonly (readonly [mistake: string, sentence: string])[] {
@@ -33,7 +33,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the system of
   const answers = { solution: readSolution(exercise, root), 'empty file': '' };
 
   it.each(Object.entries(answers))('keeps its promise under all faults, with the %s', (name, text) =>
-    proven(
+    cachedTest(
       `own-${exercise}-${name}-${seedsOfEach}`,
       [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
       async () => {
@@ -81,7 +81,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
   });
 
   it('repeats the shortest run that breaks a mistake until the code holds, and every right answer does', () =>
-    proven(
+    cachedTest(
       `own-crime-${exercise}`,
       [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
       async () => {

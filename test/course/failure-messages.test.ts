@@ -5,15 +5,15 @@ import { gradeAnswers } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
 import { drawFailure } from '../../src/figures/failed-call.ts';
-import { firstCase } from '../../src/features/exercise/feedback.ts';
-import { proven } from './cached.ts';
+import { failureFeedback } from '../../src/features/exercise/feedback.ts';
+import { cachedTest } from './cached.ts';
 
 /** How many mistakes of each exercise are told. */
 const each = 3;
 
 describe.each(exerciseIds(root).filter((id) => !isScenario(id)))('a failure in %s', (exercise) => {
   it('is one story: headline, point, line and picture are about the same call', () =>
-    proven(
+    cachedTest(
       `one story of ${exercise}`,
       [
         ...[exercise, ...partsOf(exercise, root)].map((id) => `test/exercises/${id}`),
@@ -28,7 +28,7 @@ describe.each(exerciseIds(root).filter((id) => !isScenario(id)))('a failure in %
         const graded = await gradeAnswers(answers, root);
         const names = Object.keys(readAbout(exercise, root).hints);
         graded.forEach(({ verdict }, nth) => {
-          const told = firstCase(verdict);
+          const told = failureFeedback(verdict);
           const failure = verdict.tests.find(({ name }) => name === told?.test)?.failure;
           const about = mistakes[nth]!.name;
           expect(failure, about).toBeDefined();

@@ -6,7 +6,7 @@ import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { huntsWith, timesInServers } from './decisions.ts';
 import { hardHunts, solutionOf, solvedByChance, solves } from './hunts.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 /** How many random scenarios are tried, and how many of them may solve a hunt: fewer than one of twenty. */
 const tries = 200;
@@ -56,7 +56,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
       return 'repaired' in judged && judged.repaired.judgement.kind;
     };
     const sources = ['test/course/hunts.test.ts', `test/exercises/hunts/${hunt.name}`];
-    await proven(`hunt-decision-${hunt.name}`, sources, async () => {
+    await cachedTest(`hunt-decision-${hunt.name}`, sources, async () => {
       expect(await repaired(changed)).toBe('broken');
       expect(await repaired(changed.filter((each) => each !== wrong))).toBe('kept');
     });
@@ -67,7 +67,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
   });
 
   it.runIf(hardHunts.includes(hunt))('is not solved by chance', () =>
-    proven(`hunt-${hunt.name}`, ['test/course/hunts.test.ts', `test/exercises/hunts/${hunt.name}`], () =>
+    cachedTest(`hunt-${hunt.name}`, ['test/course/hunts.test.ts', `test/exercises/hunts/${hunt.name}`], () =>
       expect(solvedByChance(hunt, tries)).toBeLessThanOrEqual(most),
     ),
   );

@@ -7,7 +7,7 @@ import { decisions, roles, type Cause, type Decision } from '../../src/systems/i
 import { lostIn, rounds } from '../../src/systems/incident/sample.ts';
 import { viewOf } from '../../src/systems/incident/views.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 const sources = ['test/course/incident.test.ts', 'src/systems/incident', 'src/systems/raft', 'src/sim'];
 
@@ -16,7 +16,7 @@ const lost = (cause: Cause, ...decided: Decision[]) =>
 
 describe.each(nights.map((night) => [night.id, night] as const))('the night “%s”', (id, night) => {
   it('can be ended by one decision but not by waiting, and no role alone sees its cause', () =>
-    proven(`incident-${id}`, sources, () => {
+    cachedTest(`incident-${id}`, sources, () => {
       const waiting = lost(night);
       const [best, fewest] = decisions
         .map((decision) => [decision, lost(night, decision)] as const)

@@ -14,7 +14,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { badInputs } from './bad-input.ts';
 import { readExamples } from './examples.ts';
 import { openLanguageHost } from './language-host.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 /** The page's worker has a reduced TypeScript, Node the complete one. Their answers must be the same. */
 let worker: Language;
@@ -60,7 +60,7 @@ describe.each(programs)('$name', ({ name, files, sources }) => {
   it('has the same problems in the page and in Node', () => same('diagnose', { files }));
 
   it('has the same types, definitions and completions at many positions', () =>
-    proven(`language-of-${name}`, [...language, ...sources], async () => {
+    cachedTest(`language-of-${name}`, [...language, ...sources], async () => {
       for (const [path, text] of Object.entries(files)) {
         const words = [...text.matchAll(/(?<![\w$])[A-Za-z_$][\w$]*/g)].filter((_, nth) => nth % 300 === 0);
         for (const { index: offset } of words) {

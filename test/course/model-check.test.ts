@@ -9,7 +9,7 @@ import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
 import { startOrders, type OrdersResult } from '../../src/features/exercise/model-check.ts';
 import { exportsOf } from './own.ts';
-import { proven } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { openRunner } from '../../src/features/cli/runner.ts';
 
 /** How many planted mistakes some order breaks, and how many situations a right answer has. The other mistakes do no harm within the limits. */
@@ -29,7 +29,7 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
   'every order of %s',
   (exercise, orders) => {
     const prove = (name: string, prove: () => Promise<void>) =>
-      proven(
+      cachedTest(
         `orders-${name}-${exercise}`,
         [`test/exercises/${exercise}`, 'test/course/model-check.test.ts'],
         prove,

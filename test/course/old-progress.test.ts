@@ -4,7 +4,7 @@ import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { readQuestions } from '../../src/plugins/questions.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
 import { answerId } from '../../src/features/progress/answer-id.ts';
-import { createJournal } from '../../src/features/progress/versioned-store.ts';
+import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { lessonOf } from '../../src/features/progress/read-progress.ts';
 import { renamedFiles, storedEntryName } from '../../src/features/progress/renamed-files.ts';
@@ -27,7 +27,7 @@ const removedQuestions: readonly string[] = [
 
 /** The file has the right answer to every prediction, and an edit of each example in six lessons. */
 describe('a progress file exported by commit 29142c4c, before the lessons were renamed and reworded,', () => {
-  const progress = createProgress(createJournal(memoryStorage()));
+  const progress = createProgress(createVersionedStore(memoryStorage()));
   progress.importProgress(JSON.stringify(exported));
 
   it.each(Object.keys(exported.predictions).filter((name) => !removedQuestions.includes(name)))(

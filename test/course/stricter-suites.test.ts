@@ -9,7 +9,7 @@ import { editorPath } from '../../src/grading/verdict/answer-file.ts';
 import { scoreboard } from '../../src/grading/cli/reporter.ts';
 import { concludeVerdict, staysSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
 import { nameOfText } from '../../src/features/progress/graded.ts';
-import { createJournal } from '../../src/features/progress/versioned-store.ts';
+import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { helpFor } from '../../src/features/cli/asked-hints.ts';
@@ -65,7 +65,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
   const npmTest = (result = verdict) => recordVerdicts(disk, [result]).get(id)?.solvedBefore;
 
   function openPage() {
-    const progress = createProgress(createJournal(memoryStorage()));
+    const progress = createProgress(createVersionedStore(memoryStorage()));
     /** Stores a check as `useCheck` does. */
     const check = () => {
       progress.saveVerdict(id, verdict, { suite: 'current', answer: text });

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { createJournal } from '../../src/features/progress/versioned-store.ts';
+import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { packLink } from '../../src/features/cluster-lab/link.ts';
@@ -228,7 +228,7 @@ export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: {
 `;
   const storedWith = (answer: string) => {
     const storage = memoryStorage();
-    createProgress(createJournal(storage)).save(
+    createProgress(createVersionedStore(storage)).save(
       'exercise:raft/raft-node',
       { '/raft-node.ts': '' },
       { '/raft-node.ts': answer },

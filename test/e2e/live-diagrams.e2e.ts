@@ -5,7 +5,7 @@ import { lessonFiles, readSolution } from '../../src/grading/cli/catalogue.ts';
 import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { createJournal } from '../../src/features/progress/versioned-store.ts';
+import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { expectTidy, widths } from './axe.ts';
@@ -138,7 +138,7 @@ describe('Run with my solution', () => {
   async function open(code?: string) {
     const storage = memoryStorage();
     if (code !== undefined)
-      createProgress(createJournal(storage)).save(
+      createProgress(createVersionedStore(storage)).save(
         `exercise:${exercise}`,
         { '/in-order-delivery.ts': '' },
         { '/in-order-delivery.ts': code },

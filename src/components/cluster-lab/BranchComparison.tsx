@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { partingOf } from '../../features/cluster-lab/compare.ts';
+import { findDivergence } from '../../features/cluster-lab/compare.ts';
 import type { Two } from '../../features/cluster-lab/lab.ts';
 import type { Frames } from '../../figures/trace-index.ts';
 import { nameOf } from './LabPicture.tsx';
@@ -22,7 +22,7 @@ export function Futures({ futures, frames, other, goTo, controller }: FuturesPro
   const parting = useMemo(() => {
     if (other === null) return null;
     const [first, second] = shown === 'first' ? [frames, other] : [other, frames];
-    return partingOf(first, second, from.event);
+    return findDivergence(first, second, from.event);
   }, [frames, other, shown, from.event]);
   return (
     <div className={styles.futures}>

@@ -2,10 +2,16 @@ import { Suspense, useEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { everyOrder, scenarioOf, systems, usualOf } from '../../systems/harness/index.ts';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import type { Case } from '../../features/exercise/feedback.ts';
+import type { Feedback } from '../../features/exercise/feedback.ts';
 import { caseOfProof, caseOfRun } from '../../features/exercise/run-feedback.ts';
 import { answersNow, startWith } from '../../features/exercise/current-solutions.ts';
-import { perform, searchCrime, type Act, type Shown, type Tried } from '../../features/exercise/simulate.ts';
+import {
+  simulateSolution,
+  searchForCounterexample,
+  type SimulationRequest,
+  type Shown,
+  type Tried,
+} from '../../features/exercise/simulate.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { Boundary } from '../ui/ErrorBoundary.tsx';
 import { Run } from '../figures/Timeline/Timeline.tsx';
@@ -27,7 +33,7 @@ interface AnswerRunProps {
   /** Replaces the learner's text, which goes into the history. */
   readonly onAdopt: (text: string) => void;
   /** Hears what the run tells, or that it tells nothing. */
-  readonly onTold: (told: Case | undefined) => void;
+  readonly onTold: (told: Feedback | undefined) => void;
 }
 
 /**
@@ -39,7 +45,7 @@ export function AnswerRun(props: AnswerRunProps) {
   const { id, stub } = exercise;
   const system = useMemo(() => systems.find((system) => system.exercise === id), [id]);
   const hasOrders = useMemo(() => everyOrder.some((orders) => orders.exercise === id), [id]);
-  const [act, setAct] = useState<Act | undefined>(
+  const [act, setAct] = useState<SimulationRequest | undefined>(
     () => system && { is: 'rehearsal', scenario: scenarioOf(system, []) },
   );
   const [shown, setShown] = useState<Shown>();
@@ -56,7 +62,7 @@ export function AnswerRun(props: AnswerRunProps) {
   useEffect(() => {
     if (!act) return;
     return startWith(answers, (answers) =>
-      perform(
+      simulateSolution(
         id,
         answers,
         act,
@@ -79,7 +85,7 @@ export function AnswerRun(props: AnswerRunProps) {
     if (!verdict || verdict.tests.length === 0 || theirs) return;
     const usual = system && usualOf(system);
     return startWith(answers, (answers) =>
-      searchCrime(id, answers, usual, hasOrders, {
+      searchForCounterexample(id, answers, usual, hasOrders, {
         onCrime: setAct,
         onHeld(tried) {
           setTried(tried);
@@ -93,7 +99,7 @@ export function AnswerRun(props: AnswerRunProps) {
   useEffect(() => void (harder !== undefined && setAct({ is: 'harder', scenario: harder })), [harder]);
 
   const isSolved = verdict?.outcome === 'solved';
-  const told = useMemo((): Case | undefined => {
+  const told = useMemo((): Feedback | undefined => {
     const trouble = noRun === undefined ? undefined : `There’s no run to show. ${noRun}`;
     if (trouble) return { mood: 'open', title: 'This code doesn’t run.', why: trouble };
     const ofRun = shown && caseOfRun(shown, tests, theirs !== undefined);

@@ -6,7 +6,7 @@ import * as client from '../../grading/sandbox/client.ts';
 import { isScenario } from '../../grading/verdict/answer-file.ts';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import { verdictSentence } from '../../grading/verdict/messages.ts';
-import type { Case } from '../../features/exercise/feedback.ts';
+import type { Feedback } from '../../features/exercise/feedback.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { anchorOf } from '../../features/course/catalogue.ts';
 import { callOf, lineOf, linesAbove } from '../../features/course/blanks.ts';
@@ -91,7 +91,7 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
   // What one sees after solving is needed after a reload, too.
   useEffect(() => void (here && isSolved && load()), [here, isSolved, load]);
   const help = useHelp(verdict, tests, files, load, say, () => setBeside('solution'));
-  const [ofRun, setOfRun] = useState<Case>();
+  const [ofRun, setOfRun] = useState<Feedback>();
   const [chosen, setChosen] = useState<string>();
   useEffect(() => setChosen(undefined), [known]);
   const told = useTold({

@@ -4,7 +4,7 @@ import { drawFailure } from '../../figures/failed-call.ts';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
 import { extractLink } from '../../grading/verdict/messages.ts';
-import type { Case } from '../../features/exercise/feedback.ts';
+import type { Feedback } from '../../features/exercise/feedback.ts';
 import type { Blank } from '../../features/course/blanks.ts';
 import { Button } from '../ui/Button.tsx';
 import { late } from '../ui/lazy.ts';
@@ -22,7 +22,7 @@ const ClusterRun = late(() =>
 
 interface StageProps {
   readonly id: string;
-  readonly told: Case;
+  readonly told: Feedback;
   /** Whether the code has changed since. Then all of it is grey. */
   readonly isOld: boolean;
   /** The verdict in a sentence. */

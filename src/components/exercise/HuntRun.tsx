@@ -1,12 +1,12 @@
 import { Suspense, useEffect, useMemo, useRef } from 'react';
 import type { Run as ScenarioRun } from '../../systems/run-scenario-text.ts';
 import { runText } from '../../systems/registry.ts';
-import type { Case } from '../../features/exercise/feedback.ts';
+import type { Feedback } from '../../features/exercise/feedback.ts';
 import { Run } from '../figures/Timeline/Timeline.tsx';
 
 interface HuntRunProps {
   readonly text: string;
-  readonly onTold: (told: Case) => void;
+  readonly onTold: (told: Feedback) => void;
 }
 
 /** The day that the learner writes, as it goes in the cluster with the bug. While a line has a mistake, the last day remains. */

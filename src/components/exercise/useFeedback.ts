@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { firstCase, nextCase, type Case } from '../../features/exercise/feedback.ts';
+import { failureFeedback, nextStepFeedback, type Feedback } from '../../features/exercise/feedback.ts';
 import { callOf } from '../../features/course/blanks.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 
@@ -22,13 +22,13 @@ interface Known {
   /** The failed test that the reader wants to see. */
   readonly chosen: string | undefined;
   /** What the run of the code tells. */
-  readonly ofRun: Case | undefined;
+  readonly ofRun: Feedback | undefined;
 }
 
 /** The one thing that the page tells now. Dots change at once, and words come when the hands rest. */
-export function useTold(known: Known): Case {
+export function useTold(known: Known): Feedback {
   const { exercise, text, verdict, tests, isChecking, isChecked, hasTyped, chosen, ofRun } = known;
-  const next = ((): Case => {
+  const next = ((): Feedback => {
     if (isChecking)
       return {
         mood: 'open',
@@ -36,12 +36,12 @@ export function useTold(known: Known): Case {
         ...(exercise.hasOrders && { why: 'After the tests, the model checker tries every order of events.' }),
       };
     if (ofRun && chosen === undefined) return ofRun;
-    const failed = verdict && firstCase(verdict, chosen);
+    const failed = verdict && failureFeedback(verdict, chosen);
     if (failed) return failed;
     if (isChecked && verdict?.outcome === 'solved')
       return { mood: 'holds', title: 'Solved.', why: `All ${verdict.total} tests pass.` };
     const left = exercise.blanks.filter((blank) => text.includes(callOf(blank)));
-    return nextCase(left, exercise.blanks, tests, !hasTyped);
+    return nextStepFeedback(left, exercise.blanks, tests, !hasTyped);
   })();
   const [told, setTold] = useState(next);
   const name = JSON.stringify([next.title, next.why, next.test, next.line, next.note]);

@@ -11,7 +11,7 @@ import { storedParts } from '../../features/exercise/stored.ts';
 /** Whole clusters take longer, in milliseconds, and wait for a check. */
 const longest = 8_000;
 
-export interface Live {
+export interface LiveVerdict {
   readonly text: string;
   readonly verdict: Verdict;
 }
@@ -21,8 +21,12 @@ export interface Live {
  *
  * @param isWanted false while there is nothing to find out, or while a check runs
  */
-export function useLive({ id, stub }: ExerciseSource, text: string, isWanted: boolean): Live | undefined {
-  const [live, setLive] = useState<Live>();
+export function useLive(
+  { id, stub }: ExerciseSource,
+  text: string,
+  isWanted: boolean,
+): LiveVerdict | undefined {
+  const [live, setLive] = useState<LiveVerdict>();
   useEffect(() => {
     if (!isWanted) return;
     let end = () => {};

@@ -3,7 +3,7 @@ import data from '@generated/lockstep-review/default/wrong-answers.late.json';
 import { everyOrder, systems, usualOf } from '../../systems/harness/index.ts';
 import { exerciseOf, mistakeOf } from '../../features/review/card.ts';
 import { Run } from '../figures/Timeline/Timeline.tsx';
-import { perform, searchCrime, type Shown } from '../../features/exercise/simulate.ts';
+import { simulateSolution, searchForCounterexample, type Shown } from '../../features/exercise/simulate.ts';
 import styles from './Review.module.css';
 
 const texts = data as Readonly<Record<string, string>>;
@@ -24,10 +24,17 @@ export function BrokenRun({ card, isRepaired }: BrokenRunProps) {
     const system = systems.find((system) => system.exercise === exercise);
     const hasOrders = everyOrder.some((orders) => orders.exercise === exercise);
     let show = () => {};
-    const stop = searchCrime(exercise, { [exercise]: text }, system && usualOf(system), hasOrders, {
-      onHeld: () => {},
-      onCrime: (act) => (show = perform(exercise, act.answers!, act, (run) => setShown({ ...act, run }))),
-    });
+    const stop = searchForCounterexample(
+      exercise,
+      { [exercise]: text },
+      system && usualOf(system),
+      hasOrders,
+      {
+        onHeld: () => {},
+        onCrime: (act) =>
+          (show = simulateSolution(exercise, act.answers!, act, (run) => setShown({ ...act, run }))),
+      },
+    );
     return () => {
       stop();
       show();

@@ -1,13 +1,13 @@
 import { WithCode } from '../ui/WithCode.tsx';
 import { useMemo, useRef, useState } from 'react';
 import { hashOf } from '../../features/review/card.ts';
-import { questionOf, type QuestionKind } from '../../features/review/question.ts';
+import { questionOf, type QuestionGenerator } from '../../features/review/question.ts';
 import { useNextFocus } from '../ui/useNextFocus.ts';
 import { Answers, Judged, useKeys, type CardProps, type Judgement } from './Judged.tsx';
 import styles from './Review.module.css';
 
 interface QuestionViewProps extends CardProps {
-  readonly kind: QuestionKind;
+  readonly kind: QuestionGenerator;
   /** Gives the question its numbers. */
   readonly seed: number;
 }

@@ -3,7 +3,7 @@ import { stillOf } from '#still';
 import { useLocation } from '@docusaurus/router';
 import { late } from '../ui/lazy.ts';
 import lesson from '../lessons/lesson.module.css';
-import { shopName } from '../../features/shop-comparison/link-name.ts';
+import { shopHashPrefix } from '../../features/shop-comparison/link-name.ts';
 import { useNearView } from '../ui/useNearView.ts';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './Architectures.module.css';
@@ -27,7 +27,7 @@ export function Architectures() {
   const near = useNearView(room, '500px') || link !== '';
   // Ignore links to other parts of the page.
   useEffect(() => {
-    if (!hash.startsWith(shopName)) return;
+    if (!hash.startsWith(shopHashPrefix)) return;
     setLink(hash);
     room.current?.scrollIntoView({ block: 'start' });
   }, [hash]);

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { readShopHash } from '../../features/shop-comparison/link.ts';
 import {
   firstFault,
-  opening,
+  defaultSetting,
   toggle,
   type Setting,
 } from '../../features/shop-comparison/comparison-state.ts';
@@ -22,10 +22,10 @@ export function OpenComparison({ hash }: { readonly hash: string }) {
 }
 
 function read(hash: string): { readonly setting: Setting; readonly notice?: string } {
-  if (hash === '') return { setting: toggle(opening, firstFault) };
+  if (hash === '') return { setting: toggle(defaultSetting, firstFault) };
   try {
     return { setting: readShopHash(hash) };
   } catch (error) {
-    return { setting: opening, notice: (error as Error).message };
+    return { setting: defaultSetting, notice: (error as Error).message };
   }
 }

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { progressFile, type Kept } from '../progress/progress-file.ts';
+import { progressFile, type ProgressData } from '../progress/progress-file.ts';
 import type { Version } from '../progress/versions.ts';
 import { changesOnDisk, exportFromDisk, importToDisk, recordVerdicts } from './disk-progress.ts';
 
@@ -54,7 +54,7 @@ const version = (text: string, at: number, what: 'edited' | 'solved' = 'edited')
   files: { '/a.ts': text },
   at,
 });
-const fileWith = (versions: Version[], more: Partial<Kept> = {}) =>
+const fileWith = (versions: Version[], more: Partial<ProgressData> = {}) =>
   JSON.stringify(
     progressFile({ exercises: { 'c/a': { versions } }, examples: {}, predictions: {}, ...more }, 1_000),
   );
@@ -242,7 +242,7 @@ describe('importing to the disk', () => {
       '../../evil': { versions: [version('x', 1)] },
       'c/../../evil': { versions: [version('x', 1)] },
     };
-    importToDisk(root, fileWith([], { exercises: evil as Kept['exercises'] }));
+    importToDisk(root, fileWith([], { exercises: evil as ProgressData['exercises'] }));
     expect(files().filter((name) => name.includes('evil'))).toEqual([]);
     expect(Object.keys(exportFromDisk(root).exercises)).toEqual(Object.keys(evil).sort());
   });

@@ -9,14 +9,14 @@ import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { gradedAfter, hasAccepted, type Graded } from '../progress/graded.ts';
 import { asImported, describeMerge, merge, type ImportReport } from '../progress/merge.ts';
 import {
-  nothingKept,
+  emptyProgress,
   parseProgressFile,
   progressFile,
   UnreadableProgress,
-  type Kept,
+  type ProgressData,
   type ProgressFile,
   type Review,
-  type Work,
+  type SavedWork,
 } from '../progress/progress-file.ts';
 import { sameFiles } from '../progress/same-files.ts';
 import { compact, type Mark, type Version } from '../progress/versions.ts';
@@ -108,7 +108,7 @@ export function recordVerdicts(
   const before = withFiles(readRecord(root, now), root);
   const exercises = { ...before.exercises };
   /** Whether no answer that this one imports has changed since its last verdict. */
-  const hasOldParts = (id: ExerciseId, { graded }: Work): boolean =>
+  const hasOldParts = (id: ExerciseId, { graded }: SavedWork): boolean =>
     partsOf(id, root).every(
       (part) => (before.exercises[part]?.versions.at(-1)?.at ?? 0) <= (graded?.at ?? 0),
     );
@@ -124,16 +124,16 @@ export function recordVerdicts(
 /** Records how the learner judged a card in the terminal. */
 export function recordReview(root: string, card: string, review: Review): void {
   const before = withFiles(readRecord(root, review.at), root);
-  const after = merge(before, { ...nothingKept, reviews: { [card]: [review] } });
+  const after = merge(before, { ...emptyProgress, reviews: { [card]: [review] } });
   unlessRefused(() => replaceFiles([recordOf(root, after, review.at)]));
 }
 
-const isSolved = ({ versions, graded }: Work): boolean =>
+const isSolved = ({ versions, graded }: SavedWork): boolean =>
   (graded?.verdict.outcome === 'solved' || graded?.solvedBefore === 'an earlier suite') &&
   versions.at(-1)?.what !== 'original';
 
 /** @param hasOldParts whether the answers that it imports are those of the last verdict */
-function judged(work: Work, verdict: Verdict, at: number, hasOldParts: boolean): Work {
+function judged(work: SavedWork, verdict: Verdict, at: number, hasOldParts: boolean): SavedWork {
   const shown = work.versions.at(-1);
   if (!shown || shown.what === 'original') return work;
   const wasRight =
@@ -148,9 +148,9 @@ function judged(work: Work, verdict: Verdict, at: number, hasOldParts: boolean):
 }
 
 /** A record that cannot be read is moved aside, because it may contain the only copy of some code. */
-function readRecord(root: string, now: number): Kept {
+function readRecord(root: string, now: number): ProgressData {
   const path = recordPath(root);
-  if (!existsSync(path)) return nothingKept;
+  if (!existsSync(path)) return emptyProgress;
   try {
     const { format: _, version: __, exportedAt: ___, ...kept } = parseProgressFile(readText(path));
     return kept;
@@ -161,16 +161,16 @@ function readRecord(root: string, now: number): Kept {
       `.lockstep/progress.json couldn’t be read, so a new code history was started. ${trouble} The damaged file is kept next to the new one.`,
     );
     unlessRefused(() => renameSync(path, `${path}.damaged-${now}`));
-    return nothingKept;
+    return emptyProgress;
   }
 }
 
-const recordOf = (root: string, kept: Kept, now: number): FileChange => ({
+const recordOf = (root: string, kept: ProgressData, now: number): FileChange => ({
   path: recordPath(root),
   text: `${JSON.stringify(progressFile(kept, now), null, 2)}\n`,
 });
 
-function withFiles(kept: Kept, root: string): Kept {
+function withFiles(kept: ProgressData, root: string): ProgressData {
   const exercises = { ...kept.exercises };
   for (const id of exerciseIds(root)) {
     const path = filesOf(id, root).answer;
@@ -188,11 +188,11 @@ function withFiles(kept: Kept, root: string): Kept {
 
 /** The file on disk is the current version, whatever its date. */
 function withFile(
-  work: Work | undefined,
+  work: SavedWork | undefined,
   files: Version['files'],
   stub: Version['files'],
   writtenAt: number,
-): Work | undefined {
+): SavedWork | undefined {
   const versions = work?.versions ?? [];
   const shown = versions.at(-1);
   if (shown ? sameFiles(shown.files, files) : sameFiles(files, stub)) return work;
@@ -206,7 +206,7 @@ function withFile(
 }
 
 /** The new content of an exercise file after a merge; undefined if it does not change. */
-function changeOf(root: string, id: ExerciseId, work: Work | undefined) {
+function changeOf(root: string, id: ExerciseId, work: SavedWork | undefined) {
   const shown = work?.versions.at(-1);
   const path = filesOf(id, root).answer;
   const stub = readStub(id, root);
@@ -218,7 +218,13 @@ function changeOf(root: string, id: ExerciseId, work: Work | undefined) {
 /**
  * Imported code that is new here but older than the exercise's file. On the disk, only a file beside it can show it.
  */
-function supersededOf(root: string, id: ExerciseId, mine: Kept, theirs: Kept, after: Kept) {
+function supersededOf(
+  root: string,
+  id: ExerciseId,
+  mine: ProgressData,
+  theirs: ProgressData,
+  after: ProgressData,
+) {
   const brought = theirs.exercises[id]?.versions.at(-1);
   const text = brought?.files[editorPath(id)];
   if (!brought || text === undefined || brought.what === 'original') return [];

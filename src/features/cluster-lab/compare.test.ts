@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { momentAt } from '../../figures/playhead.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
-import { partingOf } from './compare.ts';
+import { findDivergence } from './compare.ts';
 import { branch } from './script.ts';
 import { record, scenarioOf } from './testing.ts';
 
@@ -13,17 +13,17 @@ describe('two futures', () => {
   it('differ from the event at which one of them was changed', () => {
     const moment = momentAt(recording, 100);
     const other = record(branch({ scenario, recording, moment }, [{ kind: 'crash', node: 'n1' }]));
-    const parting = partingOf(frames, indexTrace(other.trace));
+    const parting = findDivergence(frames, indexTrace(other.trace));
     expect(parting?.event).toBe(moment.event);
     expect(parting?.sentence).toMatch(/^Original run, 1\d\d ms: .+\. Changed run, 100 ms: n1 crashes\.$/);
-    expect(partingOf(frames, indexTrace(other.trace), moment.event)).toEqual(parting);
+    expect(findDivergence(frames, indexTrace(other.trace), moment.event)).toEqual(parting);
   });
 
   it('do not differ if they are the same as far as they are known', () => {
-    expect(partingOf(frames, indexTrace(record(scenario, 900).trace))).toBeNull();
+    expect(findDivergence(frames, indexTrace(record(scenario, 900).trace))).toBeNull();
   });
 
   it('do not differ after more events than they have, whatever a link says', () => {
-    expect(partingOf(frames, frames, 1e15)).toBeNull();
+    expect(findDivergence(frames, frames, 1e15)).toBeNull();
   });
 });

@@ -3,14 +3,14 @@ import type { Frames } from '../../figures/trace-index.ts';
 import { sameState } from '../../systems/voting/index.ts';
 
 /** The first difference between two futures of a run. */
-export interface Parting {
+export interface Divergence {
   /** The index of the first event that differs. */
   readonly event: number;
   readonly sentence: string;
 }
 
 /** @param from the number of events that are known to be the same */
-export function partingOf(first: Frames, second: Frames, from = 0): Parting | null {
+export function findDivergence(first: Frames, second: Frames, from = 0): Divergence | null {
   const [one, other] = [first.trace.events, second.trace.events];
   const both = Math.min(one.length, other.length);
   // A link says how many events are the same, and may be wrong.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { beginning, momentAfter, momentAt } from '../../figures/playhead.ts';
-import { happenedBy, settled } from './moment.ts';
+import { stepCountAt, settled } from './moment.ts';
 import { record, scenarioOf } from './testing.ts';
 
 const recording = record(scenarioOf('seed 3\nat 40ms client A sends x to n1\nat 90ms partition n1 | n2 n3'));
@@ -32,7 +32,7 @@ describe('a moment', () => {
   });
 
   it('knows how many steps the world had taken', () => {
-    expect(happenedBy(recording, beginning)).toBe(0);
-    expect(happenedBy(recording, { event: events.length, time: 600 })).toBe(recording.marks.length - 1);
+    expect(stepCountAt(recording, beginning)).toBe(0);
+    expect(stepCountAt(recording, { event: events.length, time: 600 })).toBe(recording.marks.length - 1);
   });
 });

@@ -4,7 +4,7 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isBetweenSteps } from '../../sim/trace/steps.ts';
 
 /** How many steps the world had taken by a moment. A manual action at that moment comes after the last of them. */
-export const happenedBy = ({ marks }: Recording, { event, time }: Moment): number =>
+export const stepCountAt = ({ marks }: Recording, { event, time }: Moment): number =>
   Math.max(0, partitionPoint(marks, (mark) => mark.events <= event && mark.at <= time) - 1);
 
 /**

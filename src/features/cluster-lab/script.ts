@@ -1,7 +1,7 @@
 import type { Moment } from '../../figures/playhead.ts';
 import type { Intervention, Recording, Scenario, Script, ScriptLine } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { happenedBy } from './moment.ts';
+import { stepCountAt } from './moment.ts';
 
 /** A scenario, its recording, and the moment of a manual action. */
 export type Done = { readonly scenario: Scenario; readonly recording: Recording; readonly moment: Moment };
@@ -30,7 +30,7 @@ export const byTimeAlone = (script: Script): Script =>
 const linesOf = (recording: Recording, moment: Moment, what: readonly Intervention[]): ScriptLine[] =>
   what.map((each) => ({
     at: Math.floor(moment.time),
-    event: happenedBy(recording, moment),
+    event: stepCountAt(recording, moment),
     do: each,
   }));
 
@@ -41,7 +41,7 @@ const linesOf = (recording: Recording, moment: Moment, what: readonly Interventi
  */
 function divide(script: Script, recording: Recording, moment: Moment, here: boolean) {
   const { marks } = recording;
-  const happened = happenedBy(recording, moment);
+  const happened = stepCountAt(recording, moment);
   const goesOn = moment.event > marks[happened]!.events;
   // At any given time, the lines of the script run before everything else.
   let atOnce = happened + 1 - partitionPoint(marks, ({ at }) => at < moment.time);

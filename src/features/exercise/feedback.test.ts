@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
 import type { Trace } from '../../sim/index.ts';
 import { caseOfProof, caseOfRun } from './run-feedback.ts';
-import { firstCase, nextCase } from './feedback.ts';
+import { failureFeedback, nextStepFeedback } from './feedback.ts';
 import type { Shown } from './simulate.ts';
 
 const failure: Failure = {
@@ -24,7 +24,7 @@ const passed: TestVerdict = { name: 'a server › votes', state: 'passed' };
 
 describe('what the page tells', () => {
   it('is one failure: its wrong value, the rule that it breaks, and its line', () => {
-    expect(firstCase({ tests: [passed, failed] })).toMatchObject({
+    expect(failureFeedback({ tests: [passed, failed] })).toMatchObject({
       mood: 'broken',
       title: "Expected `votedFor` to be `'n2'`, but received `null`.",
       why: 'A server remembers its vote.',
@@ -41,7 +41,7 @@ describe('what the page tells', () => {
       message: 'Unexpected token }',
       line: 7,
     };
-    expect(firstCase({ tests: [], failure })).toMatchObject({
+    expect(failureFeedback({ tests: [], failure })).toMatchObject({
       title: 'Line 7 does not compile.',
       why: 'Unexpected token }.',
       line: 7,
@@ -50,9 +50,11 @@ describe('what the page tells', () => {
 
   it('is the next gap while nothing is wrong, and never praise', () => {
     const blanks = ['vote', 'count'].map((name) => ({ name, todo: `write ${name}` }));
-    const titles = [blanks, blanks.slice(1), []].map((left) => nextCase(left, blanks, [passed]).title);
+    const titles = [blanks, blanks.slice(1), []].map(
+      (left) => nextStepFeedback(left, blanks, [passed]).title,
+    );
     expect(titles).toEqual(['Start with `vote`.', 'Next: `count`.', 'The test passes.']);
-    expect(nextCase([], blanks, [{ ...passed, state: 'todo' }]).title).toBe('Ready to test.');
+    expect(nextStepFeedback([], blanks, [{ ...passed, state: 'todo' }]).title).toBe('Ready to test.');
   });
 });
 

@@ -8,7 +8,7 @@ import type { Blank } from '../course/blanks.ts';
  * The one thing that the page of an exercise tells at a time. Headline, reason, red point, marked line and picture are all made from it, so they
  * cannot speak of different cases.
  */
-export interface Case {
+export interface Feedback {
   /** Only what was proved is `holds`. */
   readonly mood: 'open' | 'broken' | 'holds';
   readonly title: string;
@@ -28,7 +28,7 @@ const capital = (text: string): string => text.charAt(0).toUpperCase() + text.sl
 const asSentence = (text: string): string => (/[.!?…]$/.test(text) ? capital(text) : `${capital(text)}.`);
 
 /** A failed test: what its last call did, and the rule that it breaks. */
-const caseOfTest = ({ name, failure }: TestVerdict & { readonly failure: Failure }): Case => ({
+const caseOfTest = ({ name, failure }: TestVerdict & { readonly failure: Failure }): Feedback => ({
   mood: 'broken',
   title: headlineOf(failure),
   why: asSentence(name.replaceAll(' › ', ' ')),
@@ -39,7 +39,7 @@ const caseOfTest = ({ name, failure }: TestVerdict & { readonly failure: Failure
 });
 
 /** A file that cannot be judged as a whole. */
-const caseOfFile = (failure: Failure): Case => ({
+const caseOfFile = (failure: Failure): Feedback => ({
   mood: 'broken',
   title: `${failure.line === undefined ? 'The file' : `Line ${failure.line}`} ${
     isTypeError(failure) ? 'has a type error' : wholeFile[failure.kind]
@@ -60,10 +60,10 @@ const wholeFile: Readonly<Record<Failure['kind'], string>> = {
 };
 
 /** The first failure of a verdict. @param chosen the test that the reader wants to see */
-export function firstCase(
+export function failureFeedback(
   { tests, failure }: Pick<Verdict, 'tests' | 'failure'>,
   chosen?: string,
-): Case | undefined {
+): Feedback | undefined {
   const failed = tests.filter((test): test is TestVerdict & { readonly failure: Failure } => !!test.failure);
   const test = failed.find(({ name }) => name === chosen) ?? failed[0];
   // With a type error the tests have run, and a wrong answer says more.
@@ -72,12 +72,12 @@ export function firstCase(
 }
 
 /** What there is to write, or to press. @param isBack whether the reader has come back to it, and not typed yet */
-export function nextCase(
+export function nextStepFeedback(
   left: readonly Blank[],
   all: readonly Blank[],
   tests: readonly TestVerdict[],
   isBack = false,
-): Case {
+): Feedback {
   const [blank] = left;
   if (blank)
     return {

@@ -9,7 +9,7 @@ import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
 import { isFinal, type ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
-import type { Journal } from '../progress/versioned-store.ts';
+import type { VersionedStore } from '../progress/versioned-store.ts';
 import type { ExerciseFiles } from './load-exercise.ts';
 
 export type Grading = GradeHandle & TypedVerdict;
@@ -20,7 +20,7 @@ export interface Grader {
   grade(request: GradeRequest): Grading;
   load(exercise: ExerciseId): Promise<ExerciseFiles>;
   /** Remembers what was wrong with a part, even after a reload. */
-  readonly memory: Pick<Journal, 'readPlain' | 'writePlain'>;
+  readonly memory: Pick<VersionedStore, 'readPlain' | 'writePlain'>;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
 import { differenceInNote } from '../../grading/verdict/messages.ts';
 import type { WrongPlace } from './answers.ts';
-import type { Case } from './feedback.ts';
+import type { Feedback } from './feedback.ts';
 import type { Shown, Tried } from './simulate.ts';
 
 /**
@@ -10,7 +10,11 @@ import type { Shown, Tried } from './simulate.ts';
  *
  * @param isTheirs whether a link has brought the code
  */
-export function caseOfRun(shown: Shown, tests: readonly TestVerdict[], isTheirs: boolean): Case | undefined {
+export function caseOfRun(
+  shown: Shown,
+  tests: readonly TestVerdict[],
+  isTheirs: boolean,
+): Feedback | undefined {
   const { is, run } = shown;
   if (run.judgement.kind === 'kept') {
     if (isTheirs) return { mood: 'open', title: 'This code meets every guarantee in this run.' };
@@ -53,7 +57,7 @@ function causesOf({ causes, ways, orders }: Shown): string | undefined {
 }
 
 /** After a search through every order that has found nothing. */
-export const caseOfProof = ({ of, within, situations }: Tried): Case => ({
+export const caseOfProof = ({ of, within, situations }: Tried): Feedback => ({
   mood: 'holds',
   title: 'Your code passes in every order of events.',
   why: `The model checker explored ${count(situations)} states, covering ${of}. Bounds: ${within}.`,

@@ -8,7 +8,7 @@ import { startOrders, type OrdersResult } from './model-check.ts';
 import { startAnswer } from './run.ts';
 
 /** What the picture shows, and why. */
-export interface Act {
+export interface SimulationRequest {
   /** `crime`: it has broken this learner's code. `rehearsal`: a run without faults, as far as the code has come. */
   readonly is: 'rehearsal' | 'checked' | 'crime' | 'shared' | 'harder';
   /** Absent if every order is tried. */
@@ -24,7 +24,7 @@ export interface Act {
   readonly orders?: true;
 }
 
-export interface Ran extends Pick<AnswerRun, 'trace' | 'lent'> {
+export interface SimulationResult extends Pick<AnswerRun, 'trace' | 'lent'> {
   readonly judgement: CheckResult;
   readonly again?: CounterexamplePath;
   /** The same run with the reference, if this one breaks a promise. */
@@ -32,17 +32,17 @@ export interface Ran extends Pick<AnswerRun, 'trace' | 'lent'> {
   readonly wrong?: WrongPlace;
 }
 
-export type Shown = Act & { readonly run: Ran };
+export type Shown = SimulationRequest & { readonly run: SimulationResult };
 
 /** All orders, none of which has broken the code. */
 export type Tried = Pick<OrdersResult, 'of' | 'within' | 'situations'>;
 
 /** Runs the answers. @param fail hears why there is no run @returns a function that stops it */
-export function perform(
+export function simulateSolution(
   exercise: ExerciseId,
   answers: Answers,
-  { is, scenario, again }: Act,
-  take: (run: Ran) => void,
+  { is, scenario, again }: SimulationRequest,
+  take: (run: SimulationResult) => void,
   fail: (sentence: string, failure?: Failure) => void = () => {},
 ): () => void {
   if (scenario !== undefined)
@@ -73,13 +73,13 @@ const alone = (exercise: ExerciseId, answers: Answers): Answers =>
   collectAnswers(exercise, (each) => answers[each])!;
 
 interface Hears {
-  readonly onCrime: (act: Act) => void;
+  readonly onCrime: (act: SimulationRequest) => void;
   /** @param tried all orders, if the exercise has some */
   readonly onHeld: (tried: Tried | undefined) => void;
 }
 
 /** Looks for the shortest run that breaks the answers: first with the usual faults, and then in every order. @returns a function that stops the search */
-export function searchCrime(
+export function searchForCounterexample(
   exercise: ExerciseId,
   answers: Answers,
   usual: string | undefined,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createDraft, SAVE_WITHIN } from './draft.ts';
-import { createJournal } from './versioned-store.ts';
+import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { memoryStorage, type Storage } from './storage.ts';
 import { smallStorage, tabs } from './testing.ts';
@@ -31,12 +31,12 @@ function clock() {
 }
 
 function open(storage: Storage | undefined, time: ReturnType<typeof clock>, session = 'me', original = stub) {
-  const progress = createProgress(createJournal(storage), { now: time.now, session });
+  const progress = createProgress(createVersionedStore(storage), { now: time.now, session });
   return createDraft(progress, subject, original, time);
 }
 
 const stored = (storage: Storage, time: ReturnType<typeof clock>) =>
-  createProgress(createJournal(storage), { now: time.now, session: 'reader' })
+  createProgress(createVersionedStore(storage), { now: time.now, session: 'reader' })
     .history(subject)
     .map(({ what, files }) => `${what}: ${files[path]}`);
 

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createDiskHandler } from '../../plugins/file-sync/handler.ts';
-import { connectDisk, type Disk, type LabRuns } from './file-sync-client.ts';
+import { connectDisk, type ExerciseFileClient, type LabRuns } from './file-sync-client.ts';
 import { findDevServer, type DevServer } from './dev-server.ts';
 
 /** Tests the page's side together with the server's side, over a real connection. */
@@ -14,7 +14,7 @@ const id = 'a/b';
 let folder: string;
 let server: Server;
 let port = 0;
-let disk: Disk & LabRuns;
+let disk: ExerciseFileClient & LabRuns;
 /** Requests that have not been answered completely. */
 let unanswered: number;
 const door: DevServer = { token: 'token', place: 'here', base: '/' };

@@ -8,7 +8,7 @@ import { reconnect, type DevServer } from './dev-server.ts';
  * (src/plugins/disk.ts). A built site has no such server, so it makes no requests. If a request fails, its error is a
  * sentence for the learner.
  */
-export interface Disk {
+export interface ExerciseFileClient {
   /** The text of the file, or undefined if there is none. */
   read(id: ExerciseId): Promise<string | undefined>;
   /** @param before the text that the page has seen there @returns false if the file has another one, and keeps it */
@@ -66,7 +66,7 @@ export interface DiskOptions {
 export function connectDisk(
   door: DevServer,
   { ask = (...args) => fetch(...args), renew = reconnect }: DiskOptions = {},
-): Disk & LabRuns {
+): ExerciseFileClient & LabRuns {
   async function send(path: string, init: RequestInit & { headers?: Record<string, string> } = {}) {
     const { token, base } = door;
     const once = () => ask(base + path, { ...init, headers: { ...init.headers, [tokenHeader]: door.token } });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { pauseInTyping, storeOnDisk, type DiskState } from './file-sync.ts';
 import { createDraft } from './draft.ts';
-import { createJournal } from './versioned-store.ts';
+import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { memoryStorage } from './storage.ts';
 import { smallStorage } from './testing.ts';
@@ -50,7 +50,7 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
   };
 
   function open() {
-    const journal = createJournal(storage);
+    const journal = createVersionedStore(storage);
     const draft = createDraft(createProgress(journal), 'exercise:a/b', stub);
     let inFlight = 0;
     let isOpen = true;
@@ -285,10 +285,10 @@ it('sends work that was imported since the last visit', async () => {
   const world = setUp();
   world.type('old');
   await world.wait(1_000);
-  const file = createProgress(createJournal(world.storage)).exportProgress();
+  const file = createProgress(createVersionedStore(world.storage)).exportProgress();
   const versions = [{ what: 'solved', files: { '/b.ts': 'from the laptop' }, at: Date.now() + 1_000 }];
   const theirs = { ...file, exercises: { 'a/b': { versions } } };
-  createProgress(createJournal(world.storage)).importProgress(JSON.stringify(theirs));
+  createProgress(createVersionedStore(world.storage)).importProgress(JSON.stringify(theirs));
   await world.reload();
   await world.wait(1_000);
   expect([world.page(), world.file]).toEqual(['from the laptop', 'from the laptop']);

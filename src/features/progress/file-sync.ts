@@ -1,7 +1,7 @@
 import { editorPath } from '../../grading/verdict/answer-file.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { Disk } from './file-sync-client.ts';
-import type { Journal } from './versioned-store.ts';
+import type { ExerciseFileClient } from './file-sync-client.ts';
+import type { VersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { fileSession } from './versions.ts';
 
@@ -17,8 +17,8 @@ export const pauseInTyping = 1_500;
 interface Options {
   readonly id: ExerciseId;
   readonly stub: string;
-  readonly disk: Disk;
-  readonly journal: Journal;
+  readonly disk: ExerciseFileClient;
+  readonly journal: VersionedStore;
   /** Where the journal remembers what the file contained. */
   readonly memory: string;
   readonly onState: (state: DiskState) => void;

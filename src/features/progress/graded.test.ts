@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { createJournal } from './versioned-store.ts';
+import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { memoryStorage } from './storage.ts';
 
@@ -11,7 +11,7 @@ const solved = concludeVerdict(id, [{ name: 'a', state: 'passed' }]);
 const failed = concludeVerdict(id, [{ name: 'a', state: 'failed' }]);
 
 function open(now = 1_000) {
-  const progress = createProgress(createJournal(memoryStorage()), { now: () => now, session: 'me' });
+  const progress = createProgress(createVersionedStore(memoryStorage()), { now: () => now, session: 'me' });
   return {
     ...progress,
     /** As the page does after a check. */

@@ -1,11 +1,11 @@
-import type { Journal } from './versioned-store.ts';
+import type { VersionedStore } from './versioned-store.ts';
 import { isVersion } from './progress-file.ts';
 import type { Subject } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
 import { compact, expendable, leastTellingFirst, type Version } from './versions.ts';
 
 /** The versions of a text, oldest first; the last one is what the editor shows. */
-export const historyOf = (journal: Journal, subject: Subject): Version[] =>
+export const historyOf = (journal: VersionedStore, subject: Subject): Version[] =>
   compact(journal.read(subject, isVersion).map(({ value }) => value));
 
 /**
@@ -16,7 +16,13 @@ export type Saved = 'saved' | 'full' | 'forbidden';
 /**
  * Stores a value. If there is no space, deletes old history; if that is not enough, keeps the value in this page only.
  */
-export function store(journal: Journal, name: string, at: number, session: string, value: unknown): Saved {
+export function store(
+  journal: VersionedStore,
+  name: string,
+  at: number,
+  session: string,
+  value: unknown,
+): Saved {
   const given: [string, string][] = [];
   const victims = leastMissed(journal);
   for (;;) {
@@ -38,13 +44,13 @@ export function store(journal: Journal, name: string, at: number, session: strin
 }
 
 /** Deletes superfluous versions. Those that the next write makes superfluous stay until the write after it. */
-export function sweep(journal: Journal, subject?: Subject): void {
+export function sweep(journal: VersionedStore, subject?: Subject): void {
   for (const each of subject ? [subject] : subjects(journal))
     for (const key of [...journal.torn(each), ...entriesOf(journal, each).superfluous]) journal.remove(key);
 }
 
 /** The keys that may be deleted when storage is full: oldest history first, and never what an editor shows. */
-function* leastMissed(journal: Journal): Generator<string, undefined> {
+function* leastMissed(journal: VersionedStore): Generator<string, undefined> {
   const all = subjects(journal).map((subject) => entriesOf(journal, subject));
   for (const { superfluous } of all) yield* superfluous;
   const keys = new Map(all.flatMap(({ entries }) => entries.map(({ key, value }) => [value, key] as const)));
@@ -54,7 +60,7 @@ function* leastMissed(journal: Journal): Generator<string, undefined> {
 }
 
 /** The stored versions of a text, and the keys of those that add nothing to the history. */
-function entriesOf(journal: Journal, subject: Subject) {
+function entriesOf(journal: VersionedStore, subject: Subject) {
   const entries = journal.read(subject, isVersion);
   const history = compact(entries.map(({ value }) => value));
   const made = history.filter((version) => !entries.some(({ value }) => value === version));
@@ -66,5 +72,5 @@ function entriesOf(journal: Journal, subject: Subject) {
   return { entries, history, superfluous };
 }
 
-const subjects = (journal: Journal) =>
+const subjects = (journal: VersionedStore) =>
   [...journal.names('exercise:'), ...journal.names('example:')] as Subject[];

@@ -1,6 +1,6 @@
 import type { Graded } from './graded.ts';
 import { historyOf, sweep } from './history.ts';
-import type { Journal } from './versioned-store.ts';
+import type { VersionedStore } from './versioned-store.ts';
 import { asImported, codeChanges, describeMerge, merge, own, type ImportReport } from './merge.ts';
 import {
   isGraded,
@@ -8,23 +8,24 @@ import {
   parseProgressFile,
   progressFile,
   UnreadableProgress,
-  type Kept,
+  type ProgressData,
   type ProgressFile,
-  type Work,
+  type SavedWork,
 } from './progress-file.ts';
 import { verdictName, type Subject } from './read-progress.ts';
 import { readReviews, reviewName } from './reviews.ts';
 import { isSameVersion } from './versions.ts';
 
-export const exportFrom = (journal: Journal, now: number): ProgressFile => progressFile(kept(journal), now);
+export const exportFrom = (journal: VersionedStore, now: number): ProgressFile =>
+  progressFile(kept(journal), now);
 
 interface Plan {
   readonly file: ProgressFile;
-  readonly before: Kept;
-  readonly after: Kept;
+  readonly before: ProgressData;
+  readonly after: ProgressData;
 }
 
-function plan(journal: Journal, text: string): Plan | ImportReport {
+function plan(journal: VersionedStore, text: string): Plan | ImportReport {
   try {
     const file = parseProgressFile(text);
     const before = kept(journal);
@@ -39,13 +40,13 @@ function plan(journal: Journal, text: string): Plan | ImportReport {
  * The exercises and live examples whose code an import would change. It can be a stranger's code, so the learner is asked before. None if
  * the file will be refused.
  */
-export function changesBy(journal: Journal, text: string): readonly string[] {
+export function changesBy(journal: VersionedStore, text: string): readonly string[] {
   const planned = plan(journal, text);
   return 'kind' in planned ? [] : codeChanges(planned.before, planned.after);
 }
 
 /** Merges a progress file into the journal, completely or not at all. @param batch a name that no other import has */
-export function importInto(journal: Journal, text: string, now: number, batch: string): ImportReport {
+export function importInto(journal: VersionedStore, text: string, now: number, batch: string): ImportReport {
   const planned = plan(journal, text);
   if ('kind' in planned) return planned;
   const { file, before, after } = planned;
@@ -67,7 +68,7 @@ const refused = (problem: string): ImportReport => ({
 });
 
 /** Everything that the learner has done. */
-function kept(journal: Journal): Kept {
+function kept(journal: VersionedStore): ProgressData {
   const ids = (begin: string) => journal.names(begin).map((name) => name.slice(begin.length));
   const all = <T>(ids: readonly string[], read: (id: string) => T | undefined): Record<string, T> =>
     Object.fromEntries(
@@ -76,7 +77,7 @@ function kept(journal: Journal): Kept {
         return value === undefined ? [] : [[id, value]];
       }),
     );
-  const work = (subject: Subject, graded?: Graded): Work | undefined => {
+  const work = (subject: Subject, graded?: Graded): SavedWork | undefined => {
     const versions = historyOf(journal, subject);
     return versions.length > 0 || graded ? { versions, ...(graded && { graded }) } : undefined;
   };
@@ -92,7 +93,7 @@ function kept(journal: Journal): Kept {
 }
 
 /** The entries that are in `after` but not in `before`, as the journal stores them: name, time, value. */
-function news(before: Kept, after: Kept): [name: string, at: number, value: unknown][] {
+function news(before: ProgressData, after: ProgressData): [name: string, at: number, value: unknown][] {
   const news: [string, number, unknown][] = [];
   for (const [section, kind] of [
     ['exercises', 'exercise'],

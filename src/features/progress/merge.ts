@@ -1,5 +1,5 @@
 import type { Graded } from './graded.ts';
-import type { Kept, Review, Work } from './progress-file.ts';
+import type { ProgressData, Review, SavedWork } from './progress-file.ts';
 import { hasAccepted, isSolved, nameOfText } from './graded.ts';
 import { sameFiles } from './same-files.ts';
 import { compact, type Version } from './versions.ts';
@@ -9,7 +9,7 @@ import { compact, type Version } from './versions.ts';
  * the editor no longer shows stays in the history. The editor shows the side that was developed from the other; if
  * neither was, the later edit. Merging the same work again changes nothing.
  */
-export function merge(mine: Kept, theirs: Kept): Kept {
+export function merge(mine: ProgressData, theirs: ProgressData): ProgressData {
   const reviews = union(mine.reviews ?? {}, theirs.reviews ?? {}, mergeReviews);
   return {
     exercises: union(mine.exercises, theirs.exercises, mergeWork),
@@ -24,7 +24,7 @@ function mergeReviews(mine: readonly Review[], theirs: readonly Review[]): reado
   return [...mine, ...theirs.filter(({ at }) => !known.has(at))].toSorted((one, other) => one.at - other.at);
 }
 
-function mergeWork(mine: Work, theirs: Work): Work {
+function mergeWork(mine: SavedWork, theirs: SavedWork): SavedWork {
   const versions = mergeVersions(mine.versions, theirs.versions);
   const newer = betterDocumented(mine.graded, theirs.graded);
   const isForgotten = !isSolved(newer) && (isSolved(mine.graded) || isSolved(theirs.graded));
@@ -37,7 +37,7 @@ function mergeWork(mine: Work, theirs: Work): Work {
 }
 
 /** The newer side's verdict, with the solved mark of the older side. If both judged the same text, the suite got stricter. */
-function withSolvedMark(newer: Work, older: Work): Graded {
+function withSolvedMark(newer: SavedWork, older: SavedWork): Graded {
   // A millisecond later, so that it replaces the stored verdict instead of tying with it.
   const graded = { ...newer.graded!, at: newer.graded!.at + 1 };
   const textsOf = (versions: readonly Version[]) => versions.flatMap(({ files }) => Object.values(files));
@@ -99,8 +99,8 @@ function betterDocumented(mine: Graded | undefined, theirs: Graded | undefined):
  * Labels a file's versions for this history: an edit that is new here becomes `imported`, while a check or a solution
  * keeps its label.
  */
-export function asImported(file: Kept, here: Kept): Kept {
-  const all = (works: Kept['exercises'], mine: Kept['exercises']) =>
+export function asImported(file: ProgressData, here: ProgressData): ProgressData {
+  const all = (works: ProgressData['exercises'], mine: ProgressData['exercises']) =>
     Object.fromEntries(
       Object.entries(works).map(([id, work]) => {
         const known = own(mine, id)?.versions ?? [];
@@ -132,7 +132,7 @@ export type ImportReport =
   | { readonly kind: 'refused'; readonly sentence: string };
 
 /** @param after the result of `merge(before, file)` */
-export function describeMerge(before: Kept, file: Kept, after: Kept): ImportReport {
+export function describeMerge(before: ProgressData, file: ProgressData, after: ProgressData): ImportReport {
   const groups: Record<'added' | 'replaced' | 'stayed' | 'same', string[]> = {
     added: [],
     replaced: [],
@@ -141,7 +141,7 @@ export function describeMerge(before: Kept, file: Kept, after: Kept): ImportRepo
   };
   for (const section of ['exercises', 'examples'] as const) {
     for (const [id, theirs] of Object.entries(file[section])) {
-      const shown = (work: Work | undefined) => work?.versions.at(-1)?.files;
+      const shown = (work: SavedWork | undefined) => work?.versions.at(-1)?.files;
       const [was, is] = [shown(own(before[section], id)), shown(own(after[section], id))];
       const brought = shown(theirs);
       if (!was) groups[own(before[section], id) ? 'replaced' : 'added'].push(id);
@@ -175,7 +175,7 @@ function inWords(
 }
 
 /** The exercises and live examples whose editor shows other code after an import. @param after the result of `merge` */
-export const codeChanges = (before: Kept, after: Kept): readonly string[] =>
+export const codeChanges = (before: ProgressData, after: ProgressData): readonly string[] =>
   (['exercises', 'examples'] as const).flatMap((section) =>
     Object.entries(after[section]).flatMap(([id, work]) => {
       const [was, is] = [written(own(before[section], id)), written(work)];
@@ -184,7 +184,7 @@ export const codeChanges = (before: Kept, after: Kept): readonly string[] =>
   );
 
 /** What the learner's editor shows, unless it is the course's own text. */
-function written(work: Work | undefined): Version['files'] | undefined {
+function written(work: SavedWork | undefined): Version['files'] | undefined {
   const shown = work?.versions.at(-1);
   return shown?.what === 'original' ? undefined : shown?.files;
 }

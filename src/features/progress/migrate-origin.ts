@@ -1,4 +1,4 @@
-import { createJournal, journalPrefix, type Journal } from './versioned-store.ts';
+import { createVersionedStore, journalPrefix, type VersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { memoryStorage, type Storage } from './storage.ts';
 
@@ -27,8 +27,8 @@ const isWork = (key: string): boolean => key.includes('@');
  *
  * @returns the file, if it could not be imported, and why
  */
-export function bring({ items }: Brought, into: Journal): { file: string; why: string } | undefined {
-  const there = createProgress(createJournal(memoryStorage(items)));
+export function bring({ items }: Brought, into: VersionedStore): { file: string; why: string } | undefined {
+  const there = createProgress(createVersionedStore(memoryStorage(items)));
   const file = JSON.stringify(there.exportProgress());
   const { kind, sentence } = createProgress(into).importProgress(file);
   if (kind === 'refused') return { file, why: sentence };

@@ -16,7 +16,7 @@ export interface Review {
 }
 
 /** The stored work on one exercise or one live example. The newest version is the current code. */
-export interface Work {
+export interface SavedWork {
   /** Oldest first. */
   readonly versions: readonly Version[];
   /** The latest verdict. Never present for a live example. */
@@ -24,10 +24,10 @@ export interface Work {
 }
 
 /** All work of a learner: what the page stores, and what `.lockstep/progress.json` contains. */
-export interface Kept {
-  readonly exercises: Readonly<Record<ExerciseId, Work>>;
+export interface ProgressData {
+  readonly exercises: Readonly<Record<ExerciseId, SavedWork>>;
   /** `chapter/lesson#entry file` → the work on that live example. */
-  readonly examples: Readonly<Record<string, Work>>;
+  readonly examples: Readonly<Record<string, SavedWork>>;
   /** `chapter/lesson#question` → the answer chosen. */
   readonly predictions: Readonly<Record<string, Prediction>>;
   /** Card → every time that it was judged, oldest first. Absent if none was. */
@@ -35,15 +35,15 @@ export interface Kept {
 }
 
 /** The file that both the page and the command line export and import. Times are in milliseconds since 1970. */
-export interface ProgressFile extends Kept {
+export interface ProgressFile extends ProgressData {
   readonly format: 'lockstep-progress';
   readonly version: 1;
   readonly exportedAt: number;
 }
 
-export const nothingKept: Kept = { exercises: {}, examples: {}, predictions: {} };
+export const emptyProgress: ProgressData = { exercises: {}, examples: {}, predictions: {} };
 
-export const progressFile = (kept: Kept, exportedAt: number): ProgressFile => ({
+export const progressFile = (kept: ProgressData, exportedAt: number): ProgressFile => ({
   format: 'lockstep-progress',
   version: 1,
   exportedAt,
@@ -57,12 +57,12 @@ export const lastTime = 8.64e15;
  * Early editions imported any time, and what the learner has typed since has an even later one. Such times become the
  * present, and the order stays.
  */
-function inCalendar({ exercises, examples, predictions, reviews }: Kept, now: number): Kept {
+function inCalendar({ exercises, examples, predictions, reviews }: ProgressData, now: number): ProgressData {
   const correct = <T extends { readonly at: number }>(all: readonly T[]): readonly T[] =>
     all.every(({ at }) => at <= lastTime)
       ? all
       : all.map((each, nth) => (each.at > now ? { ...each, at: now + nth } : each));
-  const work = ({ versions, graded }: Work): Work => ({
+  const work = ({ versions, graded }: SavedWork): SavedWork => ({
     versions: correct(versions),
     ...(graded && { graded: correct([graded])[0]! }),
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { createJournal } from './versioned-store.ts';
+import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { withFewCalls } from './graded.ts';
 import { memoryStorage, type Storage } from './storage.ts';
@@ -16,7 +16,7 @@ const edited: Mark = { what: 'edited' };
 const minute = 60_000;
 
 function open(storage: Storage | undefined, time = { now: 1_000 }, session = 'me') {
-  return createProgress(createJournal(storage), { now: () => time.now, session });
+  return createProgress(createVersionedStore(storage), { now: () => time.now, session });
 }
 
 const verdict = (passed: number, total = 2) =>

@@ -2,7 +2,7 @@ import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import type { Files } from '../../grading/sandbox/runner.ts';
 import { gradedAfter, type JudgedBy } from './graded.ts';
 import { historyOf, store, sweep, type Saved } from './history.ts';
-import type { Accept, Journal } from './versioned-store.ts';
+import type { Accept, VersionedStore } from './versioned-store.ts';
 import type { ImportReport } from './merge.ts';
 import { isGraded, isPrediction, isVersion, type ProgressFile } from './progress-file.ts';
 import { createReading, pageJournal, predictionName, verdictName, type Subject } from './read-progress.ts';
@@ -20,7 +20,10 @@ interface Options {
  * Stores what the learner wrote, its verdicts, and its history. In a browser that forbids storage, everything works
  * except that nothing is remembered.
  */
-export function createProgress(journal: Journal, { now = Date.now, session = newSession() }: Options = {}) {
+export function createProgress(
+  journal: VersionedStore,
+  { now = Date.now, session = newSession() }: Options = {},
+) {
   const read = createReading(journal);
   journal.rollBackAbandoned(now() - ABANDONED);
 

@@ -4,7 +4,7 @@ import { corePath } from '../course/core-page.ts';
 import { storedLessonName } from '../course/renamed.ts';
 import { answerId } from './answer-id.ts';
 import { isSolved } from './graded.ts';
-import { createJournal, type Journal } from './versioned-store.ts';
+import { createVersionedStore, type VersionedStore } from './versioned-store.ts';
 import { isGraded, isPrediction, isVersion } from './progress-file.ts';
 import { browserStorage } from './storage.ts';
 
@@ -36,7 +36,7 @@ export const lessonOf = (pathname: string) =>
  * The part of the progress store that reads: all that a page needs to render. The part that writes loads with the
  * editor, from progress.ts.
  */
-export function createReading(journal: Journal) {
+export function createReading(journal: VersionedStore) {
   const newest = (subject: Subject) => journal.newest(subject, isVersion)?.value;
   const graded = (exercise: ExerciseId) => journal.newest(verdictName(exercise), isGraded)?.value;
   return {
@@ -106,11 +106,11 @@ export function createReading(journal: Journal) {
 
 export type Reading = ReturnType<typeof createReading>;
 
-let journal: Journal | undefined;
+let journal: VersionedStore | undefined;
 let shared: Reading | undefined;
 
 /** The page's own journal. Not for rendering on the server, which has no stored work. */
-export const pageJournal = (): Journal => (journal ??= createJournal(browserStorage()));
+export const pageJournal = (): VersionedStore => (journal ??= createVersionedStore(browserStorage()));
 
 /** The page's own reader of the journal. */
 export const reading = (): Reading => (shared ??= createReading(pageJournal()));

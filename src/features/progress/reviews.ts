@@ -1,5 +1,5 @@
 import { store, type Saved } from './history.ts';
-import type { Accept, Journal } from './versioned-store.ts';
+import type { Accept, VersionedStore } from './versioned-store.ts';
 import type { Review } from './progress-file.ts';
 
 const begin = 'review:';
@@ -11,7 +11,7 @@ const isReview = ((value) => typeof (value as Partial<Review> | null)?.right ===
 export const reviewName = (card: string): string => begin + card;
 
 /** Card → every time that it was judged, oldest first. The journal keeps them all, so two tabs lose none. */
-export const readReviews = (journal: Journal): Readonly<Record<string, readonly Review[]>> =>
+export const readReviews = (journal: VersionedStore): Readonly<Record<string, readonly Review[]>> =>
   Object.fromEntries(
     journal.names(begin).flatMap((name) => {
       const reviews = journal.read(name, isReview).map(({ at, value: { right } }) => ({ right, at }));
@@ -20,7 +20,12 @@ export const readReviews = (journal: Journal): Readonly<Record<string, readonly 
   );
 
 /** @param session the visit to the page; no two visits may share it */
-export function saveReview(journal: Journal, session: string, card: string, { right, at }: Review): Saved {
+export function saveReview(
+  journal: VersionedStore,
+  session: string,
+  card: string,
+  { right, at }: Review,
+): Saved {
   const saved = store(journal, reviewName(card), at, session, { right });
   journal.tell();
   return saved;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { recordOf } from './record-of.ts';
 import { notOpened, readHash, writeHash, type HashFormat } from './url-hash.ts';
-import { shareName } from './share-prefix.ts';
+import { shareHashPrefix } from './share-prefix.ts';
 
 /** A live example's code in the hash of a link: its files as JSON. */
 export interface SharedCode {
@@ -12,7 +12,7 @@ export interface SharedCode {
 }
 
 const format: HashFormat<SharedCode> = {
-  name: shareName,
+  name: shareHashPrefix,
   noun: 'code',
   schema: v.object({
     example: v.string(),

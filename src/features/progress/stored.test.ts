@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { extractLink, failureLabel, verdictSentence } from '../../grading/verdict/messages.ts';
-import { createJournal } from './versioned-store.ts';
+import { createVersionedStore } from './versioned-store.ts';
 import { drawMap, nextStep, standingInWords } from '../course/progress-overview.ts';
 import { createProgress } from './progress.ts';
 import { lastTime, parseProgressFile } from './progress-file.ts';
@@ -19,7 +19,8 @@ const stub = { '/e.ts': 'stub' };
 const now = Date.UTC(2026, 11, 24);
 const chapters = [{ id: 'c', title: 'C', exercises: [{ id, title: 'E', tests: 2, lesson: '/c/l/' }] }];
 
-const open = (storage: Storage) => createProgress(createJournal(storage), { now: () => now, session: 'me' });
+const open = (storage: Storage) =>
+  createProgress(createVersionedStore(storage), { now: () => now, session: 'me' });
 
 /** A learner's work with something of every kind. */
 function work() {

@@ -25,7 +25,7 @@ const openBatch = `${prefix}open:`;
  *
  * @param storage undefined if it is forbidden; then values last as long as the page
  */
-export function createJournal(storage: Storage | undefined) {
+export function createVersionedStore(storage: Storage | undefined) {
   const kept = storage ?? memoryStorage();
   /** Values that did not fit into the storage. This page can read them, and tries to store them again. */
   const held = new Map<string, string>();
@@ -199,7 +199,7 @@ export function createJournal(storage: Storage | undefined) {
   }
 }
 
-export type Journal = ReturnType<typeof createJournal>;
+export type VersionedStore = ReturnType<typeof createVersionedStore>;
 
 function split(key: string): { name?: string; at: number; writer: string } {
   const [, name, at = '0', writer = ''] = /^lockstep:v2:(.+)@([\da-z]+)-([^@]+?)\+*$/s.exec(key) ?? [];

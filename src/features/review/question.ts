@@ -12,7 +12,7 @@ export interface Question {
 }
 
 /** Makes a question with other numbers each time; undefined if these numbers make none. */
-export interface QuestionKind {
+export interface QuestionGenerator {
   /** The exercise whose idea it asks for, and a name: `raft/grant-vote#?vote`. Results are stored under it. */
   readonly id: string;
   readonly make: (random: Random) => Question | undefined;
@@ -24,7 +24,7 @@ export interface AskedQuestion extends Omit<Question, 'wrong'> {
 }
 
 /** The question of this kind with this seed: the same on every machine. */
-export function questionOf({ make }: QuestionKind, seed: number): AskedQuestion {
+export function questionOf({ make }: QuestionGenerator, seed: number): AskedQuestion {
   const random = seededRandom(seed);
   for (;;) {
     const made = make(random);

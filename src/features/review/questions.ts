@@ -15,7 +15,15 @@ import { highWatermark } from '#solution/total-ordering/partitioned-log';
 import { commitPosition } from '#solution/total-ordering/quorum-commit';
 import { newSequencer, onRequest } from '#solution/total-ordering/sequencer';
 import type { Random } from '../../sim/random.ts';
-import { between, list, servers, someTerms, twoLogs, type Question, type QuestionKind } from './question.ts';
+import {
+  between,
+  list,
+  servers,
+  someTerms,
+  twoLogs,
+  type Question,
+  type QuestionGenerator,
+} from './question.ts';
 
 const entries = (terms: readonly number[]) => terms.map((term, at) => ({ term, command: `c${at + 1}` }));
 const logInWords = (terms: readonly number[]) =>
@@ -507,7 +515,7 @@ function whatAReadWaitsFor(random: Random): Question | undefined {
 }
 
 /** All kinds, in the order of the lessons. The name of one never changes, because results are stored under it. */
-export const questionKinds: readonly QuestionKind[] = [
+export const questionKinds: readonly QuestionGenerator[] = [
   { id: 'state-machines/majority-vote#?suspect', make: whoIsSuspect },
   { id: 'total-ordering/lamport-clock#?time', make: whatTimeItIs },
   { id: 'total-ordering/in-order-delivery#?delivered', make: whatIsDelivered },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createJournal } from '../progress/versioned-store.ts';
+import { createVersionedStore } from '../progress/versioned-store.ts';
 import { createProgress } from '../progress/progress.ts';
 import { readReviews, saveReview } from '../progress/reviews.ts';
 import { memoryStorage } from '../progress/storage.ts';
@@ -88,7 +88,7 @@ it('tells what is remembered from what is slipping', () => {
 describe('the results', () => {
   it('of two tabs are all kept, even in the same millisecond', () => {
     const { storages, deliver } = tabs(2);
-    const [one, other] = storages.map((storage) => createJournal(storage));
+    const [one, other] = storages.map((storage) => createVersionedStore(storage));
     saveReview(one!, 'one', 'raft/a#x', { right: true, at: monday });
     saveReview(other!, 'other', 'raft/a#x', { right: false, at: monday });
     saveReview(other!, 'other', 'raft/b#x', { right: true, at: monday });
@@ -98,7 +98,7 @@ describe('the results', () => {
   });
 
   it('travel in the progress file, and a second import adds none', () => {
-    const [here, there] = [createJournal(memoryStorage()), createJournal(memoryStorage())];
+    const [here, there] = [createVersionedStore(memoryStorage()), createVersionedStore(memoryStorage())];
     saveReview(here, 'one', 'raft/a#x', { right: true, at: monday });
     saveReview(there, 'two', 'raft/a#x', { right: false, at: monday + day });
     const file = JSON.stringify(createProgress(here, { now: () => monday }).exportProgress());

@@ -63,7 +63,7 @@ export type FaultId = keyof typeof faultChoices;
 export const faultIds = Object.keys(faultChoices) as readonly FaultId[];
 
 /** At this time, the first payment is on its way to the services that act on it. */
-export const opening: Setting = { architecture: 'notification', faults: [], seed: 1, at: 487 };
+export const defaultSetting: Setting = { architecture: 'notification', faults: [], seed: 1, at: 487 };
 
 /** The comparison opens with it, and asks which parcels wait. */
 export const firstFault: FaultId = 'users-down';

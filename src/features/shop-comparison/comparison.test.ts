@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runShop } from '../../systems/shop/run.ts';
 import { allShops } from '../../systems/shop/shops.ts';
 import { compare } from './comparison.ts';
-import { faultIds, opening, switchesOf, toggle } from './comparison-state.ts';
+import { faultIds, defaultSetting, switchesOf, toggle } from './comparison-state.ts';
 
 /** Lets the test decide when the next turn runs. */
 function byHand() {
@@ -50,7 +50,7 @@ describe('the comparison', () => {
 
 describe('the faults of a setting', () => {
   it('are switched on and off, and stay in one order', () => {
-    const both = toggle(toggle(opening, 'loss'), 'orders-down');
+    const both = toggle(toggle(defaultSetting, 'loss'), 'orders-down');
     expect(both.faults).toEqual(['orders-down', 'loss']);
     expect(toggle(both, 'orders-down').faults).toEqual(['loss']);
   });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { architectures } from '../../systems/shop/architecture.ts';
 import { readShopHash, shopHash } from './link.ts';
-import { faultIds, opening, type Setting } from './comparison-state.ts';
+import { faultIds, defaultSetting, type Setting } from './comparison-state.ts';
 
 describe('a link to a setting of the shop', () => {
   it.each<Setting>([
-    opening,
+    defaultSetting,
     { architecture: 'cqrs', faults: ['loss', 'cut'], seed: 7, at: 620 },
     ...architectures.map((architecture): Setting => ({ architecture, faults: faultIds, seed: 0, at: 0 })),
   ])('restores all of it: %j', (setting) => {

@@ -1,22 +1,22 @@
-import { shopName } from './link-name.ts';
-import { isArchitecture, isFault, opening, type Setting } from './comparison-state.ts';
+import { shopHashPrefix } from './link-name.ts';
+import { isArchitecture, isFault, defaultSetting, type Setting } from './comparison-state.ts';
 
 /** `#shop=cqrs&faults=loss+cut&seed=7&at=620`: short enough for people to read. */
 export function shopHash({ architecture, faults, seed, at }: Setting): string {
   const parts = [
     architecture,
     ...(faults.length > 0 ? [`faults=${faults.join('+')}`] : []),
-    ...(seed === opening.seed ? [] : [`seed=${seed}`]),
+    ...(seed === defaultSetting.seed ? [] : [`seed=${seed}`]),
     ...(at === null ? [] : [`at=${at}`]),
   ];
-  return shopName + parts.join('&');
+  return shopHashPrefix + parts.join('&');
 }
 
 /** @throws Error with a sentence as its message, when the link names something unknown */
 export function readShopHash(hash: string): Setting {
-  const [architecture = '', ...rest] = hash.slice(shopName.length).split('&');
+  const [architecture = '', ...rest] = hash.slice(shopHashPrefix.length).split('&');
   if (!isArchitecture(architecture)) throw notOpened(`“${shorten(architecture)}” is not an architecture`);
-  return rest.reduce((setting, part) => read(setting, part), { ...opening, architecture });
+  return rest.reduce((setting, part) => read(setting, part), { ...defaultSetting, architecture });
 }
 
 function read(setting: Setting, part: string): Setting {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { progressFile, type Kept } from '../progress/progress-file.ts';
+import { progressFile, type ProgressData } from '../progress/progress-file.ts';
 import { planHour, type CourseData } from './meeting-plan.ts';
 import { addMember, fileNameOf, memberOf, teamFile, type Member } from './member.ts';
 import { pathIn } from './path.ts';
@@ -17,7 +17,7 @@ const verdict = (exercise: string, failed: readonly string[]) => ({
     ...failed.map((name) => ({ name, state: 'failed' as const })),
   ],
 });
-const kept: Kept = {
+const kept: ProgressData = {
   exercises: {
     'raft/grant-vote': {
       versions: [

@@ -1,6 +1,6 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { isSolved } from '../progress/graded.ts';
-import type { Kept } from '../progress/progress-file.ts';
+import type { ProgressData } from '../progress/progress-file.ts';
 
 export const maxNameLength = 60;
 
@@ -24,7 +24,7 @@ export interface TeamFile extends Member {
   readonly day: string;
 }
 
-export function memberOf(name: string, { exercises, predictions, reviews = {} }: Kept): Member {
+export function memberOf(name: string, { exercises, predictions, reviews = {} }: ProgressData): Member {
   const graded = Object.entries(exercises).flatMap(([id, { graded }]) =>
     graded ? [[id, graded] as const] : [],
   );

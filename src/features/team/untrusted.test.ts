@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
 import { maxFileSize } from '../progress/max-file-size.ts';
-import { nothingKept, progressFile } from '../progress/progress-file.ts';
+import { emptyProgress, progressFile } from '../progress/progress-file.ts';
 import { maxNameLength, memberOf, teamFile } from './member.ts';
 import { readMemberFile } from './read-member.ts';
 import { namesIn, nextQuestions } from './vote.ts';
 
 const fileOf = (content: object, name = 'team.json') => new File([JSON.stringify(content)], name);
-const team = (name: string) => teamFile(memberOf(name, nothingKept), new Date(0));
+const team = (name: string) => teamFile(memberOf(name, emptyProgress), new Date(0));
 
 it.each([
   '/localhost:9999/x.y',
@@ -33,7 +33,7 @@ it('limits the name in a team file, and the name taken from a progress file', as
   const name = 'a'.repeat(maxNameLength);
   expect(await readMemberFile(fileOf(team(name)))).toMatchObject({ name });
   expect(await readMemberFile(fileOf(team(`${name}a`)))).toContain('longer than 60 characters');
-  expect(await readMemberFile(fileOf(progressFile(nothingKept, 0), `${name}bbb.json`))).toMatchObject({
+  expect(await readMemberFile(fileOf(progressFile(emptyProgress, 0), `${name}bbb.json`))).toMatchObject({
     name,
   });
 });

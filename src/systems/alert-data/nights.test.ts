@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Reading } from '#solution/in-production/alert';
-import { proven } from '../../../test/course/cached.ts';
+import { cachedTest } from '../../../test/course/cached.ts';
 import { nights, tellMoment } from './nights.ts';
 import { recordNights } from './record.ts';
 
 it('the nights are what the simulated world does', () =>
-  proven('nights', ['src/systems/alert-data'], () => {
+  cachedTest('nights', ['src/systems/alert-data'], () => {
     const stored = readFileSync(new URL('recorded.json', import.meta.url), 'utf8');
     expect(JSON.parse(recordNights()), 'Run: npm run examples').toEqual(JSON.parse(stored));
   }));

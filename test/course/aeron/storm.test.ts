@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { provenOfSeeds } from '../cached.ts';
+import { cachedSeedTest } from '../cached.ts';
 import { runStorm } from './storms.ts';
 
 it('a cluster keeps its invariants after every event of a storm, and recovers', () =>
-  provenOfSeeds('aeron-storms', ['test/course/aeron/storm.test.ts'], 120, (seed) =>
+  cachedSeedTest('aeron-storms', ['test/course/aeron/storm.test.ts'], 120, (seed) =>
     expect(
       runStorm(seed),
       `The storm of seed ${seed}. To repeat it: LOCKSTEP_SEEDS=${seed} npx vitest run test/course/aeron/storm`,

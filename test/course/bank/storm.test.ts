@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { partsOf } from '../../../src/grading/cli/catalogue.ts';
 import { root } from '../../../src/lib/node/repo-root.ts';
-import { provenOfSeeds } from '../cached.ts';
+import { cachedSeedTest } from '../cached.ts';
 import { runStorm, storyOf } from './storms.ts';
 
 const exercise = 'capstone/under-the-storm';
@@ -9,6 +9,6 @@ const sources = [exercise, ...partsOf(exercise, root)].map((each) => `test/exerc
 
 /** `npm run storm -- --bank` runs more, if there is time. */
 it('the bank of the reference solutions keeps every promise in a storm', () =>
-  provenOfSeeds('bank-storms', [...sources, 'test/course/bank/storm.test.ts'], 150, (seed) => {
+  cachedSeedTest('bank-storms', [...sources, 'test/course/bank/storm.test.ts'], 150, (seed) => {
     if (runStorm(seed).kind !== 'kept') throw new Error(storyOf(seed));
   }));

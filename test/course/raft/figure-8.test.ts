@@ -5,7 +5,7 @@ import { quorumValue } from '../../../src/systems/raft/majority.ts';
 import { findCounterexample } from '../../../src/sim/model-check/bfs.ts';
 import type { ModelAction, GlobalState } from '../../../src/sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../../../src/sim/model-check/state-space.ts';
-import { proven } from '../cached.ts';
+import { cachedTest } from '../cached.ts';
 
 type Node = Server<readonly string[], string>;
 type Nodes = { readonly n1: Node; readonly n2: Node; readonly n3: Node };
@@ -80,7 +80,7 @@ const sources = [
 ];
 
 it('finds Figure 8 by trying every order, and proves that the commit rule prevents it', () =>
-  proven('figure-8', sources, () => {
+  cachedTest('figure-8', sources, () => {
     const { way } = findCounterexample(world(false));
     expect(way?.broken).toBe('a committed entry is lost');
     expect(way?.moves).toHaveLength(13);

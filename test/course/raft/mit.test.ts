@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { proven } from '../cached.ts';
+import { cachedTest } from '../cached.ts';
 import { allTrials, holdUnderSeeds, mitList, seedsOfEach } from './mit.ts';
 
 describe(`the course’s own server, under ${seedsOfEach} seeds,`, () => {
   it.each(allTrials)('$title', (trial) =>
-    proven(`raft-${trial.title}`, ['test/course/raft/mit.test.ts'], () =>
+    cachedTest(`raft-${trial.title}`, ['test/course/raft/mit.test.ts'], () =>
       expect(() => holdUnderSeeds(trial)).not.toThrow(),
     ),
   );

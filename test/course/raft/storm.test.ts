@@ -1,9 +1,9 @@
 import { it } from 'vitest';
-import { provenOfSeeds } from '../cached.ts';
+import { cachedSeedTest } from '../cached.ts';
 import { runStorm, storyOf } from './storms.ts';
 
 /** `npm run storm` runs more, if there is time. */
 it('Raft keeps its invariants after every event of a storm, and recovers', () =>
-  provenOfSeeds('raft-storms', ['test/course/raft/storm.test.ts'], 4_000, (seed) => {
+  cachedSeedTest('raft-storms', ['test/course/raft/storm.test.ts'], 4_000, (seed) => {
     if (runStorm(seed).kind !== 'kept') throw new Error(storyOf(seed));
   }));

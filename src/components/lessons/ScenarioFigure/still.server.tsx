@@ -14,7 +14,11 @@ import { indexTrace } from '../../../figures/trace-index.ts';
 import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
 import { tellJudgement } from '../../../sim/check-result.ts';
 import { comparedBy } from '../../../features/shop-comparison/comparison.ts';
-import { firstFault, opening, switchesOf } from '../../../features/shop-comparison/comparison-state.ts';
+import {
+  firstFault,
+  defaultSetting,
+  switchesOf,
+} from '../../../features/shop-comparison/comparison-state.ts';
 import { PuzzleView } from '../Puzzle/PuzzleView.tsx';
 import { DemoView } from '../Demo/DemoView.tsx';
 import { SceneView } from '../Scene/SceneView.tsx';
@@ -104,10 +108,10 @@ function comparisonStill(): string {
   );
   return renderToStaticMarkup(
     <>
-      <Waits runs={runs} architecture={opening.architecture} />
+      <Waits runs={runs} architecture={defaultSetting.architecture} />
       <details>
         <summary>All results</summary>
-        <OutcomeTable runs={runs} architecture={opening.architecture} isStale={false} />
+        <OutcomeTable runs={runs} architecture={defaultSetting.architecture} isStale={false} />
       </details>
     </>,
   );
