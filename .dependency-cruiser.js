@@ -4,24 +4,24 @@
  * The layers, from the top. A folder may import from its own layer and from those below it. A subfolder that is
  * listed separately has its own layer.
  */
-const floors = [
+const layers = [
   ['pages', 'theme', 'plugins', 'types.d.ts'],
-  ['components/home', 'components/labs', 'components/team'],
-  ['components/workbench'],
-  ['components/lessons'],
-  ['components/workbook'],
+  ['components/home', 'components/cluster-lab', 'components/team', 'components/incident-night'],
+  ['components/exercise'],
+  ['components/lessons', 'components/shop-comparison'],
+  ['components/progress', 'components/review'],
   ['components/figures'],
   ['components/editor'],
   ['components/ui', 'offline'],
-  ['workbook/review'],
-  ['workbook'],
+  ['features/review'],
+  ['features'],
   ['demos', 'diagrams'],
   ['figures'],
   ['labs'],
   ['grading'],
-  ['grading/language'],
-  ['grading/verdict'],
-  ['grading/program'],
+  ['grading/typecheck'],
+  ['grading/verdict', 'grading/differential'],
+  ['grading/compiler'],
   ['puzzles', 'scenes'],
   ['systems'],
   ['systems/bank'],
@@ -30,6 +30,8 @@ const floors = [
   ['systems/ordering'],
   ['systems/voting'],
   ['sim'],
+  ['lib/node'],
+  ['lib/text', 'lib/data'],
 ];
 const models = ['systems', 'puzzles', 'scenes'];
 
@@ -50,19 +52,19 @@ export default {
       severity: 'error',
       ...circle,
     })),
-    ...floors.slice(1).map((floor, nth) => ({
+    ...layers.slice(1).map((layer, nth) => ({
       name: 'upwards',
       comment:
         'This import points to a higher layer. Let the caller pass in what is needed, or move it down to where it is used.',
       severity: 'error',
-      from: { path: within(floor) },
-      to: { path: within(floors.slice(0, nth + 1).flat()), pathNot: within(floors.slice(nth + 1).flat()) },
+      from: { path: within(layer) },
+      to: { path: within(layers.slice(0, nth + 1).flat()), pathNot: within(layers.slice(nth + 1).flat()) },
     })),
     {
-      name: 'no-floor',
+      name: 'no-layer',
       comment: 'This folder of src is in no layer yet. Add it to .dependency-cruiser.js.',
       severity: 'error',
-      from: { path: '^src/', pathNot: within(floors.flat()) },
+      from: { path: '^src/', pathNot: within(layers.flat()) },
       to: {},
     },
     {
@@ -77,7 +79,7 @@ export default {
       name: 'react-below',
       comment: 'Only the components may import React. Move what needs it to src/components.',
       severity: 'error',
-      from: { path: within(['workbook', 'demos', 'diagrams', 'figures', 'grading']) },
+      from: { path: within(['features', 'demos', 'diagrams', 'figures', 'grading']) },
       to: { path: react },
     },
     {
@@ -94,10 +96,10 @@ export default {
       comment:
         'The simulated world, its machines and the pictures of runs may import only each other, and the solutions, systems and orders of exercises: no host, and no package but one that compares texts. Let the caller pass in what is needed.',
       severity: 'error',
-      from: { path: within(['sim', ...models, 'figures', 'demos', 'diagrams']) },
+      from: { path: within(['lib/text', 'lib/data', 'sim', ...models, 'figures', 'demos', 'diagrams']) },
       to: {
         pathNot: [
-          '^src/(?!grading/(terminal|sandbox)/)',
+          '^src/(?!(grading/(cli|sandbox)|lib/node)/)',
           '^test/exercises/.+/(solution|system|orders)\\.ts$',
           '/diff/',
         ],

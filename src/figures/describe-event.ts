@@ -4,10 +4,10 @@ import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { Flight } from './cluster-state.ts';
 import { entriesInWords, nameInWords, summarize } from './message-summary.ts';
 import { serverOf, type ServerFrame } from './raft-state.ts';
-import { flightAt, latestStep, stateAfter, type Frames } from './trace-index.ts';
+import { flightAt, latestStep, stateAfter, type IndexedTrace } from './trace-index.ts';
 
 /** The latest step in a sentence or, in the middle of one, its latest event. Empty before the first. */
-export function lastSentence(frames: Frames, event: number): string {
+export function lastSentence(frames: IndexedTrace, event: number): string {
   const step = frames.steps[latestStep(frames.steps, event)];
   if (!step) return '';
   return event < step.end ? sentenceOf(frames, event - 1) : sentenceOf(frames, step.start, step.end);
@@ -19,7 +19,7 @@ export function lastSentence(frames: Frames, event: number): string {
  * @param say returns data in words, in place of names for messages
  */
 export function sentenceOf(
-  frames: Frames,
+  frames: IndexedTrace,
   index: number,
   until = index + 1,
   say?: (data: unknown) => string,
@@ -34,7 +34,7 @@ export function sentenceOf(
   return capital(`${told.replace(/\.$/, '')}${came.length > 0 ? `: it ${inARow(came)}` : ''}.`);
 }
 
-function tell({ index }: Frames, event: TraceEvent, say?: (data: unknown) => string): string {
+function tell({ index }: IndexedTrace, event: TraceEvent, say?: (data: unknown) => string): string {
   if (event.kind === 'broke' && event.isUnwritten) return `${event.node} waits for your code`;
   if (event.kind === 'timer') return `${event.node}’s ${event.timer} timer fires`;
   const message = 'id' in event ? index.ofMessage.get(event.id)?.[0] : undefined;
@@ -55,7 +55,11 @@ function nameInSentence({ id, message, role }: Flight, say?: (data: unknown) => 
 }
 
 /** The changes in a node's state, as verbs: `moves on to term 3`, `votes for n1`. */
-function whatCame(frames: Frames, event: TraceEvent & { readonly node: string }, index: number): string[] {
+function whatCame(
+  frames: IndexedTrace,
+  event: TraceEvent & { readonly node: string },
+  index: number,
+): string[] {
   const after = serverOf('state' in event ? event.state : null);
   if (!after || event.kind === 'start') return [];
   const before = serverOf(stateAfter(frames, index).nodes.get(event.node)?.state);
@@ -73,7 +77,7 @@ function whatCame(frames: Frames, event: TraceEvent & { readonly node: string },
 }
 
 /** The node's immediate answer, if its content is interesting. */
-function whatFollowed(frames: Frames, event: TraceEvent, from: number, until: number): string[] {
+function whatFollowed(frames: IndexedTrace, event: TraceEvent, from: number, until: number): string[] {
   const told = frames.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
   if (event.kind === 'timer' && told > 0 && !isElection(event)) return [`sends ${count(told, 'message')}`];
   if (event.kind !== 'deliver') return [];

@@ -1,6 +1,6 @@
 import type { Recording, Time } from '../sim/index.ts';
 import { partitionPoint } from '../lib/data/partition-point.ts';
-import { latestStep, type Frames } from './trace-index.ts';
+import { latestStep, type IndexedTrace } from './trace-index.ts';
 
 /** A moment of a run: the number of events that have happened, and the time. Between two events, messages travel. */
 export interface Moment {
@@ -25,11 +25,11 @@ export function momentAt(
   return { event: partitionPoint(events, (event) => event.at <= within), time: within };
 }
 
-export const isOver = ({ trace, until }: Frames, { event, time }: Moment): boolean =>
+export const isOver = ({ trace, until }: IndexedTrace, { event, time }: Moment): boolean =>
   event >= trace.events.length && time >= until;
 
 /** The event to describe: the first of a completed step or, within a step, the latest. Null before the first step. */
-export function eventAt({ steps }: Frames, event: number): number | null {
+export function eventAt({ steps }: IndexedTrace, event: number): number | null {
   const step = steps[latestStep(steps, event)];
   if (!step) return null;
   return event < step.end ? event - 1 : step.start;
@@ -40,7 +40,7 @@ export function eventAt({ steps }: Frames, event: number): number | null {
  * with an event whose sentence contains them. A run that is paused there has not taken this step yet.
  */
 export function openingAt(
-  frames: Frames,
+  frames: IndexedTrace,
   time: Time | undefined,
   find: string | undefined,
   tell: (event: number) => string,

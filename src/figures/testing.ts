@@ -10,7 +10,7 @@ import {
   type System,
   type Trace,
 } from '../sim/index.ts';
-import { indexTrace, type Frames } from './trace-index.ts';
+import { indexTrace, type IndexedTrace } from './trace-index.ts';
 
 /** Runs a cluster with this many servers. Every message takes 10 ms, unless the lines say otherwise. */
 export function run(count: number, lines: string, options: ClusterOptions = {}): Trace {
@@ -19,7 +19,7 @@ export function run(count: number, lines: string, options: ClusterOptions = {}):
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 
-export const film = (count: number, lines: string, options?: ClusterOptions): Frames =>
+export const film = (count: number, lines: string, options?: ClusterOptions): IndexedTrace =>
   indexTrace(run(count, lines, options));
 
 export const serversOf = (count: number): NodeId[] => Array.from({ length: count }, (_, at) => `n${at + 1}`);

@@ -1,6 +1,6 @@
 import inspect from 'object-inspect';
 import type { Applied } from './machine.ts';
-import type { LoadedAnswer, Orders } from './sandboxed-solution.ts';
+import type { LoadedAnswer, RpcHandlers } from './sandboxed-solution.ts';
 
 /** The exports of the learner's file that the labs use. */
 interface BankAccount {
@@ -9,7 +9,7 @@ interface BankAccount {
 }
 
 /** A bank account that applies one command after the other. */
-export function accountOrders({ exports, guarded }: LoadedAnswer): Orders {
+export function accountOrders({ exports, guarded }: LoadedAnswer): RpcHandlers {
   const { apply, newAccount } = exports as unknown as BankAccount;
   let account = newAccount;
   const applyOne = (command: unknown): Applied =>

@@ -8,11 +8,11 @@ import { createGuard } from '../grading/compiler/loop-guard.ts';
 import { asError } from '../grading/compiler/to-error.ts';
 import { asModule, createModules } from '../grading/sandbox/worker/modules.ts';
 import { accountOrders } from './account.ts';
-import type { CompiledAnswer, LoadedAnswer, Orders, Told } from './sandboxed-solution.ts';
+import type { CompiledAnswer, LoadedAnswer, RpcHandlers, Told } from './sandboxed-solution.ts';
 import { bankOrders } from './bank/machine.ts';
 import { raftOrders } from './raft-server/raft.ts';
 
-const ordersOf: Readonly<Record<ExerciseId, (answer: LoadedAnswer) => Orders>> = {
+const ordersOf: Readonly<Record<ExerciseId, (answer: LoadedAnswer) => RpcHandlers>> = {
   'state-machines/bank-account': accountOrders,
   'capstone/under-the-storm': bankOrders,
   'raft/raft-node': raftOrders,
@@ -33,7 +33,7 @@ const open: SandboxEntry = (send, course, workedMs) => {
       throw inWords(thrown, about());
     }
   };
-  let orders: Orders = {
+  let orders: RpcHandlers = {
     async load({ exercise, program }: Omit<CompiledAnswer, 'code'>) {
       confine(globalThis);
       globalThis.console = silent;

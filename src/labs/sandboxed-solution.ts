@@ -3,7 +3,7 @@ import { printable } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { carryOut } from '../grading/sandbox/process/execute.ts';
 import { openSandbox, type SandboxCode } from '../grading/sandbox/process/sandbox.ts';
-import type { Program } from '../grading/compiler/program.ts';
+import type { CompiledProgram } from '../grading/compiler/program.ts';
 
 /**
  * An answer that is compiled, and the code of its sandbox. It is plain data, because replicas and servers are processes
@@ -11,7 +11,7 @@ import type { Program } from '../grading/compiler/program.ts';
  */
 export interface CompiledAnswer {
   readonly exercise: ExerciseId;
-  readonly program: Program;
+  readonly program: CompiledProgram;
   readonly code: SandboxCode;
 }
 
@@ -100,4 +100,4 @@ export interface LoadedAnswer {
 }
 
 /** By name. What they return leaves the sandbox. */
-export type Orders = Readonly<Record<string, (given: never) => unknown>>;
+export type RpcHandlers = Readonly<Record<string, (given: never) => unknown>>;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { findDivergence } from '../../features/cluster-lab/compare.ts';
 import type { Two } from '../../features/cluster-lab/lab.ts';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { nameOf } from './LabPicture.tsx';
 import type { LabController } from './useLab.ts';
 import { Button, ButtonPair } from '../ui/Button.tsx';
@@ -10,8 +10,8 @@ import styles from './Lab.module.css';
 interface FuturesProps {
   readonly futures: Two;
   /** The frames of the future that is shown, and of the other one. */
-  readonly frames: Frames;
-  readonly other: Frames | null;
+  readonly frames: IndexedTrace;
+  readonly other: IndexedTrace | null;
   readonly goTo: (event: number) => void;
   readonly controller: LabController;
 }

@@ -2,13 +2,13 @@ import { useMemo } from 'react';
 import { frameAt, leaderOf, type Frame, type NodeFrame } from '../../figures/cluster/frame.ts';
 import { logInWords, messageInWords, roleInWords } from '../../figures/cluster/words.ts';
 import type { Moment } from '../../figures/playhead.ts';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { Selection } from '../figures/inspector/Details.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './ClusterList.module.css';
 
 interface ClusterListProps {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   readonly playhead: Moment;
   readonly selected?: Selection | null;
   readonly onSelect?: (selected: Selection | null) => void;

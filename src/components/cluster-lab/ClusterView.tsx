@@ -11,7 +11,7 @@ import {
 import { widths, type Layout, type Point } from '../../figures/diagram/diagram.ts';
 import { distance } from '../../figures/diagram/geometry.ts';
 import { actionsIn } from '../../figures/diagram/run.ts';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { electionTimer, machineActions } from '../../features/cluster-lab/actions.ts';
 import { FrameView } from '../figures/LiveDiagram/FrameView.tsx';
@@ -118,7 +118,7 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
 }
 
 interface NetworkProps {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   readonly clock: Clock;
   readonly cuts: readonly Cut[];
   readonly layout: Layout;

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { labKeys } from '../../features/cluster-lab/keys.ts';
 import { ClusterList } from './ClusterList.tsx';
 import { Details } from '../figures/inspector/Details.tsx';
@@ -15,7 +15,7 @@ import styles from './Lab.module.css';
 interface InspectorTabsProps {
   readonly controller: LabController;
   readonly view: LabView;
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   readonly page: boolean;
 }
 

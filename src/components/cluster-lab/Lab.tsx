@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Trace } from '../../sim/index.ts';
 import type { Lab as State } from '../../features/cluster-lab/lab.ts';
 import { storedNode } from '../../features/exercise/stored.ts';
-import { indexTrace, type Frames } from '../../figures/trace-index.ts';
+import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
 import { useAddress } from './useUrlState.ts';
 import { useLab } from './useLab.ts';
@@ -58,9 +58,9 @@ export function Lab({ opening, own = false, page = false, focused = false }: Lab
  * The frames of a run are extended when it grows. The frames of both futures are kept, so that the reader can switch
  * between them.
  */
-function useFrames(trace: Trace | undefined): Frames | undefined {
-  const known = useRef(new WeakMap<Trace, Frames>());
-  const last = useRef<Frames>(undefined);
+function useFrames(trace: Trace | undefined): IndexedTrace | undefined {
+  const known = useRef(new WeakMap<Trace, IndexedTrace>());
+  const last = useRef<IndexedTrace>(undefined);
   return useMemo(() => {
     if (!trace) return undefined;
     const frames = known.current.get(trace) ?? indexTrace(trace, last.current);

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { momentAt } from '../../figures/playhead.ts';
 import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { Intervention, Time } from '../../sim/index.ts';
 import { shownOf, type Which } from '../../features/cluster-lab/lab.ts';
 import type { Touched } from '../figures/Timeline/FaultMenu.tsx';
@@ -16,7 +16,7 @@ interface LabPictureProps {
   readonly controller: LabController;
   readonly view: LabView;
   /** The frames of the other future, which is drawn behind the one that is shown. */
-  readonly other: Frames | null;
+  readonly other: IndexedTrace | null;
 }
 
 /** The run of the lab. What the reader touches is chosen, and the panel beside the picture says what can be done to it. */

@@ -3,7 +3,7 @@ import { freeClient } from '../../features/cluster-lab/actions.ts';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
 import { huntIn } from '../../features/cluster-lab/hunt.ts';
 import { forks } from '../../features/cluster-lab/lab.ts';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { chosenIn, waitingIn } from './chosen.ts';
 import { ActionsPanel } from './ActionsPanel.tsx';
 import { ClusterView } from './ClusterView.tsx';
@@ -22,9 +22,9 @@ import styles from './Lab.module.css';
 
 interface LabWorkspaceProps {
   readonly controller: LabController;
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   /** The frames of the other future. */
-  readonly other: Frames | null;
+  readonly other: IndexedTrace | null;
   readonly page: boolean;
   readonly focused: boolean;
 }

@@ -2,13 +2,13 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import { frameAt } from '../../figures/cluster/frame.ts';
 import { momentAfter } from '../../figures/playhead.ts';
 import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
-import type { Frames } from '../../figures/trace-index.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { describeIntervention, type Intervention } from '../../sim/index.ts';
 import type { Selection } from '../figures/inspector/Details.tsx';
 import type { LabController } from './useLab.ts';
 
 /** The reader’s position in a run, their selection, and their last action. */
-export function useLabView(controller: LabController, frames: Frames, other: Frames | null) {
+export function useLabView(controller: LabController, frames: IndexedTrace, other: IndexedTrace | null) {
   const { lab, run, look, act: carryOut } = controller;
   const { moment } = lab;
   const element = useRef<HTMLDivElement>(null);

@@ -3,10 +3,10 @@ import { messagesOf, spansOf, stateOf, type Trace } from '../../sim/index.ts';
 import { beginning, momentAfter, momentAt } from '../playhead.ts';
 import { calm, film, run, stormy } from '../testing.ts';
 import { buildTimelineModel } from '../timeline/view-model.ts';
-import { indexTrace, type Frames } from '../trace-index.ts';
+import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import { frameAt, nodeOf, type Frame } from './frame.ts';
 
-const frame = (frames: Frames, time: number): Frame => frameAt(frames, momentAt(frames, time));
+const frame = (frames: IndexedTrace, time: number): Frame => frameAt(frames, momentAt(frames, time));
 const flying = (frame: Frame, from: string, to: string) =>
   frame.flights.filter(({ flight }) => flight.from === from && flight.to === to);
 /** The first moment at which a message between two nodes is lost. */
@@ -66,7 +66,7 @@ describe('at any moment of a run', () => {
   });
 
   it('a run that grew in parts looks the same as one made at once', () => {
-    let grown: Frames | undefined;
+    let grown: IndexedTrace | undefined;
     for (let count = 0; count <= trace.events.length; count += 97)
       grown = indexTrace({ ...trace, events: trace.events.slice(0, count) }, grown);
     grown = indexTrace(trace, grown);

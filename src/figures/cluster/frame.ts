@@ -3,7 +3,7 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { Asked, ClusterState, Cut, Flight, NodeState, Timer } from '../cluster-state.ts';
 import type { Moment } from '../playhead.ts';
 import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../raft-state.ts';
-import { stateAfter, type Frames } from '../trace-index.ts';
+import { stateAfter, type IndexedTrace } from '../trace-index.ts';
 import { placed, type FlightFrame } from './flights.ts';
 
 /** Everything that the stage shows at one moment. */
@@ -34,13 +34,13 @@ export interface TimerFrame extends Timer {
   readonly portion: number;
 }
 
-export function frameAt(frames: Frames, { event, time }: Moment): Frame {
+export function frameAt(frames: IndexedTrace, { event, time }: Moment): Frame {
   const within = Math.max(0, Math.min(event, frames.trace.events.length));
   return frameOf(frames, stateAfter(frames, within), { event: within, time });
 }
 
 /** @param state the state after the events of this moment. Until the next event, only the time changes. */
-export function frameOf(frames: Frames, state: ClusterState, { event, time }: Moment): Frame {
+export function frameOf(frames: IndexedTrace, state: ClusterState, { event, time }: Moment): Frame {
   const { trace, index } = frames;
   const { messages, time: travelled } = index.travelled;
   /** How long a message usually travels. */
@@ -57,7 +57,7 @@ export function frameOf(frames: Frames, state: ClusterState, { event, time }: Mo
 }
 
 /** A lost message remains visible for as long as a message usually travels. */
-function lostLately({ index: { lost } }: Frames, event: number, since: Time): readonly Flight[] {
+function lostLately({ index: { lost } }: IndexedTrace, event: number, since: Time): readonly Flight[] {
   const to = partitionPoint(lost, ({ end }) => end!.event < event);
   const from = partitionPoint(lost, ({ end }) => end!.at <= since);
   return lost.slice(from, to);

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { Moment } from '../playhead.ts';
 import { serverOf } from '../raft-state.ts';
-import type { Frames } from '../trace-index.ts';
+import type { IndexedTrace } from '../trace-index.ts';
 import { widths, type Architecture, type Content, type Layout, type Point, type Rect } from './diagram.ts';
 import { frameOf, type Frame } from './frame.ts';
 import { clamp } from './geometry.ts';
@@ -97,7 +97,7 @@ function showServer(id: NodeId, state: unknown, timer: string): Content {
  * @param electionTimer picks the election timer from the names of a server's timers
  */
 export function clusterFrame(
-  frames: Frames,
+  frames: IndexedTrace,
   { time, event }: Moment,
   electionTimer: (timers: readonly string[]) => string,
 ): Frame {
@@ -134,7 +134,10 @@ export interface Traffic {
 }
 
 /** The messages that are in flight between servers at a moment. */
-export function trafficAt({ trace: { nodes }, index }: Frames, { time, event }: Moment): readonly Traffic[] {
+export function trafficAt(
+  { trace: { nodes }, index }: IndexedTrace,
+  { time, event }: Moment,
+): readonly Traffic[] {
   const traffic: Traffic[] = [];
   for (const flight of index.flights) {
     const { sent, sentAt, end } = flight;

@@ -1,11 +1,11 @@
 import type { Disk, NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { ClusterState } from '../cluster-state.ts';
-import { stateAfter, type Frames } from '../trace-index.ts';
+import { stateAfter, type IndexedTrace } from '../trace-index.ts';
 
 /** A run at one moment. */
 export interface Snapshot {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   readonly time: Time;
   /** How many events of the trace have happened. */
   readonly count: number;
@@ -27,7 +27,7 @@ export interface ClientState<Command = unknown, Reply = unknown> {
 
 /** @param count by default, all events up to and including `time` */
 export function snapshotAt(
-  frames: Frames,
+  frames: IndexedTrace,
   time: Time,
   count = partitionPoint(frames.trace.events, ({ at }) => at <= time),
 ): Snapshot {
@@ -52,7 +52,7 @@ export function snapshotAt(
 }
 
 type History = { readonly events: TraceEvent[]; readonly indexes: number[] };
-const histories = new WeakMap<Frames, Map<NodeId, History>>();
+const histories = new WeakMap<IndexedTrace, Map<NodeId, History>>();
 const traffic: readonly TraceEvent['kind'][] = [
   'send',
   'deliver',
@@ -63,7 +63,7 @@ const traffic: readonly TraceEvent['kind'][] = [
 ];
 
 /** The events of a node without its traffic, which is most of a trace, and their indexes. A run has hundreds of snapshots. */
-function historyOf(frames: Frames, node: NodeId): History {
+function historyOf(frames: IndexedTrace, node: NodeId): History {
   if (!histories.has(frames)) histories.set(frames, new Map());
   let history = histories.get(frames)!.get(node);
   if (!history) {

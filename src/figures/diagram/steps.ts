@@ -1,6 +1,6 @@
 import type { Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { indexTrace, type Frames } from '../trace-index.ts';
+import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import { architectureOf, type Case, type Diagram, type Outcome, type Prediction } from './diagram.ts';
 import { list, nameIn, nounOf } from './describe.ts';
 import { frameOf, type Frame, type MessageFrame } from './frame.ts';
@@ -159,7 +159,7 @@ const effects: readonly TraceEvent['kind'][] = [
 ];
 
 /** How many events have happened once a fault has taken effect. Time stands still, so the reader can add another. */
-function countAfter({ trace: { events } }: Frames, from: number, { kind, at }: Fault): number {
+function countAfter({ trace: { events } }: IndexedTrace, from: number, { kind, at }: Fault): number {
   const wanted = ({ crash: 'crash', restart: 'start', drop: 'lose' } as const)[kind];
   let count =
     events.findIndex((event, index) => index >= from && event.at === at && event.kind === wanted) + 1;

@@ -1,7 +1,7 @@
 import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { abbreviateCommand, type Cell } from '../../sim/trace/node-summary.ts';
 import { momentAfter, type Moment } from '../playhead.ts';
-import { stepOf, type Frames } from '../trace-index.ts';
+import { stepOf, type IndexedTrace } from '../trace-index.ts';
 import { headOf, type Read } from './node-summaries.ts';
 
 /** What happened to each node and each client: the marks on the rows, from one pass through the trace. */
@@ -101,7 +101,7 @@ const statusAfter: Partial<Readonly<Record<TraceEvent['kind'], StatusInterval['s
   start: 'up',
 };
 
-export function livesOf(frames: Frames): NodeActivity {
+export function livesOf(frames: IndexedTrace): NodeActivity {
   const { trace, steps, until } = frames;
   const spells: StatusInterval[] = [];
   const notes: Note[] = [];
@@ -203,7 +203,7 @@ function notesBetween(before: Read, after: Read): Pick<Note, 'cells' | 'isGone'>
 }
 
 /** Links are cut and healed one by one, and mostly at the same time: the groups that remain say more. */
-function linkTurns(events: readonly TraceEvent[], steps: Frames['steps']): readonly FaultMark[] {
+function linkTurns(events: readonly TraceEvent[], steps: IndexedTrace['steps']): readonly FaultMark[] {
   const turns: FaultMark[] = [];
   const cuts = new Set<string>();
   const names = new Set<NodeId>();

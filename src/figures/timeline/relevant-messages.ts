@@ -1,11 +1,11 @@
-import type { Frames } from '../trace-index.ts';
+import type { IndexedTrace } from '../trace-index.ts';
 import { stepOf } from '../trace-index.ts';
 import type { Flight } from '../cluster-state.ts';
 import { isOutdated, isRefusal, isVote, messageLabel } from './message-labels.ts';
 
 /** Which messages a reader must see to understand the run. The others are folded. */
 export function messagesThatMatter(
-  { index, steps, trace }: Frames,
+  { index, steps, trace }: IndexedTrace,
   changes: ReadonlySet<number>,
 ): ReadonlySet<Flight> {
   const { flights } = index;
@@ -56,9 +56,9 @@ const linkOf = ({ from, to, nth }: Pick<Flight, 'from' | 'to' | 'nth'>): string 
  * and once for each receiver those that say the same.
  */
 function lostOnes(
-  { lost }: Frames['index'],
+  { lost }: IndexedTrace['index'],
   found: ReadonlySet<Flight>,
-  steps: Frames['steps'],
+  steps: IndexedTrace['steps'],
 ): readonly Flight[] {
   const together = ({ from, sent, message, role }: Flight) =>
     `${from} ${stepOf(steps, sent)} ${messageLabel({ message, role }).words}`;

@@ -4,13 +4,13 @@ import { formatList } from '../../lib/text/format-list.ts';
 import { beatOf, type Beat, type Caption } from './time-points.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
-import type { Frames } from '../trace-index.ts';
+import type { IndexedTrace } from '../trace-index.ts';
 import type { NodeActivity } from './node-activity.ts';
 import type { MessageLabel } from './message-labels.ts';
 
 /** A run as its picture tells it: who took part, which messages matter, and the scenes that they form. */
 export interface TimelineModel extends NodeActivity {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   readonly lanes: readonly Lane[];
   readonly messages: readonly Arrow[];
   /** The numbers of the steps that matter. */

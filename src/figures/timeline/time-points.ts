@@ -1,7 +1,7 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { momentAt } from '../playhead.ts';
-import type { Frames, Step } from '../trace-index.ts';
+import type { IndexedTrace, Step } from '../trace-index.ts';
 
 /**
  * A place on the axis of time. Steps in the same millisecond share one, unless a node acts in it twice: what comes later must also be drawn
@@ -20,7 +20,7 @@ export interface Caption {
 }
 
 /** The beats of these steps. */
-export function beatsOf({ steps }: Frames, told: readonly number[]): readonly Beat[] {
+export function beatsOf({ steps }: IndexedTrace, told: readonly number[]): readonly Beat[] {
   const beats: Beat[] = [];
   let acted = new Set<NodeId>();
   for (const step of told) {
@@ -36,7 +36,11 @@ export function beatsOf({ steps }: Frames, told: readonly number[]): readonly Be
 }
 
 /** The times of another run get beats of their own, after everything that happens then in this one. */
-export function withOthers(beats: readonly Beat[], others: readonly Beat[], frames: Frames): readonly Beat[] {
+export function withOthers(
+  beats: readonly Beat[],
+  others: readonly Beat[],
+  frames: IndexedTrace,
+): readonly Beat[] {
   const known = new Set(beats.map(({ at }) => at));
   const more = new Set(others.flatMap(({ at }) => (known.has(at) || at > frames.until ? [] : [at])));
   const added = [...more].map((at): Beat => ({ at, start: momentAt(frames, at).event }));

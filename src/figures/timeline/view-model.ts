@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
-import { flightAt, stepOf, type Frames } from '../trace-index.ts';
+import { flightAt, stepOf, type IndexedTrace } from '../trace-index.ts';
 import { beatOf, beatsOf, withOthers } from './time-points.ts';
 import { headOf } from './node-summaries.ts';
 import { commandsIn } from './colors.ts';
@@ -22,7 +22,7 @@ interface Telling {
 }
 
 export function buildTimelineModel(
-  frames: Frames,
+  frames: IndexedTrace,
   { behind, hidden = [], isWhole = false }: Telling = {},
 ): TimelineModel {
   const { steps, index, trace } = frames;
@@ -72,7 +72,7 @@ export function buildTimelineModel(
 }
 
 /** A refusal of a message whose term is over says so: the old leader must learn it. */
-function saidIn(frames: Frames, flight: Flight): MessageLabel {
+function saidIn(frames: IndexedTrace, flight: Flight): MessageLabel {
   const said = messageLabel(flight);
   if (said.tone !== 'no') return said;
   const asked = flightAt(frames, frames.steps[stepOf(frames.steps, flight.sent)]!.start);
@@ -84,7 +84,7 @@ function saidIn(frames: Frames, flight: Flight): MessageLabel {
   };
 }
 
-function fullest({ trace }: Frames, node: NodeId): Pick<Lane, 'rows' | 'cells'> {
+function fullest({ trace }: IndexedTrace, node: NodeId): Pick<Lane, 'rows' | 'cells'> {
   let [rows, cells] = [0, 0];
   for (const event of trace.events) {
     if (!('state' in event) || event.node !== node || event.state === undefined) continue;

@@ -161,12 +161,12 @@ export function listOfExercises(root: string): { readonly path: string; readonly
       .map((id) => `  { exercise: '${id}', ...${nameOf(id, as)} },\n`)
       .join('')}];`;
   const text = `// npm run stubs writes this list of what exercises bring for their answers to run in.
-import type { AnswerOrders } from './answer-orders.ts';
-import type { AnswerSystem } from './answer-system.ts';
+import type { ModelCheckSpec } from './model-spec.ts';
+import type { AnswerSystem } from './exercise-system.ts';
 ${[...importsOf('system', 'System'), ...importsOf('orders', 'Orders')].join('')}
 export const systems: readonly AnswerSystem[] = ${listOf('system', 'System')}
 
-export const everyOrder: readonly AnswerOrders[] = ${listOf('orders', 'Orders')}
+export const everyOrder: readonly ModelCheckSpec[] = ${listOf('orders', 'Orders')}
 `;
   return { path: `${root}/src/systems/harness/registry.generated.ts`, text };
 }

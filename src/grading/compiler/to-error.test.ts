@@ -29,7 +29,7 @@ describe('asError', () => {
   it('says where a value was thrown', () => {
     const guard = createGuard(1_000);
     const value = guard.threw({ status: 409 });
-    expect(asError(value, guard).stack).toMatch(/thrown\.test\.ts/);
+    expect(asError(value, guard).stack).toMatch(/to-error\.test\.ts/);
   });
 
   it('does not change an error that a reporter can read, including its causes', () => {

@@ -1,12 +1,12 @@
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { inMoney } from '../../systems/bank/line.ts';
 import type { Applied } from '../machine.ts';
-import type { LoadedAnswer, Orders } from '../sandboxed-solution.ts';
+import type { LoadedAnswer, RpcHandlers } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
 import type { Sent } from './orders.ts';
 
 /** A bank that applies one line after the other, and can be audited. */
-export function bankOrders({ exports, guarded }: LoadedAnswer): Orders {
+export function bankOrders({ exports, guarded }: LoadedAnswer): RpcHandlers {
   const { bank, parts } = exports as unknown as { readonly bank: BankMachine; readonly parts: BankParts };
   let state = bank.initial;
   const applyOne = (line: string): Applied =>

@@ -1,6 +1,6 @@
 import { retryingClients } from '../../systems/raft/index.ts';
 import { createWorld, type NodeId, type Program } from '../../sim/index.ts';
-import type { LoadedAnswer, Orders } from '../sandboxed-solution.ts';
+import type { LoadedAnswer, RpcHandlers } from '../sandboxed-solution.ts';
 import { startHost, type Host, type Surroundings } from './host.ts';
 import { textLogMachine, textsAfter, type TextLog } from './log.ts';
 import type { HostInput, HostOutput, Reply } from './protocol.ts';
@@ -16,7 +16,7 @@ export interface AnyServer {
 export type AnyRaft = Program<AnyServer, unknown, string, Reply>;
 
 /** A server that replicates a log of texts: the learner’s `raft/raft-node`, or the course’s Raft. */
-export function raftOrders({ exports, guarded }: LoadedAnswer): Orders {
+export function raftOrders({ exports, guarded }: LoadedAnswer): RpcHandlers {
   const { createRaftNode } = exports as { createRaftNode(machine: typeof textLogMachine): AnyRaft };
   const raft = guarded(() => createRaftNode(textLogMachine));
   const program: AnyRaft = {

@@ -1,4 +1,4 @@
-import { deepest, isObjectPrototype } from '../../sim/world/validate-data.ts';
+import { deepest, isObjectPrototype } from './validate-data.ts';
 
 /**
  * Counts the values in plain data, and a long text as several. It reads once what is shared, and counts it each time: a few lists that contain

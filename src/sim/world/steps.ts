@@ -7,7 +7,7 @@ import type { AnyEffect, createEffects } from './effects.ts';
 import { inWords, notAStep, notPlain, threw, threwInInit } from './errors.ts';
 import type { Host } from './core.ts';
 import type { Network } from './network.ts';
-import { validateData } from './validate-data.ts';
+import { validateData } from '../../lib/data/validate-data.ts';
 
 /** Feeds inputs to nodes, and starts, stops and crashes them. */
 export function createSteps(

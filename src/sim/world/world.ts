@@ -14,7 +14,7 @@ import { createHost } from './host.ts';
 import type { AnyProgram, Host } from './core.ts';
 import { createInterventions } from './intervene.ts';
 import { createNetwork, inFlight } from './network.ts';
-import { validateData } from './validate-data.ts';
+import { validateData } from '../../lib/data/validate-data.ts';
 import { createTraceRecorder } from './recorder.ts';
 import {
   validateFaults,

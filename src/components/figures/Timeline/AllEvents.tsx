@@ -1,13 +1,13 @@
 import { useCallback, useState } from 'react';
 import { eventAt, momentAfter } from '../../../figures/playhead.ts';
-import { stepOf, type Frames } from '../../../figures/trace-index.ts';
+import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { Details } from '../inspector/Details.tsx';
 import { EventList } from '../inspector/EventList.tsx';
 import { useSettled, type Clock } from '../inspector/live.ts';
 import { Tabs } from '../../ui/Tabs.tsx';
 
 /** Below a picture that shows every message: each event in a sentence, and what it changed. */
-export function AllEvents({ frames, clock }: { readonly frames: Frames; readonly clock: Clock }) {
+export function AllEvents({ frames, clock }: { readonly frames: IndexedTrace; readonly clock: Clock }) {
   const now = useSettled(clock);
   const { steps } = frames;
   const [chosen, setChosen] = useState<number>();

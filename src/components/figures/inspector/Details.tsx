@@ -15,7 +15,7 @@ import { allInWords, summarize } from '../../../figures/message-summary.ts';
 import { eventAt, type Moment } from '../../../figures/playhead.ts';
 import { sentenceOf } from '../../../figures/describe-event.ts';
 import type { ServerFrame } from '../../../figures/raft-state.ts';
-import { stepOf, type Frames } from '../../../figures/trace-index.ts';
+import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { wordsOf } from '../../../systems/raft/server-view.ts';
 import { describe } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
@@ -31,7 +31,7 @@ export type Selection =
   | { readonly kind: 'event'; readonly event: number };
 
 interface DetailsProps {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   readonly playhead: Moment;
   readonly selected: Selection | null;
   readonly onEvent: (event: number) => void;
@@ -58,7 +58,7 @@ export function Details({ frames, playhead, selected, onEvent }: DetailsProps) {
 }
 
 interface EventDetailsProps {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   /** The number of events that have happened. */
   readonly event: number;
   readonly selected: number;

@@ -1,11 +1,11 @@
 import { memo, useLayoutEffect, useRef, useState } from 'react';
 import { sentenceOf } from '../../../figures/describe-event.ts';
-import { latestStep, type Frames, type Step } from '../../../figures/trace-index.ts';
+import { latestStep, type IndexedTrace, type Step } from '../../../figures/trace-index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import styles from './panels.module.css';
 
 interface EventListProps {
-  readonly frames: Frames;
+  readonly frames: IndexedTrace;
   /** The number of events that have happened. */
   readonly event: number;
   /** The event that the reader has selected. */
