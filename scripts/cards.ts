@@ -1,4 +1,4 @@
-/** Chooses the cards of `/review/` anew, and says why each of the others was left out: `npm run cards -- --help`. */
+/** Chooses the cards of `/review/` anew, and says why each of the others was left out: `npm run maintain -- cards --help`. */
 import { writeFileSync } from 'node:fs';
 import {
   blindRules,
@@ -17,7 +17,9 @@ import { commandLine } from './command-line.ts';
 
 const count = 330;
 const usage = {
-  usage: [['npm run cards', 'replaces cards that are obsolete or no longer valid, and keeps the rest']],
+  usage: [
+    ['npm run maintain -- cards', 'replaces cards that are obsolete or no longer valid, and keeps the rest'],
+  ],
   options: { why: { type: 'boolean', about: 'explains why each other change was excluded' } },
 } as const;
 const { why } = commandLine(usage, () => readArguments(usage)).values;

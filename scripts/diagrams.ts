@@ -1,5 +1,5 @@
 /**
- * `npm run diagrams`: draws every Mermaid fence of the lessons with Mermaid itself, in Chromium, and writes the SVG
+ * `npm run maintain -- diagrams`: draws every Mermaid fence of the lessons with Mermaid itself, in Chromium, and writes the SVG
  * beside the lesson. The drawing has no colours of its own; they come from the site's style sheet
  * (src/css/figures.css).
  */

@@ -1,7 +1,7 @@
 /**
- * `npm run test:e2e`: tests the built site in real Chromium, in two lanes side by side (test/e2e/vitest.config.ts).
- * `npm run test:e2e -- --every-commit` runs only a few, which `.ci/run` does.
- * `npm run test:e2e -- map` runs the files whose name contains “map”, one after the other.
+ * `npm run maintain -- e2e`: tests the built site in real Chromium, in two lanes side by side (test/e2e/vitest.config.ts).
+ * `npm run maintain -- e2e --every-commit` runs only a few, which `.ci/run` does.
+ * `npm run maintain -- e2e map` runs the files whose name contains “map”, one after the other.
  */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

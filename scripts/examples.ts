@@ -1,6 +1,6 @@
 /**
- * `npm run examples`: runs every demo, live example and scenario, and writes the results to the files that the site and
- * the tests read. Review the diff before you commit it. `npm run examples -- cqrs old-list` runs only those whose path
+ * `npm run maintain -- examples`: runs every demo, live example and scenario, and writes the results to the files that the site and
+ * the tests read. Review the diff before you commit it. `npm run maintain -- examples cqrs old-list` runs only those whose path
  * contains one of the arguments.
  */
 import { existsSync, writeFileSync } from 'node:fs';

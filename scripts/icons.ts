@@ -1,4 +1,4 @@
-/** `npm run icons`: draws static/img/mark.svg in Chromium as the icons of the installed site. */
+/** `npm run maintain -- icons`: draws static/img/mark.svg in Chromium as the icons of the installed site. */
 import { readFileSync } from 'node:fs';
 import { root } from '../src/lib/node/repo-root.ts';
 import { launch } from '../test/e2e/browser.ts';

@@ -1,5 +1,5 @@
 /**
- * `npm run mutants`: plants small faults in the reference solutions, one at a time, and lists those that no test
+ * `npm run maintain -- mutants`: plants small faults in the reference solutions, one at a time, and lists those that no test
  * notices. Each is either a hole in the suite or a change without effect. The latter belongs in the exercise's
  * `variants.diff`, with the reason.
  */
@@ -16,10 +16,10 @@ import { commandLine } from './command-line.ts';
 const command = {
   usage: [
     [
-      'npm run mutants -- raft/grant-vote',
+      'npm run maintain -- mutants raft/grant-vote',
       'runs mutation tests on a reference solution, and lists the mutants that survive',
     ],
-    ['npm run mutants', 'runs them on all reference solutions'],
+    ['npm run maintain -- mutants', 'runs them on all reference solutions'],
   ],
   options: {
     most: { type: 'string', takes: '60', about: 'the maximum number of mutants per exercise' },

@@ -1,5 +1,5 @@
 /**
- * `npm run verdicts`: what a learner would read about each planted mistake of an exercise, and whether its solution and
+ * `npm run maintain -- verdicts`: what a learner would read about each planted mistake of an exercise, and whether its solution and
  * variants are solved.
  */
 import { readFileSync } from 'node:fs';
@@ -17,10 +17,10 @@ import { commandLine, here } from './command-line.ts';
 const command = {
   usage: [
     [
-      'npm run verdicts -- raft/grant-vote',
+      'npm run maintain -- verdicts raft/grant-vote',
       'prints the grader’s feedback for each known bug, and whether each valid variant passes',
     ],
-    ['npm run verdicts -- raft/grant-vote --answer my.ts', 'prints the feedback for this file only'],
+    ['npm run maintain -- verdicts raft/grant-vote --answer my.ts', 'prints the feedback for this file only'],
   ],
   options: {
     answer: { type: 'string', takes: 'my.ts', multiple: true, about: 'a solution file to grade' },

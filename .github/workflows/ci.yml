@@ -45,7 +45,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run build
-      - run: npm run test:e2e
+      - run: npm run maintain -- e2e
 
   labs:
     runs-on: ubuntu-latest

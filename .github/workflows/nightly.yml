@@ -21,7 +21,7 @@ jobs:
       - run: .ci/run
       # Safari's engine gives the same verdicts, in the same words. Chromium has the engine of Node, and cannot notice.
       - run: apt-get install -y --no-install-recommends webkit2gtk-driver xvfb xauth
-      - run: npm run test:e2e -- parity
+      - run: npm run maintain -- e2e parity
         env:
           LOCKSTEP_BASE_URL: /lockstep/
           LOCKSTEP_ENGINE: webkit
@@ -37,9 +37,9 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run bench:runner -- 1
-      - run: npm run bench:site -- 1
+      - run: npm run maintain -- bench runner 1
+      - run: npm run maintain -- bench site 1
       - run: npm run build
-      - run: npm run bench:stage
-      - run: npm run bench:types -- 1
-      - run: npm run bench:start
+      - run: npm run maintain -- bench stage
+      - run: npm run maintain -- bench types 1
+      - run: npm run maintain -- bench start

@@ -22,7 +22,7 @@ export interface Demo {
   readonly move?: DraggableFault;
   /** What varies in the 100 other runs: "In those runs, the event takes 20 to 100 ms." */
   readonly nights?: string;
-  /** The JSON file of the same name, which `npm run examples` writes. */
+  /** The JSON file of the same name, which `npm run maintain -- examples` writes. */
   readonly made: Precomputed;
   /** Pure: the same setting gives the same run. */
   play(setting: DemoInput): DemoResult;

@@ -115,7 +115,7 @@ function liveExample(folder: string, files: string, refuse: (message: string) =>
     entry,
     files: sources,
     program: compileProgram(sources, entry),
-    expected: text(`${names[0]}.out`, 'Write it with: npm run examples').trimEnd().split('\n'),
+    expected: text(`${names[0]}.out`, 'Write it with: npm run maintain -- examples').trimEnd().split('\n'),
   };
 }
 

@@ -5,7 +5,7 @@ import { root } from '../lib/node/repo-root.ts';
 import { hashOf, parseMeta, readDrawing, slug } from './diagrams.ts';
 
 /**
- * Replaces each Mermaid fence with the drawing made by `npm run diagrams`, so that no page loads Mermaid. Under `npm
+ * Replaces each Mermaid fence with the drawing made by `npm run maintain -- diagrams`, so that no page loads Mermaid. Under `npm
  * start`, the page draws a fence that has no drawing yet; a build refuses it.
  */
 export default function remarkMermaid() {
@@ -21,7 +21,7 @@ export default function remarkMermaid() {
       );
       if (svg === undefined && process.env['NODE_ENV'] === 'production') {
         file.fail(
-          `The figure "${title}" hasn’t been rendered, or its Mermaid source has changed since. Run: npm run diagrams`,
+          `The figure "${title}" hasn’t been rendered, or its Mermaid source has changed since. Run: npm run maintain -- diagrams`,
           node,
         );
       }

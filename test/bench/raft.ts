@@ -1,6 +1,6 @@
 /**
  * How many entries per second three servers commit in one process, compared with the engine's maximum and with
- * another Raft in JavaScript: `npm run bench:raft`. Each message has one entry, and 64 are uncommitted at a time.
+ * another Raft in JavaScript: `npm run maintain -- bench raft`. Each message has one entry, and 64 are uncommitted at a time.
  *
  * The loops take turns, in short rounds of about the same length, so that a busy machine slows them all down; the
  * best round of each counts. The required values are for the reference machine when it is idle. As shares of the

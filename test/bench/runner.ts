@@ -1,5 +1,5 @@
 /**
- * `npm run bench:runner`: compares running and grading in the page with Sandpack's official bundler on its own host.
+ * `npm run maintain -- bench runner`: compares running and grading in the page with Sandpack's official bundler on its own host.
  * Same program, same machine, same run, headless Chromium, medians. The results are ratios: our time divided by the
  * reference's.
  */

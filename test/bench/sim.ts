@@ -1,5 +1,5 @@
 /**
- * How many messages per second a world delivers, compared with the maximum in JavaScript: `npm run bench:sim`.
+ * How many messages per second a world delivers, compared with the maximum in JavaScript: `npm run maintain -- bench sim`.
  *
  * The loops take turns in one process, so that a busy machine slows them all down; the best round of each counts. The
  * required values are for the reference machine when it is idle (1,000,000 messages per second bare, 500,000 with a

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:site`: how much a lesson loads on a phone, and how fast the search answers. Lighthouse mobile,
+ * `npm run maintain -- bench site`: how much a lesson loads on a phone, and how fast the search answers. Lighthouse mobile,
  * headless Chromium, against a build served with gzip on the loopback interface; medians.
- * `npm run bench:site -- 9` makes nine runs.
+ * `npm run maintain -- bench site 9` makes nine runs.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

@@ -1,6 +1,6 @@
 /**
  * How fast a run is indexed and one of its moments found, and how long a frame takes with seven servers and over two
- * hundred messages on their way, in the cluster lab, and in the system of an exercise: `npm run bench:stage`. It needs
+ * hundred messages on their way, in the cluster lab, and in the system of an exercise: `npm run maintain -- bench stage`. It needs
  * Chromium and the built site (run `npm run build` first, with the same LOCKSTEP_BASE_URL). The limits are 100 ms for
  * 20,000 events, 1 ms for a moment, and 60 frames a second.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:start`: how long `npm start` takes until the first lesson shows its heading, on the clock and of
+ * `npm run maintain -- bench start`: how long `npm start` takes until the first lesson shows its heading, on the clock and of
  * processor time: in a fresh clone, and with what the first start has stored. For Linux.
  */
 import { execFileSync, spawn } from 'node:child_process';

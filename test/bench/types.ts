@@ -1,5 +1,5 @@
 /**
- * `npm run bench:types`: types in the editor, on the built site (run `npm run build` first, with the same
+ * `npm run maintain -- bench types`: types in the editor, on the built site (run `npm run build` first, with the same
  * LOCKSTEP_BASE_URL), in headless Chromium, medians. Cold means a new browser, with nothing cached or compiled.
  */
 import { existsSync } from 'node:fs';

@@ -14,6 +14,6 @@ it('a run shows how the code of these cards breaks its promise, and no other', (
       const found: string[] = [];
       for (const answer of Object.entries(readWrongAnswers(root, chosen)))
         if (await isBrokenByRun(answer)) found.push(answer[0]);
-      expect(found, 'Run npm run cards').toEqual(brokenByRun);
+      expect(found, 'Run npm run maintain -- cards').toEqual(brokenByRun);
     },
   ));

@@ -22,7 +22,7 @@ function run(command: keyof typeof packageJson.scripts, ...words: readonly strin
 }
 
 describe.concurrent('npm run', () => {
-  it.each(['grade', 'reset', 'progress', 'lab', 'storm', 'serve'] as const)(
+  it.each(['grade', 'reset', 'progress', 'lab', 'maintain', 'serve'] as const)(
     '%s --help explains itself in a few short lines',
     async (command) => {
       const { code, said } = await run(command, '--help');

@@ -47,7 +47,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
   it.runIf(nights !== undefined)('never shows 100 passing runs while the bug is in place', () => {
     expect(
       places.filter((at) => failsAt(at) === 0),
-      'No other run fails at these handle positions. Vary more between runs, then run npm run examples',
+      'No other run fails at these handle positions. Vary more between runs, then run npm run maintain -- examples',
     ).toEqual([]);
   });
 
@@ -71,9 +71,10 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
       `nights-of-${name}`,
       [source, made, 'src/demos/seeds.ts', 'src/systems', 'src/sim'],
       () => {
-        expect(precompute(demo, read(source)), 'Run npm run examples, and read the difference').toBe(
-          read(made),
-        );
+        expect(
+          precompute(demo, read(source)),
+          'Run npm run maintain -- examples, and read the difference',
+        ).toBe(read(made));
         if (hasCode)
           for (const [at, fails] of Object.entries(runSeeds(demo, true)))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);

@@ -4,7 +4,7 @@ import { root } from '../../src/lib/node/repo-root.ts';
 const folder = 'src/demos';
 const library = new Set(['demo', 'index', 'nights', 'tell']);
 
-/** Each demo, with its file and the one that `npm run examples` writes beside it, from the root. */
+/** Each demo, with its file and the one that `npm run maintain -- examples` writes beside it, from the root. */
 export const demoFiles = () =>
   readdirSync(`${root}/${folder}`).flatMap((file) => {
     const name = /^([\w-]+)\.ts$/.exec(file)?.[1];

@@ -9,7 +9,7 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
   it('is drawn from its current fence', () => {
     expect(
       readDrawing(file, hash),
-      `${file} is missing or older than its fence. Run: npm run diagrams`,
+      `${file} is missing or older than its fence. Run: npm run maintain -- diagrams`,
     ).toBeDefined();
   });
 

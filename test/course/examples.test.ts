@@ -23,11 +23,11 @@ const runner = [
 
 describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entry, expectation, task }) => {
   it('prints the output that the lesson shows', async () => {
-    expect(existsSync(expectation), 'Run: npm run examples').toBe(true);
+    expect(existsSync(expectation), 'Run: npm run maintain -- examples').toBe(true);
     await cachedTest(`run-of-${sources[0]}`, [...sources, `${sources[0]}.out`, ...runner], async () =>
       expect(
         transcript(await workers.run(files, entry)),
-        'If you intended this change, run npm run examples, and read the difference',
+        'If you intended this change, run npm run maintain -- examples, and read the difference',
       ).toBe(readText(expectation)),
     );
   });

@@ -103,7 +103,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
 
 it('the list of systems and orders has every exercise that brings them', () => {
   const { path, text } = listOfExercises(root);
-  expect(readText(path), 'Write it with: npm run stubs').toBe(text);
+  expect(readText(path), 'Write it with: npm run maintain -- stubs').toBe(text);
 });
 
 it('the auction house shows a service that ignores its timers', async () => {

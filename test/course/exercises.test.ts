@@ -158,7 +158,7 @@ describe.each(ids)('%s', (id) => {
   // A learner's copy differs from the stub as soon as work begins, so only authors run this test.
   it.runIf(process.env['LOCKSTEP_AUTHOR'])('has the stub in exercises/ that is cut from its solution', () => {
     const { answer } = filesOf(id, root);
-    expect(existsSync(answer) && readText(answer), 'Run: npm run stubs').toBe(readStub(id, root));
+    expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(readStub(id, root));
   });
 });
 

@@ -9,7 +9,7 @@ import {
 } from 'playwright-core';
 import { afterAll, afterEach, beforeEach, inject } from 'vitest';
 
-/** A test that runs on every commit. The others run only with `npm run test:e2e`. */
+/** A test that runs on every commit. The others run only with `npm run maintain -- e2e`. */
 export const often = { tags: ['every-commit'] };
 
 const executablePath =

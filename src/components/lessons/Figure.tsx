@@ -4,7 +4,7 @@ import styles from './lesson.module.css';
 interface FigureProps {
   readonly title: string;
   readonly alt: string;
-  /** A drawing made by `npm run diagrams`. */
+  /** A drawing made by `npm run maintain -- diagrams`. */
   readonly svg?: string;
   /** The source of a Mermaid fence that has no drawing yet; only under `npm start`. */
   readonly undrawn?: string;

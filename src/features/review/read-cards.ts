@@ -25,7 +25,7 @@ export function readCandidates(root: string): Candidates {
   };
 }
 
-/** The cards of this edition, in the order of the lessons. `npm run cards` has chosen them. */
+/** The cards of this edition, in the order of the lessons. `npm run maintain -- cards` has chosen them. */
 export function readDecks(root: string): readonly Deck[] {
   const ids = new Set<string>(chosen);
   return exercisesOf(root)

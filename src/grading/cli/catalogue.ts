@@ -145,7 +145,7 @@ export function exerciseIds(root: string): ExerciseId[] {
 }
 
 /**
- * What exercises bring for their answers to run in: the page's bundler needs it as a list, and `npm run stubs` writes it.
+ * What exercises bring for their answers to run in: the page's bundler needs it as a list, and `npm run maintain -- stubs` writes it.
  */
 export function listOfExercises(root: string): { readonly path: string; readonly text: string } {
   const bring = (name: 'system' | 'orders') =>
@@ -160,7 +160,7 @@ export function listOfExercises(root: string): { readonly path: string; readonly
     `[\n${bring(name)
       .map((id) => `  { exercise: '${id}', ...${nameOf(id, as)} },\n`)
       .join('')}];`;
-  const text = `// npm run stubs writes this list of what exercises bring for their answers to run in.
+  const text = `// npm run maintain -- stubs writes this list of what exercises bring for their answers to run in.
 import type { ModelCheckSpec } from './model-spec.ts';
 import type { AnswerSystem } from './exercise-system.ts';
 ${[...importsOf('system', 'System'), ...importsOf('orders', 'Orders')].join('')}

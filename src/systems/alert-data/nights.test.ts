@@ -8,7 +8,7 @@ import { recordNights } from './record.ts';
 it('the nights are what the simulated world does', () =>
   cachedTest('nights', ['src/systems/alert-data'], () => {
     const stored = readFileSync(new URL('recorded.json', import.meta.url), 'utf8');
-    expect(JSON.parse(recordNights()), 'Run: npm run examples').toEqual(JSON.parse(stored));
+    expect(JSON.parse(recordNights()), 'Run: npm run maintain -- examples').toEqual(JSON.parse(stored));
   }));
 
 it('no limit on a single number is right in all nights, however long it must be exceeded', () => {

@@ -4,7 +4,7 @@ import recorded from './recorded.json' with { type: 'json' };
 
 export type NightName = 'slow-disk' | 'upgrade' | 'burst' | 'cut-off' | 'no-room';
 
-/** A night of a cluster, as its monitoring saw it. `npm run examples` records the readings in the simulated world. */
+/** A night of a cluster, as its monitoring saw it. `npm run maintain -- examples` records the readings in the simulated world. */
 export interface Night {
   readonly name: NightName;
   /** The second from which on somebody has to get up; null if nobody has. */

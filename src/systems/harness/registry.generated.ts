@@ -1,4 +1,4 @@
-// npm run stubs writes this list of what exercises bring for their answers to run in.
+// npm run maintain -- stubs writes this list of what exercises bring for their answers to run in.
 import type { ModelCheckSpec } from './model-spec.ts';
 import type { AnswerSystem } from './exercise-system.ts';
 import { system as aeronClusterAuctionServiceSystem } from '../../../test/exercises/aeron-cluster/auction-service/system.ts';

@@ -7,7 +7,7 @@ import { runStorm, storyOf } from './storms.ts';
 const exercise = 'capstone/under-the-storm';
 const sources = [exercise, ...partsOf(exercise, root)].map((each) => `test/exercises/${each}/solution.ts`);
 
-/** `npm run storm -- --bank` runs more, if there is time. */
+/** `npm run maintain -- fuzz --bank` runs more, if there is time. */
 it('the bank of the reference solutions keeps every promise in a storm', () =>
   cachedSeedTest('bank-storms', [...sources, 'test/course/bank/storm.test.ts'], 150, (seed) => {
     if (runStorm(seed).kind !== 'kept') throw new Error(storyOf(seed));

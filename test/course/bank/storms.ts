@@ -29,7 +29,7 @@ export const runStorm = (seed: number) => keptUnless(brokenBy(solved, seed)?.sen
 /** The shortest run that breaks the same promise, and the command that runs the whole storm again. */
 export function storyOf(seed: number): string {
   const broken = runToCompletion(stormInSteps(solved, seed));
-  return `${broken?.story}\n\n${broken?.scenario}\nThe whole storm: npm run storm -- --bank --seed ${seed}`;
+  return `${broken?.story}\n\n${broken?.scenario}\nThe whole storm: npm run maintain -- fuzz --bank --seed ${seed}`;
 }
 
 /** Describes a storm event by event, and what broke. */

@@ -50,7 +50,7 @@ export function runStorm(seed: number, bug?: WrongServer): CheckResult<RunViolat
 
 /** The shortest run that breaks the same invariant, and the command that runs the whole storm again. */
 export function storyOf(seed: number, bug?: WrongServer): string {
-  const again = `The whole storm: npm run storm -- --seed ${seed}`;
+  const again = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
   const judgement = runStorm(seed, bug);
   if (judgement.kind !== 'broken') return `${tellJudgement(judgement)}\n${again}`;
   const storm = generateRaftScenario(seed);

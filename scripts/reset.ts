@@ -1,4 +1,4 @@
-/** `npm run reset` restores the stubs of single exercises, and `npm run stubs` cuts all of them. */
+/** `npm run reset` restores the stubs of single exercises, and `npm run maintain -- stubs` cuts all of them. */
 import { existsSync } from 'node:fs';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { exerciseIds, filesOf, listOfExercises, readStub } from '../src/grading/cli/catalogue.ts';

@@ -1,5 +1,5 @@
 /**
- * `npm run storm`: runs Raft, or the bank of the reference solutions, in many storms, on all processors. Each seed is a
+ * `npm run maintain -- fuzz`: runs Raft, or the bank of the reference solutions, in many storms, on all processors. Each seed is a
  * storm.
  */
 import { fork } from 'node:child_process';
@@ -28,8 +28,8 @@ else await storm(first, seeds);
 function options() {
   const command = {
     usage: [
-      ['npm run storm', 'tests Raft under random faults, using all CPU cores'],
-      ['npm run storm -- --seed 17', 'runs one seed and prints every event'],
+      ['npm run maintain -- fuzz', 'tests Raft under random faults, using all CPU cores'],
+      ['npm run maintain -- fuzz --seed 17', 'runs one seed and prints every event'],
     ],
     options: {
       seeds: { type: 'string', default: '20000', takes: '100000', about: 'the number of runs' },
@@ -42,7 +42,9 @@ function options() {
   return commandLine(command, () => {
     const { values, positionals } = readArguments(command);
     if (positionals.length > 0)
-      throw new Error(`Unexpected argument “${positionals[0]}”. To run one seed: npm run storm -- --seed 17`);
+      throw new Error(
+        `Unexpected argument “${positionals[0]}”. To run one seed: npm run maintain -- fuzz --seed 17`,
+      );
     const number = (name: 'seeds' | 'first' | 'seed', least: number): number => {
       const value = Number(values[name]);
       if (Number.isSafeInteger(value) && value >= least) return value;

@@ -1,0 +1,27 @@
+/** `npm run maintain` lists the maintainers' tasks, and `npm run maintain -- <task> [arguments]` runs one. */
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { root } from '../src/lib/node/repo-root.ts';
+import { columns, printLine } from '../src/lib/node/terminal.ts';
+import { inColumns } from '../src/lib/text/word-wrap.ts';
+import { refuse } from './command-line.ts';
+import { maintainerTasks } from './maintainer-tasks.ts';
+
+const args = process.argv.slice(2);
+const selected = Object.entries(maintainerTasks).find(([name]) =>
+  name.split(' ').every((word, index) => word === args[index]),
+);
+
+if (selected) {
+  const [name, { script, args: fixedArgs = [] }] = selected;
+  const path = join(root, script);
+  // The task runs in this process, so its exit code and signals need no forwarding.
+  process.argv = [process.argv[0]!, path, ...fixedArgs, ...args.slice(name.split(' ').length)];
+  await import(pathToFileURL(path).href);
+} else {
+  printLine('Tasks for maintainers. To run one: npm run maintain -- <task> [arguments]\n');
+  const rows = Object.entries(maintainerTasks).map(([name, { about }]) => [name, about] as const);
+  console.log(inColumns(rows, columns()));
+  if (args.length > 0 && args[0] !== '--help' && args[0] !== '-h')
+    refuse(`\nThere is no task “${args.join(' ')}”. Choose one from the list above.`);
+}

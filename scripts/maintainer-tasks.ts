@@ -1,0 +1,33 @@
+export interface MaintainerTask {
+  /** The module to run, relative to the repository root. It reads its arguments from `process.argv`. */
+  readonly script: string;
+  /** Arguments that come before the user's. */
+  readonly args?: readonly string[];
+  /** One line for the task list, at most 60 characters. */
+  readonly about: string;
+}
+
+/** The tasks of `npm run maintain`, by the words that select them. */
+export const maintainerTasks: Readonly<Record<string, MaintainerTask>> = {
+  check: { script: 'scripts/check.ts', about: 'checks format, lint, imports and types, and runs the tests' },
+  e2e: { script: 'scripts/e2e.ts', about: 'tests the built site in Chromium' },
+  fuzz: { script: 'scripts/fuzz.ts', about: 'tests Raft or the bank under random faults' },
+  mutants: { script: 'scripts/mutants.ts', about: 'runs mutation tests on the reference solutions' },
+  verdicts: { script: 'scripts/verdicts.ts', about: 'prints the grader’s feedback for each known bug' },
+  stubs: {
+    script: 'scripts/reset.ts',
+    args: ['--all'],
+    about: 'regenerates the starter code in exercises/',
+  },
+  examples: { script: 'scripts/examples.ts', about: 'records the output of demos, examples and scenarios' },
+  diagrams: { script: 'scripts/diagrams.ts', about: 'renders the lessons’ Mermaid diagrams to SVG' },
+  cards: { script: 'scripts/cards.ts', about: 'updates the selection of review cards' },
+  icons: { script: 'scripts/icons.ts', about: 'renders the site’s app icons' },
+  'bench runner': { script: 'test/bench/runner.ts', about: 'measures running and grading in the page' },
+  'bench site': { script: 'test/bench/site.ts', about: 'measures page weight, Lighthouse scores and search' },
+  'bench start': { script: 'test/bench/start.ts', about: 'measures how long npm start takes' },
+  'bench types': { script: 'test/bench/types.ts', about: 'measures type checking in the editor' },
+  'bench sim': { script: 'test/bench/sim.ts', about: 'measures the simulator’s throughput' },
+  'bench raft': { script: 'test/bench/raft.ts', about: 'measures the Raft implementation’s throughput' },
+  'bench stage': { script: 'test/bench/stage.ts', about: 'measures how fast a run is indexed and drawn' },
+};
