@@ -10,11 +10,11 @@ export function placesOf({ move, fork }: Pick<Demo, 'move' | 'fork'>): readonly 
 }
 
 /** Which of the other runs fail at each position, four to a hexadecimal digit. */
-export const runSeeds = (demo: Demo, hasLine: boolean): Precomputed['nights'] =>
+export const runSeeds = (demo: Demo, hasLine: boolean, positions = placesOf(demo)): Precomputed['nights'] =>
   demo.nights === undefined
     ? {}
     : Object.fromEntries(
-        placesOf(demo).map((at) => {
+        positions.map((at) => {
           const fails = Array.from({ length: seedCount }, (_, nth) =>
             Number(demo.play({ at, hasLine, night: nth + 1 }).isBroken),
           );

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { root } from '../../src/lib/node/repo-root.ts';
 
-const folder = '.lockstep/proven-test';
+const folder = '.lockstep/cached-test';
 let runs: number;
 
 // Otherwise a cache hit would mark the tests in this file as skipped.
@@ -17,8 +17,8 @@ vi.mock('vitest', async (original) => ({
 async function prove(holds = true): Promise<void> {
   vi.resetModules();
   onFinished.length = 0;
-  const { cachedTest: proven } = await import('./cached.ts');
-  await proven('a proof of a test', [`${folder}/gate.ts`], () => {
+  const { cachedTest } = await import('./cached.ts');
+  await cachedTest('a proof of a test', [`${folder}/gate.ts`], () => {
     runs++;
     if (!holds) throw new Error('It does not hold.');
   });
@@ -65,9 +65,9 @@ describe('in a real run of Vitest,', () => {
   const writeTests = (tests: string) =>
     write(
       'slow.test.ts',
-      `import { expect, it } from 'vitest';\nimport { proven } from './cached.ts';\nimport { sum } from './sum.ts';\n${tests}`,
+      `import { expect, it } from 'vitest';\nimport { cachedTest } from './cached.ts';\nimport { sum } from './sum.ts';\n${tests}`,
     );
-  const passing = "it('a', () => proven('a', [], () => expect(sum).toBeLessThan(1)));";
+  const passing = "it('a', () => cachedTest('a', [], () => expect(sum).toBeLessThan(1)));";
 
   function run() {
     write('tally', '');
@@ -96,8 +96,8 @@ describe('in a real run of Vitest,', () => {
 
   it('a test that failed without throwing runs again', () => {
     writeTests(`
-      it('soft', () => proven('a', [], () => expect.soft(sum).toBe(2)));
-      it('late', () => proven('a', [], () => new Promise((resolve) => setTimeout(resolve, 300))), 1);
+      it('soft', () => cachedTest('a', [], () => expect.soft(sum).toBe(2)));
+      it('late', () => cachedTest('a', [], () => new Promise((resolve) => setTimeout(resolve, 300))), 1);
       it('outlasts it', () => new Promise((resolve) => setTimeout(resolve, 600)), 60_000);`);
     expect(run()).toEqual({ passed: 1, failed: 2, cached: 0 });
     expect(run()).toEqual({ passed: 1, failed: 2, cached: 0 });
@@ -105,8 +105,8 @@ describe('in a real run of Vitest,', () => {
 
   it('a cache hit hides neither a later assertion nor another test that uses the same name', () => {
     writeTests(`
-      it('a', async () => { await proven('same', [], () => {}); expect(sum).toBe(2); });
-      it('b', () => proven('same', [], () => expect(sum).toBe(2)));`);
+      it('a', async () => { await cachedTest('same', [], () => {}); expect(sum).toBe(2); });
+      it('b', () => cachedTest('same', [], () => expect(sum).toBe(2)));`);
     expect(run()).toEqual({ passed: 0, failed: 2, cached: 0 });
     expect(run()).toEqual({ passed: 0, failed: 2, cached: 0 });
   });
@@ -116,9 +116,9 @@ describe('of a hundred seeds,', () => {
   const tried = async (asked?: string) => {
     vi.resetModules();
     vi.stubEnv('LOCKSTEP_SEEDS', asked);
-    const { cachedSeedTest: provenOfSeeds } = await import('./cached.ts');
+    const { cachedSeedTest } = await import('./cached.ts');
     const seeds: number[] = [];
-    await provenOfSeeds('seeds of a test', [`${folder}/gate.ts`], 100, (seed) => seeds.push(seed));
+    await cachedSeedTest('seeds of a test', [`${folder}/gate.ts`], 100, (seed) => seeds.push(seed));
     return seeds;
   };
 

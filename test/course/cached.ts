@@ -30,11 +30,13 @@ export async function cachedTest(
   prove: () => unknown,
 ): Promise<void> {
   const { testPath, currentTestName } = expect.getState();
-  if (!testPath || !currentTestName) throw new Error(`Call proven('${name}') inside a test.`);
+  if (!testPath || !currentTestName) throw new Error(`Call cachedTest('${name}') inside a test.`);
   const testFile = relative(root, testPath).replaceAll('\\', '/');
   // Two tests must never share an entry, even if their names differ only in punctuation.
-  const id = createHash('sha256').update([testFile, currentTestName, name].join('\0')).digest('hex');
-  const cache = buildCache(`proven-${id.slice(0, 16)}`, [testFile, ...configuration, ...sources]);
+  const id = createHash('sha256')
+    .update([testFile, currentTestName, name, process.env['LOCKSTEP_SEEDS']].join('\0'))
+    .digest('hex');
+  const cache = buildCache(`passed-${id.slice(0, 16)}`, [testFile, ...configuration, ...sources]);
   if (!('LOCKSTEP_FRESH' in process.env) && cache.read() !== undefined) {
     // Skip only at the end, so that the test's other assertions still run and can fail.
     onTestFinished(({ task, skip }) => {
@@ -69,6 +71,17 @@ export function cachedSeedTest(
   return cachedTest(`${name}-${first}-${size}`, sources, async () => {
     for (let seed = first; seed < first + size; seed++) await prove(seed);
   });
+}
+
+/**
+ * Every fifth item, for a check that is too slow to run on all of them in each commit. The offset changes with the
+ * sources, so that successive commits cover all items. `LOCKSTEP_SEEDS=all` returns them all, as in the nightly run.
+ * The result is empty only if `items` is.
+ */
+export function sampleOf<T>(items: readonly T[], sources: readonly string[]): readonly T[] {
+  if (process.env['LOCKSTEP_SEEDS'] === 'all') return items;
+  const offset = parseInt(fingerprint(sources).slice(0, 8), 16) % Math.min(5, items.length);
+  return items.filter((_, index) => index % 5 === offset);
 }
 
 /** The first one, and how many. */

@@ -7,7 +7,7 @@ import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
-import { cachedTest } from './cached.ts';
+import { cachedTest, sampleOf } from './cached.ts';
 
 const read = (file: string) => readText(`${root}/${file}`);
 
@@ -76,7 +76,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
           'Run npm run maintain -- examples, and read the difference',
         ).toBe(read(made));
         if (hasCode)
-          for (const [at, fails] of Object.entries(runSeeds(demo, true)))
+          for (const [at, fails] of Object.entries(runSeeds(demo, true, sampleOf(places, [source]))))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
       },
     );

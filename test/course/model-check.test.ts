@@ -9,7 +9,7 @@ import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
 import { startOrders, type OrdersResult } from '../../src/features/exercise/model-check.ts';
 import { exportsOf } from './own.ts';
-import { cachedTest } from './cached.ts';
+import { cachedTest, sampleOf } from './cached.ts';
 import { openRunner } from '../../src/features/cli/runner.ts';
 
 /** How many planted mistakes some order breaks, and how many situations a right answer has. The other mistakes do no harm within the limits. */
@@ -40,7 +40,10 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
       prove('right', async () => {
         const solution = await exportsOf(readSolution(exercise, root));
         expect(modelCheck(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
-        for (const { name, text } of readVariants(exercise, root)) {
+        for (const { name, text } of sampleOf(readVariants(exercise, root), [
+          `test/exercises/${exercise}`,
+          'src/sim',
+        ])) {
           const tried = modelCheck(exercise, await exportsOf(text));
           expect(tried, name).toMatchObject({ isComplete: true });
           expect(tried.broken?.sentence, name).toBeUndefined();
