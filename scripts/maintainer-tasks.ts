@@ -12,6 +12,10 @@ export const maintainerTasks: Readonly<Record<string, MaintainerTask>> = {
   check: { script: 'scripts/check.ts', about: 'checks format, lint, imports and types, and runs the tests' },
   e2e: { script: 'scripts/e2e.ts', about: 'tests the built site in Chromium' },
   fuzz: { script: 'scripts/fuzz.ts', about: 'tests Raft or the bank under random faults' },
+  conformance: {
+    script: 'test/conformance/main.ts',
+    about: 'tests Raft and its checker against etcd/raft and Porcupine',
+  },
   mutants: { script: 'scripts/mutants.ts', about: 'runs mutation tests on the reference solutions' },
   verdicts: { script: 'scripts/verdicts.ts', about: 'prints the grader’s feedback for each known bug' },
   stubs: {
