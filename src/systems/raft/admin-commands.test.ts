@@ -45,13 +45,17 @@ describe('a change of the members', () => {
     expect(server).toBe(fresh);
   });
 
-  it('waits for an earlier change, and is answered immediately if it was already made', () => {
+  it('waits for an earlier change, and only confirms its leadership if the change was already made', () => {
     const asked = ask(leader, add, 'adm', 1).server;
     expect(ask(asked, remove('n2'), 'adm', 2).told).toMatchObject([{ kind: 'refused' }]);
     expect(ask(asked, add, 'adm', 1).effects).toEqual([]);
     expect(ask(asked, add, 'bo', 1).told).toMatchObject([{ kind: 'refused' }]);
     const done = hear(hear(asked, 'n2', stored(1, 2)).server, 'n3', stored(1, 2)).server;
-    expect(ask(done, add, 'adm', 1).told).toMatchObject([{ kind: 'done' }]);
+    const retried = ask(done, add, 'adm', 1);
+    expect(retried.told).toEqual([]);
+    expect(retried.server.log).toBe(done.log);
+    const confirmed = hear(hear(retried.server, 'n2', stored(1, 2, 2)).server, 'n3', stored(1, 2, 2));
+    expect(confirmed.told).toEqual([{ kind: 'done', output: ['n1', 'n2', 'n3', 'n4'] }]);
   });
 
   it('does not remove the last member', () => {

@@ -4,9 +4,10 @@ import { appendEntry, track } from './leader.ts';
 import { lastIndex } from './log.ts';
 import { takeSnapshot } from './apply.ts';
 import { changeUnderWay } from './membership.ts';
+import { confirmedRound, onRead } from './reads.ts';
 import { done, notLeader, refused } from './server.ts';
 import type { StepContext } from './step-context.ts';
-import type { Administration, Leader, Reply } from './types.ts';
+import type { Administration, Leader, Reply, Server } from './types.ts';
 
 const kinds: readonly unknown[] = [
   'add-server',
@@ -57,16 +58,26 @@ function changeMembers<State, Command>(
   // A repeated request is answered when its entry is committed.
   if (underWay?.client === asked.client && underWay.request === asked.request) return;
   const answer = (what: Reply) => void effects.push(reply(asked, what));
-  if (underWay === undefined && members.length === server.members.length) return answer(done(members));
+  const { client, request } = asked;
+  // There's nothing to append, but the response is a read of the configuration, which is stale on a deposed leader.
+  if (underWay === undefined && members.length === server.members.length)
+    return onRead(turn, role, { client, request, command: asked.command, members });
   if (members.length === 0)
     return answer(refused(`${asked.command.server} is the only member. Add another first.`));
   const why = raft.rules.refuseChange(log, commitIndex, term);
   if (why !== null) return answer(refused(why));
-  const { client, request } = asked;
   const others = members.filter((member) => member !== self);
-  const tracking = track(role, others, lastIndex(log) + 1);
+  const tracking = keepQuorumCheckPassed(server, role, track(role, others, lastIndex(log) + 1));
   appendEntry(turn, tracking, { term, kind: 'configuration', members, client, request });
 }
+
+/**
+ * If a majority of the old members has already responded since the last quorum check, the next check passes. It can
+ * come before a new member has had time to respond, and would otherwise depose a healthy leader. Counting the new
+ * member's round as acknowledged instead would confirm reads.
+ */
+const keepQuorumCheckPassed = (server: Server<unknown, unknown>, before: Leader, after: Leader): Leader =>
+  confirmedRound(server, before) > before.checkedRound ? { ...after, checkedRound: -1 } : after;
 
 const membersWith = (members: readonly NodeId[], { kind, server }: Change): readonly NodeId[] =>
   kind === 'remove-server'

@@ -27,8 +27,15 @@ export function membersAfter(before: Known, log: Log<unknown>): readonly NodeId[
  * only n2, and crashes before n2 receives it. n2 cannot win, because n1 has the longer log. It waits until n1 asks for
  * its vote (dissertation §4.2.2).
  */
-export const hasLeft = (server: Known & Pick<Server<unknown, unknown>, 'self' | 'commitIndex'>): boolean =>
-  !server.members.includes(server.self) && !membersAt(server, server.commitIndex).includes(server.self);
+export function hasLeft(server: Known & Pick<Server<unknown, unknown>, 'self' | 'commitIndex'>): boolean {
+  const { self, members, log, commitIndex } = server;
+  if (members.includes(self)) return false;
+  // Only the latest configuration can be uncommitted, so the one before it decides. The one at `commitIndex` can be
+  // older than that, and older than this server's addition, because a restart resets the commit index.
+  for (let index = lastIndex(log); index > commitIndex; index--)
+    if (entryAt(log, index)!.kind === 'configuration') return !membersAt(server, index - 1).includes(self);
+  return true;
+}
 
 /** The latest configuration after the index `after`, up to and including `upTo`. */
 function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): Configuration | undefined {

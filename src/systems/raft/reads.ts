@@ -1,4 +1,4 @@
-import { reply, type Request } from '../../sim/index.ts';
+import { reply } from '../../sim/index.ts';
 import { lastIndex, termAt } from './log.ts';
 import { ofEachMember, quorumValue } from './majority.ts';
 import { beginRound } from './replication.ts';
@@ -35,13 +35,13 @@ export const confirmedRound = (server: Server<unknown, unknown>, role: Leader): 
 export function onRead<State, Command>(
   turn: StepContext<State, Command>,
   before: Leader,
-  { client, request, command }: Request<Command>,
+  read: Omit<PendingRead, 'index' | 'round'>,
 ): void {
   const { raft, server } = turn;
   const { log, commitIndex, currentTerm } = server;
   const index = raft.rules.readIndex(log, commitIndex, currentTerm);
   const role = draftLeader(before);
-  role.reads = [...before.reads, { client, request, command, index, round: before.round + 1 }];
+  role.reads = [...before.reads, { ...read, index, round: before.round + 1 }];
   beginRound(turn, role);
   answerReads(turn);
 }
@@ -53,7 +53,7 @@ export function answerReads<State, Command>({ raft, server, effects }: StepConte
   const waiting: PendingRead[] = [];
   for (const read of before.reads) {
     if (raft.rules.isReadReady(read, round, lastApplied)) {
-      const { output } = raft.machine.apply(server.machine, read.command as Command);
+      const output = read.members ?? raft.machine.apply(server.machine, read.command as Command).output;
       effects.push(reply(read, { kind: 'done', output }));
     } else waiting.push(read);
   }

@@ -18,6 +18,7 @@ export function onRequest<State, Command>(
   const { client, request, command } = input;
   if (isAdministration(command)) onAdministration(turn, { ...input, command });
   else if (role.kind !== 'leader' || role.handover) effects.push(reply(input, notLeader(role)));
-  else if (raft.reads === 'read-index' && raft.isRead(command)) onRead(turn, role, { ...input, command });
+  else if (raft.reads === 'read-index' && raft.isRead(command))
+    onRead(turn, role, { client, request, command });
   else appendEntry(turn, role, { term, kind: 'command', client, request, command });
 }

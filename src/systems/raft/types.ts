@@ -117,6 +117,8 @@ export interface PendingRead {
   readonly client: NodeId;
   readonly request: number;
   readonly command: unknown;
+  /** Set if this is a membership request that changes nothing: the members when it arrived, which are its result. */
+  readonly members?: readonly NodeId[];
   readonly index: LogIndex;
   readonly round: number;
 }

@@ -15,7 +15,7 @@ export const elections: readonly PlantedBug[] = [
         figure2.grantVote({ ...voter, votedFor: null }, candidate, request),
     },
   },
-  { ...customs.bug, seed: 2 },
+  { ...customs.bug, seed: 8 },
   {
     name: 'votes for the longer log, whatever its last term',
     seed: 217,

@@ -37,7 +37,7 @@ export const followers: readonly PlantedBug[] = [
   },
   {
     name: 'cuts its log at the end of every message',
-    seed: 9,
+    seed: 20,
     rules: {
       appendEntries: (log, request) => {
         const appended = figure2.appendEntries(log, request);
@@ -94,7 +94,7 @@ export const leaders: readonly PlantedBug[] = [
   },
   {
     name: 'commits what half of the members have',
-    seed: 68,
+    seed: 142,
     rules: {
       advanceCommit: (log, commitIndex, currentTerm, matchIndexes) => {
         const reached = matchIndexes.toSorted((a, b) => b - a)[Math.ceil(matchIndexes.length / 2) - 1]!;

@@ -6,7 +6,7 @@ import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { PlantedBug } from './planted.ts';
 
 export const members: readonly PlantedBug[] = [
-  { ...dryDock.bug, seed: 43 },
+  { ...dryDock.bug, seed: 21 },
   {
     name: 'changes the members before it has committed anything in its term (the bug of 2015)',
     scenario: 'one-change-at-a-time',

@@ -28,7 +28,7 @@ export const snapshots: readonly PlantedBug[] = [
       },
     },
   },
-  { ...pilotBoat.bug, seed: 4 },
+  { ...pilotBoat.bug, seed: 8 },
   {
     name: 'omits the state machine from a snapshot',
     seed: 4,
