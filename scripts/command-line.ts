@@ -1,5 +1,7 @@
+import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { createInterface } from 'node:readline/promises';
 import { helpOf, type Command } from '../src/lib/node/arguments.ts';
 import { refusalInWords } from '../src/lib/node/fs-error.ts';
 import { columns, warn } from '../src/lib/node/terminal.ts';
@@ -41,6 +43,17 @@ export function placeFor(file: string, first: string): string {
   if (before !== '' && !before.startsWith(`{\n  "${first}"`))
     refuse(`${file} already exists with different contents. Choose another name.`);
   return path;
+}
+
+/** Asks a yes-or-no question in the terminal. Anything but yes, including Ctrl+C and Ctrl+D, counts as no. */
+export async function confirm(question: string): Promise<boolean> {
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  const reply = await Promise.race([
+    terminal.question(`${question} (y/n) `).catch(() => 'n'),
+    once(terminal, 'close').then(() => 'n'),
+  ]);
+  terminal.close();
+  return /^y(es)?$/i.test(reply.trim());
 }
 
 process.on('uncaughtException', (error: NodeJS.ErrnoException) => {

@@ -26,6 +26,7 @@ import { watchFiles } from '../src/plugins/file-sync/changes.ts';
 import { exerciseFiles } from '../src/plugins/file-sync/files.ts';
 import { helpFor } from '../src/features/cli/asked-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
+import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
 import { coreExercises } from '../src/features/course/core.ts';
 import { commandLine, placeFor } from './command-line.ts';
 
@@ -59,10 +60,13 @@ export interface GradeOptions {
   readonly full?: boolean;
   /** Whether each save is graded. Then nobody wants to wait for more than the verdict. */
   readonly watch?: boolean;
+  /** Whether watch mode prints reports one after another instead of taking over the terminal. */
+  readonly plain?: boolean;
 }
 
 export interface Grades {
   readonly scoreboard: string;
+  readonly verdicts: readonly Verdict[];
   /** All verdicts, as JSON. */
   readonly report: string;
   /** 0 when nothing failed, 1 when an exercise failed. */
@@ -125,6 +129,7 @@ export async function grade({
       columns(),
       next,
     ),
+    verdicts,
     report: `${JSON.stringify({ version: 1, exercises: verdicts }, null, 2)}\n`,
     code: failed ? 1 : 0,
   };
@@ -199,15 +204,50 @@ export async function watch(options: GradeOptions): Promise<never> {
     saved.add(id);
     wake();
   });
+  const nextSaves = async (): Promise<ExerciseId[]> => {
+    for (;;) {
+      if (saved.size === 0) await new Promise<void>((resolve) => (wake = resolve));
+      // A missing file may be about to return: an editor or Git is replacing it.
+      const exercises = [...saved].filter((id) => existsSync(filesOf(id, root).answer));
+      saved.clear();
+      if (exercises.length > 0) return exercises;
+    }
+  };
+  // These options ask for output that the interactive screen doesn't show.
+  const needsFullReport = options.json !== undefined || options.seed !== undefined || options.full;
+  if (supportsFullScreen() && !options.plain && !needsFullReport)
+    return watchInteractively(options, nextSaves);
   show(await grade(options), options.json);
   for (;;) {
     printLine(colours.dim('Watching exercises/ for changes. Press Ctrl+C to stop.'));
-    if (saved.size === 0) await new Promise<void>((resolve) => (wake = resolve));
-    // A missing file may be about to return: an editor or Git is replacing it.
-    const exercises = [...saved].filter((id) => existsSync(filesOf(id, root).answer));
-    saved.clear();
-    if (exercises.length > 0) show(await grade({ ...options, exercises, hint: false }), options.json);
+    show(await grade({ ...options, exercises: await nextSaves(), hint: false }), options.json);
   }
+}
+
+async function watchInteractively(
+  options: GradeOptions,
+  nextSaves: () => Promise<ExerciseId[]>,
+): Promise<never> {
+  const { runWatchMode } = await import('../src/features/cli/watch/watch-mode.ts');
+  const all = readCatalogue(root).flatMap(({ exercises }) => exercises);
+  const selected = all.filter(({ id }) => options.exercises?.includes(id) ?? true);
+  // The progress bar counts the whole course, even if the command names only a few exercises.
+  const others = options.core
+    ? []
+    : all.filter((exercise) => !selected.includes(exercise)).map(({ id }) => id);
+  return runWatchMode({
+    root,
+    exercises: selected,
+    scope: options.core ? 'Core module' : 'Course',
+    verdicts: [
+      ...(await grade(options)).verdicts,
+      ...(others.length > 0 ? (await grade({ exercises: others, watch: true })).verdicts : []),
+    ],
+    grade: async (exercises) => (await grade({ ...options, exercises, hint: false })).verdicts,
+    nextSaves,
+    paint,
+    scenarioCommands: scenarioLines,
+  });
 }
 
 const command = {
@@ -217,7 +257,7 @@ const command = {
     ['npm test -- fencing capstone', 'grades several exercises'],
     ['npm test -- --core', 'grades the exercises of the one-day core module'],
     ['also shows the next hint', 'also gives a hint, and one more each time'],
-    ['npm run watch', 'grades an exercise each time you save it'],
+    ['npm run watch', 'shows one exercise at a time, and grades each save'],
     ['npm run grade', 'is like npm test, but never runs the course’s own tests'],
   ],
   options: {
@@ -233,6 +273,7 @@ const command = {
       about: 'writes the results as JSON to a file or to standard output',
     },
     watch: { type: 'boolean', about: 'grades an exercise each time you save it' },
+    plain: { type: 'boolean', about: 'watches without the interactive screen' },
   },
 } as const;
 

@@ -1,19 +1,20 @@
-/** The learner's progress as one file, in the format of the progress page: `npm run progress -- --help`. */
-import { once } from 'node:events';
+/** `npm run progress`: shows the learner's progress, or exports or imports it in the progress page's file format. */
 import { existsSync } from 'node:fs';
-import { createInterface } from 'node:readline/promises';
+import { readCatalogue } from '../src/grading/cli/catalogue.ts';
 import { answerFile } from '../src/grading/verdict/answer-file.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { printLine } from '../src/lib/node/terminal.ts';
+import { columns, printLine } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import { changesOnDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
+import { progressSummary } from '../src/features/cli/progress-summary.ts';
 import { replaceFiles } from '../src/features/cli/replace-file.ts';
-import { commandLine, here, placeFor, refuse } from './command-line.ts';
+import { commandLine, confirm, here, placeFor, refuse } from './command-line.ts';
 
 const usage = {
   usage: [
+    ['npm run progress', 'shows how many exercises you’ve solved in each chapter'],
     ['npm run progress -- export [file]', 'exports your code, history and test results to one file'],
     [
       'npm run progress -- import <file>',
@@ -24,12 +25,24 @@ const usage = {
 } as const;
 const { positionals, values } = commandLine(usage, () => readArguments(usage));
 const [command, name, ...more] = positionals;
-const forms = usage.usage.map(([form]) => form).join(', or ');
+const forms = usage.usage
+  .slice(1)
+  .map(([form]) => form)
+  .join(', or ');
 
 if (more.length > 0) refuse(`Name only one file: ${forms}`);
-if (command === 'export') exportTo(name ?? `lockstep-progress-${new Date().toISOString().slice(0, 10)}.json`);
+if (command === undefined) await showProgress();
+else if (command === 'export')
+  exportTo(name ?? `lockstep-progress-${new Date().toISOString().slice(0, 10)}.json`);
 else if (command === 'import') await importFrom(name ?? refuse(`Name the file to import: ${forms}`));
-else refuse(`Choose export or import: ${forms}`);
+else refuse(`There is no command “${command}”. Use npm run progress, ${forms}`);
+
+/** Grades first, because files may have changed since the last `npm test`. Unchanged files have cached verdicts. */
+async function showProgress(): Promise<void> {
+  const { grade } = await import('./grade.ts');
+  const { verdicts } = await grade({});
+  console.log(progressSummary(readCatalogue(root), verdicts, columns()));
+}
 
 function exportTo(file: string): void {
   const text = `${JSON.stringify(exportFromDisk(root), null, 2)}\n`;
@@ -64,13 +77,5 @@ async function isAgreed(changes: readonly ExerciseId[], file: string): Promise<b
     refuse(
       `Nothing was changed. If you trust the author of this code, import it with --yes: npm run progress -- import ${file} --yes`,
     );
-  const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  const answer = await Promise.race([
-    terminal.question(
-      'npm test will run this code. Import it only if you trust its author. Continue? (y/n) ',
-    ),
-    once(terminal, 'close').then(() => 'n'),
-  ]);
-  terminal.close();
-  return /^y(es)?$/i.test(answer.trim());
+  return confirm('npm test will run this code. Import it only if you trust its author. Continue?');
 }

@@ -1,14 +1,14 @@
-/** `npm run reset` restores the stubs of single exercises, and `npm run maintain -- stubs` cuts all of them. */
-import { existsSync } from 'node:fs';
+/** `npm run reset`: restores the starter code of exercises. `npm run maintain -- stubs` runs it with `--all`. */
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { exerciseIds, filesOf, listOfExercises, readStub } from '../src/grading/cli/catalogue.ts';
+import { exerciseIds, listOfExercises } from '../src/grading/cli/catalogue.ts';
 import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
+import { answerFile } from '../src/grading/verdict/answer-file.ts';
+import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { readText } from '../src/lib/node/read-text.ts';
 import { replaceFiles } from '../src/features/cli/replace-file.ts';
-import { saveBeside } from '../src/features/cli/backup.ts';
-import { commandLine } from './command-line.ts';
+import { isEdited, resetExercise } from '../src/features/cli/reset-exercise.ts';
+import { commandLine, confirm, refuse } from './command-line.ts';
 
 const command = {
   usage: [
@@ -21,34 +21,49 @@ const command = {
       'resets several exercises, given parts of their names or their file paths',
     ],
   ],
-  options: { all: { type: 'boolean', about: 'resets all exercises' } },
+  options: {
+    all: { type: 'boolean', about: 'resets all exercises' },
+    yes: { type: 'boolean', about: 'resets several edited exercises without asking' },
+  },
 } as const;
 
-const { exercises, all } = commandLine(command, () => {
+const { exercises, all, yes } = commandLine(command, () => {
   const ids = exerciseIds(root);
   const { values, positionals } = readArguments(command);
-  if (values.all) return { exercises: ids, all: true };
-  if (positionals.length === 0)
+  if (values.all && positionals.length > 0)
+    throw new Error(
+      '--all selects every exercise, so it can’t be combined with names. To reset only some: npm run reset -- raft/grant-vote',
+    );
+  if (!values.all && positionals.length === 0)
     throw new Error('Name an exercise. For example: npm run reset -- raft/grant-vote');
-  return { exercises: findOneByOne(positionals, ids), all: false };
+  return { ...values, exercises: values.all ? ids : [...new Set(findOneByOne(positionals, ids))] };
 });
 
-replaceFiles([listOfExercises(root)]);
-let restored = 0;
+const pathOf = (id: ExerciseId) => `exercises/${answerFile(id)}`;
 
+const edited = exercises.filter((id) => isEdited(id, root));
+if (edited.length > 1 && !yes) {
+  printLine(`This replaces your code in ${edited.length} exercises with the starter code:`);
+  for (const id of edited) printLine(`  ${pathOf(id)}`);
+  if (!process.stdin.isTTY) refuse('Nothing was changed. To reset them, run the command again with --yes.');
+  if (!(await confirm('Your code will be saved in backup files. Continue?'))) {
+    printLine('Nothing was changed.');
+    process.exit(1);
+  }
+}
+
+replaceFiles([listOfExercises(root)]);
+let changed = 0;
 for (const id of exercises) {
-  const path = filesOf(id, root).answer;
-  const name = path.slice(root.length + 1);
-  const stub = readStub(id, root);
-  const before = existsSync(path) ? readText(path) : undefined;
-  if (before === stub) {
-    if (!all) printLine(`${name} already contains the starter code.`);
+  const result = resetExercise(id, root);
+  if (result.kind === 'unchanged') {
+    if (!all) printLine(`${pathOf(id)} already contains the starter code.`);
     continue;
   }
-  if (before !== undefined)
-    printLine(`Your previous code is saved as ${saveBeside(path, before).slice(root.length + 1)}.`);
-  replaceFiles([{ path, text: stub }]);
-  restored++;
-  printLine(before === undefined ? `Created ${name}.` : `${name} was reset to the starter code.`);
+  changed++;
+  if (result.kind === 'replaced') {
+    printLine(`Your previous code is saved as ${result.backup}.`);
+    printLine(`${pathOf(id)} was reset to the starter code.`);
+  } else printLine(`Created ${pathOf(id)}.`);
 }
-if (all && restored === 0) printLine('All exercises already contain the starter code.');
+if (all && changed === 0) printLine('All exercises already contain the starter code.');

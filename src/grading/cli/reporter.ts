@@ -54,7 +54,7 @@ export interface Paint extends Readonly<Record<Tone, (text: string) => string>> 
   readonly site?: string;
 }
 
-const outcomes: Record<Outcome, { mark: string; words: string; paint: Tone }> = {
+export const outcomes: Record<Outcome, { mark: string; words: string; paint: Tone }> = {
   'not-started': { mark: '○', words: 'not started', paint: 'quiet' },
   'in-progress': { mark: '◐', words: 'in progress', paint: 'doing' },
   solved: { mark: '●', words: 'solved', paint: 'good' },
@@ -198,6 +198,28 @@ function problems({ verdict, run, isFull = false }: Row, paint: Paint, columns: 
     out.push(...whatItPrinted(printed.slice(0, mostPrinted), paint));
   }
   return [...out, ''];
+}
+
+/** The details that watch mode shows, without indentation: the first failure, or else what's left to do. */
+export function firstProblem(given: Verdict, paint: Paint, columns: number): string[] {
+  const verdict = printable(given);
+  const [first, ...others] = foldTests(verdict.tests).open;
+  const { failure, printed } = verdict.failure || !first ? verdict : first;
+  const lines = (verdict.lent ?? []).map((lent) => paint.quiet(lentInWords(lent)));
+  if (verdict.outcome === 'solved') lines.push(...newRequirements(verdict, paint));
+  else if (!failure) lines.push(...toDo(verdict.tests, paint));
+  else {
+    if (!verdict.failure) lines.push(`${paint.bad('✗')} ${first!.name}`);
+    lines.push(...describe(failure, verdict.exercise, paint, columns + 6));
+    lines.push(...whatItPrinted(printed, paint), ...linkOn(failure, paint));
+    if (!verdict.failure && others.length > 0)
+      lines.push(
+        '',
+        paint.quiet(`${others.length} more ${others.length === 1 ? 'test fails' : 'tests fail'}.`),
+      );
+  }
+  // The indentation can follow a color code.
+  return lines.map((line) => line.replace(/^(\p{Cc}\[\d+m)? {6}/u, '$1'));
 }
 
 function whatItPrinted(lines: readonly string[] = [], paint: Paint): string[] {

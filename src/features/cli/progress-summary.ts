@@ -1,0 +1,44 @@
+import type { CatalogueChapter } from '../../grading/cli/catalogue.ts';
+import { answerFile } from '../../grading/verdict/answer-file.ts';
+import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
+import { wrap } from '../../lib/text/word-wrap.ts';
+import { coreExercises } from '../course/core.ts';
+import { progressBar } from './progress-bar.ts';
+
+/** The output of `npm run progress`: a bar for each chapter, the core module and the course, and what to do next. */
+export function progressSummary(
+  chapters: readonly CatalogueChapter[],
+  verdicts: readonly Verdict[],
+  columns: number,
+): string {
+  const outcomes = new Map(verdicts.map(({ exercise, outcome }) => [exercise, outcome]));
+  const isSolved = (id: ExerciseId) => outcomes.get(id) === 'solved';
+  const isStarted = (id: ExerciseId) => outcomes.get(id) === 'failed' || outcomes.get(id) === 'in-progress';
+  const titleWidth = Math.max('Whole course'.length, ...chapters.map(({ title }) => title.length));
+  const barWidth = Math.min(20, columns - titleWidth - '    00 of 00 solved, 00 started'.length);
+
+  const row = (title: string, ids: readonly ExerciseId[]) => {
+    const solved = ids.filter(isSolved).length;
+    const started = ids.filter(isStarted).length;
+    const count = `${String(solved).padStart(2)} of ${String(ids.length).padStart(2)} solved`;
+    return [
+      title.padEnd(titleWidth),
+      ...(barWidth >= 5 ? [progressBar(solved, ids.length, barWidth)] : []),
+      started > 0 ? `${count}, ${started} started` : count,
+    ].join('  ');
+  };
+
+  const idsOf = ({ exercises }: CatalogueChapter) => exercises.map(({ id }) => id);
+  const all = chapters.flatMap(idsOf);
+  const next = all.find(isStarted) ?? all.find((id) => !isSolved(id));
+  const lines = [
+    ...chapters.map((chapter) => row(chapter.title, idsOf(chapter))),
+    '',
+    row('Core module', coreExercises),
+    row('Whole course', all),
+    '',
+    next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${answerFile(next)}`,
+    'To export or import your progress: npm run progress -- --help',
+  ];
+  return wrap(lines.join('\n'), columns);
+}

@@ -1,0 +1,32 @@
+import { existsSync } from 'node:fs';
+import { filesOf, readStub } from '../../grading/cli/catalogue.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { saveBeside } from './backup.ts';
+import { replaceFiles } from './replace-file.ts';
+
+/** Whether the exercise's file exists and differs from the starter code. */
+export function isEdited(id: ExerciseId, root: string): boolean {
+  const path = filesOf(id, root).answer;
+  return existsSync(path) && readText(path) !== readStub(id, root);
+}
+
+/** What a reset did. `backup` is the path of the file with the learner's code, relative to the repository root. */
+export type ResetResult =
+  | { readonly kind: 'unchanged' | 'created' }
+  | { readonly kind: 'replaced'; readonly backup: string };
+
+/**
+ * Restores the starter code. Edited code is first copied to a backup file in the same folder.
+ *
+ * @throws Error from the file system, in which case the exercise's file is unchanged
+ */
+export function resetExercise(id: ExerciseId, root: string): ResetResult {
+  const path = filesOf(id, root).answer;
+  const stub = readStub(id, root);
+  const previous = existsSync(path) ? readText(path) : undefined;
+  if (previous === stub) return { kind: 'unchanged' };
+  const backup = previous === undefined ? undefined : saveBeside(path, previous).slice(root.length + 1);
+  replaceFiles([{ path, text: stub }]);
+  return backup === undefined ? { kind: 'created' } : { kind: 'replaced', backup };
+}

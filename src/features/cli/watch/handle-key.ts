@@ -1,0 +1,117 @@
+import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
+import {
+  isSolvedIn,
+  listedExercises,
+  nextUnsolved,
+  type ExerciseListState,
+  type WatchState,
+} from './watch-state.ts';
+
+/** The operations that need the disk or the process. */
+export interface WatchActions {
+  open(exercise: CatalogueExercise): void;
+  revealHint(): void;
+  isEdited(id: ExerciseId): boolean;
+  reset(id: ExerciseId): void;
+  quit(): void;
+}
+
+/** Applies one key press to the state. */
+export function handleKey(state: WatchState, key: string, actions: WatchActions): void {
+  const { list, pendingReset } = state;
+  state.notice = undefined;
+  if (pendingReset !== undefined) {
+    state.pendingReset = undefined;
+    if (key.toLowerCase() === 'y') actions.reset(pendingReset);
+    else state.notice = 'Nothing was changed.';
+  } else if (list) handleListKey(state, list, key, actions);
+  else handleExerciseKey(state, key, actions);
+}
+
+function handleExerciseKey(state: WatchState, key: string, actions: WatchActions): void {
+  state.scroll += distanceOf(key, state.pageSize);
+  switch (key.toLowerCase()) {
+    case 'h':
+      return actions.revealHint();
+    case 'n': {
+      const next = nextUnsolved(state, state.current);
+      if (next) return actions.open(next);
+      state.notice = isSolvedIn(state, state.current.id)
+        ? 'There are no unsolved exercises left.'
+        : 'This is the only unsolved exercise left.';
+      return;
+    }
+    case 'l':
+      state.list = {
+        cursor: state.exercises.indexOf(state.current),
+        filter: 'all',
+        search: '',
+        isTyping: false,
+      };
+      return;
+    case 'r':
+      return requestReset(state, state.current.id, actions);
+    case 'q':
+      return actions.quit();
+  }
+}
+
+const nextFilter = { all: 'unsolved', unsolved: 'solved', solved: 'all' } as const;
+
+function handleListKey(state: WatchState, list: ExerciseListState, key: string, actions: WatchActions): void {
+  const selected = listedExercises(state, list)[list.cursor];
+  /** Changes which exercises are listed, and keeps the cursor on the same one if it's still there. */
+  const narrow = (change: Partial<ExerciseListState>) => {
+    Object.assign(list, change);
+    list.cursor = Math.max(0, listedExercises(state, list).indexOf(selected!));
+  };
+
+  if (key === 'return' || key === 'enter') {
+    if (!selected) return;
+    state.list = undefined;
+    return actions.open(selected);
+  }
+  if (list.isTyping) {
+    if (key === 'escape') return narrow({ search: '', isTyping: false });
+    if (key === 'backspace') return narrow({ search: list.search.slice(0, -1) });
+    if (key.length === 1) return narrow({ search: list.search + key });
+  }
+  list.cursor += distanceOf(key, state.pageSize);
+  switch (key.toLowerCase()) {
+    case '/':
+      return narrow({ isTyping: true });
+    case 'f':
+      return narrow({ filter: nextFilter[list.filter] });
+    case 'r':
+      return selected && requestReset(state, selected.id, actions);
+    case 'escape':
+    case 'l':
+    case 'q':
+      state.list = undefined;
+  }
+}
+
+function requestReset(state: WatchState, id: ExerciseId, actions: WatchActions): void {
+  if (actions.isEdited(id)) state.pendingReset = id;
+  // There's no code to lose: the file is the starter code already, or it's missing.
+  else actions.reset(id);
+}
+
+/** How many lines a key moves down. Negative for up, and 0 for a key that doesn't move. */
+function distanceOf(key: string, pageSize: number): number {
+  const distances: Readonly<Record<string, number>> = {
+    up: -1,
+    k: -1,
+    down: 1,
+    j: 1,
+    pageup: -pageSize,
+    pagedown: pageSize,
+    ' ': pageSize,
+    home: -Infinity,
+    g: -Infinity,
+    end: Infinity,
+    G: Infinity,
+  };
+  return distances[key] ?? 0;
+}

@@ -1,0 +1,189 @@
+import colors from 'picocolors';
+import wrapAnsi from 'wrap-ansi';
+import { firstProblem, outcomes, type Paint } from '../../../grading/cli/reporter.ts';
+import { answerFile, isScenario } from '../../../grading/verdict/answer-file.ts';
+import type { Verdict } from '../../../grading/verdict/verdict.ts';
+import { wrap } from '../../../lib/text/word-wrap.ts';
+import { progressBar } from '../progress-bar.ts';
+import type { ScreenFrame, TerminalSize } from './full-screen.ts';
+import {
+  isSolvedIn,
+  listedExercises,
+  nextUnsolved,
+  type ExerciseListState,
+  type WatchState,
+} from './watch-state.ts';
+
+export interface RenderOptions {
+  readonly paint: Paint;
+  /** The commands that a scenario file can contain, listed for exercises that are scenarios. */
+  readonly scenarioCommands: readonly (readonly [example: string, meaning: string])[];
+}
+
+/**
+ * Lays out one frame: a header, a scrolling body, and a footer with a status line, the progress bar and the keys. It
+ * also stores the page size in the state, and clamps the scroll position and the list's cursor.
+ */
+export function renderWatchScreen(
+  state: WatchState,
+  size: TerminalSize,
+  options: RenderOptions,
+): ScreenFrame {
+  const { columns, rows } = size;
+  const { list } = state;
+  const header = fit(list ? listHeader(state, list) : exerciseHeader(state, options.paint), columns);
+  const notice = fit(noticeOf(state), columns);
+  const footer = [progressLine(state, columns), ...keyLines(keysOf(state), columns)];
+  const height = Math.max(1, rows - header.length - 1 - notice.length - footer.length);
+  state.pageSize = height;
+
+  const body = list
+    ? listRows(state, list, columns, options.paint)
+    : fit(exerciseDetails(state, columns, options), columns);
+  const maxScroll = Math.max(0, body.length - height);
+  const top = clamp(list ? list.cursor - Math.floor(height / 2) : state.scroll, 0, maxScroll);
+  if (!list) state.scroll = top;
+  const visible = Array.from({ length: height }, (_, row) => body[top + row] ?? '');
+  const status = state.isGrading ? 'Grading…' : scrollStatus(top, maxScroll - top);
+
+  // In a terminal that's too small for everything, the prompt and the keys matter most.
+  const lines = [...header, ...visible, colors.dim(status), ...notice, ...footer].slice(-rows);
+  return { lines, statusRow: Math.max(0, lines.length - footer.length - notice.length - 1) };
+}
+
+const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(value, max));
+
+/** Wraps between words with a hanging indent, and then splits any word that's still too long. */
+const fit = (lines: readonly string[], columns: number): string[] =>
+  lines.flatMap((line) =>
+    wrapAnsi(wrap(line.replaceAll('\t', ' '), columns), columns, {
+      hard: true,
+      trim: false,
+      wordWrap: false,
+    }).split('\n'),
+  );
+
+const scrollStatus = (above: number, below: number): string =>
+  [above > 0 && `↑ ${above} more above`, below > 0 && `↓ ${below} more below`].filter(Boolean).join('  ');
+
+function outcomeLabel({ outcome }: Verdict, paint: Paint, width = 0): string {
+  const { mark, words, paint: tone } = outcomes[outcome];
+  return paint[tone](`${mark} ${words}`.padEnd(width));
+}
+
+function exerciseHeader({ current, verdicts }: WatchState, paint: Paint): string[] {
+  const verdict = verdicts.get(current.id)!;
+  const tests = verdict.total > 0 ? `, ${verdict.passed} of ${verdict.total} tests pass` : '';
+  return [
+    `${colors.bold(current.title)}  ${outcomeLabel(verdict, paint)}${tests}`,
+    `exercises/${answerFile(current.id)}`,
+    '',
+  ];
+}
+
+function exerciseDetails(state: WatchState, columns: number, options: RenderOptions): string[] {
+  const { current, help } = state;
+  const verdict = state.verdicts.get(current.id)!;
+  const paint: Paint = {
+    ...options.paint,
+    // A URL that's split across rows can't be clicked or copied.
+    link: (text, url) =>
+      options.paint.link?.(text, url) ?? `${text}: get the link with npm test -- ${current.id}`,
+  };
+  const isSolved = verdict.outcome === 'solved';
+  const sections = [
+    isSolved ? solvedMessage(state) : [],
+    verdict.outcome === 'not-started'
+      ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
+      : [],
+    firstProblem(verdict, paint, columns),
+    current.lesson && !isSolved ? [colors.dim(`Lesson: ${current.lesson}`)] : [],
+    isScenario(current.id) && !isSolved
+      ? [
+          'You can use these commands in a scenario:',
+          ...options.scenarioCommands.map(([example, meaning]) => `  ${paint.doing(example)}: ${meaning}`),
+        ]
+      : [],
+    ...(help.hints ?? []).map(({ test, says }) => [
+      `${paint.doing('Hint')} for “${test}”`,
+      ...says.map((hint) => `  ${hint}`),
+    ]),
+  ];
+  return sections
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, index) => (index ? ['', ...lines] : lines));
+}
+
+function solvedMessage(state: WatchState): string[] {
+  const next = nextUnsolved(state, state.current);
+  if (next)
+    return [
+      `${colors.green('Solved!')} Keep experimenting, or press n for the next exercise:`,
+      `  ${next.title}`,
+    ];
+  const isEverythingSolved = [...state.verdicts.keys()].every((id) => isSolvedIn(state, id));
+  const rest = isEverythingSolved
+    ? `${state.scope} complete. Well done!`
+    : 'That’s all the exercises you selected.';
+  return [`${colors.green('Solved!')} ${rest}`];
+}
+
+function listHeader(state: WatchState, list: ExerciseListState): string[] {
+  const title = { all: 'All exercises', unsolved: 'Unsolved exercises', solved: 'Solved exercises' }[
+    list.filter
+  ];
+  const search = list.isTyping ? `  Search: ${list.search}_` : '';
+  return [`${colors.bold(title)} (${listedExercises(state, list).length})${search}`, ''];
+}
+
+function listRows(state: WatchState, list: ExerciseListState, columns: number, paint: Paint): string[] {
+  const exercises = listedExercises(state, list);
+  list.cursor = clamp(list.cursor, 0, exercises.length - 1);
+  if (exercises.length === 0) return ['No exercises match.'];
+  const statusWidth = '◐ in progress'.length;
+  const idWidth = Math.max(...state.exercises.map(({ id }) => id.length));
+  const textWidth = Math.max(1, columns - statusWidth - 4);
+  return exercises.map(({ id, title }, index) => {
+    const full = textWidth >= idWidth + 12 ? `${id.padEnd(idWidth)}  ${title}` : id;
+    const text = full.length > textWidth ? `${full.slice(0, textWidth - 1)}…` : full;
+    const status = outcomeLabel(state.verdicts.get(id)!, paint, statusWidth);
+    return index === list.cursor ? `> ${status}  ${colors.inverse(text)}` : `  ${status}  ${text}`;
+  });
+}
+
+function noticeOf({ pendingReset, notice }: WatchState): string[] {
+  if (pendingReset !== undefined)
+    return [
+      colors.yellow(`Reset ${pendingReset} to the starter code?`),
+      'Your code will be saved in a backup file in the same folder.',
+    ];
+  return notice === undefined ? [] : [colors.yellow(notice)];
+}
+
+function progressLine(state: WatchState, columns: number): string {
+  const total = state.verdicts.size;
+  const solved = [...state.verdicts.keys()].filter((id) => isSolvedIn(state, id)).length;
+  const count = `${solved} of ${total} solved`;
+  const width = Math.min(60, columns - state.scope.length - count.length - 2);
+  return width < 5 ? count : `${state.scope} ${progressBar(solved, total, width)} ${count}`;
+}
+
+/** The keys that work now, each as the key, a space, and what it does. */
+function keysOf({ pendingReset, list }: WatchState): string[] {
+  if (pendingReset !== undefined) return ['y reset', 'n cancel'];
+  if (list?.isTyping) return ['↑↓ move', 'Enter open', 'Esc clear search'];
+  if (list) return ['↑↓ move', 'Enter open', '/ search', 'f filter', 'r reset', 'q back'];
+  return ['h hint', 'n next', 'l list', 'r reset', 'q quit'];
+}
+
+/** Wraps between keys, never between a key and its label. */
+function keyLines(keys: readonly string[], columns: number): string[] {
+  const gap = '   ';
+  const rows: string[][] = [];
+  for (const key of keys) {
+    const row = rows.at(-1);
+    if (row && [...row, key].join(gap).length <= columns) row.push(key);
+    else rows.push([key]);
+  }
+  return rows.map((row) => row.map((key) => key.replace(/^\S+/, (name) => colors.bold(name))).join(gap));
+}

@@ -1,0 +1,112 @@
+/** The interactive screen of `npm run watch`. Its behavior follows the watch mode of Rustlings. */
+import { statSync } from 'node:fs';
+import { filesOf, partsOf, type CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
+import { refusalInWords } from '../../../lib/node/fs-error.ts';
+import { helpFor } from '../asked-hints.ts';
+import { isEdited, resetExercise } from '../reset-exercise.ts';
+import { openFullScreen } from './full-screen.ts';
+import { handleKey, type WatchActions } from './handle-key.ts';
+import { renderWatchScreen, type RenderOptions } from './render.ts';
+import { isSolvedIn, nextUnsolved, type WatchState } from './watch-state.ts';
+
+export interface WatchModeOptions extends RenderOptions, Pick<WatchState, 'exercises' | 'scope'> {
+  readonly root: string;
+  /** The initial verdict of every exercise that the progress bar counts. */
+  readonly verdicts: readonly Verdict[];
+  grade(exercises: readonly ExerciseId[]): Promise<readonly Verdict[]>;
+  /** Waits until files are saved, and returns their exercises. Saves between two calls aren't lost. */
+  nextSaves(): Promise<readonly ExerciseId[]>;
+}
+
+/** Shows one exercise at a time, and regrades it on every save. Exits the process when the learner quits. */
+export async function runWatchMode(options: WatchModeOptions): Promise<never> {
+  const { root, exercises, scope } = options;
+  const verdicts = new Map(options.verdicts.map((verdict) => [verdict.exercise, verdict]));
+  const state: WatchState = {
+    exercises,
+    verdicts,
+    scope,
+    current: startingExercise({ exercises, verdicts }, root),
+    help: {},
+    scroll: 0,
+    pageSize: 1,
+    isGrading: false,
+  };
+  const actions = createActions(state, root);
+  actions.open(state.current);
+  const draw = openFullScreen({
+    render: (size) => renderWatchScreen(state, size, options),
+    onKey: (key) => handleKey(state, key, actions),
+    onWarning: () => (state.notice = 'There’s a warning. Quit to read it.'),
+  });
+
+  for (;;) {
+    const saved = await options.nextSaves();
+    const before = state.current;
+    state.isGrading = true;
+    draw();
+    // A save can also change the verdict of an exercise that imports the saved one.
+    const affected = [...verdicts.keys()].filter(
+      (id) => saved.includes(id) || partsOf(id, root).some((part) => saved.includes(part)),
+    );
+    for (const verdict of await options.grade(affected)) verdicts.set(verdict.exercise, verdict);
+    state.isGrading = false;
+    // Follow the learner's editor to the saved exercise, unless they opened another one in the meantime.
+    const stays = state.current !== before || saved.includes(before.id);
+    const followed = exercises.find(({ id }) => saved.includes(id) && isEdited(id, root));
+    actions.open(stays ? state.current : (followed ?? before));
+    draw();
+  }
+}
+
+/** The most recently edited exercise or, if that's solved, the next unsolved one. */
+function startingExercise(
+  state: Pick<WatchState, 'exercises' | 'verdicts'>,
+  root: string,
+): CatalogueExercise {
+  const modifiedAt = ({ id }: CatalogueExercise) => statSync(filesOf(id, root).answer).mtimeMs;
+  const [latest = state.exercises[0]!] = state.exercises
+    .filter(({ id }) => isEdited(id, root))
+    .toSorted((a, b) => modifiedAt(b) - modifiedAt(a));
+  return isSolvedIn(state, latest.id) ? (nextUnsolved(state, latest) ?? latest) : latest;
+}
+
+function createActions(state: WatchState, root: string): WatchActions {
+  const loadHints = (revealNext: boolean) =>
+    helpFor(root, state.verdicts.get(state.current.id)!, state.current.hints, revealNext);
+  return {
+    open(exercise) {
+      state.current = exercise;
+      state.help = loadHints(false);
+      state.scroll = 0;
+    },
+    revealHint() {
+      const { outcome, passed, total } = state.verdicts.get(state.current.id)!;
+      if (outcome === 'solved' && passed === total) {
+        state.notice = 'All tests pass, so there’s no hint to show.';
+        return;
+      }
+      state.help = loadHints(true);
+      state.notice = state.help.refusal;
+      // Hints are at the end of the details.
+      if (state.help.hints?.length) state.scroll = Infinity;
+    },
+    isEdited: (id) => isEdited(id, root),
+    reset(id) {
+      try {
+        // The file watcher notices the change and regrades the exercise.
+        const result = resetExercise(id, root);
+        state.notice =
+          result.kind === 'replaced'
+            ? `Your previous code is saved as ${result.backup}`
+            : `${id} ${result.kind === 'created' ? 'now' : 'already'} contains the starter code.`;
+      } catch (error) {
+        const problem = refusalInWords(error);
+        if (problem === undefined) throw error;
+        state.notice = `${problem} Your code wasn’t changed.`;
+      }
+    },
+    quit: () => process.exit(0),
+  };
+}

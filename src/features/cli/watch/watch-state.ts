@@ -1,0 +1,60 @@
+import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import type { Help } from '../../../grading/cli/reporter.ts';
+import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
+
+/** Everything that watch mode shows. It's updated in place, and the screen is redrawn after each change. */
+export interface WatchState {
+  /** The exercises that the learner can open, in course order. */
+  readonly exercises: readonly CatalogueExercise[];
+  /** The latest verdict of every exercise that the progress bar counts, which includes all of `exercises`. */
+  readonly verdicts: Map<ExerciseId, Verdict>;
+  /** What the progress bar counts, such as `Core module`. */
+  readonly scope: string;
+  current: CatalogueExercise;
+  /** The hints revealed for the current exercise. */
+  help: Help;
+  /** The index of the first visible line of the exercise's details. Rendering clamps it to the valid range. */
+  scroll: number;
+  /** How many lines of details or list rows fit on the screen. Rendering sets it. */
+  pageSize: number;
+  /** Present while the exercise list is open. */
+  list?: ExerciseListState;
+  /** Present while the learner is asked to confirm a reset. */
+  pendingReset?: ExerciseId;
+  /** Shown above the progress bar until the next key press. */
+  notice?: string;
+  isGrading: boolean;
+}
+
+export interface ExerciseListState {
+  /** An index into `listedExercises`. */
+  cursor: number;
+  filter: 'all' | 'unsolved' | 'solved';
+  search: string;
+  /** Whether keys are being typed into the search. */
+  isTyping: boolean;
+}
+
+export const isSolvedIn = ({ verdicts }: Pick<WatchState, 'verdicts'>, id: ExerciseId): boolean =>
+  verdicts.get(id)?.outcome === 'solved';
+
+/** The first unsolved exercise after `from`, wrapping around at the end. Never `from` itself. */
+export function nextUnsolved(
+  state: Pick<WatchState, 'exercises' | 'verdicts'>,
+  from: CatalogueExercise,
+): CatalogueExercise | undefined {
+  const index = state.exercises.indexOf(from);
+  const others = [...state.exercises.slice(index + 1), ...state.exercises.slice(0, index)];
+  return others.find(({ id }) => !isSolvedIn(state, id));
+}
+
+/** The exercises that match the list's filter and search. */
+export const listedExercises = (
+  state: WatchState,
+  { filter, search }: ExerciseListState,
+): CatalogueExercise[] =>
+  state.exercises.filter(
+    ({ id, title }) =>
+      (filter === 'all' || isSolvedIn(state, id) === (filter === 'solved')) &&
+      `${id} ${title}`.toLowerCase().includes(search.toLowerCase()),
+  );

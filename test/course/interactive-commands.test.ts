@@ -1,0 +1,193 @@
+/** Drives `npm run watch`, `reset` and `progress` as a learner does, in a copy of the course with no progress. */
+import { spawn, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { replaceFiles } from '../../src/features/cli/replace-file.ts';
+import { coreExercises } from '../../src/features/course/core.ts';
+import { exerciseIds, filesOf, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';
+
+const course = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-terminal-`));
+const ids = exerciseIds(root);
+const [account, vote] = ['state-machines/bank-account', 'state-machines/majority-vote'];
+const solution = readSolution(vote, root);
+const buggy = solution.replace('Math.floor(replicas / 2) + 1', 'Math.ceil(replicas / 2)');
+const keys = { down: '\u001b[B', enter: '\r', ctrlC: '\u0003' };
+
+const pathOf = (id: string) => filesOf(id, course).answer;
+/** Saves as many editors do, by renaming a temporary file over the old one. */
+const save = (id: string, text: string) => replaceFiles([{ path: pathOf(id), text }]);
+const backups = () =>
+  readdirSync(`${course}/exercises/state-machines`)
+    .filter((name) => name.includes('.saved-'))
+    .map((name) => `${course}/exercises/state-machines/${name}`);
+
+const nodeArgs = (command: string) => ['--import', 'tsx', ...command.split(' ')];
+const runPiped = (command: string) =>
+  spawnSync(process.execPath, nodeArgs(command), { cwd: course, encoding: 'utf8' });
+
+function start(command: string, env?: NodeJS.ProcessEnv): PseudoTerminal {
+  const terminal = runInTerminal(process.execPath, nodeArgs(command), { cwd: course, env });
+  onTestFinished(() => void terminal.kill());
+  return terminal;
+}
+
+function expectRestored(terminal: PseudoTerminal): void {
+  expect(terminal.isFullScreen()).toBe(false);
+  const [showCursor, hideCursor] = ['\u001b[?25h', '\u001b[?25l'];
+  expect(terminal.output().lastIndexOf(showCursor)).toBeGreaterThan(
+    terminal.output().lastIndexOf(hideCursor),
+  );
+}
+
+beforeAll(() => {
+  // The scripts find the course from their own location, so they have to be copies.
+  const filter = (path: string) => !/node_modules$|\.test\.ts$/.test(path);
+  for (const name of ['src', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json'])
+    cpSync(`${root}/${name}`, `${course}/${name}`, { recursive: true, filter });
+  for (const name of ['docs', 'test', 'node_modules'])
+    symlinkSync(`${root}/${name}`, `${course}/${name}`, 'junction');
+  for (const id of ids) save(id, readStub(id, root));
+});
+beforeEach(() => {
+  for (const id of [account, vote]) save(id, readStub(id, root));
+  for (const path of backups()) rmSync(path);
+});
+afterAll(() => rmSync(course, { recursive: true, maxRetries: 10 }));
+
+describe('npm run watch', () => {
+  it('takes a learner through an exercise: list, failure, hint, resize, solution, reset, next and quit', async () => {
+    const watch = start('scripts/grade.ts --watch');
+    const first = await watch.waitFor(/h hint +n next +l list +r reset +q quit$/);
+    expect(first).toMatch(/^.*not started.*\nexercises\/state-machines\/bank-account\.ts/);
+    expect(first).toContain(`0 of ${ids.length} solved`);
+
+    watch.type(`l${keys.down}`);
+    await watch.waitFor(/bank-account.*\n> ○/);
+    watch.type('/majority-v');
+    await watch.waitFor(/\(1\) +Search: majority-v/);
+    watch.type(keys.enter);
+    await watch.waitFor(/^.*\nexercises\/state-machines\/majority-vote\.ts/);
+
+    save(vote, buggy);
+    const failed = await watch.waitFor(/^.*✗ failed[^]*q quit$/);
+    expect(failed.match(/^✗ /gm)).toHaveLength(1);
+    expect(failed).toMatch(/> \d+ \| +return Math\.ceil/);
+    watch.type('h');
+    await watch.waitFor(/Hint for/);
+
+    watch.resize(40, 12);
+    watch.type('g');
+    await watch.waitFor(/^[^]*majority-\s*v[^]*↓ \d+ more below[^]*solved\nh hint[^]*q quit$/);
+    watch.resize(80, 24);
+
+    writeFileSync(pathOf(vote), solution);
+    await watch.waitFor(new RegExp(`Solved![^]* 1 of ${ids.length} solved`));
+
+    watch.type('r');
+    await watch.waitFor(/Reset state-machines\/majority-vote to the starter code\?/);
+    watch.type('n');
+    await watch.waitFor(/Nothing was changed/);
+    expect(readText(pathOf(vote))).toBe(solution);
+    watch.type('ry');
+    await watch.waitFor(/^.*not started[^]*Your previous code is saved as[^]* 0 of \d+ solved/);
+    expect(readText(pathOf(vote))).toBe(readStub(vote, root));
+    expect(backups().map((path) => readText(path))).toEqual([solution]);
+
+    watch.type('n');
+    await watch.waitFor(/^.*\nexercises\/(?!state-machines\/majority-vote)/);
+    // Saving another exercise switches to it.
+    save(vote, buggy);
+    await watch.waitFor(/^.*✗ failed.*\nexercises\/state-machines\/majority-vote\.ts/);
+
+    expect(watch.output()).toContain('\u001b[31m');
+    watch.type('q');
+    expect(await watch.exitCode).toBe(0);
+    expectRestored(watch);
+  });
+
+  it('resumes at the last edit, honors --core and NO_COLOR, and restores the terminal on Ctrl+C', async () => {
+    save(vote, buggy);
+    const watch = start('scripts/grade.ts --watch --core', { NO_COLOR: '1' });
+    const screen = await watch.waitFor(new RegExp(`Core module ░+ 0 of ${coreExercises.length} solved`));
+    expect(screen).toContain(`exercises/${vote}.ts`);
+    watch.type('l');
+    await watch.waitFor(new RegExp(`All exercises \\(${coreExercises.length}\\)`));
+    watch.type(keys.ctrlC);
+    expect(await watch.exitCode).toBe(130);
+    expectRestored(watch);
+    expect(watch.output()).not.toMatch(/\p{Cc}\[[\d;]*m/u);
+  });
+
+  it.skipIf(process.platform === 'win32')(
+    'restores the terminal after a crash, and shows the error',
+    async () => {
+      writeFileSync(
+        `${course}/crash.cjs`,
+        "process.on('SIGUSR2', () => { throw new Error('Injected crash'); });",
+      );
+      const watch = start('--require ./crash.cjs scripts/grade.ts --watch');
+      await watch.waitFor(/q quit/);
+      process.kill(watch.pid, 'SIGUSR2');
+      expect(await watch.exitCode).toBe(1);
+      expectRestored(watch);
+      expect(watch.screen()).toContain('Error: Injected crash');
+    },
+  );
+
+  it('prints plain reports into a pipe', async () => {
+    const watch = spawn(process.execPath, nodeArgs('scripts/grade.ts --watch'), { cwd: course });
+    onTestFinished(() => void watch.kill());
+    let output = '';
+    for await (const chunk of watch.stdout) if ((output += chunk).includes('Watching exercises/')) break;
+    expect(output).toContain('Watching exercises/');
+    expect(output).not.toContain('\u001b[?1049h');
+  });
+});
+
+describe('npm run reset, with several edited exercises', () => {
+  const command = `scripts/reset.ts ${account} ${vote}`;
+  const edits = ['// My account\n', '// My vote\n'];
+  const contents = () => [account, vote].map((id) => readText(pathOf(id)));
+  beforeEach(() => [account, vote].forEach((id, index) => save(id, edits[index]!)));
+
+  function expectReset(): void {
+    expect(contents()).toEqual([account, vote].map((id) => readStub(id, root)));
+    expect(backups().map((path) => readText(path))).toEqual(edits);
+  }
+
+  it('changes nothing without a terminal, unless it gets --yes', () => {
+    expect(runPiped('scripts/reset.ts --all')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('--yes'),
+    });
+    expect(contents()).toEqual(edits);
+    expect(runPiped(`${command} --yes`).status).toBe(0);
+    expectReset();
+  });
+
+  it('asks in a terminal, where the default is no', async () => {
+    const reply = async (text: string) => {
+      const reset = start(command);
+      await reset.waitFor(/bank-account\.ts\n.*majority-vote\.ts\n.*\(y\/n\)/);
+      reset.type(text + keys.enter);
+      return reset.exitCode;
+    };
+    expect(await reply('')).toBe(1);
+    expect(contents()).toEqual(edits);
+    expect(await reply('y')).toBe(0);
+    expectReset();
+  });
+});
+
+it('npm run progress counts a solution that npm test hasn’t seen yet', () => {
+  save(vote, `${solution}\n// Edited since the last run.\n`);
+  const { status, stdout } = runPiped('scripts/progress.ts');
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/^.* 1 of +\d+ solved\n.* 0 of +\d+ solved\n/);
+  expect(stdout).toMatch(new RegExp(`Whole course .* 1 of ${ids.length} solved`));
+  expect(stdout).toContain(`Next: exercises/${account}.ts`);
+});
