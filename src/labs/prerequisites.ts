@@ -43,7 +43,13 @@ export const etcdServer: Prerequisite = {
   name: 'the etcd server',
   variable: 'ETCD_SERVER',
   places: () => [...given('ETCD_SERVER'), ...onPath('etcd'), ...executable(`${ownFolder}/etcd/usr/bin/etcd`)],
-  get: { macOS: 'brew install etcd', Linux: 'sudo apt install etcd-server', Windows: 'scoop install etcd' },
+  get: {
+    macOS: 'brew install etcd',
+    // Installing the package would also start etcd as a system service, so this only unpacks it.
+    Linux:
+      'mkdir -p .lockstep/engines && (cd .lockstep/engines &&\n  apt-get download etcd-server &&\n  dpkg -x etcd-server_*.deb etcd && rm etcd-server_*.deb)',
+    Windows: 'scoop install etcd',
+  },
 };
 
 const onlyLinux = 'It’s only available on Linux. A Linux container or virtual machine works too.';

@@ -164,6 +164,9 @@ const settingsOf = (site: RunEnvironment, server: number) => ({
 });
 
 const clientSettings = (site: RunEnvironment) => ({
+  // The default is in /dev/shm, where the buffers of a killed media driver would occupy memory until the next reboot.
+  'aeron.dir': `${site.folder}/client-media`,
+  'aeron.term.buffer.sparse.file': 'true',
   'aeron.threading.mode': 'SHARED',
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
   'aeron.cluster.ingress.endpoints': servers
