@@ -1,6 +1,6 @@
 /**
- * `npm run check`: everything that a change must pass. Failures come last, each with its remedy.
- * `npm run check -- --fresh` also repeats the proofs stored in `.lockstep`.
+ * `npm run check`: runs everything that a change must pass. Failures are printed last, each with its fix.
+ * `npm run check -- --fresh` ignores the results cached in `.lockstep`.
  */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
@@ -8,19 +8,19 @@ import { root } from '../src/lib/node/repo-root.ts';
 import { proveCourse } from './unit-tests.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 
-/** What was found and what to do about it; undefined when all is well. */
-type Finding = string | undefined;
+/** A failure and how to fix it, or undefined if the check passed. */
+type CheckFailure = string | undefined;
 
-const stored = '.lockstep/check';
+const cacheFolder = '.lockstep/check';
 const fresh = process.argv.includes('--fresh') || 'LOCKSTEP_FRESH' in process.env;
 if (fresh) {
-  rmSync(`${root}/${stored}`, { recursive: true, force: true });
+  rmSync(`${root}/${cacheFolder}`, { recursive: true, force: true });
   process.env['LOCKSTEP_FRESH'] = '1';
 }
 process.env['LOCKSTEP_AUTHOR'] = '1';
 
-/** Runs the static checks while the other lane runs the tests: together they keep two processors busy. */
-async function read(): Promise<Finding[]> {
+/** Runs one check at a time. The course tests run concurrently, so together they use two cores. */
+async function runStaticChecks(): Promise<CheckFailure[]> {
   return [
     await tool('Format', 'oxfmt/bin/oxfmt', ['--check', '.'], 'npx oxfmt .'),
     await tool('Lint', 'oxlint/bin/oxlint', ['.'], 'npx oxlint --fix . and fix the rest by hand.'),
@@ -30,7 +30,7 @@ async function read(): Promise<Finding[]> {
       [
         'src',
         ...['--output-type', 'err-long'],
-        ...['--cache', `${stored}/imports`, '--cache-strategy', 'content'],
+        ...['--cache', `${cacheFolder}/imports`, '--cache-strategy', 'content'],
       ],
       'npx depcruise src after each fix.',
     ),
@@ -43,7 +43,7 @@ async function read(): Promise<Finding[]> {
   ];
 }
 
-async function runTests(): Promise<Finding> {
+async function runTests(): Promise<CheckFailure> {
   const { code } = await run('vitest/vitest.mjs', ['run', '--project', 'course'], 'inherit');
   return code === 0
     ? undefined
@@ -54,22 +54,24 @@ async function tool(
   name: string,
   script: string,
   options: readonly string[],
-  remedy: string,
-): Promise<Finding> {
-  const { code, said } = await run(script, options, 'pipe');
+  fix: string,
+): Promise<CheckFailure> {
+  const { code, output } = await run(script, options, 'pipe');
   printLine(`${name}: ${code === 0 ? 'passed' : 'failed, details at the end'}`);
-  return code === 0 ? undefined : `${said.trim()}\n${name}: run ${remedy}`;
+  return code === 0 ? undefined : `${output.trim()}\n${name}: run ${fix}`;
 }
 
 function run(script: string, options: readonly string[], stdio: 'inherit' | 'pipe') {
   const child = spawn(process.execPath, [`${root}/node_modules/${script}`, ...options], { cwd: root, stdio });
-  let said = '';
-  for (const output of [child.stdout, child.stderr]) output?.on('data', (text) => (said += text));
-  return new Promise<{ readonly code: number; readonly said: string }>((resolve) =>
-    child.on('close', (code) => resolve({ code: code ?? 1, said })),
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (text) => (output += text));
+  return new Promise<{ readonly code: number; readonly output: string }>((resolve) =>
+    child.on('close', (code) => resolve({ code: code ?? 1, output })),
   );
 }
 
-const findings = (await Promise.all([read(), runTests()])).flat().filter((each) => each !== undefined);
-printLine(findings.length === 0 ? '\nEverything passed.' : `\n${findings.join('\n\n')}`);
-process.exit(findings.length === 0 ? 0 : 1);
+const failures = (await Promise.all([runStaticChecks(), runTests()]))
+  .flat()
+  .filter((each) => each !== undefined);
+printLine(failures.length === 0 ? '\nEverything passed.' : `\n${failures.join('\n\n')}`);
+process.exit(failures.length === 0 ? 0 : 1);

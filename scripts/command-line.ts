@@ -7,41 +7,47 @@ import { refusalInWords } from '../src/lib/node/fs-error.ts';
 import { columns, warn } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 
-/** Answers `--help`, or reads the rest of the command line. An error that `read` throws says what to write instead. */
-export function commandLine<Read>(command: Command, read: () => Read): Read {
-  if (process.argv.some((word) => word === '--help' || word === '-h')) {
+/**
+ * Prints the help and exits for `--help`. Otherwise returns the result of `parse`. If that throws, prints the
+ * error's message and exits with code 2.
+ */
+export function parseCommandLine<Parsed>(command: Command, parse: () => Parsed): Parsed {
+  if (process.argv.some((arg) => arg === '--help' || arg === '-h')) {
     console.log(helpOf(command, columns()));
     process.exit(0);
   }
   try {
-    return read();
+    return parse();
   } catch (error) {
-    refuse(refusalInWords(error) ?? (error as Error).message);
+    exitWithUsageError(refusalInWords(error) ?? (error as Error).message);
   }
 }
 
-/** Ends the process with a sentence that says what is wrong with the command or with a file of the learner. */
-export function refuse(problem: string): never {
+/** Reports a mistake in the command or in one of the user's files, and exits with code 2. */
+export function exitWithUsageError(problem: string): never {
   warn(problem);
   process.exit(2);
 }
 
-/** Where a file is that the learner has named. npm runs a script at the root, and says in INIT_CWD where it was called. */
-export const here = (file: string): string => resolve(process.env['INIT_CWD'] ?? '.', file);
+/**
+ * Resolves a path from the command line. npm runs scripts in the repository root, and puts the caller's
+ * directory in INIT_CWD.
+ */
+export const resolveUserPath = (file: string): string => resolve(process.env['INIT_CWD'] ?? '.', file);
 
 /**
- * The path of a JSON file that is to be written. Ends the process if that is impossible, or if another kind of file is in
- * its place, such as an answer.
+ * Resolves the path of a JSON output file, and creates it if necessary. Exits if it isn't writable, or if
+ * writing would overwrite a different kind of file, such as a solution.
  *
- * @param first the name of the first field in such a file
+ * @param firstField the name of the first JSON field, which identifies an earlier output of the same kind
  */
-export function placeFor(file: string, first: string): string {
-  const path = here(file);
+export function prepareOutputFile(file: string, firstField: string): string {
+  const path = resolveUserPath(file);
   mkdirSync(dirname(path), { recursive: true });
   closeSync(openSync(path, 'a'));
   const before = statSync(path).isFile() ? readText(path) : '';
-  if (before !== '' && !before.startsWith(`{\n  "${first}"`))
-    refuse(`${file} already exists with different contents. Choose another name.`);
+  if (before !== '' && !before.startsWith(`{\n  "${firstField}"`))
+    exitWithUsageError(`${file} already exists with different contents. Choose another name.`);
   return path;
 }
 
@@ -57,10 +63,10 @@ export async function confirm(question: string): Promise<boolean> {
 }
 
 process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
-  // The reader of a pipe, such as `head`, has seen enough.
+  // The reader of a pipe, such as `head`, closed it early.
   if (error.code === 'EPIPE') process.exit();
-  const refusal = refusalInWords(error);
-  if (refusal !== undefined) refuse(refusal);
+  const message = refusalInWords(error);
+  if (message !== undefined) exitWithUsageError(message);
   console.error(error);
   process.exit(1);
 });

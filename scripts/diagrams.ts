@@ -1,7 +1,6 @@
 /**
- * `npm run maintain -- diagrams`: draws every Mermaid fence of the lessons with Mermaid itself, in Chromium, and writes the SVG
- * beside the lesson. The drawing has no colours of its own; they come from the site's style sheet
- * (src/css/figures.css).
+ * `npm run maintain -- diagrams`: renders the lessons' Mermaid code blocks in Chromium, and writes each SVG
+ * next to its lesson. The SVG contains only geometry. Its colors come from src/css/figures.css.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -13,15 +12,15 @@ import { readDiagrams, readDrawing, widest } from '../src/plugins/diagrams.ts';
 import { launch } from '../test/e2e/browser.ts';
 
 const all = readDiagrams();
-const undrawn = all.filter(({ file, hash }) => readDrawing(file, hash) === undefined);
+const outdated = all.filter(({ file, hash }) => readDrawing(file, hash) === undefined);
 for (const file of filesUnder(`${root}/docs`, '.svg').map((file) => `docs/${file}`)) {
   if (all.some((diagram) => diagram.file === file)) continue;
   rmSync(`${root}/${file}`);
   console.log(`${file} was deleted because no figure uses it.`);
 }
-if (undrawn.length > 0) await draw();
+if (outdated.length > 0) await render();
 
-async function draw() {
+async function render() {
   const require = createRequire(import.meta.url);
   const font = readFileSync(
     require.resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'),
@@ -33,7 +32,7 @@ async function draw() {
   );
   await page.addScriptTag({ path: require.resolve('mermaid').replace(/[^/]+$/, 'mermaid.min.js') });
   await page.evaluate(() => document.fonts.ready);
-  for (const { file, source, hash, title } of undrawn) {
+  for (const { file, source, hash, title } of outdated) {
     const id = `figure-${file.split('/').at(-1)!.replace('.svg', '')}`;
     const svg = await page.evaluate(
       async ([id, source]) => {
@@ -63,8 +62,8 @@ async function draw() {
         element.setAttribute('height', String(Math.ceil(box[3]!)));
         for (const name of ['style', 'role', 'aria-roledescription']) element.removeAttribute(name);
         element.setAttribute('aria-hidden', 'true');
-        // Mermaid includes every arrowhead and icon it knows, sixteen digits for each coordinate, and notes for its own
-        // editor.
+        // Shrink the SVG: Mermaid includes unused markers and icons, 16-digit coordinates, and attributes for
+        // its own editor.
         for (const marker of element.querySelectorAll('marker, linearGradient, filter, symbol')) {
           if (!svg.includes(`url(#${marker.id})`)) marker.remove();
         }

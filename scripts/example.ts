@@ -10,7 +10,7 @@ import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
 import { inColumns } from '../src/lib/text/word-wrap.ts';
 import { transcript } from '../src/grading/sandbox/transcript.ts';
 import { readExamples, type Example } from '../test/course/examples.ts';
-import { commandLine } from './command-line.ts';
+import { parseCommandLine } from './command-line.ts';
 
 const command = {
   usage: [
@@ -21,14 +21,14 @@ const command = {
   options: { full: { type: 'boolean', about: 'prints every step of a long run' } },
 } as const;
 
-/** The time of each step, and a sentence about it, as the page’s list has them. */
+/** The time and description of each step, as in the page's event list. */
 function stepsOf(trace: Trace): readonly (readonly [string, string])[] {
   const frames = indexTrace(trace);
   return frames.steps.map(({ at, start, end }) => [`${at} ms`, sentenceOf(frames, start, end, inProse)]);
 }
 
-/** So much of a run fits on a screen, together with what the program prints. */
-const most = 40;
+/** This many steps fit on a screen together with the program's output. */
+const maxSteps = 40;
 
 /** `docs/03-raft/05-safety/figure-8.ts` → `safety/figure-8`. */
 const nameOf = (path: string): string =>
@@ -37,7 +37,7 @@ const nameOf = (path: string): string =>
 const examples = new Map(
   readExamples().map((example): [string, Example] => [nameOf(example.sources[0]!), example]),
 );
-const { chosen, full } = commandLine(command, () => {
+const { chosen, full } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
   const names = findOneByOne(positionals.map(nameOf), [...examples.keys()], 'example');
   return { chosen: names, full: values.full };
@@ -63,9 +63,9 @@ for (const name of chosen) {
   for (const message of messages) {
     if (message.say !== 'trace') continue;
     const steps = stepsOf(message.trace);
-    console.log(`\n${inColumns(full ? steps : steps.slice(0, most), columns())}`);
-    if (!full && steps.length > most)
-      console.log(`… and ${steps.length - most} more steps. Add --full to see them all.`);
+    console.log(`\n${inColumns(full ? steps : steps.slice(0, maxSteps), columns())}`);
+    if (!full && steps.length > maxSteps)
+      console.log(`… and ${steps.length - maxSteps} more steps. Add --full to see them all.`);
   }
 }
 process.exit();

@@ -1,7 +1,7 @@
 /**
- * `npm run maintain -- examples`: runs every demo, live example and scenario, and writes the results to the files that the site and
- * the tests read. Review the diff before you commit it. `npm run maintain -- examples cqrs old-list` runs only those whose path
- * contains one of the arguments.
+ * `npm run maintain -- examples`: runs every demo, live example and scenario, and writes the results to the
+ * files that the site and the tests read. Review the diff before you commit it. `npm run maintain -- examples
+ * cqrs old-list` runs only those whose path contains one of the arguments.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Demo } from '../src/demos/demo.ts';
@@ -41,9 +41,9 @@ for (const file of readScenarios()) {
   write(file.transcript, formatRun(runScenario(system, parseScenario(file.text, system))), file.path);
 }
 
-function write(path: string, text: string, what: string): void {
+function write(path: string, text: string, label: string): void {
   const before = existsSync(path) ? readText(path) : undefined;
   if (text === before) return;
   writeFileSync(path, text);
-  console.log(`${what}: ${before === undefined ? 'output recorded' : 'output changed'}.`);
+  console.log(`${label}: ${before === undefined ? 'output recorded' : 'output changed'}.`);
 }

@@ -1,31 +1,31 @@
 /**
- * `npm run maintain -- fuzz`: runs Raft, or the bank of the reference solutions, in many storms, on all processors. Each seed is a
- * storm.
+ * `npm run maintain -- fuzz`: deterministic simulation testing of Raft, or of the capstone bank's reference
+ * solutions, on all CPU cores. Each seed generates one storm: a run with random faults.
  */
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import type { CheckResult } from '../src/sim/index.ts';
-import { commandLine } from './command-line.ts';
+import { parseCommandLine } from './command-line.ts';
 
-const { seeds, first, seed, worker, bank } = options();
+const { seeds, first, seed, worker, bank } = readOptions();
 const { runStorm, storyOf, tellStorm } = await (bank
   ? import('../test/course/bank/storms.ts')
   : import('../test/course/raft/storms.ts'));
 
-/** The seeds of the storms, by what became of their promises. */
-type Found = Readonly<Record<CheckResult['kind'], number[]>>;
-const nothing = (): Found => ({ kept: [], broken: [], unknown: [] });
+/** The seeds, grouped by the result of checking the invariants. */
+type SeedsByResult = Readonly<Record<CheckResult['kind'], number[]>>;
+const emptyResults = (): SeedsByResult => ({ kept: [], broken: [], unknown: [] });
 
-/** How many seeds a process takes at a time: small enough to keep all processes busy until the end. */
-const portion = bank ? 50 : 500;
+/** How many seeds a worker gets at a time. Small enough to keep all workers busy until the end. */
+const seedsPerBatch = bank ? 50 : 500;
 
-if (worker) work();
+if (worker) runWorker();
 else if (seed !== undefined) console.log(tellStorm(seed));
-else await storm(first, seeds);
+else await fuzz(first, seeds);
 
-function options() {
+function readOptions() {
   const command = {
     usage: [
       ['npm run maintain -- fuzz', 'tests Raft under random faults, using all CPU cores'],
@@ -39,16 +39,16 @@ function options() {
       worker: { type: 'boolean', default: false, about: 'internal: runs seeds sent by a parent process' },
     },
   } as const;
-  return commandLine(command, () => {
+  return parseCommandLine(command, () => {
     const { values, positionals } = readArguments(command);
     if (positionals.length > 0)
       throw new Error(
         `Unexpected argument “${positionals[0]}”. To run one seed: npm run maintain -- fuzz --seed 17`,
       );
-    const number = (name: 'seeds' | 'first' | 'seed', least: number): number => {
+    const number = (name: 'seeds' | 'first' | 'seed', min: number): number => {
       const value = Number(values[name]);
-      if (Number.isSafeInteger(value) && value >= least) return value;
-      throw new Error(`--${name} must be a whole number, ${least} or more, not “${values[name]}”.`);
+      if (Number.isSafeInteger(value) && value >= min) return value;
+      throw new Error(`--${name} must be a whole number, ${min} or more, not “${values[name]}”.`);
     };
     return {
       seeds: number('seeds', 1),
@@ -60,17 +60,17 @@ function options() {
   });
 }
 
-/** Distributes the seeds over one process for each processor. Describes the first failure at the end. */
-async function storm(first: number, count: number): Promise<void> {
-  const begin = performance.now();
+/** Distributes the seeds over one worker process per core, and describes the failure with the lowest seed. */
+async function fuzz(first: number, count: number): Promise<void> {
+  const startedAt = performance.now();
   const end = first + count;
   let next = first;
-  const found = nothing();
+  const results = emptyResults();
   await Promise.all(
-    Array.from({ length: Math.min(availableParallelism(), Math.ceil(count / portion)) }, runProcess),
+    Array.from({ length: Math.min(availableParallelism(), Math.ceil(count / seedsPerBatch)) }, runProcess),
   );
-  const seconds = (performance.now() - begin) / 1000;
-  const { broken, unknown } = found;
+  const seconds = (performance.now() - startedAt) / 1000;
+  const { broken, unknown } = results;
   if (broken.length + unknown.length === 0) {
     console.log(
       `${count} runs, seeds ${first} to ${end - 1}: all invariants held after every event. ${seconds.toFixed(0)} s, ${(count / seconds).toFixed(0)} runs per second.`,
@@ -86,16 +86,16 @@ async function storm(first: number, count: number): Promise<void> {
 
   function runProcess(): Promise<void> {
     const child = fork(fileURLToPath(import.meta.url), ['--worker', ...(bank ? ['--bank'] : [])]);
-    const give = () => {
+    const sendBatch = () => {
       if (next >= end) return child.disconnect();
-      child.send({ first: next, end: Math.min(next + portion, end) });
-      next += portion;
+      child.send({ first: next, end: Math.min(next + seedsPerBatch, end) });
+      next += seedsPerBatch;
     };
-    child.on('message', (seeds: Found) => {
-      for (const kind of ['broken', 'unknown'] as const) found[kind].push(...seeds[kind]);
-      give();
+    child.on('message', (seeds: SeedsByResult) => {
+      for (const kind of ['broken', 'unknown'] as const) results[kind].push(...seeds[kind]);
+      sendBatch();
     });
-    give();
+    sendBatch();
     return new Promise((resolve, reject) => {
       child.on('exit', (code) =>
         code === 0 ? resolve() : reject(new Error(`A process ended with exit code ${code}.`)),
@@ -104,11 +104,11 @@ async function storm(first: number, count: number): Promise<void> {
   }
 }
 
-/** Runs the seeds that arrive, and answers with what became of the promises. */
-function work(): void {
+/** Runs each range of seeds that the parent process sends, and replies with the results. */
+function runWorker(): void {
   process.on('message', ({ first, end }: { readonly first: number; readonly end: number }) => {
-    const found = nothing();
-    for (let seed = first; seed < end; seed++) found[runStorm(seed).kind].push(seed);
-    process.send!(found);
+    const results = emptyResults();
+    for (let seed = first; seed < end; seed++) results[runStorm(seed).kind].push(seed);
+    process.send!(results);
   });
 }

@@ -24,11 +24,12 @@ import { scoreboard, type Help, type Paint, type ScoreboardChapter } from '../sr
 import { staysSolved, untouched, type ExerciseId, type Verdict } from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/file-sync/changes.ts';
 import { exerciseFiles } from '../src/plugins/file-sync/files.ts';
-import { helpFor } from '../src/features/cli/asked-hints.ts';
+import { loadHints } from '../src/features/cli/revealed-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
 import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
 import { coreExercises } from '../src/features/course/core.ts';
-import { commandLine, placeFor } from './command-line.ts';
+import { parseCommandLine, prepareOutputFile } from './command-line.ts';
+import { debugExercise } from './debug.ts';
 
 const paint: Paint = {
   good: colours.green,
@@ -62,6 +63,8 @@ export interface GradeOptions {
   readonly watch?: boolean;
   /** Whether watch mode prints reports one after another instead of taking over the terminal. */
   readonly plain?: boolean;
+  /** Whether to run the one named exercise for a debugger instead of grading it. */
+  readonly debug?: boolean;
 }
 
 export interface Grades {
@@ -112,7 +115,7 @@ export async function grade({
     return {
       exercise,
       verdict,
-      help: helpFor(root, verdict, hints, hint),
+      help: loadHints(root, verdict, hints, hint),
       ...(full && { isFull: true }),
       ...(run && id === broken && { run }),
     };
@@ -124,7 +127,10 @@ export async function grade({
   const failed = verdicts.some(({ outcome }) => outcome === 'failed' || (strict && outcome !== 'solved'));
   return {
     scoreboard: scoreboard(
-      inChapters(chapters, rows, exercises !== undefined && !core),
+      inChapters(chapters, rows, exercises !== undefined && !core).map((chapter) => ({
+        ...chapter,
+        collapsesIfUntouched: exercises === undefined,
+      })),
       paint,
       columns(),
       next,
@@ -155,8 +161,8 @@ const hasFailedInSystem = ({ answer: { exercise }, verdict }: Graded): boolean =
 
 /** Loads the systems only now: all others would wait a second for them. */
 async function runInSystem(exercise: ExerciseId): Promise<string | undefined> {
-  const { brokenRunOnDisk } = await import('../src/features/cli/broken-run.ts');
-  return brokenRunOnDisk(exercise, root);
+  const { findCounterexampleOnDisk } = await import('../src/features/cli/find-counterexample.ts');
+  return findCounterexampleOnDisk(exercise, root);
 }
 
 interface Row {
@@ -256,7 +262,6 @@ const command = {
     ['npm test -- raft/grant-vote', 'grades one exercise, given its name, part of its name or its file path'],
     ['npm test -- fencing capstone', 'grades several exercises'],
     ['npm test -- --core', 'grades the exercises of the one-day core module'],
-    ['also shows the next hint', 'also gives a hint, and one more each time'],
     ['npm run watch', 'shows one exercise at a time, and grades each save'],
     ['npm run grade', 'is like npm test, but never runs the course’s own tests'],
   ],
@@ -266,6 +271,7 @@ const command = {
     hint: { type: 'boolean', about: 'shows the next hint for the named exercise' },
     seed: { type: 'string', takes: '7', about: 'runs randomized tests with only this seed' },
     full: { type: 'boolean', about: 'prints the failing call and its result in full' },
+    debug: { type: 'boolean', about: 'runs the named exercise for a debugger, unsandboxed' },
     strict: { type: 'boolean', about: 'fails unless everything is solved' },
     json: {
       type: 'string',
@@ -279,7 +285,7 @@ const command = {
 
 /** Reads the command line, and finds out whether the report can be written before anything is graded. */
 export const readOptions = (): GradeOptions =>
-  commandLine(command, () => {
+  parseCommandLine(command, () => {
     const ids = exerciseIds(root);
     const { values, positionals } = readArguments(command, withReport(process.argv.slice(2), ids));
     const { seed, json, ...others } = values;
@@ -291,13 +297,23 @@ export const readOptions = (): GradeOptions =>
     const exercises = others.core ? coreExercises : named;
     if (others.hint && exercises?.length !== 1)
       throw new Error('--hint needs exactly one exercise. For example: npm test -- raft/grant-vote --hint');
+    if (others.debug) checkDebugOptions(exercises, Object.keys(values));
     return {
       ...others,
       exercises,
-      json: json === undefined || json === '-' ? json : placeFor(json, 'version'),
+      json: json === undefined || json === '-' ? json : prepareOutputFile(json, 'version'),
       seed: seed === undefined ? undefined : Number(seed),
     };
   });
+
+function checkDebugOptions(exercises: readonly ExerciseId[] | undefined, flags: readonly string[]): void {
+  if (exercises?.length !== 1)
+    throw new Error('--debug needs exactly one exercise. For example: npm test -- raft/grant-vote --debug');
+  if (isScenario(exercises[0]!))
+    throw new Error(`${exercises[0]} is a scenario, so it has no code to debug. Run it without --debug.`);
+  const other = flags.find((flag) => flag !== 'debug' && flag !== 'seed');
+  if (other) throw new Error(`--debug doesn’t grade the exercise, so it can’t be combined with --${other}.`);
+}
 
 /** The file after `--json` can be left out, so the word after it may also be an exercise. */
 function withReport(words: readonly string[], ids: readonly ExerciseId[]): readonly string[] {
@@ -311,6 +327,7 @@ function withReport(words: readonly string[], ids: readonly ExerciseId[]): reado
 
 if (process.argv[1]?.replaceAll('\\', '/').endsWith('scripts/grade.ts')) {
   const options = readOptions();
+  if (options.debug) await debugExercise(options.exercises![0]!, options.seed);
   if (options.watch) await watch(options);
   const grades = await grade(options);
   show(grades, options.json);

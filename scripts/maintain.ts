@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { root } from '../src/lib/node/repo-root.ts';
 import { columns, printLine } from '../src/lib/node/terminal.ts';
 import { inColumns } from '../src/lib/text/word-wrap.ts';
-import { refuse } from './command-line.ts';
+import { exitWithUsageError } from './command-line.ts';
 import { maintainerTasks } from './maintainer-tasks.ts';
 
 const args = process.argv.slice(2);
@@ -23,5 +23,5 @@ if (selected) {
   const rows = Object.entries(maintainerTasks).map(([name, { about }]) => [name, about] as const);
   console.log(inColumns(rows, columns()));
   if (args.length > 0 && args[0] !== '--help' && args[0] !== '-h')
-    refuse(`\nThere is no task “${args.join(' ')}”. Choose one from the list above.`);
+    exitWithUsageError(`\nThere is no task “${args.join(' ')}”. Choose one from the list above.`);
 }

@@ -1,7 +1,7 @@
 /**
- * `npm run maintain -- mutants`: plants small faults in the reference solutions, one at a time, and lists those that no test
- * notices. Each is either a hole in the suite or a change without effect. The latter belongs in the exercise's
- * `variants.diff`, with the reason.
+ * `npm run maintain -- mutants`: mutation testing. Makes small changes to the reference solutions, one at a
+ * time, and lists those that no test detects. Each survivor is either a gap in the suite or an equivalent
+ * mutant. An equivalent mutant belongs in the exercise's `variants.diff`, with the reason.
  */
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
@@ -11,7 +11,7 @@ import { root } from '../src/lib/node/repo-root.ts';
 import type { Verdict } from '../src/grading/verdict/verdict.ts';
 import { readVariants, sameCode } from '../src/grading/cli/solution-patches.ts';
 import { mutantsOf, programs } from '../test/course/mutants.ts';
-import { commandLine } from './command-line.ts';
+import { parseCommandLine } from './command-line.ts';
 
 const command = {
   usage: [
@@ -25,15 +25,15 @@ const command = {
     most: { type: 'string', takes: '60', about: 'the maximum number of mutants per exercise' },
   },
 } as const;
-const { ids, most } = commandLine(command, () => {
+const { ids, most } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
   const most = Number(values.most ?? Infinity);
   if (!(most >= 1)) throw new Error(`--most must be a whole number, 1 or more, not “${values.most}”.`);
   return { ids: positionals.length === 0 ? programs : findExercises(positionals, programs), most };
 });
 
-let planted = 0;
-let noticed = 0;
+let mutantCount = 0;
+let killedCount = 0;
 for (const exercise of ids) {
   const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
   const known = readVariants(exercise, root);
@@ -41,20 +41,23 @@ for (const exercise of ids) {
     ({ text }) => !known.some((variant) => sameCode(variant.text, text)),
   );
   const step = Math.max(1, all.length / most);
-  const chosen = Array.from({ length: Math.min(all.length, most) }, (_, nth) => all[Math.floor(nth * step)]!);
+  const chosen = Array.from(
+    { length: Math.min(all.length, most) },
+    (_, index) => all[Math.floor(index * step)]!,
+  );
   const graded = await gradeAnswers(chosen.map(({ text }) => ({ exercise, text, parts })));
-  const survivors = chosen.filter((_, nth) => isPassed(graded[nth]!.verdict));
-  planted += chosen.length;
-  noticed += chosen.length - survivors.length;
+  const survivors = chosen.filter((_, index) => passesAllTests(graded[index]!.verdict));
+  mutantCount += chosen.length;
+  killedCount += chosen.length - survivors.length;
   console.log(`${exercise}: ${chosen.length - survivors.length} of ${chosen.length}`);
   for (const { line, from, to } of survivors) console.log(`  line ${line}: ${from}  →  ${to}`);
 }
 console.log(
-  `The tests killed ${noticed} of ${planted} mutants (${((100 * noticed) / planted).toFixed(1)} %).`,
+  `The tests killed ${killedCount} of ${mutantCount} mutants (${((100 * killedCount) / mutantCount).toFixed(1)} %).`,
 );
 process.exit();
 
-/** Ignores types: a fault that only the type checker notices is a hole in the suite, too. */
-function isPassed({ passed, total }: Verdict): boolean {
+/** Ignores type errors: a mutant that only the type checker detects also shows a gap in the suite. */
+function passesAllTests({ passed, total }: Verdict): boolean {
   return total > 0 && passed === total;
 }

@@ -10,7 +10,13 @@ import { readText } from '../src/lib/node/read-text.ts';
 import { changesOnDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
 import { progressSummary } from '../src/features/cli/progress-summary.ts';
 import { replaceFiles } from '../src/features/cli/replace-file.ts';
-import { commandLine, confirm, here, placeFor, refuse } from './command-line.ts';
+import {
+  parseCommandLine,
+  confirm,
+  resolveUserPath,
+  prepareOutputFile,
+  exitWithUsageError,
+} from './command-line.ts';
 
 const usage = {
   usage: [
@@ -23,19 +29,20 @@ const usage = {
   ],
   options: { yes: { type: 'boolean', about: 'imports code without asking' } },
 } as const;
-const { positionals, values } = commandLine(usage, () => readArguments(usage));
+const { positionals, values } = parseCommandLine(usage, () => readArguments(usage));
 const [command, name, ...more] = positionals;
 const forms = usage.usage
   .slice(1)
   .map(([form]) => form)
   .join(', or ');
 
-if (more.length > 0) refuse(`Name only one file: ${forms}`);
+if (more.length > 0) exitWithUsageError(`Name only one file: ${forms}`);
 if (command === undefined) await showProgress();
 else if (command === 'export')
   exportTo(name ?? `lockstep-progress-${new Date().toISOString().slice(0, 10)}.json`);
-else if (command === 'import') await importFrom(name ?? refuse(`Name the file to import: ${forms}`));
-else refuse(`There is no command “${command}”. Use npm run progress, ${forms}`);
+else if (command === 'import')
+  await importFrom(name ?? exitWithUsageError(`Name the file to import: ${forms}`));
+else exitWithUsageError(`There is no command “${command}”. Use npm run progress, ${forms}`);
 
 /** Grades first, because files may have changed since the last `npm test`. Unchanged files have cached verdicts. */
 async function showProgress(): Promise<void> {
@@ -47,20 +54,20 @@ async function showProgress(): Promise<void> {
 function exportTo(file: string): void {
   const text = `${JSON.stringify(exportFromDisk(root), null, 2)}\n`;
   if (file === '-') return void process.stdout.write(text);
-  replaceFiles([{ path: placeFor(file, 'format'), text }]);
+  replaceFiles([{ path: prepareOutputFile(file, 'format'), text }]);
   printLine(
     `Your progress is saved in ${file}. To load it in the browser, use “Import progress” on the progress page.`,
   );
 }
 
 async function importFrom(file: string): Promise<void> {
-  if (!existsSync(here(file))) refuse(`There is no file ${file}.`);
-  const text = readText(here(file));
+  if (!existsSync(resolveUserPath(file))) exitWithUsageError(`There is no file ${file}.`);
+  const text = readText(resolveUserPath(file));
   const changes = changesOnDisk(root, text);
-  if (changes.length > 0 && !values.yes && !(await isAgreed(changes, file)))
+  if (changes.length > 0 && !values.yes && !(await confirmImport(changes, file)))
     return printLine('Nothing was changed.');
   const { report, written, saved, older } = importToDisk(root, text);
-  if (report.kind === 'refused') refuse(report.sentence);
+  if (report.kind === 'refused') exitWithUsageError(report.sentence);
   printLine(report.sentence);
   for (const id of written)
     printLine(`exercises/${answerFile(id)} now has the imported code, which is newer.`);
@@ -69,12 +76,12 @@ async function importFrom(file: string): Promise<void> {
   for (const path of saved) printLine(`Your previous code is saved as ${path.slice(root.length + 1)}.`);
 }
 
-/** A progress file can bring a stranger's code, and `npm test` runs it. */
-async function isAgreed(changes: readonly ExerciseId[], file: string): Promise<boolean> {
+/** A progress file can contain someone else's code, which `npm test` would run. */
+async function confirmImport(changes: readonly ExerciseId[], file: string): Promise<boolean> {
   const files = changes.map((id) => `  exercises/${answerFile(id)}`).join('\n');
   printLine(`${file} contains different code for:\n${files}`);
   if (!process.stdin.isTTY)
-    refuse(
+    exitWithUsageError(
       `Nothing was changed. If you trust the author of this code, import it with --yes: npm run progress -- import ${file} --yes`,
     );
   return confirm('npm test will run this code. Import it only if you trust its author. Continue?');

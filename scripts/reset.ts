@@ -8,7 +8,7 @@ import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import { replaceFiles } from '../src/features/cli/replace-file.ts';
 import { isEdited, resetExercise } from '../src/features/cli/reset-exercise.ts';
-import { commandLine, confirm, refuse } from './command-line.ts';
+import { parseCommandLine, confirm, exitWithUsageError } from './command-line.ts';
 
 const command = {
   usage: [
@@ -27,7 +27,7 @@ const command = {
   },
 } as const;
 
-const { exercises, all, yes } = commandLine(command, () => {
+const { exercises, all, yes } = parseCommandLine(command, () => {
   const ids = exerciseIds(root);
   const { values, positionals } = readArguments(command);
   if (values.all && positionals.length > 0)
@@ -45,7 +45,8 @@ const edited = exercises.filter((id) => isEdited(id, root));
 if (edited.length > 1 && !yes) {
   printLine(`This replaces your code in ${edited.length} exercises with the starter code:`);
   for (const id of edited) printLine(`  ${pathOf(id)}`);
-  if (!process.stdin.isTTY) refuse('Nothing was changed. To reset them, run the command again with --yes.');
+  if (!process.stdin.isTTY)
+    exitWithUsageError('Nothing was changed. To reset them, run the command again with --yes.');
   if (!(await confirm('Your code will be saved in backup files. Continue?'))) {
     printLine('Nothing was changed.');
     process.exit(1);

@@ -1,6 +1,6 @@
-/** Five cards in the terminal, the same as on the page: `npm run review -- --help`. */
+/** `npm run review`: the spaced-repetition cards of the review page, in the terminal. */
 import { createInterface } from 'node:readline';
-import colours from 'picocolors';
+import colors from 'picocolors';
 import { exerciseOf, promisesOf, type Card } from '../src/features/review/card.ts';
 import { questionOf } from '../src/features/review/question.ts';
 import { questionKinds } from '../src/features/review/questions.ts';
@@ -16,7 +16,7 @@ import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { inColumns, wrap } from '../src/lib/text/word-wrap.ts';
 import { exportFromDisk, recordReview } from '../src/features/cli/disk-progress.ts';
 import { isSolved } from '../src/features/progress/graded.ts';
-import { commandLine } from './command-line.ts';
+import { parseCommandLine } from './command-line.ts';
 
 const usage = {
   usage: [
@@ -27,21 +27,22 @@ const usage = {
   ],
   options: {},
 } as const;
-commandLine(usage, () => {
-  const [word] = readArguments(usage).positionals;
-  if (word !== undefined)
-    throw new Error(`Unexpected argument “${word}”. Cards are selected automatically. Run: npm run review`);
+parseCommandLine(usage, () => {
+  const [arg] = readArguments(usage).positionals;
+  if (arg !== undefined)
+    throw new Error(`Unexpected argument “${arg}”. Cards are selected automatically. Run: npm run review`);
 });
 
 const { exercises, reviews = {} } = exportFromDisk(root);
 const decks = readDecks(root).filter(({ exercise }) => exercises[exercise]);
-// A card shows the code of an exercise, so it waits until that is solved. A question gives none away.
-const met = decks.flatMap(({ exercise, cards }) => [
+// A card shows an exercise's solution, so it's locked until that exercise is solved. Questions reveal no
+// code.
+const unlocked = decks.flatMap(({ exercise, cards }) => [
   ...(isSolved(exercises[exercise]?.graded) ? cards.map(({ id }) => id) : []),
   ...questionKinds.map(({ id }) => id).filter((id) => exerciseOf(id) === exercise),
 ]);
-const chosen = cardsFor(met, reviews, Date.now());
-if (met.length === 0)
+const chosen = cardsFor(unlocked, reviews, Date.now());
+if (unlocked.length === 0)
   printLine('There’s nothing to review yet. Solve an exercise and run npm test to unlock its cards.');
 else if (chosen.length === 0) printLine('No cards are due today.');
 
@@ -49,9 +50,10 @@ const input = createInterface({ input: process.stdin });
 const lines = input[Symbol.asyncIterator]();
 
 /**
- * Asks until the line begins one of the answers. The end of the input ends the program: what was judged is stored.
+ * Prompts until the input is a prefix of one of the answers. Exits at the end of the input: earlier reviews
+ * are already saved.
  *
- * @returns the whole answer
+ * @returns the complete answer
  */
 async function ask(question: string, answers: readonly string[]): Promise<string> {
   for (;;) {
@@ -66,14 +68,14 @@ async function ask(question: string, answers: readonly string[]): Promise<string
 }
 
 let right = 0;
-for (const [nth, id] of chosen.entries()) {
+for (const [index, id] of chosen.entries()) {
   const deck = decks.find(({ exercise }) => exercise === exerciseOf(id))!;
   const card = deck.cards.find((card) => card.id === id);
-  printLine(`${colours.bold(`Card ${nth + 1} of ${chosen.length}: ${deck.title}`)}\n`);
-  const { isRight, why } = card ? await judge(card) : await answer(id);
+  printLine(`${colors.bold(`Card ${index + 1} of ${chosen.length}: ${deck.title}`)}\n`);
+  const { isRight, why } = card ? await reviewCard(card) : await answer(id);
   recordReview(root, id, { right: isRight, at: Date.now() });
   if (isRight) right++;
-  printLine(isRight ? colours.green('Correct.') : colours.red('Not quite.'));
+  printLine(isRight ? colors.green('Correct.') : colors.red('Not quite.'));
   printLine(`${why}\n`);
 }
 if (chosen.length > 0)
@@ -82,16 +84,16 @@ if (chosen.length > 0)
   );
 input.close();
 
-interface Judged {
+interface CardResult {
   readonly isRight: boolean;
   readonly why: string;
 }
 
-async function judge(card: Card): Promise<Judged> {
+async function reviewCard(card: Card): Promise<CardResult> {
   const { lines, breaks, because } = card;
-  // The reader thinks in the meantime.
+  // Grade in the background while the learner reads the diff.
   const failure = breaks && failureOf(card);
-  for (const { kind, text } of lines) console.log(lineOf(kind, text));
+  for (const { kind, text } of lines) console.log(formatDiffLine(kind, text));
   const isApproved =
     (await ask('\nApprove (a), or request changes (r)?', ['approve', 'request changes'])) === 'approve';
   if (!breaks) return { isRight: isApproved, why: because };
@@ -100,27 +102,30 @@ async function judge(card: Card): Promise<Judged> {
   return { isRight, why: `It violates this guarantee: ${breaks.promise}.\n${(await failure) ?? because}` };
 }
 
-/** Code keeps its lines, however narrow the terminal is. A comment does not have to. */
-function lineOf(kind: Card['lines'][number]['kind'], text: string): string {
-  if (kind === 'gone') return colours.red(`-${text}`);
-  if (kind === 'come') return colours.green(`+${text}`);
+/** Comments wrap to the terminal's width, but code doesn't. */
+function formatDiffLine(kind: Card['lines'][number]['kind'], text: string): string {
+  if (kind === 'gone') return colors.red(`-${text}`);
+  if (kind === 'come') return colors.green(`+${text}`);
   return /^ *(\/\*\*|\*)/.test(text) ? wrap(` ${text}`, columns()) : ` ${text}`;
 }
 
-/** The call that shows what is wrong with the changed code, in words. The reason of its card is about the promise as a whole. */
+/**
+ * Describes the call that exposes the card's bug. That's more specific than the card's own explanation, which
+ * covers the guarantee in general.
+ */
 async function failureOf({ id }: Card): Promise<string | undefined> {
   const exercise = exerciseOf(id);
-  const mistake = readMistakes(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
+  const bug = readMistakes(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
   const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
-  const [graded] = await gradeAnswers([{ exercise, text: mistake.text, parts, checkTypes: false }]);
-  const { failure } = graded!.verdict.tests.find(({ name }) => name === mistake.caughtBy) ?? {};
+  const [graded] = await gradeAnswers([{ exercise, text: bug.text, parts, checkTypes: false }]);
+  const { failure } = graded!.verdict.tests.find(({ name }) => name === bug.caughtBy) ?? {};
   return failure && explainFailure(failure);
 }
 
-async function answer(id: string): Promise<Judged> {
+async function answer(id: string): Promise<CardResult> {
   const kind = questionKinds.find((kind) => kind.id === id)!;
   const { facts, ask, answers, right, because } = questionOf(kind, Date.now() % 1_000_000);
-  for (const [who, what] of facts) printLine(`${colours.dim(who)}  ${what}`);
+  for (const [who, what] of facts) printLine(`${colors.dim(who)}  ${what}`);
   return { isRight: (await choose(`\n${ask}`, answers)) === right, why: `${right}. ${because}` };
 }
 
@@ -128,10 +133,10 @@ async function choose(question: string, answers: readonly string[]): Promise<str
   printLine(question);
   console.log(
     inColumns(
-      answers.map((answer, nth) => [String(nth + 1), answer]),
+      answers.map((answer, index) => [String(index + 1), answer]),
       columns(),
     ),
   );
-  const numbers = answers.map((_, nth) => String(nth + 1));
+  const numbers = answers.map((_, index) => String(index + 1));
   return answers[Number(await ask('Enter its number:', numbers)) - 1]!;
 }

@@ -7,7 +7,7 @@ import express, { type ErrorRequestHandler, type RequestHandler } from 'express'
 import { refuseRebinding } from '../src/plugins/file-sync/authorize.ts';
 import { HttpError } from '../src/plugins/file-sync/http-error.ts';
 
-export interface Served {
+export interface StaticServer {
   readonly origin: string;
   close(): void;
 }
@@ -40,7 +40,7 @@ export interface ServeOptions {
 export async function serveFolder(
   folder: string,
   { base = '/', port = 0, host = '127.0.0.1', without = [], gzip = false, first, onFile }: ServeOptions = {},
-): Promise<Served> {
+): Promise<StaticServer> {
   const notFound: RequestHandler = (_request, response) =>
     response.status(404).sendFile('404.html', { root: folder, acceptRanges: false }, (error) => {
       if (error) response.end();

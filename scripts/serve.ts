@@ -5,7 +5,7 @@ import { keepOneAddress } from '../src/plugins/canonical-origin.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { commandLine, refuse } from './command-line.ts';
+import { parseCommandLine, exitWithUsageError } from './command-line.ts';
 import { serveFolder } from './serve-folder.ts';
 
 const usage = {
@@ -18,7 +18,7 @@ const usage = {
     port: { type: 'string', takes: '3001', about: 'the port to listen on. You can also set PORT' },
   },
 } as const;
-const { port, lan } = commandLine(usage, () => {
+const { port, lan } = parseCommandLine(usage, () => {
   const { values, positionals } = readArguments(usage);
   if (positionals.length > 0) throw new Error(`Write the port after --port: npm run serve -- --port 3001`);
   const port = Number(values.port ?? process.env['PORT'] ?? 3000);
@@ -26,7 +26,7 @@ const { port, lan } = commandLine(usage, () => {
   throw new Error('The port must be a whole number from 1 to 65535. For example: --port 3001');
 });
 
-if (!existsSync(`${root}/build/index.html`)) refuse('There is no build yet. Run: npm run build');
+if (!existsSync(`${root}/build/index.html`)) exitWithUsageError('There is no build yet. Run: npm run build');
 const base = process.env['LOCKSTEP_BASE_URL'] ?? '/';
 await serveFolder(`${root}/build`, {
   base,
@@ -34,7 +34,7 @@ await serveFolder(`${root}/build`, {
   first: keepOneAddress,
   ...(lan && { host: '0.0.0.0' }),
 }).catch((error: NodeJS.ErrnoException) =>
-  refuse(
+  exitWithUsageError(
     error.code === 'EADDRINUSE'
       ? `Port ${port} is in use. Choose another: npm run serve -- --port 3001`
       : error.message,

@@ -1,17 +1,24 @@
 /**
- * `npm test`: grades the learner's exercises. When the code of the course has changed, its own quick tests run as well,
- * unless the command names an exercise.
+ * `npm test`: grades the learner's exercises and prints the results. Then, unless the command names an exercise, it runs
+ * the course's own unit tests if the course's code has changed.
  */
 import { printLine, warn } from '../src/lib/node/terminal.ts';
+import { debugExercise } from './debug.ts';
 import { grade, readOptions, show, watch } from './grade.ts';
 import { proveCourse } from './unit-tests.ts';
 
 const options = readOptions();
+if (options.debug) await debugExercise(options.exercises![0]!, options.seed);
 if (options.watch) await watch(options);
-const [grades, own] = await Promise.all([
-  grade(options),
-  options.exercises === undefined ? proveCourse(options) : undefined,
-]);
-if (own) (options.json === '-' ? warn : printLine)(own.sentence);
+const grades = await grade(options);
 show(grades, options.json);
-process.exit(Math.max(grades.code, own?.holds === false ? 1 : 0));
+let { code } = grades;
+if (options.exercises === undefined) {
+  // Standard output has to stay valid JSON.
+  const print = options.json === '-' ? warn : printLine;
+  print('');
+  const { holds, sentence } = await proveCourse({ fresh: options.fresh, print });
+  print(sentence);
+  if (!holds) code = 1;
+}
+process.exit(code);

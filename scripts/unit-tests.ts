@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { buildCache } from '../src/grading/cli/build-cache.ts';
 import { prepareGrading } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { printStatus } from '../src/lib/node/terminal.ts';
+import { printLine, printStatus } from '../src/lib/node/terminal.ts';
+import type { TestFileProgress } from './progress-reporter.ts';
 import { tally } from './tally.ts';
 
 export interface OwnTests {
@@ -26,8 +27,15 @@ const sources = [
   'vitest.config.ts',
 ];
 
+interface UnitTestOptions {
+  /** Whether to ignore cached results. */
+  readonly fresh?: boolean;
+  /** Prints a line about the progress. */
+  readonly print?: (line: string) => void;
+}
+
 /** Runs the course's own quick tests, unless they have already passed for exactly this code. */
-export async function proveCourse({ fresh }: { readonly fresh?: boolean }): Promise<OwnTests> {
+export async function proveCourse({ fresh, print = printLine }: UnitTestOptions): Promise<OwnTests> {
   const cache = buildCache('own-tests', sources);
   const before = fresh || 'LOCKSTEP_FRESH' in process.env ? undefined : cache.read();
   if (before !== undefined) {
@@ -37,14 +45,29 @@ export async function proveCourse({ fresh }: { readonly fresh?: boolean }): Prom
       sentence: `The course’s own ${before} quick tests are cached: nothing has changed since they passed.`,
     };
   }
-  printStatus('The course’s code has changed, so its own tests run as well. Your next run will skip them.');
-  const [{ passed, cached = 0, failures, crashed }] = await Promise.all([runVitest(fresh), prepareGrading()]);
+  print(
+    'Running the course’s own tests. They don’t affect your results, and later runs skip them until the course changes.',
+  );
+  const [{ passed, cached = 0, failures, crashed }] = await Promise.all([
+    runVitest(fresh, progressPrinter(print)),
+    prepareGrading(),
+  ]);
   tally(passed, crashed === undefined ? failures.length : 1, cached);
   if (crashed !== undefined || failures.length > 0)
     return { holds: false, sentence: inWords(passed, failures, crashed) };
   cache.write(String(passed + cached));
   const more = cached > 0 ? ` (${cached} more cached)` : '';
   return { holds: true, sentence: `The course’s own ${passed} quick tests pass${more}.` };
+}
+
+/** In a terminal, redraws one line. In a log, prints a line after each fifth of the files. */
+function progressPrinter(print: (line: string) => void): (progress: TestFileProgress) => void {
+  return ({ done, total }) => {
+    const count = `${done} of ${total} test files`;
+    const filled = Math.floor((done / total) * 20);
+    if (process.stderr.isTTY) printStatus(`[${'#'.repeat(filled).padEnd(20, '-')}] ${count}`);
+    else if (Math.floor((done / total) * 5) > Math.floor(((done - 1) / total) * 5)) print(`  ${count}`);
+  };
 }
 
 interface Report {
@@ -69,7 +92,10 @@ interface Ran {
   readonly crashed?: string;
 }
 
-async function runVitest(fresh = false): Promise<Ran> {
+async function runVitest(
+  fresh: boolean | undefined,
+  onProgress: (progress: TestFileProgress) => void,
+): Promise<Ran> {
   const file = join(tmpdir(), `lockstep-own-tests-${process.pid}.json`);
   const vitest = spawn(
     process.execPath,
@@ -80,13 +106,20 @@ async function runVitest(fresh = false): Promise<Ran> {
       'code',
       '--reporter',
       'json',
+      '--reporter',
+      './scripts/progress-reporter.ts',
       '--outputFile',
       file,
     ],
-    { cwd: root, stdio: 'pipe', env: { ...process.env, ...(fresh && { LOCKSTEP_FRESH: '1' }) } },
+    {
+      cwd: root,
+      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+      env: { ...process.env, ...(fresh && { LOCKSTEP_FRESH: '1' }) },
+    },
   );
+  vitest.on('message', onProgress);
   let printed = '';
-  for (const output of [vitest.stdout, vitest.stderr]) output.on('data', (text) => (printed += text));
+  for (const output of [vitest.stdout, vitest.stderr]) output!.on('data', (text) => (printed += text));
   const code = await new Promise((resolve) => vitest.on('close', resolve));
   try {
     const { numPassedTests, testResults } = JSON.parse(readFileSync(file, 'utf8')) as Report;

@@ -1,6 +1,6 @@
 /**
- * `npm run maintain -- verdicts`: what a learner would read about each planted mistake of an exercise, and whether its solution and
- * variants are solved.
+ * `npm run maintain -- verdicts`: prints the feedback that a learner would get for each known bug of an
+ * exercise, and checks that the reference solution and its variants pass.
  */
 import { readFileSync } from 'node:fs';
 import { readArguments } from '../src/lib/node/arguments.ts';
@@ -12,7 +12,7 @@ import { root } from '../src/lib/node/repo-root.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { failureLabel } from '../src/grading/verdict/messages.ts';
 import { programs } from '../test/course/mutants.ts';
-import { commandLine, here } from './command-line.ts';
+import { parseCommandLine, resolveUserPath } from './command-line.ts';
 
 const command = {
   usage: [
@@ -26,7 +26,7 @@ const command = {
     answer: { type: 'string', takes: 'my.ts', multiple: true, about: 'a solution file to grade' },
   },
 } as const;
-const { ids, files } = commandLine(command, () => {
+const { ids, files } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
   return { ids: findExercises(positionals, programs), files: values.answer ?? [] };
 });
@@ -35,7 +35,7 @@ for (const exercise of ids) {
   const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
     files.length > 0
-      ? files.map((name) => ({ name, text: readFileSync(here(name), 'utf8') }))
+      ? files.map((name) => ({ name, text: readFileSync(resolveUserPath(name), 'utf8') }))
       : [
           { name: 'the solution', text: readSolution(exercise, root) },
           ...readVariants(exercise, root),
@@ -46,8 +46,8 @@ for (const exercise of ids) {
     root,
     { reuse: true },
   );
-  for (const [nth, { verdict }] of graded.entries()) {
-    const { name, caughtBy } = answers[nth]!;
+  for (const [index, { verdict }] of graded.entries()) {
+    const { name, caughtBy } = answers[index]!;
     const failed = verdict.tests.filter(({ state }) => state !== 'passed' && state !== 'not-run');
     const isExpected =
       failed.length === (caughtBy === undefined ? 0 : 1) && (!caughtBy || failed[0]!.name === caughtBy);

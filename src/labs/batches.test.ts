@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { inBatches } from './batches.ts';
 
-it('hands over what has come during the last call, and gives each item its result', async () => {
+it('batches the items that arrive during a call, and resolves each with its result', async () => {
   const batches: (readonly number[])[] = [];
   const finish: (() => void)[] = [];
   const double = inBatches(async (items: readonly number[]) => {

@@ -1,32 +1,32 @@
-/** No batch is longer. It has to fit into the memory, and into the patience that one call gets. */
-const longest = 1_000;
+/** A batch has to fit in memory, and finish within the timeout of one call. */
+const maxBatchSize = 1_000;
 
 /**
- * Collects what comes while a call is under way, and hands it to the next one.
+ * Batches calls: items that arrive while a call is in progress go into the next one.
  *
- * @param work returns one result for each item, in their order. If it throws, nobody catches the error, and there is no
- *   other call: the process has to end.
- * @returns takes an item, and resolves with its result
+ * @param processBatch returns one result per item, in order. If it rejects, the rejection is unhandled and no
+ * further batch runs, so the process has to exit.
+ * @returns a function that submits an item and resolves to its result
  */
 export function inBatches<Item, Result>(
-  work: (items: readonly Item[]) => Promise<readonly Result[]>,
+  processBatch: (items: readonly Item[]) => Promise<readonly Result[]>,
 ): (item: Item) => Promise<Result> {
   const waiting: { readonly item: Item; readonly done: (result: Result) => void }[] = [];
   let isWorking = false;
-  async function begin(): Promise<void> {
+  async function drain(): Promise<void> {
     isWorking = true;
-    // What comes in the same moment shares the first call.
+    // Items submitted in the same tick share the first batch.
     await Promise.resolve();
     while (waiting.length > 0) {
-      const batch = waiting.splice(0, longest);
-      const results = await work(batch.map(({ item }) => item));
-      for (const [nth, { done }] of batch.entries()) done(results[nth]!);
+      const batch = waiting.splice(0, maxBatchSize);
+      const results = await processBatch(batch.map(({ item }) => item));
+      for (const [index, { done }] of batch.entries()) done(results[index]!);
     }
     isWorking = false;
   }
   return (item) =>
     new Promise((done) => {
       waiting.push({ item, done });
-      if (!isWorking) void begin();
+      if (!isWorking) void drain();
     });
 }

@@ -1,23 +1,23 @@
-import type { Engine } from './engine.ts';
+import type { LogEngine } from './engine.ts';
 import { now, pause } from './wait.ts';
 
-/** A command that the log has acknowledged. Times are milliseconds since 1970, with fractions. */
-export interface Acknowledged {
+/** A command that the engine acknowledged. `sent` and `at` are fractional Unix milliseconds. */
+export interface AcknowledgedCommand {
   readonly id: number;
   readonly command: unknown;
   readonly sent: number;
   readonly at: number;
 }
 
-/** How many commands wait for their acknowledgement at the same time. */
-const inFlight = 100;
+/** The maximum number of unacknowledged commands. */
+const maxInFlight = 100;
 
-/** How long a command may take, in milliseconds: much longer than any election. */
-const patience = 180_000;
+/** How long to keep retrying a command: much longer than any election. */
+const retryTimeoutMs = 180_000;
 
-/** Sends commands until each is acknowledged, and sends again those whose outcome is unknown. */
-export function createClient({ append }: Pick<Engine, 'append'>, commandOf: (id: number) => unknown) {
-  const acknowledged: Acknowledged[] = [];
+/** A client that retries each command until it's acknowledged, which gives at-least-once delivery. */
+export function createClient({ append }: Pick<LogEngine, 'append'>, commandOf: (id: number) => unknown) {
+  const acknowledged: AcknowledgedCommand[] = [];
   const waiting = new Set<{ readonly count: number; readonly reached: () => void }>();
 
   async function send(id: number): Promise<void> {
@@ -28,8 +28,8 @@ export function createClient({ append }: Pick<Engine, 'append'>, commandOf: (id:
         await append({ id, command });
         break;
       } catch (error) {
-        if (now() - sent > patience)
-          throw new Error(`No server has acknowledged command ${id} for ${patience / 1000} seconds.`, {
+        if (now() - sent > retryTimeoutMs)
+          throw new Error(`No server has acknowledged command ${id} for ${retryTimeoutMs / 1000} seconds.`, {
             cause: error,
           });
         await pause(50);
@@ -44,17 +44,17 @@ export function createClient({ append }: Pick<Engine, 'append'>, commandOf: (id:
   }
 
   return {
-    /** In the order of their acknowledgement. */
-    acknowledged: acknowledged as readonly Acknowledged[],
-    /** Sends the commands from `first` to before `end`, many at a time. */
+    /** In the order in which they were acknowledged. */
+    acknowledged: acknowledged as readonly AcknowledgedCommand[],
+    /** Sends the commands with IDs from `first` up to but excluding `end`, concurrently. */
     async send(first: number, end: number): Promise<void> {
       let next = first;
-      const one = async () => {
+      const sendLoop = async () => {
         while (next < end) await send(next++);
       };
-      await Promise.all(Array.from({ length: inFlight }, one));
+      await Promise.all(Array.from({ length: maxInFlight }, sendLoop));
     },
-    /** Resolves when so many commands are acknowledged. */
+    /** Resolves when `count` commands have been acknowledged. */
     reached: (count: number): Promise<void> =>
       new Promise((reached) => {
         if (acknowledged.length >= count) reached();

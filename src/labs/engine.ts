@@ -3,33 +3,37 @@ import type { Processes } from './processes.ts';
 /** The three servers are numbered 1, 2 and 3, and called n1, n2 and n3. */
 export const servers: readonly number[] = [1, 2, 3];
 
-/** One command in the log. The client chooses its id, and keeps it when it sends the command again. */
-export interface Entry {
+/** One command in the log. The client chooses the ID, and reuses it when it retries. */
+export interface LabLogEntry {
   readonly id: number;
   readonly command: unknown;
 }
 
-/** A replicated log on three servers. An engine is a file in `engines/` that exports `open` and `subscribe`. */
-export interface Engine {
+/**
+ * A replicated log on three servers. Each engine is a module in `engines/` that exports `open` and
+ * `subscribe`.
+ */
+export interface LogEngine {
   /**
-   * Starts the three servers with an empty log, and waits for a leader. With a number, it starts this server again
-   * after `kill`, and waits until it has everything that the others have. Several may be started again at once.
+   * Without an argument, starts the three servers with an empty log and waits for a leader. With a server
+   * number, restarts that server after `kill` and waits until it has caught up. Several servers can restart
+   * concurrently.
    */
   start(server?: number): Promise<void>;
   /**
-   * Resolves when the log has acknowledged the entry. Rejects when nobody knows whether the log has it: the caller
-   * sends it again, with the same id. While there is no leader, it may wait for one, but not longer than 30 seconds.
+   * Resolves when the entry is acknowledged. Rejects if the outcome is unknown, and then the caller retries
+   * with the same ID. While there's no leader, it can wait up to 30 seconds for one.
    */
-  append(entry: Entry): Promise<void>;
-  /** The server that leads the log, or null while none does. */
+  append(entry: LabLogEntry): Promise<void>;
+  /** The current leader, or null if there is none. */
   leader(): Promise<number | null>;
-  /** Kills a server with SIGKILL, and resolves when it is dead. */
+  /** Kills a server with SIGKILL, and resolves when it has exited. */
   kill(server: number): Promise<void>;
-  /** Ends everything that the engine has started. */
+  /** Stops everything that the engine started. */
   stop(): Promise<void>;
 }
 
-/** Where a run happens. It is plain data, because the replicas are processes of their own. */
+/** The folder and ports of a run. It's plain data, because it's passed to the replica processes. */
 export interface RunEnvironment {
   /** An empty folder for all files of the run. */
   readonly folder: string;
@@ -37,24 +41,24 @@ export interface RunEnvironment {
   readonly firstPort: number;
 }
 
-/** The port of a server for one purpose, which is a number from 0 to 9. */
+/** One of a server's ten ports. `purpose` is a number from 0 to 9 that the engine assigns. */
 export const portOf = ({ firstPort }: RunEnvironment, server: number, purpose = 0): number =>
   firstPort + 10 * (server - 1) + purpose;
 
-export type Open = (site: RunEnvironment, processes: Processes) => Engine;
+export type OpenEngine = (environment: RunEnvironment, processes: Processes) => LogEngine;
 
 /**
- * Runs in the process of a replica. It calls `onEntry` for every entry of the log, from the first one, and resolves
- * when it follows the log. Positions rise, but may have gaps. After a reconnect, it may repeat entries. It need not
- * wait for the result of `onEntry`, the outcome of the command.
+ * Runs in a replica's process. Calls `onEntry` for every log entry from the beginning, and resolves once it's
+ * subscribed. Positions increase, but can have gaps. Entries can be redelivered after a reconnect. It doesn't
+ * have to wait for `onEntry`, which resolves to the command's outcome.
  *
- * Replica 1 reads from server 1, as long as that server lives. Later it may read from any other.
+ * Replica N reads from server N while that server is up, and afterwards from any server.
  */
-export type Subscribe = (site: RunEnvironment, replica: number, onEntry: OnEntry) => Promise<void>;
+export type Subscribe = (environment: RunEnvironment, replica: number, onEntry: OnEntry) => Promise<void>;
 
-export type OnEntry = (position: number, entry: Entry) => Promise<string>;
+export type OnEntry = (position: number, entry: LabLogEntry) => Promise<string>;
 
 export interface EngineModule {
-  readonly open: Open;
+  readonly open: OpenEngine;
   readonly subscribe: Subscribe;
 }

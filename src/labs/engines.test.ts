@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, it, vi } from 'vitest';
-import { engines, listEngines, requirePrograms } from './engines.ts';
-import { find, natsServer } from './prerequisites.ts';
+import { engines, listEngines, requirePrerequisites } from './engines.ts';
+import { findPrerequisite, natsServer } from './prerequisites.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -13,22 +13,24 @@ it.each(engines.map(({ name }) => name))('%s has its file', (name) => {
 it('prefers a server that an environment variable names', () => {
   const here = fileURLToPath(import.meta.url);
   vi.stubEnv('NATS_SERVER', here);
-  expect(find(natsServer)).toBe(here);
+  expect(findPrerequisite(natsServer)).toBe(here);
 });
 
-it('says how to get what is missing', () => {
+it('explains how to install a missing prerequisite', () => {
   const engine = {
     ...engines.find(({ name }) => name === 'nats')!,
-    programs: [{ ...natsServer, places: () => [] }],
+    programs: [{ ...natsServer, candidatePaths: () => [] }],
   };
-  expect(() => requirePrograms(engine)).toThrow(
+  expect(() => requirePrerequisites(engine)).toThrow(
     /^NATS JetStream cannot run on this computer yet\.\n +To get the NATS server:\n +.+\n +If you have it elsewhere, set NATS_SERVER to its path\.$/,
   );
 });
 
-it('writes commands that a terminal of 80 columns does not break', () => {
+it('keeps installation commands within 80 columns', () => {
   const lines = engines.flatMap(({ programs }) =>
-    programs.flatMap(({ get }) => Object.values(get).flatMap((commands) => commands.split('\n'))),
+    programs.flatMap(({ installCommands: get }) =>
+      Object.values(get).flatMap((commands) => commands.split('\n')),
+    ),
   );
   expect(lines.filter((line) => `    ${line}`.length > 80)).toEqual([]);
   expect(

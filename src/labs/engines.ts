@@ -2,29 +2,29 @@ import { inColumns, wrap } from '../lib/text/word-wrap.ts';
 import {
   aeronJar,
   etcdServer,
-  find,
+  findPrerequisite,
   java,
   kafkaLibraries,
   natsServer,
-  thisSystem,
+  currentPlatform,
   type Prerequisite,
 } from './prerequisites.ts';
 
-export interface EngineAbout {
-  /** Its name on the command line, and that of its file in `engines/`. */
+export interface EngineInfo {
+  /** The name on the command line, which is also the name of its module in `engines/`. */
   readonly name: string;
   readonly title: string;
   readonly about: string;
-  /** What must be on this computer. */
+  /** The software that must be installed. */
   readonly programs: readonly Prerequisite[];
-  /** Whether it needs a package of `src/labs/package.json`. */
+  /** Whether it needs a client library from `src/labs/package.json`. */
   readonly client: boolean;
-  /** The space on the disk that a run needs, in megabytes. */
+  /** The disk space that a run needs. */
   readonly megabytes: number;
 }
 
 /** All engines, in the order in which `npm run lab` lists them. */
-export const engines: readonly EngineAbout[] = [
+export const engines: readonly EngineInfo[] = [
   {
     name: 'raft',
     title: 'Raft',
@@ -67,7 +67,7 @@ export const engines: readonly EngineAbout[] = [
   },
 ];
 
-/** What `npm run lab` prints: which engines can run here, and how to get the others. */
+/** The output of `npm run lab`: which engines are ready, and how to install the others. */
 export const listEngines = (columns: number): string =>
   [
     wrap(
@@ -75,28 +75,30 @@ export const listEngines = (columns: number): string =>
       columns,
     ),
     ...engines.flatMap(({ name, title, about, programs }) => {
-      const missing = programs.filter((program) => find(program) === undefined);
+      const missing = programs.filter((program) => findPrerequisite(program) === undefined);
       const state = missing.length === 0 ? 'ready' : 'missing';
       return [
         '',
         inColumns([[`${name.padEnd(6)} ${state.padEnd(7)}`, `${title}, ${about}`]], columns),
-        ...missing.map(howToGet),
+        ...missing.map(installInstructions),
       ];
     }),
     '',
     wrap('npm run lab -- mine tests your own service instead.', columns),
   ].join('\n');
 
-/** @throws Error that says how to get what is missing */
-export function requirePrograms({ title, programs }: EngineAbout): void {
-  const missing = programs.filter((program) => find(program) === undefined);
+/** @throws Error with installation instructions if a prerequisite is missing */
+export function requirePrerequisites({ title, programs }: EngineInfo): void {
+  const missing = programs.filter((program) => findPrerequisite(program) === undefined);
   if (missing.length === 0) return;
-  throw new Error(`${title} cannot run on this computer yet.\n${missing.map(howToGet).join('\n')}`);
+  throw new Error(
+    `${title} cannot run on this computer yet.\n${missing.map(installInstructions).join('\n')}`,
+  );
 }
 
-const howToGet = ({ name, variable, get }: Prerequisite): string =>
+const installInstructions = ({ name, variable, installCommands }: Prerequisite): string =>
   [
     `  To get ${name}:`,
-    ...get[thisSystem].split('\n').map((line) => `    ${line}`),
+    ...installCommands[currentPlatform].split('\n').map((line) => `    ${line}`),
     `  If you have it elsewhere, set ${variable} to its path.`,
   ].join('\n');

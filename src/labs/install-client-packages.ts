@@ -4,8 +4,12 @@ import { fileURLToPath } from 'node:url';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 
-/** Installs the packages in `src/labs/package.json`, unless they are there. @throws Error with a sentence for the learner */
-export function installClients(): void {
+/**
+ * Installs the packages in `src/labs/package.json`, unless they're up to date.
+ *
+ * @throws Error with a message for the learner
+ */
+export function installClientPackages(): void {
   const installed = `${folder}node_modules/.package-lock.json`;
   if (existsSync(installed) && statSync(installed).mtimeMs >= statSync(`${folder}package-lock.json`).mtimeMs)
     return;

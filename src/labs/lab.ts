@@ -3,40 +3,40 @@ import { serialize } from 'node:v8';
 import { unlessRefused, writeWhole } from '../lib/node/cache-file.ts';
 import { siteAddress } from '../grading/cli/site.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
-import type { Findings } from './bank/audit.ts';
+import type { AuditResult } from './bank/audit.ts';
 import { servers, type EngineModule, type RunEnvironment } from './engine.ts';
-import type { EngineAbout } from './engines.ts';
-import { runHash } from './link.ts';
-import { measure } from './measure.ts';
+import type { EngineInfo } from './engines.ts';
+import { labRunHashPrefix } from './run-link.ts';
+import { measureRun } from './measure.ts';
 import { openProcesses } from './processes.ts';
 import { traceOf } from './to-trace.ts';
-import { startReplicas } from './replicas.ts';
+import { startReplicas } from './replica-processes.ts';
 import type { LabReport } from './report.ts';
-import { run, seconds, type Plan, type Run } from './run.ts';
-import { openSite } from './run-environment.ts';
-import type { Task } from './workload.ts';
-import { checkReplicas, summaryLine, type LabResult } from './verdict.ts';
+import { runWithFaults, formatSeconds, type FaultPlan, type RunRecord } from './run.ts';
+import { createRunEnvironment } from './run-environment.ts';
+import type { LabWorkload } from './workload.ts';
+import { checkReplicas, summaryLine, type LabResult } from './check-replicas.ts';
 
-export interface Lab {
-  readonly engine: EngineAbout;
-  readonly task: Task;
-  readonly plan: Plan;
-  /** Whether the files of the servers stay after the run. */
+export interface LabConfig {
+  readonly engine: EngineInfo;
+  readonly workload: LabWorkload;
+  readonly plan: FaultPlan;
+  /** Whether to keep the servers' files after the run. */
   readonly keep: boolean;
 }
 
 /**
- * Runs a task on an engine, tells what happens, and writes the report.
+ * Runs a workload on an engine, prints its progress, and writes the report to `.lockstep/labs/<engine>.json`.
  *
- * @returns whether nothing was lost or doubled, all replicas are equal, and the audit found nothing
- * @throws Error with a sentence for the learner
+ * @returns true if no command was lost or duplicated, all replicas agree, and the audit passed
+ * @throws Error with a message for the learner
  */
-export async function runLab(lab: Lab, tell: (line: string) => void): Promise<boolean> {
-  const { engine, task, plan, keep } = lab;
+export async function runLab(lab: LabConfig, print: (line: string) => void): Promise<boolean> {
+  const { engine, workload, plan, keep } = lab;
   const folder = workFolder('labs');
-  const site = await openSite(folder, engine.megabytes);
-  if (keep) tell(`The servers’ files are in ${site.folder}.`);
-  const finished = await runOn(site, lab, tell);
+  const environment = await createRunEnvironment(folder, engine.megabytes);
+  if (keep) print(`The servers’ files are in ${environment.folder}.`);
+  const finished = await runOn(environment, lab, print);
   const verdict = checkReplicas(
     finished.acknowledged.map(({ id }) => id),
     finished.histories,
@@ -45,55 +45,57 @@ export async function runLab(lab: Lab, tell: (line: string) => void): Promise<bo
     version: 1,
     engine: engine.name,
     date: new Date().toISOString(),
-    machine: task.whose,
+    machine: workload.owner,
     ...plan,
     acknowledged: finished.acknowledged.length,
     lost: verdict.lost,
     doubled: verdict.doubled,
     repeated: Math.max(...finished.histories.map(({ repeated }) => repeated)),
     equal: verdict.difference === undefined,
-    ...measure(finished),
+    ...measureRun(finished),
     trace: traceOf(finished),
   };
   unlessRefused(() => writeWhole(`${folder}/${engine.name}.json`, JSON.stringify(report)));
-  const findings = verdict.difference
+  const audit = verdict.difference
     ? undefined
-    : await task.audit?.(finished.histories[0]!.steps.map(({ id }) => id));
-  for (const line of inWords(report, verdict, task, findings)) tell(line);
-  return report.lost === 0 && report.doubled === 0 && report.equal && findings?.isRight !== false;
+    : await workload.audit?.(finished.histories[0]!.steps.map(({ id }) => id));
+  for (const line of formatResult(report, verdict, workload, audit)) print(line);
+  return report.lost === 0 && report.doubled === 0 && report.equal && audit?.passed !== false;
 }
 
 async function runOn(
-  site: RunEnvironment,
-  { engine, task, plan, keep }: Lab,
-  tell: (line: string) => void,
-): Promise<Run> {
-  const begun = performance.now();
-  let fail: (sentence: string) => void = () => {};
-  const failure = new Promise<never>((_, reject) => (fail = (sentence) => reject(new Error(sentence))));
-  const processes = openProcesses(keep ? undefined : site.folder, ({ name, folder }, how) =>
+  environment: RunEnvironment,
+  { engine, workload, plan, keep }: LabConfig,
+  print: (line: string) => void,
+): Promise<RunRecord> {
+  const startedAt = performance.now();
+  let fail: (message: string) => void = () => {};
+  const failure = new Promise<never>((_, reject) => (fail = (message) => reject(new Error(message))));
+  const processes = openProcesses(keep ? undefined : environment.folder, ({ name, folder }, exitReason) =>
     fail(
-      `Server ${name} exited unexpectedly with ${how}. Its last output:\n${logOf(folder).split('\n').slice(-5).join('\n')}`,
+      `Server ${name} exited unexpectedly with ${exitReason}. Its last output:\n${logOf(folder).split('\n').slice(-5).join('\n')}`,
     ),
   );
   const { open } = (await import(`./engines/${engine.name}.ts`)) as EngineModule;
-  const running = open(site, processes);
+  const running = open(environment, processes);
   const attempt = async () => {
     await running.start();
-    const machine = `${site.folder}/machine`;
-    writeFileSync(machine, serialize(task.machine));
-    const replicas = await startReplicas(engine.name, site, machine, processes, fail);
-    tell(`Three servers and three replicas are running after ${seconds(performance.now() - begun)}.`);
-    return run(running, replicas, task.commandOf, plan, tell);
+    const machine = `${environment.folder}/machine`;
+    writeFileSync(machine, serialize(workload.machine));
+    const replicas = await startReplicas(engine.name, environment, machine, processes, fail);
+    print(
+      `Three servers and three replicas are running after ${formatSeconds(performance.now() - startedAt)}.`,
+    );
+    return runWithFaults(running, replicas, workload.commandOf, plan, print);
   };
-  // A server with a full disk may stay alive and refuse everything.
-  const watching = setInterval(() => {
-    if (diskIsFull(site)) fail('The disk is full. Free some space and run the lab again.');
+  // A server with a full disk can stay up and reject every request.
+  const diskCheck = setInterval(() => {
+    if (diskIsFull(environment)) fail('The disk is full. Free some space and run the lab again.');
   }, 1_000);
   try {
     return await Promise.race([attempt(), failure]);
   } finally {
-    clearInterval(watching);
+    clearInterval(diskCheck);
     await running.stop();
     await processes.end();
   }
@@ -105,16 +107,16 @@ const logOf = (folder: string): string =>
 const diskIsFull = ({ folder }: RunEnvironment): boolean =>
   servers.some((server) => /no space left|not enough space/i.test(logOf(`${folder}/n${server}`)));
 
-function inWords(
+function formatResult(
   { engine, acknowledged, silence, perSecond, repeated }: LabReport,
   verdict: LabResult,
-  { commandOf }: Task,
-  findings: Findings | undefined,
+  { commandOf }: LabWorkload,
+  audit: AuditResult | undefined,
 ): readonly string[] {
   const { difference } = verdict;
   return [
     '',
-    `Longest time without an acknowledgment: ${seconds(silence)}. Throughput otherwise: ${perSecond} commands per second.`,
+    `Longest time without an acknowledgment: ${formatSeconds(silence)}. Throughput otherwise: ${perSecond} commands per second.`,
     ...(repeated > 0
       ? [`${repeated} commands are in the log twice because the client retried them. Each was applied once.`]
       : []),
@@ -129,8 +131,8 @@ function inWords(
           'A state machine must depend only on its state and the command: no clock, random numbers or outside variables.',
         ]
       : []),
-    ...(findings?.sentences ?? []),
-    `To see this run on a timeline (needs npm start): ${siteAddress()}/in-production/which-engine-to-take/${runHash}${engine}`,
+    ...(audit?.messages ?? []),
+    `To see this run on a timeline (needs npm start): ${siteAddress()}/in-production/which-engine-to-take/${labRunHashPrefix}${engine}`,
     summaryLine(engine, acknowledged, verdict),
   ];
 }

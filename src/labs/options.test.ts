@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { readOptions } from './options.ts';
+import { readLabOptions } from './options.ts';
 
-const read = (line: string) => readOptions(line.split(' ').filter(Boolean), ['nats', 'etcd']);
+const read = (line: string) => readLabOptions(line.split(' ').filter(Boolean), ['nats', 'etcd']);
 
-it('kills the leader once within 10,000 commands, unless told otherwise', () => {
+it('kills the leader once within 10,000 commands, by default', () => {
   expect(read('nats')).toEqual({
     engine: 'nats',
     commands: 10_000,
@@ -44,6 +44,6 @@ it.each([
     'nats --fast',
     "Unknown option '--fast'. The options are: --capstone, --commands, --kill, --times, --keep, --slow-disk, --help.",
   ],
-])('refuses “%s” with a sentence', (line, sentence) => {
+])('rejects “%s” with an explanation', (line, sentence) => {
   expect(() => read(line)).toThrow(sentence);
 });

@@ -1,15 +1,15 @@
 import { readArguments } from '../lib/node/arguments.ts';
-import { kills, type Kill } from './report.ts';
-import type { Plan } from './run.ts';
+import { killTargets, type KillTarget } from './report.ts';
+import type { FaultPlan } from './run.ts';
 
-export interface Options extends Plan {
+export interface LabOptions extends FaultPlan {
   /** Undefined if no engine was named. */
   readonly engine: string | undefined;
-  /** Whether the bank of the last chapter runs, instead of the bank account. */
+  /** Whether to run the capstone bank instead of the bank account. */
   readonly capstone: boolean;
-  /** Whether the files of the servers stay after the run. */
+  /** Whether to keep the servers' files after the run. */
   readonly keep: boolean;
-  /** How long each sync of the leader takes, in milliseconds, if its disk is slowed instead of a kill. */
+  /** The delay of each of the leader's disk syncs, in milliseconds. If set, no server is killed. */
   readonly slowDisk: number | undefined;
 }
 
@@ -29,7 +29,7 @@ export const labCommand = {
       type: 'string',
       default: 'leader',
       takes: 'majority',
-      about: `what to kill: ${kills.join(', ')}`,
+      about: `what to kill: ${killTargets.join(', ')}`,
     },
     times: { type: 'string', default: '1', takes: '3', about: 'the number of kills' },
     keep: { type: 'boolean', default: false, about: 'keeps the servers’ files' },
@@ -42,16 +42,20 @@ export const labCommand = {
   },
 } as const;
 
-/** Reads the command line. @throws Error with a sentence that says what to write */
-export function readOptions(words: readonly string[], engines: readonly string[]): Options {
-  const { values, positionals } = readArguments(labCommand, words);
+/**
+ * Parses the arguments of `npm run lab`.
+ *
+ * @throws Error with a message that shows the correct usage
+ */
+export function readLabOptions(args: readonly string[], engines: readonly string[]): LabOptions {
+  const { values, positionals } = readArguments(labCommand, args);
   const [engine, ...more] = positionals.map((name) => name.toLowerCase());
   if (engine !== undefined && !engines.includes(engine))
     throw new Error(`There is no lab “${engine}”. Choose one of ${engines.join(', ')}.`);
   if (more.length > 0)
     throw new Error(`A lab runs one engine at a time. For example: npm run lab -- ${engine}`);
   const { kill } = values;
-  if (!isKill(kill)) throw new Error(`--kill takes one of ${kills.join(', ')}, not “${kill}”.`);
+  if (!isKill(kill)) throw new Error(`--kill takes one of ${killTargets.join(', ')}, not “${kill}”.`);
   const times = wholeNumber('times', values.times, 1, 20);
   const slowDisk = values['slow-disk'];
   if (slowDisk !== undefined && engine !== 'etcd')
@@ -69,10 +73,10 @@ export function readOptions(words: readonly string[], engines: readonly string[]
   };
 }
 
-const isKill = (word: string): word is Kill => (kills as readonly string[]).includes(word);
+const isKill = (text: string): text is KillTarget => (killTargets as readonly string[]).includes(text);
 
-function wholeNumber(option: string, word: string, least: number, most: number): number {
-  const value = Number(word);
-  if (/^\d+$/.test(word) && value >= least && value <= most) return value;
-  throw new Error(`--${option} takes a whole number from ${least} to ${most}, not “${word}”.`);
+function wholeNumber(option: string, text: string, min: number, max: number): number {
+  const value = Number(text);
+  if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+  throw new Error(`--${option} takes a whole number from ${min} to ${max}, not “${text}”.`);
 }

@@ -1,6 +1,6 @@
 /**
- * What the labs use of the engines' clients, whose packages are installed only when a lab needs them. So the types can
- * be checked without them.
+ * The parts of the engines' client libraries that the labs use. The libraries are installed on demand, so
+ * type checking can't rely on them.
  */
 
 declare module '@nats-io/transport-node' {

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { root } from '../lib/node/repo-root.ts';
 import { until } from './wait.ts';
 
-/** A process that starts a server as a lab does, and then runs `then`. */
+/** Spawns a process that starts a server as a lab does, and then runs the code in `then`. */
 function startLab(then: string) {
   const folder = mkdtempSync(`${tmpdir()}/lockstep-lab-`);
   const lab = `
@@ -58,7 +58,7 @@ it('has ended everything when `end` resolves', async () => {
   expect(existsSync(folder)).toBe(false);
 });
 
-it('tells of a server that ends by itself, but not of one that the lab kills', async () => {
+it('reports a server that exits by itself, but not one that the lab kills', async () => {
   const { child } = startLab(`
     await running.kill();
     const ending = processes.server({ ...server, name: 'n2', args: ['--eval', 'process.exit(3)'] });

@@ -11,28 +11,28 @@ export interface ServerCommand {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The processes of a run. All of them end with the lab, even when the lab is killed. */
+/** The child processes of a run. All of them exit with the lab, even if the lab is killed. */
 export interface Processes {
   server(command: ServerCommand): ServerProcess;
-  /** Makes sure that a process which the engine started in another way ends with the lab, too. */
+  /** Registers a process that was spawned elsewhere, so that it also exits with the lab. */
   guard(child: ChildProcess): void;
-  /** Ends all of them, and deletes the folder of the run. */
+  /** Kills all the processes, and deletes the run's folder. */
   end(): Promise<void>;
 }
 
-/** A server that can be killed, and started again in the same folder. */
+/** A server that can be killed, and restarted in the same folder. */
 export interface ServerProcess {
   start(): void;
-  /** Resolves when the process is gone. */
+  /** Resolves when the process has exited. */
   kill(): Promise<void>;
 }
 
 /**
- * A process that outlives this one for a moment: when its input ends, it kills everything that is still running and
- * deletes the folder of the run. A message would be lost if this process were killed before the other one listens, but
- * what is in a pipe stays there.
+ * The source of a watchdog process that briefly outlives the lab. When its stdin closes, it kills the
+ * remaining processes and deletes the run's folder. It uses a pipe because data in a pipe survives if the lab
+ * is killed before the watchdog is listening, while an IPC message would be lost.
  */
-const undertaker = `
+const watchdogSource = `
   const { readdirSync, readFileSync, rmSync } = require('node:fs');
   const running = new Set();
   let folder;
@@ -43,13 +43,13 @@ const undertaker = `
     .on('line', (line) => {
       const message = JSON.parse(line);
       if (message.folder !== undefined) folder = message.folder;
-      if (message.born !== undefined) running.add(message.born);
-      if (message.gone !== undefined) running.delete(message.gone);
+      if (message.started !== undefined) running.add(message.started);
+      if (message.exited !== undefined) running.delete(message.exited);
     })
     .on('close', () => {
-      // A process that leads a group has started others, as "npm start" does.
+      // Kill the whole process group if there is one: "npm start", for example, has children.
       for (const pid of running) kill(-pid) || kill(pid);
-      // Others have left their group. If they were started with a home in the folder, Linux still tells.
+      // On Linux, also find processes that left their group, by their HOME inside the folder.
       const isOurs = (pid) => {
         try { return readFileSync('/proc/' + pid + '/environ').includes('HOME=' + folder); } catch { return false; }
       };
@@ -60,39 +60,41 @@ const undertaker = `
     });`;
 
 /**
- * @param folder is deleted when this process has ended
- * @param onEnd is called when a server ends that was not killed by the lab
+ * Starts the watchdog that cleans up after a run.
+ *
+ * @param folder is deleted when this process exits
+ * @param onEnd is called when a server exits without being killed by the lab
  */
 export function openProcesses(
   folder: string | undefined,
-  onEnd: (server: ServerCommand, how: string) => void,
+  onEnd: (server: ServerCommand, exitReason: string) => void,
 ): Processes {
-  // Detached, so that Ctrl+C in a terminal does not reach it.
-  const keeper = spawn(process.execPath, ['--eval', undertaker], {
+  // Detached, so that Ctrl+C in a terminal doesn't reach it.
+  const watchdog = spawn(process.execPath, ['--eval', watchdogSource], {
     detached: true,
     windowsHide: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });
-  const input = keeper.stdin as Socket;
-  const tell = (message: object) => input.writable && input.write(`${JSON.stringify(message)}\n`);
-  // Somebody may have killed it.
+  const input = watchdog.stdin as Socket;
+  const notify = (message: object) => input.writable && input.write(`${JSON.stringify(message)}\n`);
+  // The watchdog might have been killed.
   input.on('error', () => {});
-  tell({ folder });
-  keeper.unref();
+  notify({ folder });
+  watchdog.unref();
   input.unref();
   const guard = (child: ChildProcess) => {
     if (child.pid === undefined) return;
-    tell({ born: child.pid });
-    child.once('exit', () => tell({ gone: child.pid }));
+    notify({ started: child.pid });
+    child.once('exit', () => notify({ exited: child.pid }));
   };
   return {
     guard,
     async end() {
       if (!input.writable) return;
-      const gone = new Promise((resolve) => keeper.once('exit', resolve));
-      keeper.ref();
+      const exited = new Promise((resolve) => watchdog.once('exit', resolve));
+      watchdog.ref();
       input.end();
-      await gone;
+      await exited;
     },
     server: (command) => {
       let child: ChildProcess | undefined;
@@ -106,12 +108,12 @@ export function openProcesses(
           });
         },
         async kill() {
-          const dying = child;
+          const target = child;
           child = undefined;
-          if (!dying || dying.exitCode !== null || dying.signalCode !== null) return;
-          const gone = new Promise((resolve) => dying.once('exit', resolve));
-          dying.kill('SIGKILL');
-          await gone;
+          if (!target || target.exitCode !== null || target.signalCode !== null) return;
+          const exited = new Promise((resolve) => target.once('exit', resolve));
+          target.kill('SIGKILL');
+          await exited;
         },
       };
     },
@@ -125,7 +127,7 @@ function launch({ folder, command, args, env }: ServerCommand): ChildProcess {
     cwd: folder,
     env: { ...process.env, ...env },
     stdio: ['ignore', log, log],
-    // Ctrl+C in a terminal reaches only the lab, which then ends its servers.
+    // Detached, so that Ctrl+C reaches only the lab, which then stops its servers.
     detached: process.platform !== 'win32',
     windowsHide: true,
   });

@@ -1,40 +1,43 @@
-/** The process of one replica: it applies the log to the learner's state machine, and reports at the end. */
+/**
+ * The entry point of a replica process, which applies the log to the learner's state machine and reports its
+ * history at the end.
+ */
 import { readFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
-import { openAnswer, type CompiledAnswer } from './sandboxed-solution.ts';
+import { startSolution, type CompiledSolution } from './sandboxed-solution.ts';
 import type { EngineModule, RunEnvironment } from './engine.ts';
-import { machineOf } from './machine.ts';
-import { createReplica, type History } from './replica.ts';
+import { stateMachineOf } from './state-machine.ts';
+import { createReplica, type ReplicaHistory } from './replica.ts';
 
-export interface ReplicaOrder {
+export interface ReplicaConfig {
   readonly engine: string;
-  readonly site: RunEnvironment;
+  readonly environment: RunEnvironment;
   readonly replica: number;
-  /** The file that contains the `CompiledAnswer`, serialized. */
+  /** The file with the serialized `CompiledSolution`. */
   readonly machine: string;
 }
 
-/** To the lab: the replica follows the log, has failed, or answers `upTo`. */
+/** What a replica sends to the lab: that it has subscribed, that it failed, or its response to `upTo`. */
 export type ReplicaMessage =
-  | { readonly say: 'follows' }
-  | { readonly say: 'failed'; readonly sentence: string }
-  | { readonly say: 'history'; readonly history: History };
+  | { readonly kind: 'subscribed' }
+  | { readonly kind: 'failed'; readonly error: string }
+  | { readonly kind: 'history'; readonly history: ReplicaHistory };
 
-const { engine, site, replica, machine } = JSON.parse(process.argv[2]!) as ReplicaOrder;
-const say = (message: ReplicaMessage) => void process.send!(message);
-const fail = (error: unknown) => say({ say: 'failed', sentence: (error as Error).message });
+const { engine, environment, replica, machine } = JSON.parse(process.argv[2]!) as ReplicaConfig;
+const send = (message: ReplicaMessage) => void process.send!(message);
+const fail = (error: unknown) => send({ kind: 'failed', error: (error as Error).message });
 
-// It never outlives the lab.
+// A replica must not outlive the lab.
 process.on('disconnect', () => process.exit());
 process.on('uncaughtException', fail);
 
-const answer = await openAnswer(deserialize(readFileSync(machine)) as CompiledAnswer);
-process.on('exit', answer.end);
-const { onEntry, upTo } = createReplica(machineOf(answer));
+const solution = await startSolution(deserialize(readFileSync(machine)) as CompiledSolution);
+process.on('exit', solution.end);
+const { onEntry, upTo } = createReplica(stateMachineOf(solution));
 process.on('message', async (message: { readonly upTo: number }) =>
-  say({ say: 'history', history: await upTo(message.upTo) }),
+  send({ kind: 'history', history: await upTo(message.upTo) }),
 );
 
 const { subscribe } = (await import(`./engines/${engine}.ts`)) as EngineModule;
-await subscribe(site, replica, onEntry);
-say({ say: 'follows' });
+await subscribe(environment, replica, onEntry);
+send({ kind: 'subscribed' });

@@ -1,60 +1,59 @@
 import { inBatches } from './batches.ts';
 import type { OnEntry } from './engine.ts';
-import type { Applied, Machine } from './machine.ts';
+import type { CommandResult, BatchStateMachine } from './state-machine.ts';
 import { now } from './wait.ts';
 
 /** One entry that a replica has applied. */
-export interface Step extends Applied {
+export interface AppliedEntry extends CommandResult {
   readonly id: number;
   readonly position: number;
-  /** Milliseconds since 1970, with fractions. */
+  /** Fractional Unix milliseconds. */
   readonly at: number;
 }
 
-/** Everything that a replica has done. */
-export interface History {
-  readonly steps: readonly Step[];
-  /** Entries that were in the log once more, because the client had sent them again. */
+/** Everything that a replica has applied. */
+export interface ReplicaHistory {
+  readonly steps: readonly AppliedEntry[];
+  /** How many entries were skipped as duplicates of a retried command. */
   readonly repeated: number;
 }
 
 /**
- * Applies the entries of a log to a state machine, each one once. The client may send a command again, when it does
- * not know whether the log has it, so the log may contain it twice. The table of outcomes keeps the second one from
- * being applied.
+ * Applies log entries to a state machine, once per command ID. A client retries when it doesn't know whether
+ * an append succeeded, so the log can contain duplicates. A table of outcomes by ID deduplicates them.
  */
-export function createReplica(machine: Machine) {
-  const steps: Step[] = [];
+export function createReplica(machine: BatchStateMachine) {
+  const steps: AppliedEntry[] = [];
   const outcomes = new Map<number, Promise<string>>();
   const apply = inBatches(machine);
-  let last = -Infinity;
+  let lastPosition = -Infinity;
   let repeated = 0;
-  let report = () => {};
+  let onApplied = () => {};
   const onEntry: OnEntry = async (position, { id, command }) => {
     const known = outcomes.get(id);
-    // After a reconnect, an engine may repeat entries that the replica has already read.
-    if (position <= last) return known ?? 'unknown';
-    last = position;
+    // After a reconnect, an engine can redeliver entries.
+    if (position <= lastPosition) return known ?? 'unknown';
+    lastPosition = position;
     if (known !== undefined) {
       repeated += 1;
       return known;
     }
     const outcome = apply(command).then((applied) => {
       steps.push({ id, position, at: now(), ...applied });
-      report();
+      onApplied();
       return applied.outcome;
     });
     outcomes.set(id, outcome);
     return outcome;
   };
-  /** What it has done up to the command with this id. It waits until that is applied. */
+  /** Waits until the command with this ID is applied, and returns the history up to it. */
   const upTo = (id: number) =>
-    new Promise<History>((resolve) => {
-      report = () => {
+    new Promise<ReplicaHistory>((resolve) => {
+      onApplied = () => {
         const end = steps.findLastIndex((step) => step.id === id);
         if (end >= 0) resolve({ steps: steps.slice(0, end + 1), repeated });
       };
-      report();
+      onApplied();
     });
   return { onEntry, upTo };
 }

@@ -6,21 +6,27 @@ import { createServer } from 'node:net';
 import { servers, type RunEnvironment } from './engine.ts';
 
 const portsPerRun = 30;
-/** Below the ports that systems give to outgoing connections, which could take the port of a killed server. */
+/** Below the ephemeral port range, so that an outgoing connection can't take a killed server's port. */
 const ports = { first: 20_000, end: 32_000 };
 
-/** Makes an empty folder for a run, and finds free ports. Ends what an earlier run has left in `folder`. */
-export async function openSite(folder: string, megabytes: number): Promise<RunEnvironment> {
+/**
+ * Creates an empty folder for a run and finds free ports, after cleaning up what earlier runs left in
+ * `folder`.
+ *
+ * @param megabytes the disk space that the run needs
+ * @throws Error if there isn't enough space or there are no free ports
+ */
+export async function createRunEnvironment(folder: string, megabytes: number): Promise<RunEnvironment> {
   mkdirSync(folder, { recursive: true });
-  for (const name of readdirSync(folder)) endLeftover(folder, name);
+  for (const name of readdirSync(folder)) cleanUpAbandonedRun(folder, name);
   const free = freeMegabytes(folder);
   if (free < megabytes)
     throw new Error(
       `The disk is almost full: this lab needs ${megabytes} MB in ${folder}, but only ${free} MB are free. Free some space and run the lab again.`,
     );
-  const own = `${folder}/run-${process.pid}`;
-  mkdirSync(own);
-  return { folder: own, firstPort: await findPorts() };
+  const runFolder = `${folder}/run-${process.pid}`;
+  mkdirSync(runFolder);
+  return { folder: runFolder, firstPort: await findPorts() };
 }
 
 function freeMegabytes(folder: string): number {
@@ -30,8 +36,8 @@ function freeMegabytes(folder: string): number {
 
 async function findPorts(): Promise<number> {
   const blocks = Math.floor((ports.end - ports.first) / portsPerRun);
-  for (let nth = 0; nth < blocks; nth++) {
-    const first = ports.first + portsPerRun * ((process.pid + nth) % blocks);
+  for (let index = 0; index < blocks; index++) {
+    const first = ports.first + portsPerRun * ((process.pid + index) % blocks);
     const all = Array.from({ length: portsPerRun }, (_, offset) => first + offset);
     if ((await Promise.all(all.map(isFree))).every(Boolean)) return first;
   }
@@ -55,15 +61,18 @@ async function isFree(port: number): Promise<boolean> {
   }
 }
 
-/** A lab that was killed together with its keeper, as by `killall -9 node`, leaves its folder and its servers. */
-function endLeftover(folder: string, name: string): void {
+/**
+ * If a lab and its watchdog are both killed, as by `killall -9 node`, the run's folder and servers are left
+ * behind.
+ */
+function cleanUpAbandonedRun(folder: string, name: string): void {
   const [, lab] = /^run-(\d+)$/.exec(name) ?? [];
   if (lab === undefined || isRunning(Number(lab))) return;
   const run = `${folder}/${name}`;
   for (const server of servers.map((each) => `${run}/n${each}`)) {
     if (!existsSync(`${server}/server.pid`)) continue;
     const pid = Number(readFileSync(`${server}/server.pid`, 'utf8'));
-    // Another program may have the number by now. Only a server of that run works in that folder.
+    // The PID might have been reused. Only a server from that run has this working directory.
     if (isRunning(pid) && workingFolder(pid) === server) process.kill(pid, 'SIGKILL');
   }
   rmSync(run, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
@@ -78,7 +87,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** Undefined if the system does not tell, as Windows. */
+/** A process's working directory, or undefined where that isn't available, as on Windows. */
 function workingFolder(pid: number): string | undefined {
   if (existsSync(`/proc/${pid}/cwd`)) return readlinkSync(`/proc/${pid}/cwd`);
   const { stdout } = spawnSync('lsof', ['-a', '-p', String(pid), '-d', 'cwd', '-Fn'], { encoding: 'utf8' });

@@ -1,87 +1,90 @@
-import { createClient, type Acknowledged } from './client.ts';
-import { servers, type Engine } from './engine.ts';
-import type { History } from './replica.ts';
-import type { Kill } from './report.ts';
+import { createClient, type AcknowledgedCommand } from './client.ts';
+import { servers, type LogEngine } from './engine.ts';
+import type { ReplicaHistory } from './replica.ts';
+import type { KillTarget } from './report.ts';
 import { now, pause, until } from './wait.ts';
 
-export interface Plan {
+export interface FaultPlan {
   readonly commands: number;
-  readonly kill: Kill;
+  readonly kill: KillTarget;
   /** How many times the servers are killed. */
   readonly times: number;
 }
 
-/** The replicas of a run, wherever they are. */
+/** The replicas of a run, in this process or in others. */
 export interface Replicas {
-  /** What each replica has done, up to the command with this id. It waits until all have applied it. */
-  upTo(id: number): Promise<readonly History[]>;
-}
-
-/** Something that happened to the servers. Times are milliseconds since 1970, with fractions. */
-export type Happening =
-  | { readonly kind: 'kill' | 'start' | 'level'; readonly servers: readonly number[]; readonly at: number }
-  | { readonly kind: 'lead'; readonly server: number; readonly at: number };
-
-export interface Run {
-  readonly acknowledged: readonly Acknowledged[];
-  readonly histories: readonly History[];
-  readonly happenings: readonly Happening[];
+  /** Waits until every replica has applied the command with this ID, and returns their histories up to it. */
+  upTo(id: number): Promise<readonly ReplicaHistory[]>;
 }
 
 /**
- * Sends all commands, and kills servers on the way. The last command is sent when everything else is done: a replica
- * that has applied it has applied all.
+ * A kill, a restart (`start`), a finished catch-up (`level`) or a new leader. `at` is in fractional Unix
+ * milliseconds.
  */
-export async function run(
-  engine: Engine,
+export type ServerEvent =
+  | { readonly kind: 'kill' | 'start' | 'level'; readonly servers: readonly number[]; readonly at: number }
+  | { readonly kind: 'lead'; readonly server: number; readonly at: number };
+
+export interface RunRecord {
+  readonly acknowledged: readonly AcknowledgedCommand[];
+  readonly histories: readonly ReplicaHistory[];
+  readonly serverEvents: readonly ServerEvent[];
+}
+
+/**
+ * Sends all the commands, and kills servers along the way. The last command is sent after everything else has
+ * finished, so a replica that has applied it has applied them all.
+ */
+export async function runWithFaults(
+  engine: LogEngine,
   replicas: Replicas,
   commandOf: (id: number) => unknown,
-  { commands, kill, times }: Plan,
-  tell: (sentence: string) => void,
-  /** How long the servers stay down if too few are left to acknowledge anything, in milliseconds. */
-  outage = 5_000,
-): Promise<Run> {
-  const happenings: Happening[] = [];
+  { commands, kill, times }: FaultPlan,
+  print: (line: string) => void,
+  /** How long the servers stay down when there's no majority left. */
+  outageMs = 5_000,
+): Promise<RunRecord> {
+  const serverEvents: ServerEvent[] = [];
   const client = createClient(engine, commandOf);
   const leader = () => until('a leader', () => engine.leader());
-  const happen = (happening: Happening) => void happenings.push(happening);
+  const record = (event: ServerEvent) => void serverEvents.push(event);
 
-  happen({ kind: 'lead', server: await leader(), at: now() });
+  record({ kind: 'lead', server: await leader(), at: now() });
   await client.send(0, 1);
-  await Promise.all([client.send(1, commands - 1), strikes()]);
+  await Promise.all([client.send(1, commands - 1), injectFaults()]);
   await client.send(commands - 1, commands);
-  return { acknowledged: client.acknowledged, histories: await replicas.upTo(commands - 1), happenings };
+  return { acknowledged: client.acknowledged, histories: await replicas.upTo(commands - 1), serverEvents };
 
-  /** The number of commands before the nth kill. A single kill comes half-way. */
-  function part(nth: number): number {
-    return Math.max(1, Math.floor((commands * nth) / (times + 1)));
+  /** The number of commands before this round's kill. A single kill comes halfway through. */
+  function commandsBeforeKill(round: number): number {
+    return Math.max(1, Math.floor((commands * round) / (times + 1)));
   }
 
-  async function strikes(): Promise<void> {
-    for (let nth = 1; nth <= times; nth++) {
-      await client.reached(part(nth));
-      await strike(nth);
+  async function injectFaults(): Promise<void> {
+    for (let round = 1; round <= times; round++) {
+      await client.reached(commandsBeforeKill(round));
+      await killAndRestart(round);
     }
   }
 
-  async function strike(nth: number): Promise<void> {
+  async function killAndRestart(round: number): Promise<void> {
     const leading = await leader();
     const victims = victimsOf(kill, leading);
-    happen({ kind: 'kill', servers: victims, at: now() });
+    record({ kind: 'kill', servers: victims, at: now() });
     const before = client.acknowledged.length;
     await Promise.all(victims.map(engine.kill));
-    tell(`${before} commands acknowledged so far. Killed ${named(victims, leading)}.`);
+    print(`${before} commands acknowledged so far. Killed ${formatServers(victims, leading)}.`);
     if (victims.length > 1) await watchOutage(victims);
     else
       await Promise.all([
         watchElection(leading, victims),
-        client.reached(Math.min(part(nth + 0.5), commands - 1)),
+        client.reached(Math.min(commandsBeforeKill(round + 0.5), commands - 1)),
       ]);
-    happen({ kind: 'start', servers: victims, at: now() });
+    record({ kind: 'start', servers: victims, at: now() });
     await Promise.all(victims.map(engine.start));
-    happen({ kind: 'level', servers: victims, at: now() });
-    tell(`Restarted ${named(victims)}. ${victims.length === 1 ? 'It has' : 'They have'} caught up.`);
-    if (victims.length > 1) happen({ kind: 'lead', server: await leader(), at: now() });
+    record({ kind: 'level', servers: victims, at: now() });
+    print(`Restarted ${formatServers(victims)}. ${victims.length === 1 ? 'It has' : 'They have'} caught up.`);
+    if (victims.length > 1) record({ kind: 'lead', server: await leader(), at: now() });
   }
 
   async function watchElection(old: number, victims: readonly number[]): Promise<void> {
@@ -91,24 +94,24 @@ export async function run(
       const found = await engine.leader();
       return found !== old && found;
     });
-    happen({ kind: 'lead', server, at: now() });
-    tell(`n${server} became leader after ${seconds(now() - killed)}.`);
+    record({ kind: 'lead', server, at: now() });
+    print(`n${server} became leader after ${formatSeconds(now() - killed)}.`);
   }
 
   async function watchOutage(victims: readonly number[]): Promise<void> {
-    // Acknowledgements that were already on their way still arrive.
+    // Acknowledgments that were already in flight can still arrive.
     await pause(100);
     const before = client.acknowledged.length;
-    await pause(outage);
+    await pause(outageMs);
     const count = client.acknowledged.length - before;
     const left = servers.length - victims.length;
-    tell(
-      `${count === 0 ? 'Nothing was' : `${count} commands were`} acknowledged for ${seconds(outage)}: ${left === 0 ? 'no server is' : 'only 1 of 3 servers is'} running, and a majority is 2.`,
+    print(
+      `${count === 0 ? 'Nothing was' : `${count} commands were`} acknowledged for ${formatSeconds(outageMs)}: ${left === 0 ? 'no server is' : 'only 1 of 3 servers is'} running, and a majority is 2.`,
     );
   }
 }
 
-export function victimsOf(kill: Kill, leader: number): readonly number[] {
+export function victimsOf(kill: KillTarget, leader: number): readonly number[] {
   const followers = servers.filter((server) => server !== leader);
   switch (kill) {
     case 'leader':
@@ -123,10 +126,10 @@ export function victimsOf(kill: Kill, leader: number): readonly number[] {
 }
 
 /** Such as `n1, n2 (the leader) and n3`. */
-const named = (victims: readonly number[], leader?: number): string =>
+const formatServers = (victims: readonly number[], leader?: number): string =>
   victims
     .map((server) => `n${server}${server === leader ? ' (the leader)' : ''}`)
     .join(', ')
     .replace(/, ([^,]*)$/, ' and $1');
 
-export const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+export const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

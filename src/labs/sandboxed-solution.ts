@@ -6,79 +6,93 @@ import { openSandbox, type SandboxCode } from '../grading/sandbox/process/sandbo
 import type { CompiledProgram } from '../grading/compiler/program.ts';
 
 /**
- * An answer that is compiled, and the code of its sandbox. It is plain data, because replicas and servers are processes
- * of their own.
+ * A compiled solution and the code of its sandbox. It's plain data, because it's passed to replica and server
+ * processes.
  */
-export interface CompiledAnswer {
+export interface CompiledSolution {
   readonly exercise: ExerciseId;
   readonly program: CompiledProgram;
   readonly code: SandboxCode;
 }
 
-/** An answer that runs in a sandbox. */
-export interface RunningAnswer {
+/** A solution that's running in a sandbox. */
+export interface RunningSolution {
   /**
-   * Has it carry out one of the orders in `sandbox.entry.ts`. The next one has to wait until this one is done.
+   * Calls one of the RPC handlers in `sandbox.entry.ts`. Calls must not overlap.
    *
-   * @param what begins the sentence about an order that takes too long, such as `200 commands take it`
-   * @param patience how long it may work, in milliseconds. No loop that the guard can see is so slow.
-   * @returns what a stranger may have forged, see `expected`
-   * @throws Error with a sentence for the learner, which is `Unfinished` if a part of the answer is still to write
+   * @param label starts the timeout message, such as `200 commands take`
+   * @param timeoutMs catches hangs that the loop guard can't detect
+   * @returns an untrusted value. Check it with `parseUntrusted`.
+   * @throws Error with a message for the learner, or `UnfinishedSolutionError` if the call reached unfinished
+   * code
    */
-  ask(order: string, given: unknown, what: string, patience?: number): Promise<unknown>;
+  call(method: string, argument: unknown, label: string, timeoutMs?: number): Promise<unknown>;
   end(): void;
 }
 
-export class Unfinished extends Error {}
+export class UnfinishedSolutionError extends Error {}
 
-/** The processor may work for so many seconds: enough for the longest lab. Only an endless loop reaches it. */
-const mostWork = 900;
+/** Enough for the longest lab. Only an infinite loop reaches it. */
+const maxCpuSeconds = 900;
 
-/** @throws Error as `ask` does */
-export async function openAnswer({ code, ...answer }: CompiledAnswer): Promise<RunningAnswer> {
-  const { sandbox } = await openSandbox(code, mostWork);
-  const ask: RunningAnswer['ask'] = async (order, given, what, patience = 30_000) => {
-    let said: unknown;
-    const limits = { blocked: patience, total: patience };
-    const ending = await carryOut(sandbox, [order, given], limits, (message) => {
-      said = message;
+/**
+ * Loads a solution in a new sandbox.
+ *
+ * @throws the same errors as `RunningSolution.call`
+ */
+export async function startSolution({ code, ...solution }: CompiledSolution): Promise<RunningSolution> {
+  const { sandbox } = await openSandbox(code, maxCpuSeconds);
+  const call: RunningSolution['call'] = async (method, argument, label, timeoutMs = 30_000) => {
+    let response: unknown;
+    const limits = { blocked: timeoutMs, total: timeoutMs };
+    const ending = await carryOut(sandbox, [method, argument], limits, (message) => {
+      response = message;
       return true;
     });
     if (ending !== 'completed') sandbox.end();
     if (ending === 'crashed') throw new Error('It exited its process or ran out of memory.');
-    if (ending !== 'completed') throw new Error(`${what} more than ${patience / 1000} seconds.`);
-    const { value, error, isUnfinished } = expected(told, said);
-    if (isUnfinished) throw new Unfinished(printable(error ?? 'Part of it isn’t implemented yet.'));
+    if (ending !== 'completed') throw new Error(`${label} more than ${timeoutMs / 1000} seconds.`);
+    const { value, error, isUnfinished } = parseUntrusted(responseSchema, response);
+    if (isUnfinished)
+      throw new UnfinishedSolutionError(printable(error ?? 'Part of it isn’t implemented yet.'));
     if (error !== undefined) throw new Error(printable(error));
     return value;
   };
-  await ask('load', answer, 'Loading it takes').catch((error: unknown) => {
+  await call('load', solution, 'Loading it takes').catch((error: unknown) => {
     sandbox.end();
     throw error;
   });
-  return { ask, end: sandbox.end };
+  return { call, end: sandbox.end };
 }
 
-/** Runs an answer as long as `use` needs it. @throws Error as `ask` does */
-export async function withAnswer<Value>(
-  compiled: CompiledAnswer,
-  use: (answer: RunningAnswer) => Promise<Value>,
+/**
+ * Runs a solution until `use` settles.
+ *
+ * @throws the same errors as `RunningSolution.call`
+ */
+export async function withSolution<Value>(
+  compiled: CompiledSolution,
+  use: (solution: RunningSolution) => Promise<Value>,
 ): Promise<Value> {
-  const answer = await openAnswer(compiled);
-  return use(answer).finally(answer.end);
+  const solution = await startSolution(compiled);
+  return use(solution).finally(solution.end);
 }
 
-/** What the sandbox says after each order. */
-const told = v.object({
+/** The sandbox's response to each call. */
+const responseSchema = v.object({
   value: v.optional(v.unknown()),
   error: v.optional(v.string()),
   isUnfinished: v.boolean(),
 });
 
-export type Told = v.InferOutput<typeof told>;
+export type SandboxResponse = v.InferOutput<typeof responseSchema>;
 
-/** Checks what comes out of a sandbox. @throws Error with a sentence for the learner */
-export function expected<Schema extends v.GenericSchema>(
+/**
+ * Validates a value that came out of a sandbox.
+ *
+ * @throws Error with a message for the learner
+ */
+export function parseUntrusted<Schema extends v.GenericSchema>(
   schema: Schema,
   value: unknown,
 ): v.InferOutput<Schema> {
@@ -87,17 +101,17 @@ export function expected<Schema extends v.GenericSchema>(
   throw new Error('It interferes with the code around it, for example by modifying a built-in.');
 }
 
-/** An answer that is loaded, and can be called. */
-export interface LoadedAnswer {
+/** A loaded solution, as seen from inside the sandbox. */
+export interface LoadedSolution {
   readonly exports: Readonly<Record<string, unknown>>;
   /**
-   * Calls the learner's code, and ends its endless loops.
+   * Calls the learner's code, and stops it if it loops forever.
    *
-   * @param about is added to the sentence if it throws
-   * @throws Error with a sentence for the learner
+   * @param about returns context to append to the error message
+   * @throws Error with a message for the learner
    */
   guarded<Value>(run: () => Value, about?: () => string): Value;
 }
 
-/** By name. What they return leaves the sandbox. */
-export type RpcHandlers = Readonly<Record<string, (given: never) => unknown>>;
+/** Handlers by method name. Their results are sent out of the sandbox. */
+export type RpcHandlers = Readonly<Record<string, (argument: never) => unknown>>;

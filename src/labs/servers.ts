@@ -1,19 +1,23 @@
-import { servers, type Engine, type RunEnvironment } from './engine.ts';
+import { servers, type LogEngine, type RunEnvironment } from './engine.ts';
 import type { Processes, ServerCommand } from './processes.ts';
 
 export const nameOf = (server: number): string => `n${server}`;
 
-/** Where a server runs, and keeps its files. */
+/** A server's working directory. */
 export const folderOf = ({ folder }: RunEnvironment, server: number): string => `${folder}/${nameOf(server)}`;
 
-/** The three servers of an engine, as processes. @param commandOf says how to start one of them */
+/**
+ * Manages an engine's three server processes.
+ *
+ * @param commandOf returns the command that starts a server
+ */
 export function openServers(
-  site: RunEnvironment,
+  environment: RunEnvironment,
   processes: Processes,
   commandOf: (server: number) => Pick<ServerCommand, 'command' | 'args'>,
-): { start(server: number): void } & Pick<Engine, 'kill' | 'stop'> {
+): { start(server: number): void } & Pick<LogEngine, 'kill' | 'stop'> {
   const running = servers.map((server) =>
-    processes.server({ name: nameOf(server), folder: folderOf(site, server), ...commandOf(server) }),
+    processes.server({ name: nameOf(server), folder: folderOf(environment, server), ...commandOf(server) }),
   );
   return {
     start: (server) => running[server - 1]!.start(),

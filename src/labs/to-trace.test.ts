@@ -2,39 +2,39 @@ import { expect, it } from 'vitest';
 import { buildTimelineModel } from '../figures/timeline/view-model.ts';
 import { indexTrace } from '../figures/trace-index.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
-import type { History } from './replica.ts';
-import { measure } from './measure.ts';
+import type { ReplicaHistory } from './replica.ts';
+import { measureRun } from './measure.ts';
 import { traceOf } from './to-trace.ts';
-import type { Run } from './run.ts';
+import type { RunRecord } from './run.ts';
 
 /**
- * A hundred commands, one each 10 ms. After the 50th, n2 is killed, and nothing is acknowledged for 3 seconds. Each
- * replica applies a command 1 ms before its acknowledgement.
+ * A hundred commands, one every 10 ms. After the 50th, n2 is killed, and nothing is acknowledged for 3
+ * seconds. Each replica applies a command 1 ms before its acknowledgment.
  */
-const begun = 1_000_000;
-const killed = begun + 495;
+const startedAt = 1_000_000;
+const killed = startedAt + 495;
 const acknowledged = Array.from({ length: 100 }, (_, id) => {
-  const sent = begun + 10 * id + (id > 50 ? 3_000 : 0);
+  const sent = startedAt + 10 * id + (id > 50 ? 3_000 : 0);
   return {
     id,
     command: id,
-    sent: id === 50 ? begun + 500 : sent,
-    at: (id === 50 ? begun + 3_500 : sent) + 5,
+    sent: id === 50 ? startedAt + 500 : sent,
+    at: (id === 50 ? startedAt + 3_500 : sent) + 5,
   };
 });
-const history: History = {
+const history: ReplicaHistory = {
   repeated: 0,
   steps: acknowledged.map(({ id, at }) => ({ id, position: id + 1, at: at - 1, outcome: 'done', state: '' })),
 };
-const run: Run = {
+const run: RunRecord = {
   acknowledged,
   histories: [history, history, history],
-  happenings: [
-    { kind: 'lead', server: 2, at: begun },
+  serverEvents: [
+    { kind: 'lead', server: 2, at: startedAt },
     { kind: 'kill', servers: [2], at: killed },
     { kind: 'lead', server: 3, at: killed + 3_100 },
-    { kind: 'start', servers: [2], at: begun + 3_700 },
-    { kind: 'level', servers: [2], at: begun + 3_800 },
+    { kind: 'start', servers: [2], at: startedAt + 3_700 },
+    { kind: 'level', servers: [2], at: startedAt + 3_800 },
   ],
 };
 
@@ -60,9 +60,9 @@ it('sends each command to the server that led when it was stored', () => {
 });
 
 it('shows a command that waits for a new leader', () => {
-  const asked = pick('invoke').find(({ request }) => request === 51)!;
-  const answered = pick('return').find(({ request }) => request === 51)!;
-  expect([asked.at, answered.at]).toEqual([500, 3_505]);
+  const invoked = pick('invoke').find(({ request }) => request === 51)!;
+  const returned = pick('return').find(({ request }) => request === 51)!;
+  expect([invoked.at, returned.at]).toEqual([500, 3_505]);
 });
 
 it('keeps events in the order of time, and lets every message arrive once, after it was sent', () => {
@@ -80,19 +80,19 @@ it('keeps events in the order of time, and lets every message arrive once, after
   }
 });
 
-it('shows when a server dies, leads and returns', () => {
+it('shows when a server crashes, becomes leader and restarts', () => {
   expect(pick('crash')).toMatchObject([{ node: 'n2', at: 495 }]);
   expect(pick('start').at(-1)).toMatchObject({ node: 'n2', at: 3_700 });
-  // The lab saw the new leader at 3,595 ms, but a command was stored before.
+  // The lab saw the new leader at 3,595 ms, but a command was stored earlier.
   const { spells, frames } = buildTimelineModel(indexTrace(trace));
-  const told = spells
+  const statuses = spells
     .filter(({ node }) => node.startsWith('n'))
     .map(({ node, from, status, head }) => ({
       at: frames.steps[from]!.at,
       is: `${node} ${status === 'up' ? (head.says ?? head.role) : status}`,
     }))
     .toSorted((one, other) => one.at - other.at);
-  expect(told).toEqual([
+  expect(statuses).toEqual([
     { at: 0, is: 'n2 leader' },
     { at: 0, is: 'n3 follows' },
     { at: 0, is: 'n1 follows' },
@@ -102,6 +102,6 @@ it('shows when a server dies, leads and returns', () => {
   ]);
 });
 
-it('measures the silence after the kill, and the speed without it', () => {
-  expect(measure(run)).toEqual({ silence: 3_010, perSecond: 102 });
+it('measures the gap after the kill, and the throughput outside it', () => {
+  expect(measureRun(run)).toEqual({ silence: 3_010, perSecond: 102 });
 });

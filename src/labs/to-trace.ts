@@ -1,60 +1,61 @@
 import { traceVersion, type Trace, type TraceEvent } from '../sim/trace/trace.ts';
-import type { Acknowledged } from './client.ts';
+import type { AcknowledgedCommand } from './client.ts';
 import { servers } from './engine.ts';
-import type { Step } from './replica.ts';
-import type { Happening, Run } from './run.ts';
+import type { AppliedEntry } from './replica.ts';
+import type { ServerEvent, RunRecord } from './run.ts';
 
-/** How many commands the picture shows at each place that matters. */
-const few = 4;
+/** How many commands the timeline shows around each point of interest. */
+const commandsPerSample = 4;
 
 const client = 'client';
 const nameOf = (server: number) => `n${server}`;
 
-/** An input of a node and its immediate effects. */
-interface Scene {
+/** One input to a node, and its immediate effects. */
+interface EventGroup {
   readonly at: number;
   readonly events: readonly TraceEvent[];
 }
 
 /** An acknowledged command, and what the replicas did with it. */
-interface Command extends Acknowledged {
+interface Command extends AcknowledgedCommand {
   /** One for each replica; undefined where the command is lost. */
-  readonly steps: readonly (Step | undefined)[];
-  /** The earliest sign that the leader had stored it. */
+  readonly steps: readonly (AppliedEntry | undefined)[];
+  /** The earliest evidence that the leader had stored it. */
   readonly stored: number;
 }
 
-/** The time in which a server led the log. */
-interface Reign {
+/** The period during which a server was the leader. */
+interface LeaderPeriod {
   readonly server: number;
   readonly from: number;
   readonly until: number;
 }
 
 /**
- * The run as a trace, for its picture. All its times were measured at the client, at the replicas, and when
- * the lab killed or started a server. Nobody saw when the leader stored a command: the trace shows the earliest sign.
+ * Converts a run to a simulator trace, for the timeline. Times were measured at the client, at the replicas,
+ * and when the lab killed or started a server. The lab can't observe when the leader stored a command, so the
+ * trace uses the earliest evidence.
  */
-export function traceOf({ acknowledged, happenings, histories }: Run): Trace {
-  const begun = happenings[0]!.at;
-  const time = (at: number) => Math.max(0, Math.round(at - begun));
+export function traceOf({ acknowledged, serverEvents, histories }: RunRecord): Trace {
+  const startedAt = serverEvents[0]!.at;
+  const time = (at: number) => Math.max(0, Math.round(at - startedAt));
   const applied = histories.map(({ steps }) => new Map(steps.map((step) => [step.id, step])));
   const commands = acknowledged.map((command): Command => {
     const steps = applied.map((byId) => byId.get(command.id));
     return { ...command, steps, stored: Math.min(command.at, ...steps.flatMap((step) => step?.at ?? [])) };
   });
-  const reigns = reignsOf(happenings, commands);
+  const leaderPeriods = leaderPeriodsOf(serverEvents, commands);
   const replicas = histories.map((_, index) => `r${index + 1}`);
   let messages = 0;
 
-  const scenes: Scene[] = [
+  const groups: EventGroup[] = [
     ...servers.map((server) =>
-      start(nameOf(server), 0, server === reigns[0]!.server ? 'leader' : 'follower'),
+      start(nameOf(server), 0, server === leaderPeriods[0]!.server ? 'leader' : 'follower'),
     ),
     ...replicas.map((node) => start(node, 0)),
-    ...happenings.flatMap((happening) => scenesOf(happening, time(happening.at))),
-    ...reigns.slice(1).map(({ server, from }) => elected(nameOf(server), time(from))),
-    ...chosenFrom(commands, happenings).flatMap(wayOf),
+    ...serverEvents.flatMap((event) => eventGroupsOf(event, time(event.at))),
+    ...leaderPeriods.slice(1).map(({ server, from }) => elected(nameOf(server), time(from))),
+    ...sampleCommands(commands, serverEvents).flatMap(commandEvents),
   ];
   return {
     version: traceVersion,
@@ -62,37 +63,57 @@ export function traceOf({ acknowledged, happenings, histories }: Run): Trace {
     nodes: [...servers.map(nameOf), ...replicas],
     clients: [client],
     script: [],
-    events: scenes.toSorted((one, other) => one.at - other.at).flatMap(({ events }) => events),
+    events: groups.toSorted((one, other) => one.at - other.at).flatMap(({ events }) => events),
     omitted: 0,
   };
 
-  /** The way of a command: from the client to the leader, from there to the replicas, and the answer back. */
-  function wayOf({ id, command, sent, at, steps, stored }: Command): Scene[] {
-    const reign = reigns.findLast(({ from }) => from <= stored) ?? reigns[0]!;
-    const leader = nameOf(reign.server);
+  /**
+   * A command's path: from the client to the leader, on to the replicas, and the reply back to the client.
+   */
+  function commandEvents({ id, command, sent, at, steps, stored }: Command): EventGroup[] {
+    const period = leaderPeriods.findLast(({ from }) => from <= stored) ?? leaderPeriods[0]!;
+    const leader = nameOf(period.server);
     const [request, reply] = [id + 1, steps.find((step) => step)?.outcome];
-    const [asked, known, answered] = [time(sent), time(Math.min(stored, reign.until)), time(at)];
-    const ask = message(client, leader, asked, known, { role: 'request', message: command, request });
-    const answer = message(leader, client, known, answered, { role: 'reply', message: reply, request });
+    const [sentAt, storedAt, repliedAt] = [time(sent), time(Math.min(stored, period.until)), time(at)];
+    const requestMessage = message(client, leader, sentAt, storedAt, {
+      role: 'request',
+      message: command,
+      request,
+    });
+    const replyMessage = message(leader, client, storedAt, repliedAt, {
+      role: 'reply',
+      message: reply,
+      request,
+    });
     const copies = steps.flatMap((step, index) => {
       if (!step) return [];
       const node = replicas[index]!;
-      const came = time(step.at);
-      const copy = message(leader, node, known, came, { role: 'message', message: command, request: 0 });
-      const apply: TraceEvent = { kind: 'apply', node, at: came, position: step.position, command };
-      return [{ ...copy, scene: { at: came, events: [copy.deliver, apply] } }];
+      const arrivedAt = time(step.at);
+      const copy = message(leader, node, storedAt, arrivedAt, {
+        role: 'message',
+        message: command,
+        request: 0,
+      });
+      const apply: TraceEvent = { kind: 'apply', node, at: arrivedAt, position: step.position, command };
+      return [{ ...copy, scene: { at: arrivedAt, events: [copy.deliver, apply] } }];
     });
     return [
       {
-        at: asked,
-        events: [{ kind: 'invoke', node: client, to: leader, at: asked, request, command }, ask.send],
-      },
-      { at: known, events: [ask.deliver, answer.send, ...copies.map(({ send }) => send)] },
-      {
-        at: answered,
+        at: sentAt,
         events: [
-          answer.deliver,
-          { kind: 'return', node: client, from: leader, at: answered, request, reply },
+          { kind: 'invoke', node: client, to: leader, at: sentAt, request, command },
+          requestMessage.send,
+        ],
+      },
+      {
+        at: storedAt,
+        events: [requestMessage.deliver, replyMessage.send, ...copies.map(({ send }) => send)],
+      },
+      {
+        at: repliedAt,
+        events: [
+          replyMessage.deliver,
+          { kind: 'return', node: client, from: leader, at: repliedAt, request, reply },
         ],
       },
       ...copies.map(({ scene }) => scene),
@@ -103,31 +124,31 @@ export function traceOf({ acknowledged, happenings, histories }: Run): Trace {
     from: string,
     to: string,
     sent: number,
-    came: number,
+    arrivedAt: number,
     content: Pick<Extract<TraceEvent, { kind: 'send' }>, 'role' | 'message' | 'request'>,
   ): Record<'send' | 'deliver', TraceEvent> {
     const id = (messages += 1);
     return {
       send: { kind: 'send', node: from, to, at: sent, id, nth: id, ...content },
-      deliver: { kind: 'deliver', node: to, from, at: came, id },
+      deliver: { kind: 'deliver', node: to, from, at: arrivedAt, id },
     };
   }
 }
 
-const start = (node: string, at: number, role?: 'leader' | 'follower'): Scene => ({
+const start = (node: string, at: number, role?: 'leader' | 'follower'): EventGroup => ({
   at,
   events: [{ kind: 'start', node, at, disk: {}, state: role ? { role } : {} }],
 });
 
-const elected = (node: string, at: number): Scene => ({
+const elected = (node: string, at: number): EventGroup => ({
   at,
   events: [{ kind: 'timer', timer: 'election', node, at, state: { role: 'leader' } }],
 });
 
-function scenesOf(happening: Happening, at: number): readonly Scene[] {
-  if (happening.kind === 'lead') return [];
-  return happening.servers.map(nameOf).map((node) => {
-    switch (happening.kind) {
+function eventGroupsOf(event: ServerEvent, at: number): readonly EventGroup[] {
+  if (event.kind === 'lead') return [];
+  return event.servers.map(nameOf).map((node) => {
+    switch (event.kind) {
       case 'kill':
         return { at, events: [{ kind: 'crash', node, at, effects: null, lost: [] }] };
       case 'start':
@@ -139,40 +160,46 @@ function scenesOf(happening: Happening, at: number): readonly Scene[] {
 }
 
 /**
- * The lab asks for the leader only now and then. A new one has led since the first command that was stored after the
- * silence, so the longest silence since the kill ends with it.
+ * The lab only polls for the leader, so it learns of a new one late. This dates the change to the end of the
+ * longest gap between stored commands after the kill.
  */
-function reignsOf(happenings: readonly Happening[], commands: readonly Command[]): readonly Reign[] {
+function leaderPeriodsOf(
+  serverEvents: readonly ServerEvent[],
+  commands: readonly Command[],
+): readonly LeaderPeriod[] {
   const stored = commands.map((command) => command.stored).sort((a, b) => a - b);
-  const reigns: Reign[] = [];
+  const leaderPeriods: LeaderPeriod[] = [];
   let killed = -Infinity;
-  for (const happening of happenings) {
-    if (happening.kind === 'kill') killed = happening.at;
-    if (happening.kind !== 'lead') continue;
-    const { server, at } = happening;
-    const before = reigns.pop();
-    if (before) reigns.push({ ...before, until: killed });
-    const signs = [killed, ...stored.filter((each) => each > killed && each < at), at];
-    reigns.push({ server, from: before ? afterLongestGap(signs) : at, until: Infinity });
+  for (const event of serverEvents) {
+    if (event.kind === 'kill') killed = event.at;
+    if (event.kind !== 'lead') continue;
+    const { server, at } = event;
+    const before = leaderPeriods.pop();
+    if (before) leaderPeriods.push({ ...before, until: killed });
+    const evidence = [killed, ...stored.filter((each) => each > killed && each < at), at];
+    leaderPeriods.push({ server, from: before ? afterLongestGap(evidence) : at, until: Infinity });
   }
-  return reigns;
+  return leaderPeriods;
 }
 
 function afterLongestGap(times: readonly number[]): number {
-  const gaps = times.slice(1).map((at, nth) => at - times[nth]!);
+  const gaps = times.slice(1).map((at, index) => at - times[index]!);
   return times[1 + gaps.indexOf(Math.max(...gaps))]!;
 }
 
-/** The first and the last commands, and those around everything that happened. */
-function chosenFrom(commands: readonly Command[], happenings: readonly Happening[]): readonly Command[] {
-  const places = happenings.slice(1).map((happening) => {
-    const next = commands.findIndex(({ at }) => at > happening.at);
-    return (next < 0 ? commands.length : next) - few / 2;
+/** The first and last commands, and those around each server event. */
+function sampleCommands(
+  commands: readonly Command[],
+  serverEvents: readonly ServerEvent[],
+): readonly Command[] {
+  const starts = serverEvents.slice(1).map((event) => {
+    const next = commands.findIndex(({ at }) => at > event.at);
+    return (next < 0 ? commands.length : next) - commandsPerSample / 2;
   });
   const chosen = new Set(
-    [0, commands.length - few, ...places].flatMap((place) =>
-      Array.from({ length: few }, (_, nth) => place + nth),
+    [0, commands.length - commandsPerSample, ...starts].flatMap((start) =>
+      Array.from({ length: commandsPerSample }, (_, index) => start + index),
     ),
   );
-  return commands.filter((_, place) => chosen.has(place));
+  return commands.filter((_, start) => chosen.has(start));
 }

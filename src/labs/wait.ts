@@ -1,17 +1,22 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** Asks again and again until the answer is neither null nor false. An error counts as no answer yet. */
+/**
+ * Polls until the result is neither null nor false. An error counts as not ready yet.
+ *
+ * @param what completes the timeout message: "waiting for …"
+ * @throws Error after `within` milliseconds
+ */
 export async function until<Value>(
   what: string,
-  ask: () => Promise<Value | null | false> | Value | null | false,
+  poll: () => Promise<Value | null | false> | Value | null | false,
   { within = 180_000, every = 50 } = {},
 ): Promise<Value> {
   const end = performance.now() + within;
   let cause: unknown;
   while (performance.now() < end) {
     try {
-      const answer = await ask();
-      if (answer !== null && answer !== false) return answer;
+      const result = await poll();
+      if (result !== null && result !== false) return result;
     } catch (error) {
       cause = error;
     }
@@ -22,5 +27,5 @@ export async function until<Value>(
 
 export { pause };
 
-/** Milliseconds since 1970, with fractions: the same clock in all processes. */
+/** Fractional Unix milliseconds, comparable across processes. */
 export const now = (): number => performance.timeOrigin + performance.now();

@@ -1,19 +1,19 @@
-import type { CompiledAnswer } from './sandboxed-solution.ts';
-import type { Findings } from './bank/audit.ts';
+import type { CompiledSolution } from './sandboxed-solution.ts';
+import type { AuditResult } from './bank/audit.ts';
 
-/** What a lab runs on an engine: a machine, and the commands that it gets. */
-export interface Task {
-  readonly whose: 'own' | 'reference';
+/** What a lab runs on an engine: a state machine and its commands. */
+export interface LabWorkload {
+  readonly owner: 'own' | 'reference';
   /** Such as `bank account`. */
   readonly name: string;
-  /** Why some of it is not the learner's, in sentences. */
+  /** Messages that explain where reference solutions replace the learner's. */
   readonly why: readonly string[];
-  readonly machine: CompiledAnswer;
+  readonly machine: CompiledSolution;
   commandOf(id: number): unknown;
   /**
-   * Checks what the machine has done, beyond what all labs check.
+   * Additional checks of the state machine's behavior.
    *
-   * @param ids the commands in the order of the log
+   * @param ids the command IDs in log order
    */
-  audit?(ids: readonly number[]): Promise<Findings>;
+  audit?(ids: readonly number[]): Promise<AuditResult>;
 }

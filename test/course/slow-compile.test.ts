@@ -3,7 +3,7 @@ import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { compileTimedOut } from '../../src/grading/sandbox/slow-compile.ts';
 import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { limits } from '../../src/grading/verdict/limits.ts';
-import { compileAnswer } from '../../src/labs/compile.ts';
+import { compileSolution } from '../../src/labs/compile-solution.ts';
 
 /** The parser tries two readings at each level, so these would take years. */
 const generics = `${'<T>('.repeat(60)}1${')'.repeat(60)}`;
@@ -30,9 +30,9 @@ it.each([generics, conditionals])(
 );
 
 it('stops compiling a pathological solution for a lab', async () => {
-  await expect(withShortLimits(() => compileAnswer('state-machines/bank-account', generics))).rejects.toThrow(
-    compileTimedOut.message,
-  );
+  await expect(
+    withShortLimits(() => compileSolution('state-machines/bank-account', generics)),
+  ).rejects.toThrow(compileTimedOut.message);
 });
 
 it('stops a pathological type check, and checks the next file', async () => {

@@ -1,12 +1,12 @@
 import { existsSync, writeFileSync } from 'node:fs';
 
 /**
- * Saves a text in a new file beside an exercise's file. It never overwrites anything.
+ * Writes a timestamped backup file next to an exercise's file. Never overwrites an existing file.
  *
- * @param path of the exercise's file
- * @returns the path of the new file
+ * @param path the exercise's file
+ * @returns the path of the backup
  */
-export function saveBeside(path: string, text: string, now = new Date()): string {
+export function writeBackup(path: string, text: string, now = new Date()): string {
   const name = `${path.replace(/\.\w+$/, '')}.saved-${now.toISOString().replace(/[:.]/g, '-')}`;
   let saved = `${name}.txt`;
   for (let copy = 2; existsSync(saved); copy++) saved = `${name}-${copy}.txt`;

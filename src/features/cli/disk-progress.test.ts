@@ -100,7 +100,7 @@ describe('exporting from the disk', () => {
     });
   });
 
-  it('includes the answer to a hunt, which is a scenario', () => {
+  it('includes the scenario file that solves a hunt', () => {
     write('test/exercises/hunts/h/suite.test.ts', '');
     write(
       'test/exercises/hunts/h/solution.scenario',
@@ -144,7 +144,7 @@ describe('recording verdicts', () => {
     expect(historyOf('c/a')).toContain('checked: mine');
   });
 
-  it('keeps solved what an earlier suite accepted, until the text changes', () => {
+  it('keeps a solution that passed an earlier suite solved, until it’s edited', () => {
     const tests = (state: 'passed' | 'failed') => [concludeVerdict('c/a', [{ name: 'x', state }])];
     const solvedBefore = () => exportFromDisk(root).exercises['c/a']?.graded?.solvedBefore;
     write('exercises/c/a.ts', 'right until now', 500_000);
@@ -157,7 +157,7 @@ describe('recording verdicts', () => {
     expect(solvedBefore()).toBe('another answer');
   });
 
-  it('returns what is solved, even if the disk refuses the record', () => {
+  it('returns the solved exercises even if the record can’t be written', () => {
     const solved = (id: string) => concludeVerdict(id, [{ name: 'x', state: 'passed' }]);
     write('exercises/c/a.ts', 'mine');
     write('exercises/c/b.ts', 'mine');
@@ -188,7 +188,7 @@ describe('importing to the disk', () => {
     ]);
   });
 
-  it('first tells which files would change', () => {
+  it('lists the files that would change without changing them', () => {
     write('exercises/c/a.ts', 'from the desk', 500_000);
     const before = everything();
     const theirs = (text: string, at: number) => changesOnDisk(root, fileWith([version(text, at)]));
@@ -237,7 +237,7 @@ describe('importing to the disk', () => {
     expect(exportFromDisk(root).exercises['c/a']!.graded).toEqual({ verdict, at: 600_000 });
   });
 
-  it('writes files only for exercises that it knows, and keeps the rest for an edition that has them', () => {
+  it('writes files only for exercises that it knows, and keeps the rest for a version that has them', () => {
     const evil = {
       '../../evil': { versions: [version('x', 1)] },
       'c/../../evil': { versions: [version('x', 1)] },

@@ -7,31 +7,31 @@ export interface FileChange {
 }
 
 /**
- * Replaces the text of all files, or of none. It first writes every new text beside its file, and then replaces the
- * files; if one cannot be replaced, it restores the others. A file never contains half a text.
+ * Replaces the contents of all the files, or of none. It writes temporary files first and then renames them,
+ * so no file is ever half written. If a rename fails, it restores the files that it has already replaced.
  *
- * @throws Error of the file system, after everything has been restored
+ * @throws Error from the file system, after everything is restored
  */
 export function replaceFiles(changes: readonly FileChange[]): void {
   const before = changes.map(({ path }) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined));
-  const beside = changes.map(({ path }) => `${path}.${process.pid}.tmp`);
+  const tempPaths = changes.map(({ path }) => `${path}.${process.pid}.tmp`);
   let replaced = 0;
   try {
     changes.forEach(({ path, text }, index) => {
       mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(beside[index]!, text, { flush: true });
+      writeFileSync(tempPaths[index]!, text, { flush: true });
     });
-    for (; replaced < changes.length; replaced++) renameSync(beside[replaced]!, changes[replaced]!.path);
+    for (; replaced < changes.length; replaced++) renameSync(tempPaths[replaced]!, changes[replaced]!.path);
   } catch (error) {
     for (let index = 0; index < replaced; index++) {
       const text = before[index];
       if (text === undefined) rmSync(changes[index]!.path);
       else {
-        writeFileSync(beside[index]!, text, { flush: true });
-        renameSync(beside[index]!, changes[index]!.path);
+        writeFileSync(tempPaths[index]!, text, { flush: true });
+        renameSync(tempPaths[index]!, changes[index]!.path);
       }
     }
-    beside.forEach((path) => rmSync(path, { force: true }));
+    tempPaths.forEach((path) => rmSync(path, { force: true }));
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { filesOf, readStub } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { saveBeside } from './backup.ts';
+import { writeBackup } from './backup.ts';
 import { replaceFiles } from './replace-file.ts';
 
 /** Whether the exercise's file exists and differs from the starter code. */
@@ -26,7 +26,7 @@ export function resetExercise(id: ExerciseId, root: string): ResetResult {
   const stub = readStub(id, root);
   const previous = existsSync(path) ? readText(path) : undefined;
   if (previous === stub) return { kind: 'unchanged' };
-  const backup = previous === undefined ? undefined : saveBeside(path, previous).slice(root.length + 1);
+  const backup = previous === undefined ? undefined : writeBackup(path, previous).slice(root.length + 1);
   replaceFiles([{ path, text: stub }]);
   return backup === undefined ? { kind: 'created' } : { kind: 'replaced', backup };
 }

@@ -3,73 +3,77 @@ import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { feeRules, inMoney, readLine } from '../../systems/bank/line.ts';
 import { machineOf } from '../../systems/bank/parts.ts';
 import { balanceOf, feesAccount, reference, total } from '../../systems/bank/reference.ts';
-import type { LoadedAnswer } from '../sandboxed-solution.ts';
-import type { Sent } from './orders.ts';
+import type { LoadedSolution } from '../sandboxed-solution.ts';
+import type { BankRequest } from './requests.ts';
 
-/** The bank of the learner's last exercise, and its statements. */
-export interface LoadedBank extends Pick<LoadedAnswer, 'guarded'> {
+/** The learner's capstone bank, and its read model for statements. */
+export interface LoadedBank extends Pick<LoadedSolution, 'guarded'> {
   readonly bank: BankMachine;
   readonly statements: Pick<BankParts, 'newView' | 'take' | 'statementOf'>;
 }
 
-/** What an auditor finds in the bank after a run. */
-export interface Findings {
-  readonly isRight: boolean;
-  readonly sentences: readonly string[];
+/** The result of auditing the bank after a run. */
+export interface AuditResult {
+  readonly passed: boolean;
+  readonly messages: readonly string[];
 }
 
 /**
- * Goes through the log once more, beside the reference, and compares the bank, the end of its trail and its statements in money. To compare
- * whole trails after each line would take a minute.
+ * Differential testing: replays the log on the learner's bank and on the reference. After each command, it
+ * compares the state and the last few entries of the audit trail, because comparing whole trails would take a
+ * minute. At the end, it checks the total balance and the statements.
  *
- * @param log the lines in the order of the log
- * @throws Error with a sentence for the learner
+ * @param log the commands in log order
+ * @throws Error with a message for the learner if their code throws
  */
 export function auditBank(
   { bank: machine, statements, guarded }: LoadedBank,
-  log: readonly Sent[],
-): Findings {
-  const right = machineOf(reference, feeRules);
+  log: readonly BankRequest[],
+): AuditResult {
+  const referenceBank = machineOf(reference, feeRules);
   const applied: Applied[] = [];
-  /** By order, the time when it was carried out. */
-  const firsts = new Map<string, readonly Applied[]>();
+  /** The first successful execution of each order, by order ID. */
+  const firstExecutions = new Map<string, readonly Applied[]>();
   let bank = machine.initial;
-  let expected = right.initial;
-  for (const [nth, { client, text }] of log.entries()) {
+  let expected = referenceBank.initial;
+  for (const [index, { client, text }] of log.entries()) {
     const { state: after, output } = guarded(
       () => machine.apply(bank, text),
       () => ` The line was “${text}”.`,
     );
-    const answer = right.apply(expected, text);
+    const answer = referenceBank.apply(expected, text);
     const line = readLine(text);
     const since = Math.max(0, bank.trail.length - 5);
     const [before, next] = [bank, after].map((each) => ({ ...each, trail: each.trail.slice(since) }));
     const step = { client, text, line, before: before!, after: next!, output, expected, right: answer };
     const id = line?.kind === 'order' ? line.order.id : text;
-    const flaw = flawOf(step, firsts.get(id) ?? []);
-    if (flaw) return broken(flaw.sentence);
-    const told: Applied = { client, request: nth, text, line, output };
-    applied.push(told);
-    if (output === 'done' && !firsts.has(id)) firsts.set(id, [told]);
+    const violation = flawOf(step, firstExecutions.get(id) ?? []);
+    if (violation) return failed(violation.sentence);
+    const record: Applied = { client, request: index, text, line, output };
+    applied.push(record);
+    if (output === 'done' && !firstExecutions.has(id)) firstExecutions.set(id, [record]);
     bank = after;
     expected = answer.state;
   }
-  const flaw = flawOfMoney(bank, applied) ?? guarded(() => flawOfStatements(statements, bank));
-  return flaw === undefined ? { isRight: true, sentences: inWords(bank, applied) } : broken(flaw);
+  const violation = checkConservation(bank, applied) ?? guarded(() => checkStatements(statements, bank));
+  return violation === undefined ? { passed: true, messages: summarize(bank, applied) } : failed(violation);
 }
 
-const broken = (sentence: string): Findings => ({ isRight: false, sentences: [sentence] });
+const failed = (message: string): AuditResult => ({ passed: false, messages: [message] });
 
-/** The money in all accounts must be what came from outside and has not left. */
-function flawOfMoney(bank: Bank, applied: readonly Applied[]): string | undefined {
-  const { paidIn, paidOut } = moneyIn(applied);
+/** Checks that money is conserved: the accounts must hold all deposits minus all withdrawals. */
+function checkConservation(bank: Bank, applied: readonly Applied[]): string | undefined {
+  const { paidIn, paidOut } = cashFlowOf(applied);
   const held = total(bank.book.accounts);
   if (held === paidIn - paidOut) return undefined;
   return `Deposits total ${inMoney(paidIn)} and withdrawals ${inMoney(paidOut)}, but the accounts hold ${inMoney(held)}.`;
 }
 
-/** The view gets the trail in batches that overlap, and must end with the balances of the bank. */
-function flawOfStatements(
+/**
+ * Feeds the audit trail to the read model in overlapping batches, and checks that it ends up with the bank's
+ * balances.
+ */
+function checkStatements(
   { newView, take, statementOf }: LoadedBank['statements'],
   { book, trail }: Bank,
 ): string | undefined {
@@ -84,20 +88,20 @@ function flawOfStatements(
   return undefined;
 }
 
-function inWords(bank: Bank, applied: readonly Applied[]): readonly string[] {
-  const { paidIn, paidOut } = moneyIn(applied);
+function summarize(bank: Bank, applied: readonly Applied[]): readonly string[] {
+  const { paidIn, paidOut } = cashFlowOf(applied);
   const orders = applied.flatMap(({ line }) => (line?.kind === 'order' ? [line.order.id] : []));
   const { accounts } = bank.book;
-  const given = new Set(orders).size;
+  const distinctOrders = new Set(orders).size;
   return [
     `Deposited ${inMoney(paidIn)}, withdrew ${inMoney(paidOut)}, accounts hold ${inMoney(total(accounts))} (including ${inMoney(balanceOf(accounts, feesAccount))} in fees): no money was created or lost.`,
-    `Customers submitted ${given} orders and retried ${orders.length - given} times from another device. No order was executed twice.`,
+    `Customers submitted ${distinctOrders} orders and retried ${orders.length - distinctOrders} times from another device. No order was executed twice.`,
     `The closing balances on all ${Object.keys(accounts).length} statements match the ledger.`,
   ];
 }
 
-/** In cents. An order that came again moved no money. */
-function moneyIn(applied: readonly Applied[]): { readonly paidIn: number; readonly paidOut: number } {
+/** Total deposits and withdrawals in cents. A retried order counts once. */
+function cashFlowOf(applied: readonly Applied[]): { readonly paidIn: number; readonly paidOut: number } {
   const seen = new Set<string>();
   const sums = { deposit: 0, withdraw: 0 };
   for (const { line, output } of applied) {

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { partsOf, readSolution } from '../../grading/cli/catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
-import { withAnswer, type CompiledAnswer } from '../sandboxed-solution.ts';
-import { auditBank } from '../choose-task.ts';
-import { compileAnswer } from '../compile.ts';
-import { machineOf } from '../machine.ts';
-import { businessOf } from './orders.ts';
+import { withSolution, type CompiledSolution } from '../sandboxed-solution.ts';
+import { auditInSandbox } from '../choose-workload.ts';
+import { compileSolution } from '../compile-solution.ts';
+import { stateMachineOf } from '../state-machine.ts';
+import { generateBankRequests } from './requests.ts';
 
 const exercise = 'capstone/under-the-storm';
-const log = businessOf(1_000);
+const log = generateBankRequests(1_000);
 
-/** The reference, with a change in one of its answers. */
+/** The reference bank, with a text replacement in one of its solutions. */
 async function bankWith(changed = exercise, from = '', to = '') {
   const textOf = (id: string) => {
     const text = readSolution(id, root);
@@ -18,13 +18,13 @@ async function bankWith(changed = exercise, from = '', to = '') {
     return id === changed ? text.replace(from, to) : text;
   };
   const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, textOf(part)]));
-  return compileAnswer(exercise, textOf(exercise), parts);
+  return compileSolution(exercise, textOf(exercise), parts);
 }
 
-const apply = (bank: CompiledAnswer, ...lines: readonly string[]) =>
-  withAnswer(bank, (answer) => machineOf(answer)(lines));
+const apply = (bank: CompiledSolution, ...lines: readonly string[]) =>
+  withSolution(bank, (answer) => stateMachineOf(answer)(lines));
 
-it('is the business of several days, with a new fee rule, and with orders that come again', () => {
+it('generates several days of orders, with a new fee rule and retries', () => {
   const texts = log.map(({ text }) => text);
   expect(texts).toHaveLength(1_000);
   expect(texts.filter((text) => /^day /.test(text))).toEqual([
@@ -37,34 +37,34 @@ it('is the business of several days, with a new fee rule, and with orders that c
   ]);
   expect(texts.indexOf('fee rule 2')).toBe(501);
   expect(texts.length - new Set(texts).size).toBeGreaterThan(50);
-  expect(businessOf(1_000)).toEqual(log);
+  expect(generateBankRequests(1_000)).toEqual(log);
 });
 
 it('accounts for every cent of the reference', async () => {
-  const { isRight, sentences } = await auditBank(await bankWith(), log);
-  expect(sentences).toEqual([
+  const { passed, messages } = await auditInSandbox(await bankWith(), log);
+  expect(messages).toEqual([
     expect.stringMatching(/^Deposited [\d.]+, withdrew [\d.]+, .* no money was created or lost\.$/),
     expect.stringMatching(
       /^Customers submitted \d+ orders and retried \d+ times .* No order was executed twice\.$/,
     ),
     'The closing balances on all 9 statements match the ledger.',
   ]);
-  expect(isRight).toBe(true);
+  expect(passed).toBe(true);
 });
 
 it.each([
   [
-    'an order that is carried out twice',
+    'an order that is executed twice',
     'capstone/transfers',
     'if (receipt)',
     'if (receipt && id === "")',
     /twice/,
   ],
   ['a fee that vanishes', 'capstone/ledger', 'if (fee !== 0)', 'if (fee < 0)', /vanished from the bank/],
-])('tells in money what is wrong: %s', async (_, changed, from, to, told) => {
-  const { isRight, sentences } = await auditBank(await bankWith(changed, from, to), log);
-  expect(sentences).toEqual([expect.stringMatching(told)]);
-  expect(isRight).toBe(false);
+])('describes the bug in terms of money: %s', async (_, changed, from, to, message) => {
+  const { passed, messages } = await auditInSandbox(await bankWith(changed, from, to), log);
+  expect(messages).toEqual([expect.stringMatching(message)]);
+  expect(passed).toBe(false);
 });
 
 it('shows the balances after each line, and names the line that throws', async () => {

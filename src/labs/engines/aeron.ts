@@ -1,49 +1,56 @@
+/** Aeron Cluster: three Java members. Member N passes each committed command to replica N. */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
+import {
+  portOf,
+  servers,
+  type LabLogEntry,
+  type OpenEngine,
+  type RunEnvironment,
+  type Subscribe,
+} from '../engine.ts';
 import { aeronJar, java, pathOf } from '../prerequisites.ts';
 import { folderOf, openServers } from '../servers.ts';
 import { now, pause, until } from '../wait.ts';
 
-/** Aeron Cluster: three members in Java. Member 1 gives the commands to replica 1, and so on. */
 const sources = ['Member.java', 'Client.java'].map((name) =>
   fileURLToPath(new URL(`aeron/${name}`, import.meta.url)),
 );
 
-/** A killed member looks alive for 10 seconds, and cannot start again before. */
-const looksAlive = 10_500;
+/** A killed member's mark file looks active for 10 seconds, and Aeron won't restart the member until then. */
+const restartDelayMs = 10_500;
 
-interface Waiting {
+interface PendingAppend {
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
 
-export const open: Open = (site, processes) => {
-  const running = openServers(site, processes, (server) => ({
+export const open: OpenEngine = (environment, processes) => {
+  const running = openServers(environment, processes, (server) => ({
     command: pathOf(java),
-    args: [...options(site, settingsOf(site, server)), 'Member'],
+    args: [...jvmOptions(environment, memberSettings(environment, server)), 'Member'],
   }));
-  const killed = new Map<number, number>();
-  const waiting = new Map<number, Waiting>();
+  const killedAt = new Map<number, number>();
+  const waiting = new Map<number, PendingAppend>();
   let client: ChildProcess;
   let leader: number | null = null;
-  /** The position of the last command that was acknowledged. */
-  let last = 0;
+  /** The log position of the last acknowledged command. */
+  let lastAcknowledged = 0;
 
-  const hear = (line: string) => {
+  const onClientLine = (line: string) => {
     const [first, second] = line.split(' ');
     if (first === 'leader') {
       leader = Number(second);
-      // What was on its way to the old leader may be lost. The lab sends it again.
+      // Commands in flight to the old leader might be lost. Rejecting them makes the client retry.
       for (const { reject } of waiting.values()) reject(new Error('There is a new leader.'));
       waiting.clear();
       return;
     }
-    last = Math.max(last, Number(second));
+    lastAcknowledged = Math.max(lastAcknowledged, Number(second));
     waiting.get(Number(first))?.resolve();
     waiting.delete(Number(first));
   };
@@ -51,19 +58,22 @@ export const open: Open = (site, processes) => {
   return {
     async start(server) {
       if (server === undefined) {
-        await compile(site);
+        await compile(environment);
         servers.forEach(running.start);
-        client = spawn(pathOf(java), [...options(site, clientSettings(site)), 'Client'], {
-          stdio: ['pipe', 'pipe', openSync(`${site.folder}/client.log`, 'a')],
+        client = spawn(pathOf(java), [...jvmOptions(environment, clientSettings(environment)), 'Client'], {
+          stdio: ['pipe', 'pipe', openSync(`${environment.folder}/client.log`, 'a')],
         });
         processes.guard(client);
-        createInterface({ input: client.stdout! }).on('line', hear);
+        createInterface({ input: client.stdout! }).on('line', onClientLine);
         await until('a leader', () => leader);
       } else {
-        await pause(Math.max(0, killed.get(server)! + looksAlive - now()));
-        rmSync(positionFile(site, server), { force: true });
+        await pause(Math.max(0, killedAt.get(server)! + restartDelayMs - now()));
+        rmSync(positionFile(environment, server), { force: true });
         running.start(server);
-        await until('the member to catch up', () => Number(readFileSync(positionFile(site, server))) >= last);
+        await until(
+          'the member to catch up',
+          () => Number(readFileSync(positionFile(environment, server))) >= lastAcknowledged,
+        );
       }
     },
     append: (entry) =>
@@ -74,7 +84,7 @@ export const open: Open = (site, processes) => {
     leader: async () => leader,
     async kill(server) {
       await running.kill(server);
-      killed.set(server, now());
+      killedAt.set(server, now());
       if (leader === server) leader = null;
     },
     async stop() {
@@ -84,30 +94,31 @@ export const open: Open = (site, processes) => {
   };
 };
 
-/** The member connects to the replica, sends it one entry in each line, and waits for the outcome. */
-export const subscribe: Subscribe = async (site, replica, onEntry) => {
+/** The member connects to the replica, sends one entry per line, and waits for each outcome. */
+export const subscribe: Subscribe = async (environment, replica, onEntry) => {
   let position = 0;
   const server = createServer((socket) => {
     socket.setNoDelay(true);
-    // A member that is killed breaks the connection.
+    // Killing a member resets the connection.
     socket.on('error', () => {});
     const lines = createInterface({ input: socket });
     lines.on('error', () => {});
     lines.on('line', async (line) => {
       const space = line.indexOf(' ');
       position = Number(line.slice(0, space));
-      const entry = JSON.parse(line.slice(space)) as Entry;
-      // The outcome may be any text, also one of several lines.
-      const answer = `${entry.id} ${position} `;
-      socket.write(`${answer}${JSON.stringify(await onEntry(position, entry))}\n`);
+      const entry = JSON.parse(line.slice(space)) as LabLogEntry;
+      // The outcome is JSON-encoded because it can contain line breaks.
+      const prefix = `${entry.id} ${position} `;
+      socket.write(`${prefix}${JSON.stringify(await onEntry(position, entry))}\n`);
     });
   });
-  setInterval(() => writeFileSync(positionFile(site, replica), String(position)), 100);
-  await new Promise<void>((resolve) => server.listen(portOf(site, replica, 9), '127.0.0.1', resolve));
+  setInterval(() => writeFileSync(positionFile(environment, replica), String(position)), 100);
+  await new Promise<void>((resolve) => server.listen(portOf(environment, replica, 9), '127.0.0.1', resolve));
 };
 
-/** The position up to which a member has given its log to its replica. */
-const positionFile = (site: RunEnvironment, server: number) => `${folderOf(site, server)}/position`;
+/** The file with the last log position that a member has passed to its replica. */
+const positionFile = (environment: RunEnvironment, server: number) =>
+  `${folderOf(environment, server)}/position`;
 
 const compile = ({ folder }: RunEnvironment) =>
   promisify(execFile)(pathOf(java), [
@@ -122,11 +133,11 @@ const compile = ({ folder }: RunEnvironment) =>
     ...sources,
   ]);
 
-const options = (
+const jvmOptions = (
   { folder }: RunEnvironment,
   settings: Readonly<Record<string, string | number>>,
 ): readonly string[] => [
-  // Aeron reads the memory of the JDK directly.
+  // Aeron uses JDK internals for direct memory access.
   ...[
     '--add-opens',
     'java.base/jdk.internal.misc=ALL-UNNAMED',
@@ -138,23 +149,23 @@ const options = (
   ...Object.entries(settings).map(([name, value]) => `-D${name}=${value}`),
 ];
 
-const settingsOf = (site: RunEnvironment, server: number) => ({
-  'lab.replica': portOf(site, server, 9),
-  'aeron.dir': `${folderOf(site, server)}/media`,
+const memberSettings = (environment: RunEnvironment, server: number) => ({
+  'lab.replica': portOf(environment, server, 9),
+  'aeron.dir': `${folderOf(environment, server)}/media`,
   'aeron.dir.delete.on.start': 'true',
   'aeron.threading.mode': 'SHARED',
   'aeron.term.buffer.sparse.file': 'true',
-  'aeron.archive.dir': `${folderOf(site, server)}/archive`,
+  'aeron.archive.dir': `${folderOf(environment, server)}/archive`,
   'aeron.archive.threading.mode': 'SHARED',
-  'aeron.archive.control.channel': `aeron:udp?endpoint=127.0.0.1:${portOf(site, server, 5)}`,
+  'aeron.archive.control.channel': `aeron:udp?endpoint=127.0.0.1:${portOf(environment, server, 5)}`,
   'aeron.archive.control.response.channel': anyPort,
   'aeron.archive.replication.channel': anyPort,
   'aeron.archive.recording.events.enabled': 'false',
-  'aeron.cluster.dir': `${folderOf(site, server)}/cluster`,
+  'aeron.cluster.dir': `${folderOf(environment, server)}/cluster`,
   'aeron.cluster.member.id': server,
   'aeron.cluster.members': servers
     .map((each) =>
-      [each, ...[1, 2, 3, 4, 5].map((purpose) => `127.0.0.1:${portOf(site, each, purpose)}`)].join(),
+      [each, ...[1, 2, 3, 4, 5].map((purpose) => `127.0.0.1:${portOf(environment, each, purpose)}`)].join(),
     )
     .join('|'),
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
@@ -163,14 +174,14 @@ const settingsOf = (site: RunEnvironment, server: number) => ({
   'aeron.cluster.leader.heartbeat.timeout': '2s',
 });
 
-const clientSettings = (site: RunEnvironment) => ({
+const clientSettings = (environment: RunEnvironment) => ({
   // The default is in /dev/shm, where the buffers of a killed media driver would occupy memory until the next reboot.
-  'aeron.dir': `${site.folder}/client-media`,
+  'aeron.dir': `${environment.folder}/client-media`,
   'aeron.term.buffer.sparse.file': 'true',
   'aeron.threading.mode': 'SHARED',
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
   'aeron.cluster.ingress.endpoints': servers
-    .map((each) => `${each}=127.0.0.1:${portOf(site, each, 1)}`)
+    .map((each) => `${each}=127.0.0.1:${portOf(environment, each, 1)}`)
     .join(),
   'aeron.cluster.egress.channel': anyPort,
 });

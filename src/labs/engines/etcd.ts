@@ -1,33 +1,40 @@
+/**
+ * etcd: a key-value store with totally ordered writes. Each command has its own key, and its position is the
+ * store's revision. The lab uses etcd's JSON gateway, so it needs no client library.
+ */
 import { Agent, request, type IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
+import {
+  portOf,
+  servers,
+  type LabLogEntry,
+  type OpenEngine,
+  type RunEnvironment,
+  type Subscribe,
+} from '../engine.ts';
 import { etcdServer, pathOf } from '../prerequisites.ts';
 import { folderOf, nameOf, openServers } from '../servers.ts';
 import { pause, until } from '../wait.ts';
 
-/**
- * etcd: a store of keys and values, with an order in which they were written. Each command has a key of its own, and
- * its position is the store's revision. The lab talks JSON with the servers, and needs no client package.
- */
 const prefix = 'command/';
-const all = { key: base64(prefix), range_end: base64('command0') }; // 0 is the character after /
+const commandRange = { key: base64(prefix), range_end: base64('command0') }; // 0 is the character after /
 
-export interface Status {
+export interface EtcdStatus {
   readonly header: { readonly member_id: string; readonly revision: string };
   readonly leader?: string;
 }
 
-/** How to start one of the servers. */
-export const commandOf = (site: RunEnvironment, server: number) => {
+/** The command that starts a server. */
+export const etcdCommandOf = (environment: RunEnvironment, server: number) => {
   const args = {
     name: nameOf(server),
-    'data-dir': `${folderOf(site, server)}/data`,
-    'listen-client-urls': clientUrl(site, server),
-    'advertise-client-urls': clientUrl(site, server),
-    'listen-peer-urls': peerUrl(site, server),
-    'initial-advertise-peer-urls': peerUrl(site, server),
-    'initial-cluster': servers.map((other) => `${nameOf(other)}=${peerUrl(site, other)}`).join(),
+    'data-dir': `${folderOf(environment, server)}/data`,
+    'listen-client-urls': clientUrl(environment, server),
+    'advertise-client-urls': clientUrl(environment, server),
+    'listen-peer-urls': peerUrl(environment, server),
+    'initial-advertise-peer-urls': peerUrl(environment, server),
+    'initial-cluster': servers.map((other) => `${nameOf(other)}=${peerUrl(environment, other)}`).join(),
   };
   return {
     command: pathOf(etcdServer),
@@ -35,24 +42,27 @@ export const commandOf = (site: RunEnvironment, server: number) => {
   };
 };
 
-const statusesOf = (site: RunEnvironment) =>
+const statusesOf = (environment: RunEnvironment) =>
   Promise.all(
-    servers.map((server) => call<Status>(site, server, 'maintenance/status', {}, 500).catch(() => undefined)),
+    servers.map((server) =>
+      callEtcd<EtcdStatus>(environment, server, 'maintenance/status', {}, 500).catch(() => undefined),
+    ),
   );
 
-/** After a kill, the others still name the dead leader for a while. Only a leader that names itself is one. */
-export async function leaderOf(site: RunEnvironment): Promise<number | null> {
-  const found = (await statusesOf(site)).findIndex(
+/** After a kill, followers report the old leader for a while. So trust only a server that reports itself. */
+export async function leaderOf(environment: RunEnvironment): Promise<number | null> {
+  const found = (await statusesOf(environment)).findIndex(
     (each) => each?.leader && each.leader === each.header.member_id,
   );
   return found < 0 ? null : servers[found]!;
 }
 
-export const open: Open = (site, processes) => {
-  const running = openServers(site, processes, (server) => commandOf(site, server));
-  const leader = () => leaderOf(site);
-  const revisions = async () => (await statusesOf(site)).map((each) => Number(each?.header.revision ?? 0));
-  let asked = 1;
+export const open: OpenEngine = (environment, processes) => {
+  const running = openServers(environment, processes, (server) => etcdCommandOf(environment, server));
+  const leader = () => leaderOf(environment);
+  const revisions = async () =>
+    (await statusesOf(environment)).map((each) => Number(each?.header.revision ?? 0));
+  let targetServer = 1;
 
   return {
     leader,
@@ -62,20 +72,22 @@ export const open: Open = (site, processes) => {
       await until('a leader', leader);
       const goal = Math.max(...(await revisions()));
       await until('the server to catch up', async () =>
-        (await revisions()).every((revision, nth) => revision >= goal || !started.includes(servers[nth]!)),
+        (await revisions()).every(
+          (revision, index) => revision >= goal || !started.includes(servers[index]!),
+        ),
       );
     },
     async append(entry) {
       const key = base64(`${prefix}${entry.id}`);
-      const server = asked;
+      const server = targetServer;
       try {
-        // Only the first attempt writes the key. If it exists, the log has the command already.
-        await call(site, server, 'kv/txn', {
+        // Only the first attempt creates the key, which makes retries idempotent.
+        await callEtcd(environment, server, 'kv/txn', {
           compare: [{ key, target: 'CREATE', result: 'EQUAL', create_revision: '0' }],
           success: [{ request_put: { key, value: base64(JSON.stringify(entry)) } }],
         });
       } catch (error) {
-        if (asked === server) asked = after(server);
+        if (targetServer === server) targetServer = nextServer(server);
         throw error;
       }
     },
@@ -84,54 +96,64 @@ export const open: Open = (site, processes) => {
   };
 };
 
-interface Watched {
+interface WatchResponse {
   readonly result?: {
     readonly events?: readonly { readonly kv: { readonly mod_revision: string; readonly value: string } }[];
   };
 }
 
-export const subscribe: Subscribe = async (site, replica, onEntry) => {
+export const subscribe: Subscribe = async (environment, replica, onEntry) => {
   let next = 1;
-  /** Reads the answers of a server, one JSON text in each line, until the server dies. */
-  const watch = async (server: number, begun: () => void) => {
-    const answer = await post(site, server, 'watch', { create_request: { ...all, start_revision: next } });
-    for await (const line of createInterface({ input: answer })) {
-      begun();
-      for (const { kv } of (JSON.parse(line) as Watched).result?.events ?? []) {
+  /** Reads a server's watch stream, one JSON value per line, until the connection closes. */
+  const watch = async (server: number, onSubscribed: () => void) => {
+    const response = await post(environment, server, 'watch', {
+      create_request: { ...commandRange, start_revision: next },
+    });
+    for await (const line of createInterface({ input: response })) {
+      onSubscribed();
+      for (const { kv } of (JSON.parse(line) as WatchResponse).result?.events ?? []) {
         next = Number(kv.mod_revision) + 1;
-        onEntry(Number(kv.mod_revision), JSON.parse(Buffer.from(kv.value, 'base64').toString()) as Entry);
+        onEntry(
+          Number(kv.mod_revision),
+          JSON.parse(Buffer.from(kv.value, 'base64').toString()) as LabLogEntry,
+        );
       }
     }
   };
-  await new Promise<void>((begun) => {
+  await new Promise<void>((onSubscribed) => {
     void (async () => {
-      for (let server = replica; ; server = after(server)) {
-        await watch(server, begun).catch(() => {});
+      for (let server = replica; ; server = nextServer(server)) {
+        await watch(server, onSubscribed).catch(() => {});
         await pause(100);
       }
     })();
   });
 };
 
-/** Asks a server. @throws Error if it refuses, or does not answer in time */
-export async function call<Answer>(
-  site: RunEnvironment,
+/**
+ * Calls a server's v3 API.
+ *
+ * @param timeout in milliseconds
+ * @throws Error on an error status or a timeout
+ */
+export async function callEtcd<Result>(
+  environment: RunEnvironment,
   server: number,
   path: string,
   body: object,
   timeout = 5_000,
-): Promise<Answer> {
-  const answer = await post(site, server, path, body, timeout);
-  const content = await text(answer);
-  if (answer.statusCode !== 200) throw new Error(`etcd responded with ${answer.statusCode}: ${content}`);
-  return JSON.parse(content) as Answer;
+): Promise<Result> {
+  const response = await post(environment, server, path, body, timeout);
+  const content = await text(response);
+  if (response.statusCode !== 200) throw new Error(`etcd responded with ${response.statusCode}: ${content}`);
+  return JSON.parse(content) as Result;
 }
 
-/** With `fetch`, each command would need three times the work. */
+/** `fetch` would use three times as much CPU per command. */
 const agent = new Agent({ keepAlive: true });
 
 const post = (
-  site: RunEnvironment,
+  environment: RunEnvironment,
   server: number,
   path: string,
   body: object,
@@ -139,15 +161,17 @@ const post = (
 ): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => {
     const options = { method: 'POST', agent, timeout };
-    const asking = request(`${clientUrl(site, server)}/v3/${path}`, options, resolve);
-    asking.on('timeout', () => asking.destroy(new Error('etcd isn’t responding.')));
-    asking.on('error', reject);
-    asking.end(JSON.stringify(body));
+    const outgoing = request(`${clientUrl(environment, server)}/v3/${path}`, options, resolve);
+    outgoing.on('timeout', () => outgoing.destroy(new Error('etcd isn’t responding.')));
+    outgoing.on('error', reject);
+    outgoing.end(JSON.stringify(body));
   });
 
-const clientUrl = (site: RunEnvironment, server: number) => `http://127.0.0.1:${portOf(site, server)}`;
-const peerUrl = (site: RunEnvironment, server: number) => `http://127.0.0.1:${portOf(site, server, 1)}`;
-const after = (server: number) => 1 + (server % servers.length);
+const clientUrl = (environment: RunEnvironment, server: number) =>
+  `http://127.0.0.1:${portOf(environment, server)}`;
+const peerUrl = (environment: RunEnvironment, server: number) =>
+  `http://127.0.0.1:${portOf(environment, server, 1)}`;
+const nextServer = (server: number) => 1 + (server % servers.length);
 
 function base64(text: string): string {
   return Buffer.from(text).toString('base64');

@@ -1,27 +1,34 @@
+/** Apache Kafka: a topic with one partition, replicated to all three brokers. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import kafkajs, { type Admin, type Kafka, type Producer } from 'kafkajs';
-import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
+import {
+  portOf,
+  servers,
+  type LabLogEntry,
+  type OpenEngine,
+  type RunEnvironment,
+  type Subscribe,
+} from '../engine.ts';
 import { java, kafkaLibraries, pathOf } from '../prerequisites.ts';
 import { folderOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
 
-/** Apache Kafka: a topic with one partition, with a copy on each server. */
 const topic = 'commands';
 
-export const open: Open = (site, processes) => {
-  const running = openServers(site, processes, () => ({
+export const open: OpenEngine = (environment, processes) => {
+  const running = openServers(environment, processes, () => ({
     command: pathOf(java),
-    args: ['-Xmx256m', '-XX:+UseSerialGC', ...classes(), 'kafka.Kafka', 'server.properties'],
+    args: ['-Xmx256m', '-XX:+UseSerialGC', ...classpathOptions(), 'kafka.Kafka', 'server.properties'],
   }));
-  const client = clientOf(site);
+  const client = clientOf(environment);
   const admin = client.admin();
 
   return {
     async start(server) {
       if (server === undefined) {
-        await Promise.all(servers.map((each) => format(site, each)));
+        await Promise.all(servers.map((each) => format(environment, each)));
         servers.forEach(running.start);
         await until('a connection', () => admin.connect().then(() => true));
         await until('three brokers', async () => (await admin.describeCluster()).brokers.length === 3);
@@ -32,7 +39,7 @@ export const open: Open = (site, processes) => {
         await until('the server to catch up', async () => (await partition(admin)).isr.includes(server));
       }
     },
-    append: inBatches(client),
+    append: batchingProducer(client),
     async leader() {
       const { leader } = await partition(admin);
       return leader > 0 ? leader : null;
@@ -42,8 +49,8 @@ export const open: Open = (site, processes) => {
   };
 };
 
-export const subscribe: Subscribe = async (site, replica, onEntry) => {
-  const consumer = clientOf(site, replica).consumer({
+export const subscribe: Subscribe = async (environment, replica, onEntry) => {
+  const consumer = clientOf(environment, replica).consumer({
     groupId: `replica-${replica}`,
     sessionTimeout: 6_000,
     heartbeatInterval: 500,
@@ -54,24 +61,26 @@ export const subscribe: Subscribe = async (site, replica, onEntry) => {
   await consumer.run({
     autoCommit: false,
     async eachMessage({ message }) {
-      onEntry(Number(message.offset), JSON.parse(String(message.value)) as Entry);
+      onEntry(Number(message.offset), JSON.parse(String(message.value)) as LabLogEntry);
     },
   });
 };
 
-const classes = () => ['-XX:TieredStopAtLevel=1', '-cp', `${pathOf(kafkaLibraries)}/*`];
+const classpathOptions = () => ['-XX:TieredStopAtLevel=1', '-cp', `${pathOf(kafkaLibraries)}/*`];
 
-/** Writes the settings of a server, and prepares its folder, as Kafka demands before the first start. */
-async function format(site: RunEnvironment, server: number): Promise<void> {
-  const folder = folderOf(site, server);
+/** Writes a broker's configuration and formats its storage, which Kafka requires before the first start. */
+async function format(environment: RunEnvironment, server: number): Promise<void> {
+  const folder = folderOf(environment, server);
   const settings = {
     'process.roles': 'broker,controller',
     'node.id': server,
-    'controller.quorum.voters': servers.map((each) => `${each}@127.0.0.1:${portOf(site, each, 1)}`).join(),
+    'controller.quorum.voters': servers
+      .map((each) => `${each}@127.0.0.1:${portOf(environment, each, 1)}`)
+      .join(),
     'controller.listener.names': 'CONTROLLER',
-    listeners: `PLAINTEXT://127.0.0.1:${portOf(site, server)},CONTROLLER://127.0.0.1:${portOf(site, server, 1)}`,
+    listeners: `PLAINTEXT://127.0.0.1:${portOf(environment, server)},CONTROLLER://127.0.0.1:${portOf(environment, server, 1)}`,
     'log.dirs': 'data',
-    // An acknowledged command is on at least two servers.
+    // An acknowledged command is on at least two brokers.
     'min.insync.replicas': 2,
     'default.replication.factor': 3,
     'offsets.topic.replication.factor': 3,
@@ -90,15 +99,18 @@ async function format(site: RunEnvironment, server: number): Promise<void> {
       .join(''),
   );
   const cluster = Buffer.from('lockstep-cluster').toString('base64url');
-  const words = ['kafka.tools.StorageTool', 'format', '-t', cluster, '-c', 'server.properties'];
-  await promisify(execFile)(pathOf(java), [...classes(), ...words], { cwd: folder });
+  const args = ['kafka.tools.StorageTool', 'format', '-t', cluster, '-c', 'server.properties'];
+  await promisify(execFile)(pathOf(java), [...classpathOptions(), ...args], { cwd: folder });
 }
 
-/** Connects to this server first. It asks again for up to 25 seconds, which is longer than an election takes. */
-function clientOf(site: RunEnvironment, first = 1) {
+/**
+ * A client that tries broker `first` first. It retries for up to 25 seconds, which is longer than an election
+ * takes.
+ */
+function clientOf(environment: RunEnvironment, first = 1) {
   const others = servers.filter((server) => server !== first);
   return new kafkajs.Kafka({
-    brokers: [first, ...others].map((server) => `127.0.0.1:${portOf(site, server)}`),
+    brokers: [first, ...others].map((server) => `127.0.0.1:${portOf(environment, server)}`),
     logLevel: kafkajs.logLevel.NOTHING,
     connectionTimeout: 1_000,
     requestTimeout: 5_000,
@@ -111,9 +123,11 @@ async function partition(admin: Admin) {
   return topics[0]!.partitions[0]!;
 }
 
-/** The client sends a request for each call. So the commands that arrive during a request are sent together. */
-function inBatches(client: Kafka): (entry: Entry) => Promise<void> {
-  let waiting: Entry[] = [];
+/**
+ * KafkaJS sends one request per call, so this batches the commands that arrive while a request is in flight.
+ */
+function batchingProducer(client: Kafka): (entry: LabLogEntry) => Promise<void> {
+  let waiting: LabLogEntry[] = [];
   let sent = Promise.resolve();
   let next: Promise<void> | undefined;
   let producer: Promise<Producer> | undefined;
@@ -125,14 +139,15 @@ function inBatches(client: Kafka): (entry: Entry) => Promise<void> {
       producer ??= connect(client);
       await (await producer).send({ topic, acks: -1, messages });
     } catch (error) {
-      // The brokers accept batches only in the order of their numbers, and after a failure nobody knows the next one.
+      // Brokers accept an idempotent producer's batches only in sequence, and after a failure the next
+      // sequence number is unknown.
       producer = undefined;
       throw error;
     }
   };
   return (entry) => {
     waiting.push(entry);
-    // A failed request must not keep the next one from being sent.
+    // A failed request must not block the next one.
     if (!next) sent = next = sent.catch(() => {}).then(send);
     return next;
   };

@@ -1,24 +1,31 @@
+/** NATS JetStream: one stream, replicated to all three servers. */
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { portOf, servers, type Entry, type Open, type RunEnvironment, type Subscribe } from '../engine.ts';
+import {
+  portOf,
+  servers,
+  type LabLogEntry,
+  type OpenEngine,
+  type RunEnvironment,
+  type Subscribe,
+} from '../engine.ts';
 import { natsServer, pathOf } from '../prerequisites.ts';
 import { folderOf, nameOf, openServers } from '../servers.ts';
 import { until } from '../wait.ts';
 
-/** NATS JetStream: one stream, with a copy on each server. */
 const stream = 'lab';
 const subject = 'commands';
 
-export const open: Open = (site, processes) => {
-  const running = openServers(site, processes, (server) => {
+export const open: OpenEngine = (environment, processes) => {
+  const running = openServers(environment, processes, (server) => {
     const args = {
       name: nameOf(server),
       addr: '127.0.0.1',
-      port: portOf(site, server),
-      store_dir: folderOf(site, server),
+      port: portOf(environment, server),
+      store_dir: folderOf(environment, server),
       cluster_name: 'lab',
-      cluster: routeTo(site, server),
-      routes: servers.map((other) => routeTo(site, other)).join(),
+      cluster: routeTo(environment, server),
+      routes: servers.map((other) => routeTo(environment, other)).join(),
     };
     return {
       command: pathOf(natsServer),
@@ -37,15 +44,15 @@ export const open: Open = (site, processes) => {
     async start(server) {
       if (server === undefined) {
         servers.forEach(running.start);
-        connection = await dial(site);
-        // The servers answer only when they have elected a leader among themselves.
+        connection = await dial(environment);
+        // JetStream responds only after its servers have elected a metadata leader.
         await until('a stream on three servers', async () =>
           (await streams()).add({
             name: stream,
             subjects: [subject],
             num_replicas: 3,
             storage: 'file',
-            // For so long, the stream recognises a command that is sent again. The unit is a nanosecond.
+            // How long the stream deduplicates retried commands, in nanoseconds.
             duplicate_window: 600e9,
           }),
         );
@@ -55,9 +62,9 @@ export const open: Open = (site, processes) => {
       running.start(server);
       await until('the server to catch up', async () => {
         const { cluster } = await (await streams()).info(stream);
-        const copies = cluster?.replicas ?? [];
+        const replicas = cluster?.replicas ?? [];
         return (
-          copies.length === 2 && copies.every(({ current, offline, lag }) => current && !offline && !lag)
+          replicas.length === 2 && replicas.every(({ current, offline, lag }) => current && !offline && !lag)
         );
       });
     },
@@ -70,21 +77,24 @@ export const open: Open = (site, processes) => {
   };
 };
 
-export const subscribe: Subscribe = async (site, replica, onEntry) => {
-  const consumer = await jetstream(await dial(site, replica)).consumers.get(stream);
-  // By default, a consumer may notice only after half a minute that its server is dead.
+export const subscribe: Subscribe = async (environment, replica, onEntry) => {
+  const consumer = await jetstream(await dial(environment, replica)).consumers.get(stream);
+  // With the defaults, a consumer can take 30 seconds to detect that its server is down.
   const messages = await consumer.consume({ expires: 2_000, idle_heartbeat: 500 });
   void (async () => {
-    for await (const message of messages) onEntry(message.seq, message.json<Entry>());
+    for await (const message of messages) onEntry(message.seq, message.json<LabLogEntry>());
   })();
 };
 
-const routeTo = (site: RunEnvironment, server: number) => `nats://127.0.0.1:${portOf(site, server, 1)}`;
+const routeTo = (environment: RunEnvironment, server: number) =>
+  `nats://127.0.0.1:${portOf(environment, server, 1)}`;
 
-/** Connects to this server, and to another one whenever the connection breaks. */
-const dial = (site: RunEnvironment, first = 1): Promise<NatsConnection> =>
+/** Connects to server `first`, and fails over to another one whenever the connection breaks. */
+const dial = (environment: RunEnvironment, first = 1): Promise<NatsConnection> =>
   connect({
-    servers: servers.map((_, nth) => `127.0.0.1:${portOf(site, 1 + ((first - 1 + nth) % servers.length))}`),
+    servers: servers.map(
+      (_, index) => `127.0.0.1:${portOf(environment, 1 + ((first - 1 + index) % servers.length))}`,
+    ),
     noRandomize: true,
     maxReconnectAttempts: -1,
     reconnectTimeWait: 100,

@@ -5,29 +5,36 @@ import * as v from 'valibot';
 import { printable } from '../../lib/text/escape-control.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { expected, Unfinished, withAnswer, type CompiledAnswer } from '../sandboxed-solution.ts';
-import { compileWithParts } from '../compile.ts';
+import {
+  parseUntrusted,
+  UnfinishedSolutionError,
+  withSolution,
+  type CompiledSolution,
+} from '../sandboxed-solution.ts';
+import { compileWithDependencies } from '../compile-solution.ts';
 
-export interface Built {
-  /** The program of a server, for Node. */
+export interface ServerBuild {
+  /** The path of the server's bundled script. */
   readonly program: string;
-  /** The file with the learner’s Raft, see `ServerPlan`. */
+  /** The path of the learner's compiled Raft. See `ServerConfig`. */
   readonly raft?: string;
-  /** Says whose Raft runs, and why. */
-  readonly sentence: string;
+  /** A message that says whose Raft runs, and why. */
+  readonly message: string;
 }
 
 const exercise = 'raft/raft-node';
 const file = `exercises/${exercise}.ts`;
 
-/** Builds what each server runs: the learner’s `raft/raft-node` if that works, and otherwise the course’s Raft. */
-export async function buildServer(folder: string): Promise<Built> {
+/**
+ * Builds what each server runs: the learner's `raft/raft-node` if it works, and otherwise the course's Raft.
+ */
+export async function buildServer(folder: string): Promise<ServerBuild> {
   const program = `${folder}/server.mjs`;
   const path = `${root}/${file}`;
-  const { answer, sentence } = await chooseRaft(existsSync(path) ? readText(path) : '');
+  const { answer, message } = await chooseRaft(existsSync(path) ? readText(path) : '');
   const raft = answer && `${folder}/raft`;
   if (raft) writeFileSync(raft, serialize(answer));
-  // One file starts in a tenth of the time that Node needs to compile and load a hundred.
+  // A bundle starts in a tenth of the time that Node needs to compile and load a hundred modules.
   await build({
     entryPoints: [`${root}/src/labs/raft-server/server.ts`],
     outfile: program,
@@ -37,21 +44,31 @@ export async function buildServer(folder: string): Promise<Built> {
     target: 'node20',
     sourcemap: true,
   });
-  return { program, raft, sentence };
+  return { program, raft, message };
 }
 
-/** @param text the learner’s `raft/raft-node` @returns the answer only if it works */
+/**
+ * Tests the learner's Raft in the simulator.
+ *
+ * @param text the source of `raft/raft-node`
+ * @returns a message for the learner, and the compiled solution if it works
+ */
 export async function chooseRaft(
   text: string,
-): Promise<{ readonly answer?: CompiledAnswer; readonly sentence: string }> {
-  let flaw: string;
+): Promise<{ readonly answer?: CompiledSolution; readonly message: string }> {
+  let problem: string;
   try {
-    const { answer } = await compileWithParts(exercise, text);
-    const said = await withAnswer(answer, (raft) => raft.ask('rehearse', undefined, 'A simulated run takes'));
-    flaw = printable(expected(v.string(), said));
-    if (flaw === '') return { answer, sentence: `Each server runs your own ${file}.` };
+    const { answer } = await compileWithDependencies(exercise, text);
+    const response = await withSolution(answer, (raft) =>
+      raft.call('smokeTest', undefined, 'A simulated run takes'),
+    );
+    problem = printable(parseUntrusted(v.string(), response));
+    if (problem === '') return { answer, message: `Each server runs your own ${file}.` };
   } catch (error) {
-    flaw = error instanceof Unfinished ? 'is not finished.' : `cannot run. ${(error as Error).message}`;
+    problem =
+      error instanceof UnfinishedSolutionError
+        ? 'is not finished.'
+        : `cannot run. ${(error as Error).message}`;
   }
-  return { sentence: `Each server runs the course’s Raft, because ${file} ${flaw}` };
+  return { message: `Each server runs the course’s Raft, because ${file} ${problem}` };
 }

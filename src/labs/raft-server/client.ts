@@ -2,48 +2,48 @@ import type { NodeId } from '../../sim/index.ts';
 import { openLink } from './network.ts';
 import type { FromServer, ToServer } from './protocol.ts';
 
-export interface Client {
-  /** Resolves when the servers have applied the command. Rejects if none has answered for a long time. */
-  ask(command: string): Promise<void>;
+export interface RaftClient {
+  /** Resolves when the command has been applied. Rejects if no server responds within 20 seconds. */
+  submit(command: string): Promise<void>;
   close(): void;
 }
 
-interface Asked {
+interface PendingCommand {
   readonly command: string;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
 
-/** How long the client waits for an answer before it asks the next server, in milliseconds. */
-const patience = 1_000;
+/** How long to wait for a reply before trying the next server. */
+const attemptTimeoutMs = 1_000;
 
-/** How long it tries to send a request, in milliseconds: much longer than an election. */
-const limit = 20_000;
+/** How long to keep retrying a request: much longer than an election. */
+const requestTimeoutMs = 20_000;
 
 /**
- * Sends one request after the other to the leader. Each request contains all commands that wait, as a list in JSON. A
- * request that is sent again keeps its number, so the servers execute it once.
+ * Sends one request at a time to the leader. Each request is a JSON array of all the waiting commands. A
+ * retry reuses the request's sequence number, so the servers execute it only once.
  */
-export function openClient(servers: readonly { readonly name: NodeId; readonly port: number }[]): Client {
-  let waiting: Asked[] = [];
-  let sent: readonly Asked[] = [];
+export function openClient(servers: readonly { readonly name: NodeId; readonly port: number }[]): RaftClient {
+  let waiting: PendingCommand[] = [];
+  let sent: readonly PendingCommand[] = [];
   let request = 0;
   let command = '';
-  /** The place of the server that probably leads. */
+  /** The index of the presumed leader. */
   let leader = 0;
-  /** When the next server is asked, if no answer comes. */
+  /** When to try the next server if there's no reply. */
   let dueAt = Infinity;
-  let givenUpAt = Infinity;
+  let deadline = Infinity;
 
-  const links = servers.map(({ port }, place) =>
+  const links = servers.map(({ port }, index) =>
     openLink(port, {
-      onValue: (value) => hear(value as FromServer),
-      onDown: () => place === leader && soon(),
+      onValue: (value) => onResponse(value as FromServer),
+      onDown: () => index === leader && retrySoon(),
     }),
   );
 
-  /** Commands that come at the same time share a request. */
-  function gather(): void {
+  /** Waits a tick, so that commands submitted together share a request. */
+  function scheduleSend(): void {
     setImmediate(() => {
       if (sent.length === 0 && waiting.length > 0) sendNext();
     });
@@ -53,61 +53,62 @@ export function openClient(servers: readonly { readonly name: NodeId; readonly p
     sent = waiting;
     waiting = [];
     request += 1;
-    command = `[${sent.map((asked) => asked.command).join()}]`;
-    givenUpAt = performance.now() + limit;
+    command = `[${sent.map((pending) => pending.command).join()}]`;
+    deadline = performance.now() + requestTimeoutMs;
     send(leader);
   }
 
   function send(to: number): void {
     leader = to;
-    dueAt = performance.now() + patience;
+    dueAt = performance.now() + attemptTimeoutMs;
     if (links[to]!.isUp())
       links[to]!.send({ kind: 'request', client: 'lab', request, command } satisfies ToServer);
-    else soon();
+    else retrySoon();
   }
 
-  /** Asks another server in a moment. */
-  function soon(): void {
+  /** Tries the next server at the next check. */
+  function retrySoon(): void {
     if (sent.length > 0) dueAt = 0;
   }
 
-  function hear(answer: FromServer): void {
-    if (answer.kind !== 'reply' || answer.request !== request || sent.length === 0) return;
-    const { reply } = answer;
+  function onResponse(response: FromServer): void {
+    if (response.kind !== 'reply' || response.request !== request || sent.length === 0) return;
+    const { reply } = response;
     if (reply.kind !== 'done') {
-      const named = reply.kind === 'not-leader' ? servers.findIndex(({ name }) => name === reply.leader) : -1;
-      // The server may not know yet that the leader is dead.
-      return named >= 0 && links[named]!.isUp() ? send(named) : soon();
+      const leaderHint =
+        reply.kind === 'not-leader' ? servers.findIndex(({ name }) => name === reply.leader) : -1;
+      // The server might not know yet that the leader has crashed.
+      return leaderHint >= 0 && links[leaderHint]!.isUp() ? send(leaderHint) : retrySoon();
     }
     for (const { resolve } of finish()) resolve();
   }
 
-  /** @returns the commands of the last request */
-  function finish(): readonly Asked[] {
+  /** Ends the current request, and returns its commands. */
+  function finish(): readonly PendingCommand[] {
     const finished = sent;
     sent = [];
     dueAt = Infinity;
-    givenUpAt = Infinity;
-    gather();
+    deadline = Infinity;
+    scheduleSend();
     return finished;
   }
 
-  const asking = setInterval(() => {
+  const retryTimer = setInterval(() => {
     const now = performance.now();
-    if (now >= givenUpAt)
+    if (now >= deadline)
       for (const { reject } of finish())
-        reject(new Error(`No server has responded for ${limit / 1000} seconds.`));
+        reject(new Error(`No server has responded for ${requestTimeoutMs / 1000} seconds.`));
     else if (now >= dueAt) send((leader + 1) % servers.length);
   }, 20);
 
   return {
-    ask: (command) =>
+    submit: (command) =>
       new Promise((resolve, reject) => {
         waiting.push({ command, resolve, reject });
-        if (waiting.length === 1) gather();
+        if (waiting.length === 1) scheduleSend();
       }),
     close() {
-      clearInterval(asking);
+      clearInterval(retryTimer);
       for (const link of links) link.close();
     },
   };

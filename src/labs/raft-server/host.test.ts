@@ -4,7 +4,9 @@ import { startHost } from './host.ts';
 
 type Effects = readonly Effect<string, string>[];
 
-/** A host of a program that reacts to each message with effects. Syncs complete when the test says so. */
+/**
+ * Hosts a program that responds to each message with the given effects. The test decides when syncs complete.
+ */
 function start(reactions: Readonly<Record<string, Effects>>, startEffects: Effects = []) {
   const seen: string[] = [];
   const syncs: (() => void)[] = [];
@@ -44,14 +46,14 @@ function start(reactions: Readonly<Record<string, Effects>>, startEffects: Effec
           return () => timers.delete(id);
         },
       },
-      draw: (_from, to) => to,
+      randomInteger: (_from, to) => to,
     },
     { onState: (state) => seen.push(`state ${state.join()}`) },
   );
   seen.length = 0;
   return {
-    /** What happens because of a message. */
-    hear(message: string) {
+    /** Delivers a message, and returns the resulting operations. */
+    deliver(message: string) {
       host.receive('b', message);
       return seen.splice(0);
     },
@@ -70,68 +72,68 @@ function start(reactions: Readonly<Record<string, Effects>>, startEffects: Effec
 const answer = reply({ client: 'c', request: 1 }, 'done');
 
 describe('a host', () => {
-  it('carries out the effects of a step in their order', () => {
-    const { hear } = start({ hello: [send('b', 'one'), answer, send('a', 'two')] });
-    expect(hear('hello')).toEqual(['one to b', 'done to c #1', 'two to a', 'state start,hello']);
+  it('performs the effects of a step in order', () => {
+    const { deliver } = start({ hello: [send('b', 'one'), answer, send('a', 'two')] });
+    expect(deliver('hello')).toEqual(['one to b', 'done to c #1', 'two to a', 'state start,hello']);
   });
 
   it('holds back messages and replies until the write before them is synced', () => {
-    const { hear, completeSync } = start({
+    const { deliver, completeSync } = start({
       vote: [send('b', 'early'), persist('vote', 'b'), send('b', 'yes'), answer],
     });
-    expect(hear('vote')).toEqual(['early to b', 'write vote']);
+    expect(deliver('vote')).toEqual(['early to b', 'write vote']);
     expect(completeSync()).toEqual(['yes to b', 'done to c #1', 'state start,vote']);
   });
 
   it('continues with other steps during a sync, and holds back what they send', () => {
-    const { hear, completeSync } = start({
+    const { deliver, completeSync } = start({
       one: [append('log', 1), send('b', 'one')],
       two: [send('b', 'two')],
     });
-    hear('one');
-    expect(hear('two')).toEqual([]);
+    deliver('one');
+    expect(deliver('two')).toEqual([]);
     expect(completeSync()).toEqual(['one to b', 'state start,one', 'two to b', 'state start,one,two']);
-    expect(hear('two')).toEqual(['two to b', 'state start,one,two,two']);
+    expect(deliver('two')).toEqual(['two to b', 'state start,one,two,two']);
   });
 
   it('sends after each sync only what depends on no later one', () => {
-    const { hear, completeSync } = start({
+    const { deliver, completeSync } = start({
       one: [append('log', 1), send('b', 'one')],
       two: [append('log', 2), answer],
     });
-    hear('one');
-    hear('two');
+    deliver('one');
+    deliver('two');
     expect(completeSync()).toEqual(['one to b', 'state start,one']);
     expect(completeSync()).toEqual(['done to c #1', 'state start,one,two']);
   });
 
   it('does not wait for a write that needs no sync, until the program asks for one', () => {
-    const { hear, syncs } = start({
+    const { deliver, syncs } = start({
       one: [append('log', 1, { sync: false }), send('b', 'one')],
       two: [sync(), send('b', 'two')],
     });
-    expect(hear('one')).toEqual(['write log', 'one to b', 'state start,one']);
+    expect(deliver('one')).toEqual(['write log', 'one to b', 'state start,one']);
     expect(syncs).toHaveLength(0);
-    expect(hear('two')).toEqual([]);
+    expect(deliver('two')).toEqual([]);
     expect(syncs).toHaveLength(1);
   });
 
-  it('sets and cancels timers at once, also during a sync', () => {
-    const { hear, fire } = start({
+  it('sets and cancels timers immediately, even during a sync', () => {
+    const { deliver, fire } = start({
       wait: [persist('vote', 'b'), setTimer('election', [150, 300])],
       again: [setTimer('election', 50)],
       stop: [cancelTimer('election')],
       election: [send('b', 'elect me')],
     });
-    expect(hear('wait')).toEqual(['write vote', 'timer in 300']);
-    expect(hear('again')).toEqual(['timer in 50']);
-    hear('stop');
+    expect(deliver('wait')).toEqual(['write vote', 'timer in 300']);
+    expect(deliver('again')).toEqual(['timer in 50']);
+    deliver('stop');
     expect(fire()).toEqual([]);
   });
 
-  it('tells the program when a timer has fired', () => {
-    const { hear, fire } = start({ wait: [setTimer('election', 150)], election: [send('b', 'elect me')] });
-    hear('wait');
+  it('delivers a timer to the program when it fires', () => {
+    const { deliver, fire } = start({ wait: [setTimer('election', 150)], election: [send('b', 'elect me')] });
+    deliver('wait');
     expect(fire()).toEqual(['elect me to b', 'state start,wait,election']);
   });
 });

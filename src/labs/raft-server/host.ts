@@ -1,52 +1,53 @@
 import type { Effect, Input, NodeId, Program, Span } from '../../sim/index.ts';
-import type { Storage } from './storage.ts';
+import type { DurableStorage } from './storage.ts';
 
-/** What a host needs from the computer. The tests have one without a clock, a disk or a network. */
-export interface Surroundings<Message, Reply> {
-  readonly storage: Storage;
+/** The storage, network, clock and randomness that a host uses. Tests substitute simulated ones. */
+export interface HostEnvironment<Message, Reply> {
+  readonly storage: DurableStorage;
   readonly network: {
     send(to: NodeId, message: Message): void;
     reply(client: NodeId, request: number, reply: Reply): void;
   };
   readonly clock: {
-    /** Milliseconds, from any beginning. They never go back. */
+    /** A monotonic time in milliseconds. */
     now(): number;
-    /** Calls back once after this time, unless the function that it returns is called first. */
+    /** Calls back once after `ms` milliseconds. Returns a function that cancels the timer. */
     after(ms: number, call: () => void): () => void;
   };
-  /** Draws a whole number between two bounds, and may return either. */
-  readonly draw: (from: number, to: number) => number;
+  /** A random integer from `from` to `to`, inclusive. */
+  readonly randomInteger: (from: number, to: number) => number;
 }
 
 export interface HostOptions<State> {
-  /** Called with the state after each step, once everything that the state depends on survives a crash. */
+  /** Called with the state after each step, once everything that the state depends on is durable. */
   readonly onState?: (state: State) => void;
 }
 
-export interface Host<Message, Command> {
-  /** `from` has sent a message. */
+export interface ProgramHost<Message, Command> {
+  /** Delivers a message from another server. */
   receive(from: NodeId, message: Message): void;
-  /** A client has sent a request. */
+  /** Delivers a client's request. */
   request(client: NodeId, request: number, command: Command): void;
 }
 
 /**
- * Runs a program on a real computer. It carries out the same effects as the simulated world, and in the same order as
- * far as anyone else can tell.
+ * Runs a simulator program on a real machine. It performs the same effects as the simulator, in the same
+ * externally observable order.
  *
- * The program continues while the disk syncs. What others can see waits: no message and no reply leaves before the sync
- * of every write that came before it. Timers do not wait. They promise nothing, and a crash erases them.
+ * The program keeps running while the disk syncs, but its messages and replies are held back until all
+ * earlier writes are durable. Timers aren't held back, because no other node can observe them and a crash
+ * erases them.
  */
 export function startHost<State, Message, Command, Reply>(
   program: Program<State, Message, Command, Reply>,
   self: NodeId,
   nodes: readonly NodeId[],
-  { storage, network, clock, draw }: Surroundings<Message, Reply>,
+  { storage, network, clock, randomInteger }: HostEnvironment<Message, Reply>,
   { onState }: HostOptions<State> = {},
-): Host<Message, Command> {
+): ProgramHost<Message, Command> {
   let state = program.init(self, nodes);
   const timers = new Map<string, () => void>();
-  /** What waits for each sync that is not complete, the oldest first. */
+  /** The outputs that are waiting for each pending sync, oldest first. */
   const held: (() => void)[][] = [];
 
   const now = () => Math.floor(clock.now());
@@ -55,7 +56,7 @@ export function startHost<State, Message, Command, Reply>(
     const step = program.step(state, input);
     state = step.state;
     for (const effect of step.effects) perform(effect);
-    if (onState) inOrder(() => onState(step.state));
+    if (onState) afterPendingSyncs(() => onState(step.state));
   }
 
   function perform(effect: Effect<Message, Reply>): void {
@@ -71,16 +72,16 @@ export function startHost<State, Message, Command, Reply>(
       case 'sync':
         return sync();
       case 'send':
-        return inOrder(() => network.send(effect.to, effect.message));
+        return afterPendingSyncs(() => network.send(effect.to, effect.message));
       case 'reply':
-        return inOrder(() => network.reply(effect.client, effect.request, effect.reply));
+        return afterPendingSyncs(() => network.reply(effect.client, effect.request, effect.reply));
       case 'setTimer':
         return setTimer(effect.timer, effect.after);
       case 'cancelTimer':
         return cancelTimer(effect.timer);
       case 'apply':
       case 'note':
-        // Only the trace of a simulated world shows them.
+        // These effects exist only for the simulator's trace.
         return;
       default:
         effect satisfies never;
@@ -96,7 +97,7 @@ export function startHost<State, Message, Command, Reply>(
     });
   }
 
-  function inOrder(call: () => void): void {
+  function afterPendingSyncs(call: () => void): void {
     const last = held.at(-1);
     if (last) last.push(call);
     else call();
@@ -104,7 +105,7 @@ export function startHost<State, Message, Command, Reply>(
 
   function setTimer(timer: string, after: Span): void {
     cancelTimer(timer);
-    const span = typeof after === 'number' ? after : draw(...after);
+    const span = typeof after === 'number' ? after : randomInteger(...after);
     const fire = () => {
       timers.delete(timer);
       handle({ kind: 'timer', clock: now(), timer });

@@ -3,9 +3,9 @@ import { listen, openLink } from './network.ts';
 
 describe('a link', () => {
   it('is opened again when the other side has restarted, and loses what was sent meanwhile', async () => {
-    let heard: (value: unknown) => void = () => {};
-    const next = () => new Promise((resolve) => (heard = resolve));
-    const first = await listen(0, (value) => heard(value));
+    let onReceived: (value: unknown) => void = () => {};
+    const next = () => new Promise((resolve) => (onReceived = resolve));
+    const first = await listen(0, (value) => onReceived(value));
     let up: () => void = () => {};
     let down: () => void = () => {};
     const opened = new Promise<void>((resolve) => (up = resolve));
@@ -21,7 +21,7 @@ describe('a link', () => {
     await broken;
     expect(link.isUp()).toBe(false);
     link.send('two');
-    const second = await listen(first.port, (value) => heard(value));
+    const second = await listen(first.port, (value) => onReceived(value));
     await again;
     const three = next();
     link.send('three');
@@ -30,7 +30,7 @@ describe('a link', () => {
     second.close();
   });
 
-  it('brings answers back', async () => {
+  it('carries responses back', async () => {
     const server = await listen(0, (value, from) => from.send(`${String(value)}, too`));
     const answer = await new Promise((resolve) => {
       const link = openLink(server.port, {

@@ -1,25 +1,25 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { frameOf, NoFrame, readFrames } from '../../grading/sandbox/process/framing.ts';
 
-/** One end of a connection. */
-export interface Connection {
-  /** False if what is sent now gets lost. */
+/** One end of a TCP connection that carries framed values. */
+export interface FramedConnection {
+  /** False if a value sent now would be dropped. */
   isUp(): boolean;
   send(value: unknown): void;
 }
 
-/** Takes connections from this computer only. With port 0, the system chooses one. Rejects if the port is taken. */
+/** Listens on 127.0.0.1. With port 0, the operating system chooses a port. Rejects if the port is in use. */
 export function listen(
   port: number,
-  onValue: (value: unknown, from: Connection) => void,
+  onValue: (value: unknown, from: FramedConnection) => void,
 ): Promise<{ readonly port: number; close(): void }> {
   const sockets = new Set<Socket>();
   const server = createServer({ noDelay: true }, (socket) => {
-    const connection = { send: gathered(socket), isUp: () => !socket.destroyed };
+    const connection = { send: coalescingSender(socket), isUp: () => !socket.destroyed };
     sockets.add(socket);
     socket.on(
       'data',
-      reading(socket, (value) => onValue(value, connection)),
+      frameReader(socket, (value) => onValue(value, connection)),
     );
     socket.on('error', () => {});
     socket.on('close', () => sockets.delete(socket));
@@ -38,35 +38,38 @@ export function listen(
   });
 }
 
-export interface Link extends Connection {
+export interface ReconnectingLink extends FramedConnection {
   close(): void;
 }
 
 export interface LinkOptions {
   readonly onValue?: (value: unknown) => void;
-  /** Called for each connection. */
+  /** Called each time the connection is established. */
   readonly onUp?: () => void;
-  /** Called when a connection breaks, and when an attempt to connect fails. */
+  /** Called when the connection breaks, and when an attempt to connect fails. */
   readonly onDown?: () => void;
 }
 
-/** So many bytes may wait for a server that does not read them. Later messages to it get lost. */
-const longestBacklog = 16 * 1024 * 1024;
+/** The most data to buffer for a server that isn't reading. Further messages to it are dropped. */
+const maxBacklogBytes = 16 * 1024 * 1024;
 
 /**
- * A connection that is opened again each time it breaks. A message that cannot be sent now gets lost, because its sender
- * will send a newer one.
+ * A connection that reconnects whenever it breaks. Messages sent in the meantime are dropped, which is safe
+ * because Raft retries.
  */
-export function openLink(port: number, { onValue = () => {}, onUp, onDown }: LinkOptions = {}): Link {
+export function openLink(
+  port: number,
+  { onValue = () => {}, onUp, onDown }: LinkOptions = {},
+): ReconnectingLink {
   let socket: Socket;
-  let send: Connection['send'];
+  let send: FramedConnection['send'];
   let isUp = false;
   let isClosed = false;
 
   function open(): void {
     socket = connect({ port, host: '127.0.0.1', noDelay: true });
-    send = gathered(socket);
-    socket.on('data', reading(socket, onValue));
+    send = coalescingSender(socket);
+    socket.on('data', frameReader(socket, onValue));
     socket.on('error', () => {});
     socket.on('connect', () => {
       isUp = true;
@@ -84,7 +87,7 @@ export function openLink(port: number, { onValue = () => {}, onUp, onDown }: Lin
   return {
     isUp: () => isUp,
     send(value) {
-      if (isUp && socket.writableLength < longestBacklog) send(value);
+      if (isUp && socket.writableLength < maxBacklogBytes) send(value);
     },
     close() {
       isClosed = true;
@@ -93,9 +96,9 @@ export function openLink(port: number, { onValue = () => {}, onUp, onDown }: Lin
   };
 }
 
-/** Ends the connection with a peer that sends anything but frames. */
-function reading(socket: Socket, take: (value: unknown) => void): (bytes: Buffer) => void {
-  const read = readFrames(take);
+/** Decodes frames, and disconnects a peer that sends anything else. */
+function frameReader(socket: Socket, onFrame: (value: unknown) => void): (bytes: Buffer) => void {
+  const read = readFrames(onFrame);
   return (bytes) => {
     try {
       read(bytes);
@@ -106,8 +109,8 @@ function reading(socket: Socket, take: (value: unknown) => void): (bytes: Buffer
   };
 }
 
-/** Sends everything from one turn of the event loop in a single write. */
-function gathered(socket: Socket): Connection['send'] {
+/** Coalesces everything sent in one tick into a single write. */
+function coalescingSender(socket: Socket): FramedConnection['send'] {
   let frames: Buffer[] = [];
   return (value) => {
     frames.push(frameOf(value));

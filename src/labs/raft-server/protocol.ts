@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../sim/index.ts';
 
-/** What a server of the lab is sent. */
+/** The messages that a Raft lab server receives. */
 export type ToServer =
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: unknown }
   | {
@@ -11,31 +11,36 @@ export type ToServer =
       readonly command: string;
     }
   | { readonly kind: 'status' }
-  /** From now on, the sender gets all texts of the log after this position. */
+  /** Subscribes the sender to all log entries after this position. */
   | { readonly kind: 'follow'; readonly after: number };
 
-/** What a server answers. */
+/** The messages that a server sends to clients and subscribers. */
 export type FromServer =
-  | { readonly kind: 'reply'; readonly client: NodeId; readonly request: number; readonly reply: Reply }
-  | ({ readonly kind: 'status' } & Status)
+  | {
+      readonly kind: 'reply';
+      readonly client: NodeId;
+      readonly request: number;
+      readonly reply: RaftServerReply;
+    }
+  | ({ readonly kind: 'status' } & RaftServerStatus)
   | { readonly kind: 'texts'; readonly after: number; readonly texts: readonly string[] };
 
-/** The course’s servers and those of `raft/raft-node` give the same answers. */
-export type Reply =
+/** The reply to a client request, from either the course's Raft or `raft/raft-node`. */
+export type RaftServerReply =
   | { readonly kind: 'done'; readonly output: unknown }
   | { readonly kind: 'not-leader'; readonly leader: NodeId | null }
   | { readonly kind: 'refused'; readonly why: string };
 
-export interface Status {
+export interface RaftServerStatus {
   readonly leads: boolean;
   readonly term: number;
-  /** How many texts its log holds. */
+  /** The number of entries in its state machine. */
   readonly length: number;
 }
 
-/** What the process of a server hands over to its sandbox, where the host and its program run. */
+/** What a server process sends to its sandbox, where the host and the Raft program run. */
 export type HostInput =
-  /** The first one, with the text of the disk. */
+  /** The first input, with the contents of the storage file. */
   | {
       readonly kind: 'start';
       readonly self: NodeId;
@@ -45,7 +50,7 @@ export type HostInput =
   | Extract<ToServer, { readonly kind: 'message' | 'request' }>
   | { readonly kind: 'timer'; readonly timer: number };
 
-/** What the host wants from that process. */
+/** The I/O that the sandboxed host asks the server process to perform. */
 export const hostOutput = v.variant('kind', [
   v.object({ kind: v.literal('send'), to: v.string(), message: v.unknown() }),
   v.object({
@@ -56,9 +61,9 @@ export const hostOutput = v.variant('kind', [
   }),
   v.object({ kind: v.literal('setTimer'), timer: v.number(), ms: v.number() }),
   v.object({ kind: v.literal('cancelTimer'), timer: v.number() }),
-  /** Changes the file of the disk, see `File`. */
+  /** Writes to the storage file. See `DurableFile`. */
   v.object({ kind: v.picklist(['append', 'replace']), text: v.string() }),
-  /** With the texts that the log has got since the last time. */
+  /** `texts` contains only the entries that were added since the previous `state` output. */
   v.object({
     kind: v.literal('state'),
     leads: v.boolean(),

@@ -1,58 +1,67 @@
-/** A server of the lab, in a process of its own. Its only argument is a `ServerPlan` as JSON. */
+/** The entry point of a Raft lab server process. Its only argument is a `ServerConfig` as JSON. */
 import { readFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
 import * as v from 'valibot';
 import type { NodeId } from '../../sim/index.ts';
 import { raftServer } from '../../systems/raft/index.ts';
-import { expected, openAnswer, type CompiledAnswer, type RunningAnswer } from '../sandboxed-solution.ts';
+import {
+  parseUntrusted,
+  startSolution,
+  type CompiledSolution,
+  type RunningSolution,
+} from '../sandboxed-solution.ts';
 import { inBatches } from '../batches.ts';
-import { createFeed } from './feed.ts';
-import { openFile } from './file.ts';
-import { lengthOf, textLogMachine } from './log.ts';
-import { listen, openLink, type Connection } from './network.ts';
+import { createLogFeed } from './log-feed.ts';
+import { openDurableFile } from './durable-file.ts';
+import { lengthOf, textLogMachine } from './text-log.ts';
+import { listen, openLink, type FramedConnection } from './network.ts';
 import { hostOutput, type FromServer, type HostInput, type HostOutput, type ToServer } from './protocol.ts';
-import { raftOrders } from './raft.ts';
+import { raftHandlers } from './handlers.ts';
 
-export interface ServerPlan {
+export interface ServerConfig {
   readonly self: NodeId;
   readonly ports: Readonly<Record<NodeId, number>>;
-  /** The file with the learner’s Raft, a `CompiledAnswer` that is serialized. Without it, the course’s runs. */
+  /**
+   * The file with the learner's Raft, as a serialized `CompiledSolution`. Without it, the course's Raft runs.
+   */
   readonly raft?: string;
 }
 
-const { self, ports, raft } = JSON.parse(process.argv[2]!) as ServerPlan;
+const { self, ports, raft } = JSON.parse(process.argv[2]!) as ServerConfig;
 const nodes = Object.keys(ports);
 
-/** A server that cannot write, or whose program throws, must not continue. */
+/** A server must stop if a write fails or its program throws. */
 function fail({ message }: Error): never {
   console.error(message);
   process.exit(1);
 }
 process.on('uncaughtException', fail);
 
-const { text: disk, file } = await openFile('disk');
-const host = raft ? await openAnswer(deserialize(readFileSync(raft)) as CompiledAnswer) : ofCourse();
+const { text: disk, file } = await openDurableFile('disk');
+const host = raft
+  ? await startSolution(deserialize(readFileSync(raft)) as CompiledSolution)
+  : openReferenceRaft();
 process.on('exit', host.end);
 const links = new Map(nodes.map((node) => [node, openLink(ports[node]!)]));
-const clients = new Map<NodeId, Connection>();
+const clients = new Map<NodeId, FramedConnection>();
 const timers = new Map<number, NodeJS.Timeout>();
-const feed = createFeed();
+const feed = createLogFeed();
 let log = textLogMachine.initial;
 let status = { leads: false, term: 0 };
 
-/** The course’s Raft needs no sandbox, and so is faster. */
-function ofCourse(): RunningAnswer {
-  const orders = raftOrders({ exports: { createRaftNode: raftServer }, guarded: (run) => run() });
-  return { ask: async (order, given) => orders[order]!(given as never), end: () => {} };
+/** The course's Raft is trusted, so it runs without the sandbox, which is faster. */
+function openReferenceRaft(): RunningSolution {
+  const handlers = raftHandlers({ exports: { createRaftNode: raftServer }, guarded: (run) => run() });
+  return { call: async (method, argument) => handlers[method]!(argument as never), end: () => {} };
 }
 
-const give = inBatches(async (inputs: readonly HostInput[]) => {
-  const outputs = expected(v.array(hostOutput), await host.ask('take', inputs, 'One step takes'));
-  for (const output of outputs) await carryOut(output);
+const submitInput = inBatches(async (inputs: readonly HostInput[]) => {
+  const outputs = parseUntrusted(v.array(hostOutput), await host.call('take', inputs, 'One step takes'));
+  for (const output of outputs) await perform(output);
   return inputs;
 });
 
-function carryOut(output: HostOutput): Promise<void> | void {
+function perform(output: HostOutput): Promise<void> | void {
   switch (output.kind) {
     case 'append':
     case 'replace':
@@ -67,7 +76,7 @@ function carryOut(output: HostOutput): Promise<void> | void {
       const { timer, ms } = output;
       const fire = () => {
         timers.delete(timer);
-        void give({ kind: 'timer', timer });
+        void submitInput({ kind: 'timer', timer });
       };
       timers.set(timer, setTimeout(fire, ms));
       return;
@@ -83,16 +92,16 @@ function carryOut(output: HostOutput): Promise<void> | void {
   }
 }
 
-await give({ kind: 'start', self, nodes, disk });
+await submitInput({ kind: 'start', self, nodes, disk });
 await listen(ports[self]!, (value, from) => onMessage(value as ToServer, from)).catch(fail);
 
-function onMessage(value: ToServer, from: Connection): void {
+function onMessage(value: ToServer, from: FramedConnection): void {
   switch (value.kind) {
     case 'request':
       clients.set(value.client, from);
-      return void give(value);
+      return void submitInput(value);
     case 'message':
-      return void give(value);
+      return void submitInput(value);
     case 'follow':
       return feed.follow(from, value.after);
     case 'status': {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { openStorage, type File } from './storage.ts';
+import { openStorage, type DurableFile } from './storage.ts';
 
 const fail = (error: Error) => {
   throw error;
 };
 
-/** A file in memory that counts how many times it is written. */
+/** An in-memory file that counts its writes. */
 function memoryFile() {
   const now = { text: '', appended: 0, replaced: 0 };
-  const file: File = {
+  const file: DurableFile = {
     async append(added) {
       now.text += added;
       now.appended += 1;
@@ -21,8 +21,8 @@ function memoryFile() {
   return { file, now };
 }
 
-const nothing: File = { append: async () => {}, replace: async () => {} };
-const diskIn = (text: string) => openStorage(text, nothing, { fail }).disk;
+const nullFile: DurableFile = { append: async () => {}, replace: async () => {} };
+const diskIn = (text: string) => openStorage(text, nullFile, { fail }).disk;
 
 describe('the storage', () => {
   it('gives back what was synced: values by key, and lists to which records were appended', async () => {
@@ -51,7 +51,7 @@ describe('the storage', () => {
     );
   });
 
-  it('serves all that wait with one sync, in their order', async () => {
+  it('completes all waiting syncs with one write, in order', async () => {
     const { file, now } = memoryFile();
     const storage = openStorage('', file, { fail });
     const order: number[] = [];
@@ -71,7 +71,7 @@ describe('the storage', () => {
 
   it('starts the next sync only when the last one is complete', async () => {
     const open: (() => void)[] = [];
-    const slow: File = { ...nothing, append: () => new Promise((done) => open.push(done)) };
+    const slow: DurableFile = { ...nullFile, append: () => new Promise((done) => open.push(done)) };
     const storage = openStorage('', slow, { fail });
     const done: string[] = [];
     const settled = () => new Promise(setImmediate);
@@ -116,7 +116,7 @@ describe('the storage', () => {
     expect(diskIn(now.text)).toEqual({ log: ['one', 'two'] });
   });
 
-  it('refuses a file that is damaged before its end', async () => {
+  it('rejects a file that is corrupt before its last line', async () => {
     const { file, now } = memoryFile();
     const storage = openStorage('', file, { fail });
     for (const name of ['one', 'two']) {
@@ -126,9 +126,9 @@ describe('the storage', () => {
     expect(() => diskIn(now.text.replace('one', 'own'))).toThrow('Line 1 is corrupt');
   });
 
-  it('writes the file anew when most of it is out of date', async () => {
+  it('compacts the file when most of it is obsolete', async () => {
     const { file, now } = memoryFile();
-    const storage = openStorage('', file, { fail, smallest: 1_000 });
+    const storage = openStorage('', file, { fail, minCompactionSize: 1_000 });
     for (let term = 1; term <= 500; term++) {
       storage.persist('vote', term);
       await new Promise<void>((done) => storage.sync(done));
@@ -139,7 +139,7 @@ describe('the storage', () => {
   });
 
   it('completes no sync after a write that failed', async () => {
-    const full: File = { ...nothing, append: () => Promise.reject(new Error('ENOSPC')) };
+    const full: DurableFile = { ...nullFile, append: () => Promise.reject(new Error('ENOSPC')) };
     const failed = await new Promise<string>((resolve) => {
       const storage = openStorage('', full, { fail: ({ message }) => resolve(message) });
       storage.append('log', 'one');

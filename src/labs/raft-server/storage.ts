@@ -1,54 +1,59 @@
 import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { Disk } from '../../sim/index.ts';
-import { changesBetween, makeChange, type Change } from './changes.ts';
+import { changesBetween, applyChange, type JsonChange } from './json-diff.ts';
 
-/** A file of text. Both functions resolve when the text would survive a power cut. */
-export interface File {
+/** A text file. Both methods resolve once the write would survive a power failure. */
+export interface DurableFile {
   append(text: string): Promise<void>;
-  /** Replaces all that the file holds. After a crash, it holds either the old text or the new one. */
+  /** Replaces the contents atomically: after a crash, the file has either the old text or the new text. */
   replace(text: string): Promise<void>;
 }
 
-/** The disk of a server: values with their keys. */
-export interface Storage {
-  /** What the disk held when it was opened. */
+/** A server's durable key-value storage. */
+export interface DurableStorage {
+  /** The stored values at the time the storage was opened. */
   readonly disk: Disk;
   persist(key: string, value: unknown): void;
   append(key: string, record: unknown): void;
-  /** Calls back when all earlier writes would survive a power cut. The calls come in the order of the requests. */
+  /**
+   * Calls back once all earlier writes are durable. Callbacks run in the order in which they were requested.
+   */
   sync(done: () => void): void;
 }
 
 export interface StorageOptions {
-  /** A file of fewer characters is never rewritten; about a million by default. */
-  readonly smallest?: number;
-  /** A write has failed, for example because the disk is full. Nothing is written after it, and no sync completes. */
+  /** The file isn't compacted until it has this many characters. The default is one million. */
+  readonly minCompactionSize?: number;
+  /**
+   * Called when a write fails, for example because the disk is full. After that, nothing is written and no
+   * sync completes.
+   */
   readonly fail: (error: Error) => void;
 }
 
 /**
- * Keeps the values in a file to which it only appends. Each line holds the changes since the last sync and their
- * checksum, so a value of which little has changed costs little. When most lines are out of date, it writes the file
- * anew.
+ * Stores the values in a write-ahead log. Each line has a checksum and the changes since the previous sync,
+ * so a small change to a large value is cheap. The file is compacted when it has doubled in size.
  *
- * While a sync is under way, all later ones wait for the same next one (group commit).
+ * Syncs that are requested while one is in progress share the next one (group commit).
  *
- * @throws Error if a line is damaged that was complete once
+ * @param text the file's current contents
+ * @throws Error if a line other than the last is corrupt
  */
 export function openStorage(
   text: string,
-  file: File,
-  { smallest = 1_000_000, fail }: StorageOptions,
-): Storage {
+  file: DurableFile,
+  { minCompactionSize = 1_000_000, fail }: StorageOptions,
+): DurableStorage {
   const { values, isTorn } = read(text);
-  let changes: Change[] = [];
+  let changes: JsonChange[] = [];
   let waiting: (() => void)[] = [];
   let isSyncing = false;
   let size = text.length;
-  // A new file begins without the torn line.
-  let limit = isTorn ? 0 : Math.max(smallest, 2 * size);
-  /** The keys whose lists belong to this storage, so that it can append to them in place. */
-  const own = new Set(Object.keys(values));
+  // After a torn write, the first sync rewrites the file without the torn line.
+  let limit = isTorn ? 0 : Math.max(minCompactionSize, 2 * size);
+  /** The keys whose arrays this storage owns, so that it can append to them in place. */
+  const ownedKeys = new Set(Object.keys(values));
   const disk: Disk = Object.fromEntries(
     Object.entries(values).map(([key, value]) => [key, Array.isArray(value) ? [...value] : value]),
   );
@@ -63,19 +68,19 @@ export function openStorage(
     }
     const all = lineOf(Object.entries(values).map(([key, value]) => [[key], value]));
     size = all.length;
-    limit = Math.max(smallest, 2 * size);
+    limit = Math.max(minCompactionSize, 2 * size);
     return file.replace(all);
   }
 
-  async function serve(): Promise<void> {
+  async function flush(): Promise<void> {
     isSyncing = true;
-    // Steps that follow at once share this sync.
+    // Steps in the same tick share this sync.
     await Promise.resolve();
     while (waiting.length > 0) {
-      const served = waiting;
+      const batch = waiting;
       waiting = [];
       await write();
-      for (const done of served) done();
+      for (const done of batch) done();
     }
     isSyncing = false;
   }
@@ -86,14 +91,14 @@ export function openStorage(
       const before = Object.hasOwn(values, key) ? values[key] : undefined;
       for (const change of changesBetween(before, value, [key])) changes.push(change);
       values[key] = value;
-      own.delete(key);
+      ownedKeys.delete(key);
     },
     append(key, record) {
-      if (!own.has(key)) {
+      if (!ownedKeys.has(key)) {
         const before = values[key];
         values[key] = Array.isArray(before) ? [...(before as unknown[])] : [];
         if (!Array.isArray(before)) changes.push([[key], []]);
-        own.add(key);
+        ownedKeys.add(key);
       }
       const records = values[key] as unknown[];
       changes.push([[key, records.length], record]);
@@ -101,12 +106,12 @@ export function openStorage(
     },
     sync(done) {
       waiting.push(done);
-      if (!isSyncing) serve().catch(fail);
+      if (!isSyncing) flush().catch(fail);
     },
   };
 }
 
-function lineOf(changes: readonly Change[]): string {
+function lineOf(changes: readonly JsonChange[]): string {
   const text = JSON.stringify(changes);
   return `${checksumOf(text)} ${text}\n`;
 }
@@ -119,7 +124,7 @@ function read(text: string): { readonly values: Record<string, unknown>; readonl
   const rest = lines.pop();
   for (const [at, line] of lines.entries()) {
     const changes = changesIn(line);
-    if (changes) for (const change of changes) makeChange(values, change);
+    if (changes) for (const change of changes) applyChange(values, change);
     else if (at === lines.length - 1 && rest === '') return { values, isTorn: true };
     else
       throw new Error(
@@ -129,8 +134,8 @@ function read(text: string): { readonly values: Record<string, unknown>; readonl
   return { values, isTorn: rest !== '' };
 }
 
-/** Undefined if the line is not what was written. */
-function changesIn(line: string): readonly Change[] | undefined {
+/** Undefined if the checksum doesn't match. */
+function changesIn(line: string): readonly JsonChange[] | undefined {
   const text = line.slice(9);
-  return line.slice(0, 9) === `${checksumOf(text)} ` ? (JSON.parse(text) as Change[]) : undefined;
+  return line.slice(0, 9) === `${checksumOf(text)} ` ? (JSON.parse(text) as JsonChange[]) : undefined;
 }

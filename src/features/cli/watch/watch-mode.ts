@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { filesOf, partsOf, type CatalogueExercise } from '../../../grading/cli/catalogue.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 import { refusalInWords } from '../../../lib/node/fs-error.ts';
-import { helpFor } from '../asked-hints.ts';
+import { loadHints } from '../revealed-hints.ts';
 import { isEdited, resetExercise } from '../reset-exercise.ts';
 import { openFullScreen } from './full-screen.ts';
 import { handleKey, type WatchActions } from './handle-key.ts';
@@ -73,12 +73,12 @@ function startingExercise(
 }
 
 function createActions(state: WatchState, root: string): WatchActions {
-  const loadHints = (revealNext: boolean) =>
-    helpFor(root, state.verdicts.get(state.current.id)!, state.current.hints, revealNext);
+  const currentHints = (revealNext: boolean) =>
+    loadHints(root, state.verdicts.get(state.current.id)!, state.current.hints, revealNext);
   return {
     open(exercise) {
       state.current = exercise;
-      state.help = loadHints(false);
+      state.help = currentHints(false);
       state.scroll = 0;
     },
     revealHint() {
@@ -87,7 +87,7 @@ function createActions(state: WatchState, root: string): WatchActions {
         state.notice = 'All tests pass, so there’s no hint to show.';
         return;
       }
-      state.help = loadHints(true);
+      state.help = currentHints(true);
       state.notice = state.help.refusal;
       // Hints are at the end of the details.
       if (state.help.hints?.length) state.scroll = Infinity;

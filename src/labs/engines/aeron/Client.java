@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The client of the cluster. Each line of its input is a command. Each line of its output is an answer, or
+ * The client of the cluster. Each line of its input is a command. Each line of its output is a response, or
  * {@code leader} with the number of a new leader.
  */
 public final class Client implements EgressListener {
@@ -37,7 +37,7 @@ public final class Client implements EgressListener {
         }
     }
 
-    /** Ends this process with its input, which ends with the lab. */
+    /** Exits when standard input closes, which happens when the lab exits. */
     private static void read(BlockingQueue<String> commands) {
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line; (line = in.readLine()) != null; ) commands.put(line);
@@ -47,18 +47,18 @@ public final class Client implements EgressListener {
         System.exit(0);
     }
 
-    /** After a restart of all members, the session stays open, but nobody answers. */
-    private static final long PATIENCE = 10_000_000_000L;
+    /** After a restart of all members, the session stays open but gets no responses. */
+    private static final long RESPONSE_TIMEOUT_NANOS = 10_000_000_000L;
 
-    private long heard = System.nanoTime();
+    private long lastResponseAt = System.nanoTime();
     private int unanswered;
 
     private void send(BlockingQueue<String> commands, AeronCluster cluster) throws InterruptedException {
         long keptAlive = System.nanoTime();
         UnsafeBuffer command = null;
         while (!cluster.isClosed()) {
-            if (unanswered == 0 && command == null) heard = System.nanoTime();
-            if (System.nanoTime() - heard > PATIENCE) return;
+            if (unanswered == 0 && command == null) lastResponseAt = System.nanoTime();
+            if (System.nanoTime() - lastResponseAt > RESPONSE_TIMEOUT_NANOS) return;
             int work = cluster.pollEgress();
             if (command == null && !commands.isEmpty()) {
                 command = new UnsafeBuffer(commands.take().getBytes(StandardCharsets.UTF_8));
@@ -79,14 +79,14 @@ public final class Client implements EgressListener {
     @Override
     public void onMessage(
             long session, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
-        heard = System.nanoTime();
+        lastResponseAt = System.nanoTime();
         unanswered--;
         System.out.println(buffer.getStringWithoutLengthUtf8(offset, length));
     }
 
     @Override
     public void onNewLeader(long session, long term, int leader, String endpoints) {
-        heard = System.nanoTime();
+        lastResponseAt = System.nanoTime();
         System.out.println("leader " + leader);
     }
 }

@@ -21,7 +21,7 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A member of the cluster. Its service gives each command to the process of a replica, where the state machine runs,
+ * A member of the cluster. Its service passes each command to a replica process, where the state machine runs,
  * and sends the outcome to the client. All settings are system properties: see aeron.ts.
  */
 public final class Member implements ClusteredService {
@@ -50,7 +50,7 @@ public final class Member implements ClusteredService {
             ClientSession session, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
         String entry = buffer.getStringWithoutLengthUtf8(offset, length);
         UnsafeBuffer outcome = new UnsafeBuffer(apply(header.position(), entry).getBytes(StandardCharsets.UTF_8));
-        // A client that does not get the answer sends the command again.
+        // If the response is dropped, the client retries the command.
         for (int attempt = 0; attempt < 3 && session.offer(outcome, 0, outcome.capacity()) < 0; attempt++) {
             cluster.idleStrategy().idle();
         }

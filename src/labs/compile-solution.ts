@@ -10,30 +10,30 @@ import { withTimeLimit } from '../grading/cli/time-limit.ts';
 import { sandboxCode } from '../grading/sandbox/process/sandbox-code.ts';
 import { answerProgram } from '../grading/sandbox/prepare.ts';
 import { compileTimedOut } from '../grading/sandbox/slow-compile.ts';
-import type { CompiledAnswer } from './sandboxed-solution.ts';
+import type { CompiledSolution } from './sandboxed-solution.ts';
 
-/** The exports of each answer that the labs use. */
-const wanted: Readonly<Record<ExerciseId, readonly string[]>> = {
+/** The exports that the labs need from each solution. */
+const requiredExports: Readonly<Record<ExerciseId, readonly string[]>> = {
   'state-machines/bank-account': ['apply', 'newAccount'],
   'capstone/under-the-storm': ['bank', 'parts'],
   'raft/raft-node': ['createRaftNode'],
 };
 
 /**
- * Compiles an answer as for grading. It may import only what its exercise lists.
+ * Compiles a solution as the grader does. It can import only what its exercise allows.
  *
- * @throws Error with a sentence for the learner
+ * @throws Error with a message for the learner
  */
-export async function compileAnswer(
+export async function compileSolution(
   exercise: ExerciseId,
   text: string,
   parts: Parts = {},
   mayImport: Imports = importsOf(exercise, root),
-): Promise<CompiledAnswer> {
+): Promise<CompiledSolution> {
   const program = withTimeLimit(limits.compile, () => {
-    const refused = precheck(exercise, text, { wanted: wanted[exercise]!, mayImport }, parts);
-    if (refused)
-      throw new Error(`${refused.line === undefined ? '' : `Line ${refused.line}: `}${refused.message}`);
+    const failure = precheck(exercise, text, { wanted: requiredExports[exercise]!, mayImport }, parts);
+    if (failure)
+      throw new Error(`${failure.line === undefined ? '' : `Line ${failure.line}: `}${failure.message}`);
     return answerProgram({ exercise, answer: text, parts }, { mayImport });
   });
   if (!program) throw new Error(compileTimedOut.message);
@@ -41,14 +41,15 @@ export async function compileAnswer(
 }
 
 /**
- * The same, with those of the learner's parts that solve their exercises.
+ * Compiles a solution together with the learner's solutions that it imports. Reference solutions replace the
+ * unsolved ones.
  *
- * @returns also which parts are the course’s, and why, in sentences
+ * @returns the compiled solution, and in `why` a message for each replacement
  */
-export async function compileWithParts(
+export async function compileWithDependencies(
   exercise: ExerciseId,
   text: string,
-): Promise<{ readonly answer: CompiledAnswer; readonly why: readonly string[] }> {
+): Promise<{ readonly answer: CompiledSolution; readonly why: readonly string[] }> {
   const { parts, lent } = await lendFromDisk(exercise, text);
-  return { answer: await compileAnswer(exercise, text, parts), why: lent.map(lentInWords) };
+  return { answer: await compileSolution(exercise, text, parts), why: lent.map(lentInWords) };
 }

@@ -1,32 +1,35 @@
-import type { History, Step } from './replica.ts';
+import type { ReplicaHistory, AppliedEntry } from './replica.ts';
 
 export interface LabResult {
-  /** Acknowledged commands that at least one replica does not have. */
+  /** The number of acknowledged commands that are missing from at least one replica. */
   readonly lost: number;
-  /** Commands that at least one replica has applied more than once. */
+  /** The number of commands that at least one replica applied more than once. */
   readonly doubled: number;
-  /** The first place where two replicas differ. Undefined if all are equal. */
-  readonly difference?: Difference;
+  /** The first entry at which two replicas diverge. Undefined if all agree. */
+  readonly difference?: ReplicaDivergence;
 }
 
-/** What two replicas did there. */
-export type Difference = readonly [Differing, Differing];
+/** What each of two replicas applied where they diverge. */
+export type ReplicaDivergence = readonly [DivergentReplica, DivergentReplica];
 
-export interface Differing {
+export interface DivergentReplica {
   readonly replica: number;
-  /** Undefined if the replica has applied nothing more. */
-  readonly step: Step | undefined;
+  /** Undefined if the replica's history ends before that point. */
+  readonly step: AppliedEntry | undefined;
 }
 
 /** Compares what was acknowledged with what the replicas have applied. */
-export function checkReplicas(acknowledged: Iterable<number>, histories: readonly History[]): LabResult {
+export function checkReplicas(
+  acknowledged: Iterable<number>,
+  histories: readonly ReplicaHistory[],
+): LabResult {
   const applied = histories.map(({ steps }) => new Set(steps.map(({ id }) => id)));
   const lost = [...acknowledged].filter((id) => applied.some((ids) => !ids.has(id)));
   const doubled = new Set(histories.flatMap(({ steps }) => [...repeats(steps)]));
   return { lost: lost.length, doubled: doubled.size, difference: firstDifference(histories) };
 }
 
-function* repeats(steps: readonly Step[]): Iterable<number> {
+function* repeats(steps: readonly AppliedEntry[]): Iterable<number> {
   const seen = new Set<number>();
   for (const { id } of steps) {
     if (seen.has(id)) yield id;
@@ -34,12 +37,12 @@ function* repeats(steps: readonly Step[]): Iterable<number> {
   }
 }
 
-function firstDifference(histories: readonly History[]): Difference | undefined {
+function firstDifference(histories: readonly ReplicaHistory[]): ReplicaDivergence | undefined {
   const longest = Math.max(...histories.map(({ steps }) => steps.length));
-  for (let nth = 0; nth < longest; nth++) {
+  for (let entryIndex = 0; entryIndex < longest; entryIndex++) {
     const [first, ...others] = histories.map(({ steps }, index) => ({
       replica: index + 1,
-      step: steps[nth],
+      step: steps[entryIndex],
     }));
     const other = others.find(({ step }) => !same(first!.step, step));
     if (other) return [first!, other];
@@ -47,7 +50,7 @@ function firstDifference(histories: readonly History[]): Difference | undefined 
   return undefined;
 }
 
-const same = (one: Step | undefined, other: Step | undefined): boolean =>
+const same = (one: AppliedEntry | undefined, other: AppliedEntry | undefined): boolean =>
   one !== undefined &&
   other !== undefined &&
   one.position === other.position &&
@@ -55,6 +58,6 @@ const same = (one: Step | undefined, other: Step | undefined): boolean =>
   one.outcome === other.outcome &&
   one.state === other.state;
 
-/** The last line of a lab, which scripts can read. */
+/** The last line that a lab prints. Scripts can parse it. */
 export const summaryLine = (engine: string, acknowledged: number, { lost, doubled, difference }: LabResult) =>
   `${engine}: ${acknowledged} acknowledged, ${lost} lost, ${doubled} doubled, replicas ${difference ? 'differ' : 'equal'}`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createFeed } from './feed.ts';
-import { textLogMachine, type TextLog } from './log.ts';
+import { createLogFeed } from './log-feed.ts';
+import { textLogMachine, type TextLog } from './text-log.ts';
 import type { FromServer } from './protocol.ts';
 
 const logOf = (...texts: string[]): TextLog =>
@@ -15,8 +15,8 @@ function follower() {
   return { connection, read };
 }
 
-it('a follower of the log gets each text after its position once', () => {
-  const feed = createFeed();
+it('a subscriber gets each entry after its position once', () => {
+  const feed = createLogFeed();
   const [early, late] = [follower(), follower()];
   feed.follow(early.connection, 0);
   feed.publish(logOf('a', 'b'));
@@ -26,8 +26,8 @@ it('a follower of the log gets each text after its position once', () => {
   expect(late.read).toEqual(['b', 'c']);
 });
 
-it('a server that has started again gives its follower only what is new', () => {
-  const feed = createFeed();
+it('a restarted server sends its subscriber only new entries', () => {
+  const feed = createLogFeed();
   const { connection, read } = follower();
   feed.follow(connection, 2);
   feed.publish(logOf('a'));

@@ -1,14 +1,14 @@
-import { servers, type Engine, type Entry, type OnEntry } from './engine.ts';
+import { servers, type LogEngine, type LabLogEntry, type OnEntry } from './engine.ts';
 
-/** An engine without processes, for tests: a list in memory that acknowledges while two of three servers run. */
+/** An in-memory engine for tests. It acknowledges entries while at least two of its three servers are up. */
 export function memoryEngine() {
-  const log: Entry[] = [];
+  const log: LabLogEntry[] = [];
   const followers: OnEntry[] = [];
   const running = new Set(servers);
   let leader = 2;
-  /** How many of the next acknowledgements do not reach the client. */
-  let lostAnswers = 0;
-  const engine: Engine = {
+  /** How many of the next acknowledgments to drop. */
+  let acksToDrop = 0;
+  const engine: LogEngine = {
     async start(server) {
       if (server !== undefined) running.add(server);
     },
@@ -17,8 +17,8 @@ export function memoryEngine() {
       if (running.size < 2) throw new Error('no majority');
       const position = log.push(entry);
       for (const onEntry of followers) onEntry(position, entry);
-      if (lostAnswers > 0) {
-        lostAnswers -= 1;
+      if (acksToDrop > 0) {
+        acksToDrop -= 1;
         throw new Error('no answer');
       }
     },
@@ -35,6 +35,6 @@ export function memoryEngine() {
   return {
     engine,
     follow: (onEntry: OnEntry) => void followers.push(onEntry),
-    loseAnswers: (count: number) => void (lostAnswers = count),
+    dropAcks: (count: number) => void (acksToDrop = count),
   };
 }

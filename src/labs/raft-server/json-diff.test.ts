@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { changesBetween, makeChange } from './changes.ts';
+import { changesBetween, applyChange } from './json-diff.ts';
 
 const data = fc.dictionary(
   fc.constantFrom('a', 'b', 'c'),
@@ -8,14 +8,14 @@ const data = fc.dictionary(
 );
 
 describe('the changes between two values', () => {
-  it('turn the first into the second, also after a journey as JSON', () => {
+  it('turn the first into the second, also after a JSON round trip', () => {
     fc.assert(
       fc.property(data, data, (before, after) => {
         const result = structuredClone(before);
         const changes = JSON.parse(JSON.stringify(changesBetween(before, after))) as ReturnType<
           typeof changesBetween
         >;
-        for (const change of changes) makeChange(result, change);
+        for (const change of changes) applyChange(result, change);
         expect(result).toEqual(JSON.parse(JSON.stringify(after)));
       }),
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lengthOf, textLogMachine, textsAfter } from './log.ts';
+import { lengthOf, textLogMachine, textsAfter } from './text-log.ts';
 
 describe('the replicated log', () => {
   it('has every text after any position', () => {

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { partsOf, readSolution } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { commandsOf } from './commands.ts';
-import { compileAnswer } from './compile.ts';
-import { rehearse } from './machine.ts';
+import { accountCommands } from './account-commands.ts';
+import { compileSolution } from './compile-solution.ts';
+import { dryRun } from './state-machine.ts';
 import { chooseRaft } from './raft-server/build.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-harm-'));
@@ -27,35 +27,35 @@ const attacks = {
     `process.getBuiltinModule('node:net').connect(${(server.address() as AddressInfo).port}, '127.0.0.1')`,
 };
 
-/** What the lab says about a reference solution that attacks where `place` begins. */
+/** The lab's error message for a reference solution with `attack` inserted before `place`. */
 async function tryMachine(exercise: string, place: string, attack: string, commands: readonly unknown[]) {
   const text = readSolution(exercise, root);
   expect(text).toContain(place);
   const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
-  const answer = await compileAnswer(exercise, text.replace(place, `${attack};${place}`), parts);
-  return rehearse(answer, commands).then(String, ({ message }: Error) => message);
+  const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), parts);
+  return dryRun(answer, commands).then(String, ({ message }: Error) => message);
 }
 
 const labs: Readonly<Record<string, (attack: string) => Promise<string>>> = {
   'a bank account': (attack) =>
-    tryMachine('state-machines/bank-account', "if (command.kind === 'open')", attack, commandsOf(10)),
+    tryMachine('state-machines/bank-account', "if (command.kind === 'open')", attack, accountCommands(10)),
   'a whole bank': (attack) =>
     tryMachine('capstone/under-the-storm', 'export const parts', attack, ['a1 on day 1: open Ana']),
   'a Raft server': async (attack) =>
-    (await chooseRaft(`${attack};${readSolution('raft/raft-node', root)}`)).sentence,
+    (await chooseRaft(`${attack};${readSolution('raft/raft-node', root)}`)).message,
 };
 
-describe.each(Object.entries(labs))('%s that attacks', (_, sentenceAbout) => {
-  it.each(Object.entries(attacks))('and %s does no harm, and is told why', async (_, attack) => {
-    expect(await sentenceAbout(attack())).toMatch(/Line \d+: ReferenceError: process is not defined\./);
+describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
+  it.each(Object.entries(attacks))('and %s has no effect, and gets an error', async (_, attack) => {
+    expect(await messageFor(attack())).toMatch(/Line \d+: ReferenceError: process is not defined\./);
     expect(existsSync(file)).toBe(false);
     expect(connections).toBe(0);
   });
 });
 
 it('says which modules a Raft server may import', async () => {
-  const { sentence, answer } = await chooseRaft(`import 'node:fs';\n${readSolution('raft/raft-node', root)}`);
-  expect(sentence).toMatch(
+  const { message, answer } = await chooseRaft(`import 'node:fs';\n${readSolution('raft/raft-node', root)}`);
+  expect(message).toMatch(
     /^Each server runs the course’s Raft, because exercises\/raft\/raft-node\.ts cannot run\. Line 1: This file imports 'node:fs', a Node module\./,
   );
   expect(answer).toBeUndefined();

@@ -1,12 +1,15 @@
 import { expect, it } from 'vitest';
 import { cancelTimer, persist, send, setTimer, type Effect } from '../../sim/index.ts';
-import { textLogMachine } from './log.ts';
+import { textLogMachine } from './text-log.ts';
 import type { HostInput, HostOutput } from './protocol.ts';
-import { raftOrders, type AnyRaft } from './raft.ts';
+import { raftHandlers, type RaftProgram } from './handlers.ts';
 
-/** What a server wants from its process, if its program reacts to messages and timers in this way. */
+/**
+ * Hosts a program that responds to messages and timers with the given effects. Returns a function from inputs
+ * to outputs.
+ */
 async function start(reactions: Readonly<Record<string, readonly Effect<string>[]>>) {
-  const program: AnyRaft = {
+  const program: RaftProgram = {
     init: () => ({ currentTerm: 1, role: { kind: 'follower' }, machine: textLogMachine.initial }),
     step(state, input) {
       const name =
@@ -14,23 +17,23 @@ async function start(reactions: Readonly<Record<string, readonly Effect<string>[
       return { state, effects: (reactions[name] ?? []) as readonly Effect<unknown, never>[] };
     },
   };
-  const orders = raftOrders({ exports: { createRaftNode: () => program }, guarded: (run) => run() });
+  const handlers = raftHandlers({ exports: { createRaftNode: () => program }, guarded: (run) => run() });
   const take = async (...inputs: readonly HostInput[]) => {
-    const outputs = (await orders['take']!(inputs as never)) as readonly HostOutput[];
+    const outputs = (await handlers['take']!(inputs as never)) as readonly HostOutput[];
     return outputs.filter(({ kind }) => kind !== 'state');
   };
   await take({ kind: 'start', self: 'a', nodes: ['a', 'b'], disk: '' });
   return take;
 }
 
-const hear = (message: string): HostInput => ({ kind: 'message', from: 'b', message });
+const incoming = (message: string): HostInput => ({ kind: 'message', from: 'b', message });
 
 it('writes once for a whole batch, before everything that waits for a write', async () => {
   const take = await start({
     one: [send('b', 'early'), persist('vote', 1), send('b', 'one')],
     two: [persist('vote', 2), send('b', 'two')],
   });
-  expect(await take(hear('one'), hear('two'))).toEqual([
+  expect(await take(incoming('one'), incoming('two'))).toEqual([
     { kind: 'send', to: 'b', message: 'early' },
     { kind: 'append', text: expect.stringContaining('"vote"') },
     { kind: 'send', to: 'b', message: 'one' },
@@ -38,20 +41,20 @@ it('writes once for a whole batch, before everything that waits for a write', as
   ]);
 });
 
-it('tells the program of no timer that has fired too late', async () => {
+it('ignores a timer that fires after it was reset or canceled', async () => {
   const take = await start({
     wait: [setTimer('election', 150)],
     stop: [cancelTimer('election')],
     election: [send('b', 'elect me')],
   });
   const fired = (timer: number): HostInput => ({ kind: 'timer', timer });
-  expect(await take(hear('wait'))).toEqual([{ kind: 'setTimer', timer: 1, ms: 150 }]);
-  // The program has set it anew in the batch in which the first one arrives.
-  expect(await take(hear('wait'), fired(1))).toEqual([
+  expect(await take(incoming('wait'))).toEqual([{ kind: 'setTimer', timer: 1, ms: 150 }]);
+  // The program resets the timer in the same batch in which the old one fires.
+  expect(await take(incoming('wait'), fired(1))).toEqual([
     { kind: 'cancelTimer', timer: 1 },
     { kind: 'setTimer', timer: 2, ms: 150 },
   ]);
-  expect(await take(hear('stop'), fired(2))).toEqual([{ kind: 'cancelTimer', timer: 2 }]);
-  await take(hear('wait'));
+  expect(await take(incoming('stop'), fired(2))).toEqual([{ kind: 'cancelTimer', timer: 2 }]);
+  await take(incoming('wait'));
   expect(await take(fired(3), fired(3))).toEqual([{ kind: 'send', to: 'b', message: 'elect me' }]);
 });

@@ -1,44 +1,50 @@
 import { seededRandom, type NodeId, type Program, type Time } from '../../sim/index.ts';
 import { createQueue } from '../../sim/queue.ts';
-import { startHost, type Host } from './host.ts';
-import { openStorage, type File, type Storage } from './storage.ts';
+import { startHost, type ProgramHost } from './host.ts';
+import { openStorage, type DurableFile, type DurableStorage } from './storage.ts';
 
-interface Due {
+interface ScheduledTask {
   at: Time;
   sequence: number;
   readonly run: () => void;
 }
 
-export interface ComputersOptions<State, Message, Command, Reply> {
+export interface SimulatedHostsOptions<State, Message, Command, Reply> {
   readonly seed: number;
   readonly nodes: readonly NodeId[];
   readonly program: Program<State, Message, Command, Reply>;
   readonly onReply: (from: NodeId, client: NodeId, request: number, reply: Reply) => void;
-  /** Replaces the storage by a worse one. */
-  readonly spoil?: (storage: Storage) => Storage;
+  /** Wraps the storage, to inject a bug. */
+  readonly wrapStorage?: (storage: DurableStorage) => DurableStorage;
 }
 
 /**
- * Hosts with a clock, disks and a network that exist only in virtual time. Everything takes a random time, and a crash
- * cuts the write that is under way.
+ * Runs hosts with simulated clocks, disks and a network, in virtual time. Every operation takes a random
+ * time, and a crash tears the write in progress.
  */
-export function createComputers<State, Message, Command, Reply>({
+export function createSimulatedHosts<State, Message, Command, Reply>({
   seed,
   nodes,
   program,
   onReply,
-  spoil = (storage) => storage,
-}: ComputersOptions<State, Message, Command, Reply>) {
+  wrapStorage = (storage) => storage,
+}: SimulatedHostsOptions<State, Message, Command, Reply>) {
   const random = seededRandom(seed);
-  const queue = createQueue<Due>();
+  const queue = createQueue<ScheduledTask>();
   const files = new Map(nodes.map((node) => [node, '']));
-  const running = new Map<NodeId, { readonly host: Host<Message, Command>; readonly crash: () => void }>();
+  const running = new Map<
+    NodeId,
+    { readonly host: ProgramHost<Message, Command>; readonly crash: () => void }
+  >();
   const states = new Map<NodeId, State>();
   let now: Time = 0;
 
   const after = (ms: Time, run: () => void): void => queue.push({ at: 0, sequence: 0, run }, now + ms);
   const within = (ms: Time, run: () => void) => after(1 + random.integer(ms), run);
-  /** The disk is slower than the network, so a host that does not wait for it is ahead of it. */
+  /**
+   * The disk is slower than the network, so a host that doesn't wait for a sync sends messages before its
+   * data is durable.
+   */
   const disk = 20;
   const network = 3;
 
@@ -48,7 +54,7 @@ export function createComputers<State, Message, Command, Reply>({
     const whileUp = (run: () => void) => () => {
       if (isUp) run();
     };
-    /** `cut` says what the file holds if the power fails before the write is complete. */
+    /** `cut` returns the file's contents if the power fails during this write. */
     const writing = (text: string, cut: () => string) =>
       new Promise<void>((resolve) => {
         write = () => files.set(self, cut());
@@ -61,7 +67,7 @@ export function createComputers<State, Message, Command, Reply>({
           }),
         );
       });
-    const file: File = {
+    const file: DurableFile = {
       append(added) {
         const text = files.get(self)!;
         return writing(text + added, () => text + added.slice(0, random.integer(added.length + 1)));
@@ -79,7 +85,7 @@ export function createComputers<State, Message, Command, Reply>({
       self,
       nodes,
       {
-        storage: spoil(openStorage(files.get(self)!, file, { fail, smallest: 5_000 })),
+        storage: wrapStorage(openStorage(files.get(self)!, file, { fail, minCompactionSize: 5_000 })),
         network: {
           send: (to, message) => within(network, () => running.get(to)?.host.receive(self, message)),
           reply: (client, request, reply) => within(network, () => onReply(self, client, request, reply)),
@@ -95,7 +101,7 @@ export function createComputers<State, Message, Command, Reply>({
             return () => (isSet = false);
           },
         },
-        draw: (from, to) => from + random.integer(to - from + 1),
+        randomInteger: (from, to) => from + random.integer(to - from + 1),
       },
       { onState: (state) => void states.set(self, state) },
     );
@@ -114,7 +120,7 @@ export function createComputers<State, Message, Command, Reply>({
       running.get(node)!.crash();
       running.delete(node);
     },
-    /** A request that gets lost if the server is down. */
+    /** Sends a request, which is lost if the server is down. */
     request: (to: NodeId, client: NodeId, request: number, command: Command) =>
       within(network, () => running.get(to)?.host.request(client, request, command)),
     state: (node: NodeId) => states.get(node)!,
@@ -122,7 +128,7 @@ export function createComputers<State, Message, Command, Reply>({
       for (let due = queue.peek(); due !== undefined && due.at <= until; due = queue.peek()) {
         now = queue.pop()!.at;
         due.run();
-        // The storage continues in promises.
+        // Let the storage's promises settle.
         await new Promise(setImmediate);
       }
       now = until;

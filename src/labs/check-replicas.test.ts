@@ -1,16 +1,19 @@
 import { expect, it } from 'vitest';
-import type { History } from './replica.ts';
-import { checkReplicas, summaryLine } from './verdict.ts';
+import type { ReplicaHistory } from './replica.ts';
+import { checkReplicas, summaryLine } from './check-replicas.ts';
 
-/** A replica that has applied commands, written as their ids, and whose state is the text of all of them. */
-const history = (ids: readonly number[], change: (state: string) => string = (state) => state): History => ({
+/** The history of a replica that applied the commands with these IDs. Its state is the list of IDs so far. */
+const history = (
+  ids: readonly number[],
+  change: (state: string) => string = (state) => state,
+): ReplicaHistory => ({
   repeated: 0,
-  steps: ids.map((id, nth) => ({
+  steps: ids.map((id, index) => ({
     id,
-    position: 10 * nth,
+    position: 10 * index,
     at: 0,
     outcome: 'done',
-    state: change(ids.slice(0, nth + 1).join(' ')),
+    state: change(ids.slice(0, index + 1).join(' ')),
   })),
 });
 
@@ -39,15 +42,15 @@ it('counts a command that was applied twice', () => {
   });
 });
 
-it('does not mind a command that was applied without an acknowledgement', () => {
+it('allows a command that was applied but never acknowledged', () => {
   const all = history([0, 1, 2]);
   expect(checkReplicas([0, 2], [all, all, all])).toEqual({ lost: 0, doubled: 0, difference: undefined });
 });
 
 it('names the first entry after which two states differ, although the same commands were applied', () => {
   const ids = [0, 1, 2, 3];
-  const late = history(ids, (state) => (state.length > 3 ? `${state}!` : state));
-  expect(checkReplicas(ids, [history(ids), history(ids), late]).difference).toMatchObject([
+  const diverged = history(ids, (state) => (state.length > 3 ? `${state}!` : state));
+  expect(checkReplicas(ids, [history(ids), history(ids), diverged]).difference).toMatchObject([
     { replica: 1, step: { id: 2, position: 20, state: '0 1 2' } },
     { replica: 3, step: { id: 2, position: 20, state: '0 1 2!' } },
   ]);

@@ -1,10 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { open, rename, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { File } from './storage.ts';
+import type { DurableFile } from './storage.ts';
 
-/** A file on the real disk, and what it holds now. */
-export async function openFile(path: string): Promise<{ readonly text: string; readonly file: File }> {
+/** Opens a file for durable writes, and returns its current contents. */
+export async function openDurableFile(
+  path: string,
+): Promise<{ readonly text: string; readonly file: DurableFile }> {
   const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
   let handle = await openToAppend(path);
   return {
@@ -20,7 +22,7 @@ export async function openFile(path: string): Promise<{ readonly text: string; r
         await next.writeFile(all);
         await next.sync();
         await next.close();
-        // Windows replaces no file that is open.
+        // Windows can't replace an open file.
         await handle.close();
         await rename(fresh, path);
         await syncFolder(dirname(path));
@@ -30,7 +32,7 @@ export async function openFile(path: string): Promise<{ readonly text: string; r
   };
 }
 
-/** A new file survives a power cut only if its folder is synced too. */
+/** A new file survives a power failure only if its directory is synced too. */
 async function openToAppend(path: string): Promise<FileHandle> {
   const isNew = !existsSync(path);
   const handle = await open(path, 'a');
@@ -39,7 +41,7 @@ async function openToAppend(path: string): Promise<FileHandle> {
 }
 
 async function syncFolder(path: string): Promise<void> {
-  // Windows cannot open a folder, and needs no sync of it.
+  // Windows can't open a directory, and doesn't need to sync it.
   if (process.platform === 'win32') return;
   const folder = await open(path, 'r');
   await folder.sync();

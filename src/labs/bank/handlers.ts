@@ -1,31 +1,34 @@
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { inMoney } from '../../systems/bank/line.ts';
-import type { Applied } from '../machine.ts';
-import type { LoadedAnswer, RpcHandlers } from '../sandboxed-solution.ts';
+import type { CommandResult } from '../state-machine.ts';
+import type { LoadedSolution, RpcHandlers } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
-import type { Sent } from './orders.ts';
+import type { BankRequest } from './requests.ts';
 
-/** A bank that applies one line after the other, and can be audited. */
-export function bankOrders({ exports, guarded }: LoadedAnswer): RpcHandlers {
+/**
+ * The sandbox's RPC handlers for the capstone bank: `apply` applies a batch of commands, and `audit` checks a
+ * whole log.
+ */
+export function bankHandlers({ exports, guarded }: LoadedSolution): RpcHandlers {
   const { bank, parts } = exports as unknown as { readonly bank: BankMachine; readonly parts: BankParts };
   let state = bank.initial;
-  const applyOne = (line: string): Applied =>
+  const applyOne = (line: string): CommandResult =>
     guarded(
       () => {
         const transition = bank.apply(state, line);
         state = transition.state;
-        return { outcome: String(transition.output), state: inWords(state) };
+        return { outcome: String(transition.output), state: summarizeBank(state) };
       },
       () => ` The line was “${line}”.`,
     );
   return {
     apply: (lines: readonly string[]) => lines.map(applyOne),
-    audit: (log: readonly Sent[]) => auditBank({ bank, statements: parts, guarded }, log),
+    audit: (log: readonly BankRequest[]) => auditBank({ bank, statements: parts, guarded }, log),
   };
 }
 
-/** The balances and the last entry of the trail. The whole bank would be a megabyte after each line. */
-const inWords = ({ book, rule, trail }: Bank): string =>
+/** The balances and the last audit trail entry. The whole state would be a megabyte per command. */
+const summarizeBank = ({ book, rule, trail }: Bank): string =>
   [
     ...Object.entries(book.accounts).map(
       ([name, account]) => `${name} ${account.status === 'open' ? inMoney(account.balance) : account.status}`,

@@ -5,30 +5,31 @@ import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { hintsShown, nextHint } from '../course/hints.ts';
 
 /**
- * The hints that the learner has asked for in the terminal, for tests that have not passed.
+ * The hints revealed in the terminal so far, for the tests that don't pass yet. They're stored in
+ * `.lockstep/hints.json`.
  *
- * @param asks whether the learner asks for one more
+ * @param revealNext whether to reveal one more hint first
  */
-export function helpFor(
+export function loadHints(
   root: string,
   verdict: Verdict,
   hints: Readonly<Record<string, Hint>>,
-  asks = false,
+  revealNext = false,
 ): Help {
-  if (!hasRun(verdict)) return asks ? { refusal: 'No hint yet: fix the error above first.' } : {};
+  if (!hasRun(verdict)) return revealNext ? { refusal: 'No hint yet: fix the error above first.' } : {};
   const path = `${root}/.lockstep/hints.json`;
-  /** The test of each hint, as `nextHint` expects them. */
-  const asked: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');
-  const before = asked[verdict.exercise] ?? [];
-  const next = asks ? nextHint(hints, verdict.tests, before) : undefined;
+  /** For each exercise, the test name of each revealed hint, as `nextHint` expects them. */
+  const revealed: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');
+  const before = revealed[verdict.exercise] ?? [];
+  const next = revealNext ? nextHint(hints, verdict.tests, before) : undefined;
   const shown = next === undefined ? before : [...before, next];
-  if (next !== undefined) writeCached(path, JSON.stringify({ ...asked, [verdict.exercise]: shown }));
+  if (next !== undefined) writeCached(path, JSON.stringify({ ...revealed, [verdict.exercise]: shown }));
   return {
     hints: verdict.tests
       .filter(({ state }) => state !== 'passed')
       .map(({ name }) => ({ test: name, says: hintsShown(hints, name, shown) }))
       .filter(({ says }) => says.length > 0),
-    ...(asks &&
+    ...(revealNext &&
       next === undefined && {
         refusal: 'There are no more hints. You can view a solution on the exercise page.',
       }),

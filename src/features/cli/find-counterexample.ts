@@ -5,14 +5,22 @@ import { readText } from '../../lib/node/read-text.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { collectAnswers, type Answers } from '../exercise/answers.ts';
 import { brokenRun } from '../exercise/counterexample.ts';
-import { openRunner } from './runner.ts';
+import { openRunner } from './program-runner.ts';
 
-/** Tells how the answer on disk breaks the promise of its system: see `brokenRun`. */
-export const brokenRunOnDisk = async (exercise: ExerciseId, course: string): Promise<string | undefined> =>
-  brokenRun(exercise, answersFor(exercise, course), await openRunner());
+/**
+ * Runs the solution in `exercises/` in its simulated system, and describes a run that violates an invariant,
+ * if there is one.
+ */
+export const findCounterexampleOnDisk = async (
+  exercise: ExerciseId,
+  course: string,
+): Promise<string | undefined> => brokenRun(exercise, solutionsFor(exercise, course), await openRunner());
 
-/** The answers that take part in the system of an exercise. For a stub, the reference does its part. */
-function answersFor(exercise: ExerciseId, course: string): Answers {
+/**
+ * The solutions that run in an exercise's system. The reference solution stands in for any that isn't
+ * started.
+ */
+function solutionsFor(exercise: ExerciseId, course: string): Answers {
   const read = (id: ExerciseId) => {
     const { answer } = filesOf(id, course);
     return existsSync(answer) ? readText(answer) : undefined;

@@ -1,17 +1,17 @@
-import { lengthOf, textsAfter, type TextLog } from './log.ts';
-import type { Connection } from './network.ts';
+import { lengthOf, textsAfter, type TextLog } from './text-log.ts';
+import type { FramedConnection } from './network.ts';
 import type { FromServer } from './protocol.ts';
 
-/** Hands the texts of a log to all that follow it. */
-export function createFeed(): {
-  follow(follower: Connection, after: number): void;
+/** Streams the log's entries to subscribers. Each one gets the entries after its own position, once. */
+export function createLogFeed(): {
+  follow(follower: FramedConnection, after: number): void;
   publish(log: TextLog): void;
 } {
   let log: TextLog = { full: [], last: [] };
-  const followers = new Map<Connection, number>();
+  const followers = new Map<FramedConnection, number>();
 
-  function bringUpToDate(follower: Connection, after: number): void {
-    // A server that has started again may have less than its follower.
+  function bringUpToDate(follower: FramedConnection, after: number): void {
+    // A restarted server can be behind its subscriber.
     if (lengthOf(log) <= after) return;
     followers.set(follower, lengthOf(log));
     follower.send({ kind: 'texts', after, texts: textsAfter(log, after) } satisfies FromServer);

@@ -1,7 +1,7 @@
 import { openWorkers } from '../../grading/sandbox/process/workers.ts';
 import type { RunProgram } from '../exercise/answers.ts';
 
-/** The page’s interface to the runner, connected to workers in Node. */
+/** Implements the page's `RunProgram` interface with sandboxed Node workers. */
 export async function openRunner(): Promise<RunProgram> {
   const workers = await openWorkers();
   return ({ files, entry }, onEvent) => {

@@ -1,0 +1,49 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { url as inspectorUrl } from 'node:inspector';
+import { filesOf } from '../src/grading/cli/catalogue.ts';
+import { answerFile } from '../src/grading/verdict/answer-file.ts';
+import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
+import { root } from '../src/lib/node/repo-root.ts';
+import { printLine } from '../src/lib/node/terminal.ts';
+
+/**
+ * `npm test -- <exercise> --debug`: runs the exercise's suite in plain Vitest, without time limits, for a debugger.
+ * Exits with Vitest's exit code.
+ */
+export async function debugExercise(exercise: ExerciseId, seed?: number): Promise<never> {
+  // An editor that is debugging this process attaches to its child processes too.
+  const isAttached = inspectorUrl() !== undefined;
+  printLine(
+    `Debugging exercises/${answerFile(exercise)}. This runs without the sandbox or time limits, and doesn’t record a result.`,
+  );
+  if (!isAttached)
+    printLine(
+      'Waiting for a debugger. Open chrome://inspect in Chrome and click “inspect”, or attach your editor to the address below. The run pauses once before the first test, so that you can set breakpoints.',
+    );
+  const vitest = spawn(
+    process.execPath,
+    [
+      `${root}/node_modules/vitest/vitest.mjs`,
+      'run',
+      filesOf(exercise, root).suite,
+      ...['--config', 'vitest.exercises.config.ts'],
+      '--testTimeout=0',
+      '--hookTimeout=0',
+      '--disableConsoleIntercept',
+      '--reporter=tree',
+    ],
+    {
+      cwd: root,
+      stdio: 'inherit',
+      env: {
+        ...process.env,
+        // The port to wait on, or empty for not waiting. See src/grading/vitest/runner.ts.
+        LOCKSTEP_DEBUG: isAttached ? '' : String(process.debugPort),
+        LOCKSTEP_SEED: String(seed ?? ''),
+      },
+    },
+  );
+  const [code] = (await once(vitest, 'exit')) as [number | null];
+  process.exit(code ?? 1);
+}

@@ -1,0 +1,72 @@
+import { fork, type ChildProcess } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { servers, type RunEnvironment } from './engine.ts';
+import type { Processes } from './processes.ts';
+import type { ReplicaMessage, ReplicaConfig } from './replica.entry.ts';
+import type { ReplicaHistory } from './replica.ts';
+import type { Replicas } from './run.ts';
+
+/**
+ * Starts three replica processes, and waits until they've subscribed to the log.
+ *
+ * @param machine the file with the serialized `CompiledSolution`
+ * @param onFail is called with a message if a replica fails
+ */
+export async function startReplicas(
+  engine: string,
+  environment: RunEnvironment,
+  machine: string,
+  processes: Processes,
+  onFail: (message: string) => void,
+): Promise<Replicas> {
+  const file = fileURLToPath(new URL('./replica.entry.ts', import.meta.url));
+  const children = servers.map((replica) => {
+    const config: ReplicaConfig = { engine, environment, replica, machine };
+    const child = fork(file, [JSON.stringify(config)], {
+      serialization: 'advanced',
+      // Detached, so that Ctrl+C reaches only the lab, which then stops its replicas.
+      detached: process.platform !== 'win32',
+    });
+    processes.guard(child);
+    child.on('message', (message: ReplicaMessage) => {
+      if (message.kind === 'failed') onFail(`Replica ${replica} cannot continue. ${message.error}`);
+    });
+    child.once('exit', (code, signal) =>
+      onFail(`Replica ${replica} ended with ${signal ?? `exit code ${code}`}.`),
+    );
+    return child;
+  });
+  await Promise.all(children.map((child) => waitForMessage(child, 'subscribed')));
+  return {
+    upTo: (id) =>
+      Promise.all(
+        children.map(async (child): Promise<ReplicaHistory> => {
+          child.send({ upTo: id });
+          return (await waitForMessage(child, 'history')).history;
+        }),
+      ),
+  };
+}
+
+type MessageOf<Kind> = Extract<ReplicaMessage, { readonly kind: Kind }>;
+
+/** Long enough that only a hung replica reaches it. */
+const replyTimeoutMs = 180_000;
+
+const waitForMessage = <Kind extends ReplicaMessage['kind']>(
+  child: ChildProcess,
+  kind: Kind,
+): Promise<MessageOf<Kind>> =>
+  new Promise((resolve, reject) => {
+    const timer = setTimeout(
+      () =>
+        reject(new Error(`A replica has not applied all commands after ${replyTimeoutMs / 1000} seconds.`)),
+      replyTimeoutMs,
+    );
+    child.on('message', function listen(message: ReplicaMessage) {
+      if (message.kind !== kind) return;
+      clearTimeout(timer);
+      child.off('message', listen);
+      resolve(message as MessageOf<Kind>);
+    });
+  });

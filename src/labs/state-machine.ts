@@ -1,0 +1,51 @@
+import * as v from 'valibot';
+import { printable } from '../lib/text/escape-control.ts';
+import {
+  parseUntrusted,
+  UnfinishedSolutionError,
+  withSolution,
+  type CompiledSolution,
+  type RunningSolution,
+} from './sandboxed-solution.ts';
+
+/** A running state machine. It applies one batch of commands at a time. */
+export type BatchStateMachine = (commands: readonly unknown[]) => Promise<readonly CommandResult[]>;
+
+export interface CommandResult {
+  readonly outcome: string;
+  /** The whole state after the command, as text. */
+  readonly state: string;
+}
+
+const commandResultSchema = v.object({ outcome: v.string(), state: v.string() });
+
+/** The state machine of a running solution. It throws the errors of `RunningSolution.call`. */
+export const stateMachineOf =
+  (solution: RunningSolution, timeoutMs?: number): BatchStateMachine =>
+  async (commands) => {
+    const label = commands.length === 1 ? 'One command takes' : `${commands.length} commands take`;
+    const response = await solution.call('apply', commands, label, timeoutMs);
+    return printable(
+      parseUntrusted(v.pipe(v.array(commandResultSchema), v.length(commands.length)), response),
+    );
+  };
+
+/**
+ * Applies commands to a solution before any server starts, so that errors show up early.
+ *
+ * @returns false if it reaches unfinished code
+ * @throws Error with a message for the learner
+ */
+export async function dryRun(
+  compiled: CompiledSolution,
+  commands: readonly unknown[],
+  timeoutMs?: number,
+): Promise<boolean> {
+  try {
+    await withSolution(compiled, (solution) => stateMachineOf(solution, timeoutMs)(commands));
+    return true;
+  } catch (error) {
+    if (error instanceof UnfinishedSolutionError) return false;
+    throw error;
+  }
+}
