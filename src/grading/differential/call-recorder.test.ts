@@ -3,7 +3,14 @@ import { createCopier, lengthOf, rest, type Plain } from '../verdict/serialize-v
 import type { Callable, Exports, ReferenceSet } from './oracle.ts';
 import { createRecorder, parametersIn } from './call-recorder.ts';
 
-const guard = { turn() {}, suspectLine: undefined, answeredOn: () => undefined, lastReturn: undefined };
+const guard = {
+  turn() {},
+  begin() {},
+  endlessLine: undefined,
+  suspectLine: undefined,
+  answeredOn: () => undefined,
+  lastReturn: undefined,
+};
 
 describe('an exported value', () => {
   it('keeps its name, length and behaviour, and is the same each time it is read', async () => {
@@ -284,7 +291,7 @@ describe('a copy', () => {
   it('is small, however large the value, and says what is missing', () => {
     const log = Array.from({ length: 1_000 }, () => ({ log: Array(1_000).fill('x'.repeat(1_000)) }));
     expect(JSON.stringify(copy(log)).length).toBeLessThan(50_000);
-    expect(copy(Array(20).fill(1))).toEqual([...Array(16).fill(1), { [rest]: '4 more' }]);
+    expect(copy(Array(20).fill(1))).toEqual([...Array(16).fill(1), { [rest]: '4 more, ending with 1' }]);
     expect([0, 1, 16, 17, 200].map((size) => lengthOf(copy(Array(size).fill(1)) as Plain[]))).toEqual([
       0, 1, 16, 17, 200,
     ]);

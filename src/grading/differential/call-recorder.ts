@@ -1,3 +1,4 @@
+import type { Steps } from '../../lib/data/generator-task.ts';
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import type { Guard } from '../compiler/loop-guard.ts';
 import { showBriefly } from '../compiler/print.ts';
@@ -11,6 +12,8 @@ import {
   type ReferenceSet,
   type WrongCall,
 } from './oracle.ts';
+import { shrinkWrongCall } from './shrink-wrong-call.ts';
+import type { PlainNames } from './shrink-call.ts';
 import { copyOf } from '../verdict/data.ts';
 import { differencesBetween, type Differences } from '../verdict/differences.ts';
 import { createCopier } from '../verdict/serialize-value.ts';
@@ -52,7 +55,10 @@ const mostExamples = 2_000;
  * Stands between the suite and the answer. Usually it only remembers the last call, which costs nothing. To find the
  * call that is to blame for a failure, it also makes each call to the right answers.
  */
-export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answeredOn' | 'lastReturn'>) {
+export function createRecorder(
+  guard: Pick<Guard, 'turn' | 'begin' | 'endlessLine' | 'suspectLine' | 'answeredOn' | 'lastReturn'>,
+  toPlain = (result: unknown) => result,
+) {
   const views = new WeakMap<object, unknown>();
   const parameters = new Map<string, Names>();
   const examples: RecordedCall[] = [];
@@ -64,6 +70,13 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
   let last: RecordedCall | undefined;
   let steps: string[] = [];
   let blame: FirstWrongCall | undefined;
+  /** The real arguments behind each report, which holds only truncated copies. */
+  const sources = new WeakMap<FirstWrongCall, { readonly wrong: WrongCall; readonly solution: Callable }>();
+
+  const report = (wrong: WrongCall): FirstWrongCall => ({
+    ...blameOf(wrong, callOf, guard.answeredOn(wrong.name) ?? guard.suspectLine),
+    ...(guard.lastReturn !== undefined && { lastReturn: guard.lastReturn }),
+  });
 
   function call(name: string, ask: Callable, given: readonly unknown[]): unknown {
     if (isInside) return ask(...given);
@@ -75,16 +88,13 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
       if (!beside) return ask(...given);
       guard.turn();
       isRestarted ||= restarted !== undefined && isRestart(name);
-      const { outcome, wrong } = beside.compare(
-        name,
-        given,
-        isRestarted ? functionIn(restarted!, name) : ask,
-      );
+      const solution: Callable = isRestarted
+        ? (...args) => toPlain(functionIn(restarted!, name)(...args))
+        : ask;
+      const { outcome, wrong } = beside.compare(name, given, solution);
       if (wrong) {
-        blame = {
-          ...blameOf(wrong, callOf, guard.answeredOn(name) ?? guard.suspectLine),
-          ...(guard.lastReturn !== undefined && { lastReturn: guard.lastReturn }),
-        };
+        blame = report(wrong);
+        sources.set(blame, { wrong, solution });
         throw mistakeFound;
       }
       if ('threw' in outcome) throw outcome.threw;
@@ -108,14 +118,14 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
       parameters.set(name, parametersIn(text));
       return new Proxy(value as Callable, {
         apply: (target, self, given) =>
-          call(name, (...given) => Reflect.apply(target, self, given) as unknown, given),
+          call(name, (...given) => toPlain(Reflect.apply(target, self, given)), given),
       });
     }
     if (
       Object.getPrototypeOf(value) !== Object.prototype ||
       !Object.values(value).some((each) => typeof each === 'function')
     )
-      return value;
+      return toPlain(value);
     return new Proxy(value, {
       get(target, key) {
         const found: unknown = Reflect.get(target, key);
@@ -203,6 +213,42 @@ export function createRecorder(guard: Pick<Guard, 'turn' | 'suspectLine' | 'answ
       blame = undefined;
       beside = undefined;
       return found;
+    },
+
+    /**
+     * Finds a simpler call that fails in the same way.
+     *
+     * @param found a result of `endComparison`
+     * @param plain present if the call was generated
+     */
+    *shrink(found: FirstWrongCall, plainNames?: PlainNames): Steps<FirstWrongCall> {
+      const { wrong, solution } = sources.get(found)!;
+      let simplest = found;
+      isInside = true;
+      try {
+        const onSimpler = (simpler: WrongCall) => void (simplest = report(simpler));
+        yield* shrinkWrongCall(wrong, {
+          solution,
+          references: right!,
+          examples,
+          guard,
+          plainNames,
+          onSimpler,
+        });
+      } finally {
+        isInside = false;
+      }
+      return simplest;
+    },
+
+    /** Runs a test whose calls the fuzzer must not reuse. */
+    withoutExamples(test: () => void) {
+      const count = examples.length;
+      try {
+        test();
+      } finally {
+        examples.length = count;
+      }
     },
 
     /** Notes a step that the test describes itself. */

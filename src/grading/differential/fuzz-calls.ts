@@ -149,7 +149,9 @@ export async function fuzzCalls({
     const blame = recorder.endComparison();
     // A loop over all numbers up to one that nobody would ever send takes long, and is not endless.
     if (guard.endlessLine !== undefined) return guard.begin();
-    if (blame) throw new StatefulTestFailure(blame);
+    if (!blame) continue;
+    const plainNames = new Map(names.map((name, index) => [name, worlds[0]!.names[index] ?? name]));
+    throw new StatefulTestFailure(blame, plainNames);
   }
 }
 

@@ -6,6 +6,7 @@ import type { Exports, Observables } from './oracle.ts';
 import { isSameData } from '../verdict/data.ts';
 import { differencesBetween } from '../verdict/differences.ts';
 import { createRecorder, type FirstWrongCall, type RecordedCall, type Recorder } from './call-recorder.ts';
+import type { PlainNames } from './shrink-call.ts';
 import { differenceInWords } from '../verdict/messages.ts';
 
 /**
@@ -47,10 +48,12 @@ type Turn = (draw: RandomSource) => void | readonly [did: string, seen: unknown]
 export class StatefulTestFailure extends Error {
   override readonly name = 'AssertionError';
   readonly blame: FirstWrongCall | undefined;
+  readonly plainNames: PlainNames;
   /** @param found the call that is to blame, or what happened in sentences */
-  constructor(found: FirstWrongCall | string) {
+  constructor(found: FirstWrongCall | string, plainNames: PlainNames = new Map()) {
     super(typeof found === 'string' ? found : 'A call returned the wrong result.');
     this.blame = typeof found === 'string' ? undefined : found;
+    this.plainNames = plainNames;
   }
 }
 
@@ -139,7 +142,10 @@ function* playOnce(
       did.push(done[0]);
       if (isSameData(done[1], expected)) continue;
       const { differences } = differencesBetween(expected, done[1]);
-      return { found: `${[...did, ...differences.slice(0, 2).map(differenceInWords)].join('.\n')}.`, turns };
+      return {
+        found: `${[...abridged(did), ...differences.slice(0, 2).map(differenceInWords)].join('.\n')}.`,
+        turns,
+      };
     }
   } catch (error) {
     if (!recorder.hasBlame) throw error;
@@ -148,6 +154,12 @@ function* playOnce(
   }
   return blame && { found: blame, turns };
 }
+
+/** Omits the middle of a sequence that is still long after shrinking, so that the difference at its end is seen. */
+const abridged = (steps: readonly string[]): readonly string[] =>
+  steps.length <= 12
+    ? steps
+    : [...steps.slice(0, 4), `${steps.length - 10} more steps follow`, ...steps.slice(-6)];
 
 /** The draws of a game. */
 function drawingIn(game: number): (seed: number) => RandomSource {

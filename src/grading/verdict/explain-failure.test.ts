@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Plain } from './serialize-value.ts';
+import { createCopier, type Plain } from './serialize-value.ts';
 import type { Call } from './verdict.ts';
 import { explainFailure } from './explain-failure.ts';
 import type { Difference, Failure } from './verdict.ts';
@@ -37,38 +37,48 @@ describe('the story of a failed test', () => {
       ],
     );
     expect(explainFailure(failure)).toBe(
-      "`handleRequestVote` was called with `from: 'n3'` and `request: { term: 5 }`. " +
+      "`handleRequestVote` was called with `voter: { currentTerm: 5, votedFor: 'n2', log: [ terms 5 5 5 5 5 5 5 5 5 ] }`, `from: 'n3'` and `request: { term: 5 }`. " +
         "Expected `voteGranted` to be `false`, but received `true`. Expected `votedFor` to stay `'n2'`, but it changed to `'n3'`.",
     );
   });
 
-  it('tells what is in an event, up to a length', () => {
+  it('shows every field of an event', () => {
     const data = { customer: 'ana', version: 4, address: 'Berlin, beside the old post office' };
     const event = { name: 'event', value: { type: 'CustomerMoved', data } };
     expect(explainFailure(wrong([{ name: 'onEvent', given: [event], result: 0 }], []))).toContain(
-      "`event: { type: 'CustomerMoved', data: { customer: 'ana', version: 4, … } }`",
+      "`event: { type: 'CustomerMoved', data: { customer: 'ana', version: 4, address: 'Berlin, beside the old post office' } }`",
     );
   });
 
-  it('tells of two states only what distinguishes them, and of a log its terms', () => {
-    const terms = (...all: readonly number[]) =>
-      all.map((term, at) => ({ term, command: `set x to ${at + 1}` }));
-    const before = { ...voter, log: terms(1, 1, 3) };
+  it('shows the second of two similar states as a change to the first', () => {
+    const terms = (...all: readonly number[]) => all.map((term) => ({ term }));
+    const before = { ...voter, log: terms(1, 3) };
     const given = [
       { name: 'before', value: before },
-      { name: 'after', value: { ...before, log: terms(1, 1, 4, 4) } },
+      { name: 'after', value: { ...before, log: terms(4) } },
     ];
     expect(explainFailure(wrong([{ name: 'effectsOf', given, result: [] }], []))).toContain(
-      '`before: { log: 1 1 3, … }` and `after: { log: 1 1 4 4, … }`',
+      "`before: { currentTerm: 5, votedFor: 'n2', log: [ { term: 1 }, { term: 3 } ] }` and `after: { ...before, log: [ { term: 4 } ] }`",
     );
   });
 
-  it('tells the first items of a long list', () => {
-    const names = Array.from({ length: 11 }, (_, nth) => `member ${nth + 1}`);
+  it('shows the first items of a long list, and the last one', () => {
+    const names = createCopier().copy(Array.from({ length: 50 }, (_, nth) => `member ${nth + 1}`));
     expect(
       explainFailure(wrong([{ name: 'begin', given: [{ name: 'members', value: names }], result: 0 }], [])),
-    ).toContain(
-      "`members: [ 'member 1', 'member 2', 'member 3', 'member 4', 'member 5', 'member 6', … ]` (11 items)",
+    ).toContain("`members: [ 'member 1', 'member 2', … 48 more, ending with 'member 50' ]`");
+  });
+
+  it('shows the row of a large table that another argument refers to', () => {
+    const accounts = Object.fromEntries(
+      Array.from({ length: 14 }, (_, nth) => [`c${nth}`, { status: 'open', balance: nth }]),
+    );
+    const given = [
+      { name: 'accounts', value: accounts },
+      { name: 'command', value: { account: 'c12' } },
+    ];
+    expect(explainFailure(wrong([{ name: 'post', given, result: 0 }], []))).toContain(
+      "c12: { status: 'open', balance: 12 }, … 9 more }`",
     );
   });
 

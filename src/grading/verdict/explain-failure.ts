@@ -1,15 +1,7 @@
-import { formatList } from '../../lib/text/format-list.ts';
-import { isAlike, isIndex, partsOfCall, spoiltBy, wrongIn, type CallParts, type Wrong } from './call.ts';
-import {
-  isList,
-  isRecord,
-  isSame,
-  lengthOf,
-  showPlain,
-  type Plain,
-  type PlainRecord,
-} from './serialize-value.ts';
-import type { Argument, Call } from './verdict.ts';
+import { formatCall } from './format-call.ts';
+import { isIndex, partsOfCall, spoiltBy, wrongIn, type CallParts, type Wrong } from './call.ts';
+import { isList, isRecord, showPlain, type Plain } from './serialize-value.ts';
+import type { Call } from './verdict.ts';
 import type { Difference, Failure } from './verdict.ts';
 import { differenceInWords, extractLink } from './messages.ts';
 
@@ -19,7 +11,7 @@ export function explainFailure(failure: Failure): string {
   const call = calls.at(-1);
   if (call)
     return [
-      calls.map(callInWords).join(' Then '),
+      calls.map(formatCall).join(' Then '),
       ...(differences.length > 0 ? outcomeInWords(call, differences) : [extractLink(failure).text]),
     ].join(' ');
   const said = saidBySuite(failure);
@@ -80,92 +72,10 @@ function gaveInWords(result: Plain | undefined): string {
   return short === undefined ? '' : `It returned \`${short}\`.`;
 }
 
-function callInWords(call: Call): string {
-  const { asked, state } = partsOfCall(call);
-  const before = state && { name: state.name, value: state.before };
-  const short = before && inFewWords(before.value) !== undefined ? argumentInWords(before) : [];
-  const told = [...short, ...asked.flatMap((argument) => argumentInWords(argument, call.given))];
-  if (told.length === 0 && before) told.push(...argumentInWords(before));
-  return `\`${call.name}\` was called${told.length === 0 ? '' : ` with ${formatList(told)}`}.`;
-}
-
-/** Omits values that only the program can read. @param all the arguments of the call */
-function argumentInWords({ name, value }: Argument, all: readonly Argument[] = []): string[] {
-  const label = name === undefined ? '' : `${name}: `;
-  const twin = all.find((other) => other.value !== value && isAlike(other.value, value));
-  const short = (twin && gistApart(value, twin.value)) ?? inFewWords(value);
-  if (short !== undefined) return /\ba function\b|^undefined$/.test(short) ? [] : [`\`${label}${short}\``];
-  const part = isRecord(value) ? gist(value) : isList(value) ? gistOfList(value, name) : undefined;
-  const isCut = isList(value) && (part === undefined || part.endsWith(', … ]'));
-  const count = isCut ? ` (${lengthOf(value) === 1 ? '1 item' : `${lengthOf(value)} items`})` : '';
-  if (part === undefined) return isCut && name !== undefined ? [`\`${name}\`${count}`] : [];
-  return [`\`${label}${part}\`${count}`];
-}
-
 /** A description of a value, if it is short enough for a sentence. */
-function inFewWords(value: Plain, most = 60): string | undefined {
+function inFewWords(value: Plain, most: number): string | undefined {
   const text = showPlain(value);
   return text.length <= most ? text : undefined;
-}
-
-type Fields = readonly (readonly [name: string, value: Plain])[];
-
-/** What distinguishes two states, such as those before and after a step. */
-function gistApart(value: Plain, other: Plain): string | undefined {
-  if (!isRecord(value) || !isRecord(other)) return undefined;
-  const apart = Object.entries<Plain>(value).filter(([name, each]) => !isSame(each, other[name]));
-  return apart.length === 0 ? undefined : gistOf(apart, Object.keys(value).length);
-}
-
-const gist = (value: PlainRecord, most?: number, isInner?: boolean): string | undefined => {
-  const fields = Object.entries<Plain>(value);
-  return gistOf(fields, fields.length, most, isInner);
-};
-
-/**
- * The first fields of a record that is too long for a sentence, and the first ones of those: an event has `data`.
- *
- * @param count how many fields the record has
- */
-function gistOf(fields: Fields, count: number, most = 100, isInner = false): string | undefined {
-  const told: string[] = [];
-  for (const [name, each] of fields) {
-    const isPlain = !isList(each) && !isRecord(each);
-    if (isInner && !isPlain) continue;
-    const left = most - [...told, name].join(', ').length - 2;
-    const part = isPlain ? left : Math.min(left, 40);
-    const text =
-      inFewWords(each, part) ??
-      (isRecord(each) ? gist(each, part, true) : isList(each) ? termsOf(each, name, part) : undefined);
-    if (text !== undefined) told.push(`${name}: ${text}`);
-    else if (isPlain) break;
-  }
-  if (told.length === 0) return undefined;
-  return `{ ${told.join(', ')}${told.length < count ? ', …' : ''} }`;
-}
-
-/** The first items of a list that is too long for a sentence. */
-function gistOfList(list: readonly Plain[], name = '', most = 70): string | undefined {
-  const terms = termsOf(list, name, most);
-  if (terms !== undefined) return terms;
-  const told: string[] = [];
-  for (const item of list) {
-    const left = most - told.join(', ').length;
-    const text = inFewWords(item, left) ?? (isRecord(item) ? gist(item, left, true) : undefined);
-    if (text === undefined || text.length > left) break;
-    told.push(text);
-  }
-  if (told.length === 0) return undefined;
-  return `[ ${told.join(', ')}${told.length < list.length ? ', …' : ''} ]`;
-}
-
-/** A log as the lessons draw it: the term of each entry, `1 1 3`. */
-function termsOf(list: readonly Plain[], name: string, most: number): string | undefined {
-  const terms = list.map((entry) => (isRecord(entry) ? entry['term'] : undefined));
-  const text = terms.join(' ');
-  return name === 'log' && terms.every((term) => typeof term === 'number') && text.length <= most
-    ? text
-    : undefined;
 }
 
 function wrongInWords({ path, expected, received = '' }: Wrong, { state, answer }: CallParts): string {

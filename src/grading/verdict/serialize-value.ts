@@ -28,7 +28,7 @@ export function createCopier(): { copy(value: unknown): Plain; readonly parts: n
         return value;
       case 'object':
         if (value === null) return null;
-        if (depth === most.depth || left <= 0)
+        if (depth === most.depth || left <= -most.parts / 3)
           return { [rest]: Array.isArray(value) ? 'a list' : 'an object' };
         return Array.isArray(value) ? items(value, value.length, depth) : object(value, depth);
       case 'function':
@@ -48,8 +48,12 @@ export function createCopier(): { copy(value: unknown): Plain; readonly parts: n
   function items(list: readonly unknown[], size: number, depth: number): Plain {
     const shown: Plain[] = [];
     const end = Math.min(list.length, most.items);
-    for (let at = 0; at < end && left > 0; at++) shown.push(plain(list[at], depth + 1));
-    if (shown.length < size) shown.push({ [rest]: `${size - shown.length} more` });
+    for (let at = 0; at < end && (left > 0 || at < 2); at++) shown.push(plain(list[at], depth + 1));
+    if (shown.length === size) return shown;
+    // The last item often decides the result, as the last entry of a log does.
+    const last = list.length === size && left > 0 ? showPlain(plain(list[size - 1], depth + 1)) : '';
+    const ending = last === '' || last.length > most.characters ? '' : `, ending with ${last}`;
+    shown.push({ [rest]: `${size - shown.length} more${ending}` });
     return shown;
   }
 
@@ -66,7 +70,8 @@ export function createCopier(): { copy(value: unknown): Plain; readonly parts: n
     const shown: Record<string, Plain> = {};
     let count = 0;
     for (const name of names) {
-      if (count === most.fields || left <= 0) break;
+      // A record keeps all its fields even after a long list has used up the budget. Only a table is cut off.
+      if (count === most.fields || (left <= 0 && names.length > most.items)) break;
       count++;
       if (name !== '__proto__') shown[name] = plain((value as Record<string, unknown>)[name], depth + 1);
     }
@@ -119,7 +124,7 @@ export const standIn = (value: Plain): string | undefined =>
 
 /** How many items a list had before it was copied. */
 export function lengthOf(list: readonly Plain[]): number {
-  const [, more] = /^(\d+) more$/.exec(standIn(list.at(-1) ?? null) ?? '') ?? [];
+  const [, more] = /^(\d+) more\b/.exec(standIn(list.at(-1) ?? null) ?? '') ?? [];
   return more === undefined ? list.length : list.length - 1 + Number(more);
 }
 

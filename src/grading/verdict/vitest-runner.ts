@@ -12,7 +12,8 @@ import { StatefulTestFailure } from '../differential/stateful-test.ts';
 import type { TestEvent, RawError, RawResult } from './test-events.ts';
 import { limits } from './limits.ts';
 import { watchOutside, type Drawn } from './detect-nondeterminism.ts';
-import type { Recorder } from '../differential/call-recorder.ts';
+import type { PlainNames } from '../differential/shrink-call.ts';
+import type { FirstWrongCall, Recorder } from '../differential/call-recorder.ts';
 import { isUnfinished, takeUnfinished } from './unfinished.ts';
 
 interface Grading {
@@ -171,7 +172,8 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
       ...(suspectLine !== undefined && { suspectLine }),
       ...(drawn && { drawn }),
     };
-    if (error instanceof StatefulTestFailure) return { ...known, ...(error.blame && { blame: error.blame }) };
+    if (error instanceof StatefulTestFailure)
+      return { ...known, ...(error.blame && { blame: await shrink(error.blame, error.plainNames) }) };
     if (tampered !== undefined || uncaught || isUnfinished() || isToldBySuite(error) || !last) return known;
     await loadRight();
     if (!recorder.canCompare) return known;
@@ -182,7 +184,26 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
     );
     outside.endTimers();
     const blame = recorder.endComparison();
-    return { ...known, ...(blame ? { blame } : isUnsteady && { isUnsteady }) };
+    return { ...known, ...(blame ? { blame: await shrink(blame) } : isUnsteady && { isUnsteady }) };
+  }
+
+  /** Pauses regularly, so that the watchdog doesn't take the thread for blocked. */
+  async function shrink(found: FirstWrongCall, plainNames?: PlainNames): Promise<FirstWrongCall> {
+    if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return found;
+    const steps = recorder.shrink(found, plainNames);
+    try {
+      return await silently(async () => {
+        for (let count = 1; ; count++) {
+          const step = steps.next();
+          if (step.done) return step.value;
+          if (count % 10 === 0) await turn();
+        }
+      });
+    } finally {
+      // What the solution did with other inputs isn't part of this test's result.
+      outside.endTimers();
+      takeUnfinished();
+    }
   }
 }
 

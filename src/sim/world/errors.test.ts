@@ -68,7 +68,7 @@ describe('the error for a program that breaks a rule', () => {
     [
       'its state is not plain data',
       () => ({ state: { log: [new Map()] }, effects: [] }),
-      'a returned something that is not plain data while handling its start event: state.log[0] is a Map. Use objects, arrays, strings, finite numbers, booleans and null.',
+      'a returned something that is not plain data while handling its start event: state.log[0] is a Map. States and effects are recorded, written to disk or sent, so use plain objects, arrays, strings, finite numbers, booleans and null.',
     ],
     [
       'its state holds undefined',

@@ -61,7 +61,7 @@ export function notAStep(node: NodeId, input: Input<unknown>, step: unknown): Wo
 
 export const notPlain = (node: NodeId, where: string, flaw: string): WorldError =>
   new WorldError(
-    `${node} returned something that is not plain data ${where}: ${flaw}. Use objects, arrays, strings, finite numbers, booleans and null.`,
+    `${node} returned something that is not plain data ${where}: ${flaw}. States and effects are recorded, written to disk or sent, so use plain objects, arrays, strings, finite numbers, booleans and null.`,
     node,
   );
 

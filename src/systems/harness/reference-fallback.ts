@@ -1,6 +1,7 @@
 import { freeze, NotDeterministic, sealed } from '../events/determinism-guard.ts';
 import { describe } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
+import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
 import type { Exports } from './exercise-system.ts';
 
@@ -28,6 +29,8 @@ function lend<Args extends unknown[], Result>(
   };
 }
 
+const toPlainData = createPlainDataConverter();
+
 /**
  * The functions of an answer, each with its reference. They are pure: an answer that changes its input, reads a clock or
  * draws a random number ends its run with a sentence.
@@ -40,7 +43,7 @@ export const withReference = <Parts extends object>(
   Object.fromEntries(
     Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, theirs]) => {
       const part = lend(name, own[name], theirs, lent);
-      const ask = (...inputs: unknown[]) => alone(name, () => part(...freeze(inputs)));
+      const ask = (...inputs: unknown[]) => alone(name, () => toPlainData(part(...freeze(inputs))));
       return [
         name,
         (...inputs: unknown[]) => compared(name, ask(...inputs), () => alone(name, () => theirs(...inputs))),

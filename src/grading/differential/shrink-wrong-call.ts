@@ -1,0 +1,119 @@
+/** Connects the shrinker (`shrink-call.ts`) to the oracle: decides which calls to shrink, and what counts as the same failure. */
+import type { Steps } from '../../lib/data/generator-task.ts';
+import type { Guard } from '../compiler/loop-guard.ts';
+import { copyOf, freezeAll, natureOf, TooDeepError } from '../verdict/data.ts';
+import { differencesBetween } from '../verdict/differences.ts';
+import { createOracle, functionIn, type Callable, type ReferenceSet, type WrongCall } from './oracle.ts';
+import { containersIn, shapeOf, shrinkCall, sizeOf, smallSize, type PlainNames } from './shrink-call.ts';
+
+type Example = Pick<WrongCall, 'name' | 'given'>;
+
+interface WrongCallContext {
+  /** The learner's function. */
+  readonly solution: Callable;
+  readonly references: ReferenceSet;
+  /** The calls that the test suite has made, to any function. */
+  readonly examples: readonly Example[];
+  readonly guard: Pick<Guard, 'turn' | 'begin' | 'endlessLine'>;
+  /** Present if the call was generated. */
+  readonly plainNames: PlainNames | undefined;
+  /** Called right after each simpler call that fails, while the guard still knows which lines ran. */
+  readonly onSimpler: (wrong: WrongCall) => void;
+}
+
+/** How many of the suite's calls to each function are used to infer preconditions. */
+const maxExamples = 120;
+
+export function* shrinkWrongCall(
+  original: WrongCall,
+  { solution, references, examples, guard, plainNames, onSimpler }: WrongCallContext,
+): Steps<void> {
+  const { name, given } = original;
+  const isRepeatable = (call: Example) =>
+    call.given.every(
+      (value) => natureOf(value) === 'fixed' || (references.mayAskAgain && natureOf(value) === 'live'),
+    );
+  // It takes two calls to mutate an earlier result. A short handwritten call matches its test's title as it is.
+  if (original.earlier || !isRepeatable(original) || (!plainNames && sizeOf(given) <= 2 * smallSize)) return;
+
+  const signature = signatureOf(original, !plainNames);
+  let isStopped = false;
+  const retry = (args: readonly unknown[], isGenerated: boolean): WrongCall | undefined => {
+    if (isStopped) return undefined;
+    guard.turn();
+    try {
+      const { wrong } = createOracle(references, isGenerated).compare(name, args, solution);
+      return wrong && guard.endlessLine === undefined && signatureOf(wrong, !plainNames) === signature
+        ? wrong
+        : undefined;
+    } catch (error) {
+      if (error instanceof TooDeepError) return undefined;
+      throw error;
+    } finally {
+      // An infinite loop is another bug, and each further one would cost a second.
+      if (guard.endlessLine !== undefined) {
+        isStopped = true;
+        guard.begin();
+      }
+    }
+  };
+  // Prefer the oracle for generated calls, which ignores an input on which the correct solutions disagree.
+  const isStrict = retry(given, true) !== undefined;
+  // If the call passes on its own, the failure depends on what the solution remembers of earlier calls.
+  if (!isStrict && !retry(given, false)) return;
+
+  const samples = [...new Set(examples.map((call) => call.name))].flatMap((each) =>
+    sample(examples.filter((call) => call.name === each)).filter(isRepeatable),
+  );
+  yield* shrinkCall(given, {
+    validCalls: samples.filter((call) => call.name === name).map((call) => call.given),
+    builtShapes: yield* shapesBuiltBy(references, [...samples, original], guard),
+    plainNames,
+    fails(args) {
+      const wrong = retry(args, isStrict);
+      if (wrong) onSimpler(wrong);
+      return wrong !== undefined;
+    },
+  });
+}
+
+function sample<Item>(items: readonly Item[]): readonly Item[] {
+  const stride = Math.ceil(items.length / maxExamples);
+  return items.filter((_, index) => index % stride === 0);
+}
+
+/**
+ * Keeps shrinking from drifting to another bug.
+ *
+ * @param withField whether the same field must be wrong, because the test's title and hint are about it
+ */
+function signatureOf({ changed, earlier, expected, received }: WrongCall, withField: boolean): string {
+  const errors = [expected, received].map((outcome) => ('threw' in outcome ? String(outcome.threw) : ''));
+  const [first] =
+    withField && 'gave' in expected && 'gave' in received
+      ? differencesBetween(copyOf(expected.gave), copyOf(received.gave)).differences
+      : [];
+  return [changed, earlier !== undefined, ...errors, first?.at.split(/[.[]| › /)[0]].join();
+}
+
+/** The shapes of the records that the reference solution creates in these calls, and doesn't only pass through. */
+function* shapesBuiltBy(
+  { reference }: ReferenceSet,
+  calls: readonly Example[],
+  guard: Pick<Guard, 'turn'>,
+): Steps<ReadonlySet<string>> {
+  const shapes = new Set<string>();
+  for (const { name, given } of calls) {
+    yield;
+    guard.turn();
+    const args = given.map((value) => (natureOf(value) === 'fixed' ? freezeAll(copyOf(value)) : value));
+    const passedIn = containersIn(args);
+    try {
+      for (const built of containersIn(functionIn(reference, name)(...args)))
+        if (!passedIn.has(built) && !Array.isArray(built)) shapes.add(shapeOf(built));
+    } catch {
+      // The suite also makes calls that must throw.
+    }
+  }
+  return shapes;
+}

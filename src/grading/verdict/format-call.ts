@@ -1,0 +1,122 @@
+/** Describes a call in one sentence, for the page and the terminal. */
+import { formatList } from '../../lib/text/format-list.ts';
+import { isAlike } from './call.ts';
+import {
+  isList,
+  isRecord,
+  isSame,
+  lengthOf,
+  rest,
+  showPlain,
+  standIn,
+  type Plain,
+  type PlainRecord,
+} from './serialize-value.ts';
+import type { Argument, Call } from './verdict.ts';
+
+/** The length, in characters, beyond which an argument's lists and tables are abridged. */
+const maxArgumentLength = 280;
+
+/** An object with more keys than this is taken for a table, whose rows can be left out. */
+const maxFields = 16;
+
+/**
+ * Names every argument and every field of it, because any of them can decide the result. Only functions are left out,
+ * and the later items of long lists and tables.
+ */
+export function formatCall({ name, given }: Call): string {
+  const shown = given.filter(({ value }) => hasData(value));
+  const args = shown.map((argument, index) => {
+    const label = argument.name === undefined ? '' : `${argument.name}: `;
+    const mentioned = new Set(shown.flatMap((other) => (other === argument ? [] : scalarsIn(other.value))));
+    return `\`${label}${formatArgument(argument, shown.slice(0, index), mentioned)}\``;
+  });
+  return `\`${name}\` was called${args.length === 0 ? '' : ` with ${formatList(args)}`}.`;
+}
+
+function hasData(value: Plain): boolean {
+  if (standIn(value) !== undefined) return !['a function', 'undefined'].includes(standIn(value)!);
+  const parts = isList(value) || isRecord(value) ? Object.values<Plain>(value) : [];
+  return parts.length === 0 || parts.some(hasData);
+}
+
+/** A record that repeats most of an earlier argument is written as `{ ...before, term: 2 }`. */
+function formatArgument(
+  { name = '', value }: Argument,
+  earlier: readonly Argument[],
+  mentioned: ReadonlySet<string>,
+): string {
+  const base = earlier.find((other) => other.name !== undefined && isAlike(other.value, value));
+  if (base && isRecord(value) && isRecord(base.value)) {
+    const before = base.value;
+    const changed = Object.entries(value).filter(([field, inner]) => !isSame(inner, before[field]));
+    const hasAllFields = Object.keys(before).every((field) => Object.hasOwn(value, field));
+    // Truncated copies can look the same although the values differ.
+    const isComplete = !JSON.stringify(value).includes(rest);
+    if (hasAllFields && isComplete && changed.length > 0 && changed.length * 2 <= Object.keys(value).length)
+      return `{ ...${base.name}, ${formatValue(Object.fromEntries(changed), name, mentioned).slice(2)}`;
+  }
+  return formatValue(value, name, mentioned);
+}
+
+function formatValue(value: Plain, name: string, mentioned: ReadonlySet<string>): string {
+  const versions = [Infinity, 8, 4, 2, 1].map((maxItems) => abridge(value, name, { maxItems, mentioned }));
+  return versions.find((text) => text.length <= maxArgumentLength) ?? versions.at(-1)!;
+}
+
+interface Abridgment {
+  /** How many items of each list, or rows of each table, to show. */
+  readonly maxItems: number;
+  /** The values in the other arguments. A row or an item that they refer to is shown in any case. */
+  readonly mentioned: ReadonlySet<string>;
+}
+
+function abridge(value: Plain, name: string, options: Abridgment): string {
+  if (standIn(value) !== undefined) return showPlain(value);
+  if (isList(value)) return abridgeList(value, name, options);
+  return isRecord(value) ? abridgeRecord(value, options) : showPlain(value);
+}
+
+function abridgeList(list: readonly Plain[], name: string, options: Abridgment): string {
+  const { maxItems, mentioned } = options;
+  const length = lengthOf(list);
+  if (length === 0) return '[]';
+  const [isTruncated, ending = ''] = /^\d+ more(, .*)?$/s.exec(standIn(list.at(-1)!) ?? '') ?? [];
+  const items = isTruncated ? list.slice(0, -1) : list;
+  // The lessons draw a Raft log as the terms of its entries.
+  const terms = items.map((entry) => (isRecord(entry) && !('members' in entry) ? entry['term'] : undefined));
+  const isLog = name === 'log' && terms.every((term) => typeof term === 'number');
+  if (isLog && maxItems !== Infinity && !isTruncated) return `[ terms ${terms.join(' ')} ]`;
+  const shownFirst = isTruncated ? Math.min(maxItems, 2) : length <= maxItems + 2 ? length : maxItems;
+  const texts: string[] = [];
+  let omitted = 0;
+  for (const [index, item] of items.entries()) {
+    const id = isRecord(item) ? item['id'] : item;
+    if (index < shownFirst || index === length - 1 || (typeof id === 'string' && mentioned.has(id))) {
+      if (omitted > 0) texts.push(`… ${omitted} more`);
+      texts.push(abridge(item, '', options));
+      omitted = 0;
+    } else omitted++;
+  }
+  if (isTruncated) texts.push(`… ${omitted + length - items.length} more${ending}`);
+  return `[ ${texts.join(', ')} ]`;
+}
+
+function abridgeRecord(record: PlainRecord, options: Abridgment): string {
+  const { maxItems, mentioned } = options;
+  const entries = Object.entries(record).filter(([key]) => key !== rest);
+  const size = entries.length + (Number.parseInt(String(record[rest])) || 0);
+  const isTable = size > maxFields || (size > 4 && entries.every(([, row]) => isAlike(row, entries[0]![1])));
+  const shownFirst = size > entries.length ? Math.min(maxItems, 3) : maxItems;
+  const shown = entries.filter(([key], index) => !isTable || index < shownFirst || mentioned.has(key));
+  const texts = shown.map(([key, inner]) => {
+    const label = /^[\w$]+$/.test(key) ? key : showPlain(key);
+    return `${label}: ${abridge(inner, key, mentioned.has(key) ? { ...options, maxItems: Math.max(maxItems, 4) } : options)}`;
+  });
+  if (shown.length < size) texts.push(`… ${size - shown.length} more`);
+  return texts.length === 0 ? '{}' : `{ ${texts.join(', ')} }`;
+}
+
+/** The strings and numbers in a value, outside of lists. */
+const scalarsIn = (value: Plain): readonly string[] =>
+  isList(value) ? [] : isRecord(value) ? Object.values<Plain>(value).flatMap(scalarsIn) : [String(value)];

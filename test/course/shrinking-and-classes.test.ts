@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+
+/** Grades the reference solution with one part replaced. */
+async function gradeWith(exercise: string, part: string, replacement: string, addition = '') {
+  const solution = readSolution(exercise, root);
+  expect(solution).toContain(part);
+  const text = solution.replace(part, replacement) + addition;
+  const [graded] = await gradeAnswers([{ exercise, text, parts: {}, checkTypes: false }], root, {
+    reuse: true,
+  });
+  const { outcome, tests } = graded!.verdict;
+  return { outcome, failure: tests.find(({ failure }) => failure)?.failure };
+}
+
+it('reports one payment when one payment is the cause', async () => {
+  const { failure } = await gradeWith(
+    'payments/one-writer',
+    'changed.set(account, balanceOf(account) + cents);',
+    'if (payment.from !== payment.to || cents > 0) changed.set(account, balanceOf(account) + cents);',
+  );
+  expect(explainFailure(failure!)).toMatch(
+    /`payments: \[ \{ id: '\w+', from: '(\w+)', to: '\1', cents: \d+ \} \]`/,
+  );
+});
+
+it('shows the voter’s log', async () => {
+  const { failure } = await gradeWith('raft/grant-vote', '>=', '>');
+  expect(explainFailure(failure!)).toMatch(/log: \[/);
+});
+
+it('accepts a state that is a class instance with private fields and getters', async () => {
+  const { outcome, failure } = await gradeWith(
+    'total-ordering/sequencer',
+    'sequencer: { next: next + 1, entries: [...entries, entry] }',
+    'sequencer: new Journal([...entries, entry])',
+    `class Journal implements Sequencer {
+      readonly #entries: readonly Entry[];
+      constructor(entries: readonly Entry[]) { this.#entries = entries; }
+      get entries() { return this.#entries; }
+      get next() { return this.newestEntry.sequence + 1; }
+      get newestEntry() { return this.#entries.at(-1)!; }
+    }`,
+  );
+  expect(outcome, failure && explainFailure(failure)).toBe('solved');
+});
