@@ -5,13 +5,16 @@ import type { Plugin } from '@docusaurus/types';
 const theme = dirname(createRequire(import.meta.url).resolve('@docusaurus/theme-classic'));
 
 /**
- * Five corrections to the bundler's configuration. Two are necessary because this package consists of ES modules
- * ("type": "module"), while Docusaurus generates CommonJS.
+ * Adjusts the bundler's configuration. Two of the changes are needed because this package is `"type": "module"`, while
+ * Docusaurus generates CommonJS.
+ *
+ * @param codeHash changes with the code of the plugins, and invalidates the MDX that the bundler has cached
  */
-export default function bundlingPlugin(): Plugin {
+export default function bundlingPlugin(codeHash: string): Plugin {
   return {
     name: 'lockstep-bundling',
-    configureWebpack: (_config, isServer) => ({
+    configureWebpack: (config, isServer) => ({
+      ...withCacheVersion(config as CacheConfig, codeHash),
       // Sandpack's other runtime is not open source, and never used here.
       resolve: {
         alias: {
@@ -43,6 +46,17 @@ export default function bundlingPlugin(): Plugin {
           }),
     }),
   };
+}
+
+interface CacheConfig {
+  readonly experiments?: { readonly cache?: { readonly version: string } };
+}
+
+/** Rspack tracks the imports of docusaurus.config.ts, but can't see the plugins, which are loaded as a bundle. */
+function withCacheVersion({ experiments }: CacheConfig, codeHash: string): object {
+  return experiments?.cache
+    ? { experiments: { cache: { version: `${experiments.cache.version}-${codeHash}` } } }
+    : {};
 }
 
 interface Compiler {

@@ -2,25 +2,26 @@ import type { LoadContext, Plugin } from '@docusaurus/types';
 import { readCatalogue } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { exercisePath, lessonPath, type ChapterSummary } from '../features/course/catalogue.ts';
-import type { ExerciseSource } from '../features/exercise/page-data.ts';
+import { readCached, writeCached } from '../lib/node/cache-file.ts';
+import { modificationStamp } from './modification-stamp.ts';
 import { minutesOfCourse, readHours, readLessons } from './durations.ts';
 import { minutesOfCore } from './reading-time.ts';
-import { lateData, lateKey } from './lazy-assets.ts';
+import { courseSources, lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
 import { readExerciseFiles, readExerciseSources } from './exercise-sources.ts';
 
 /**
  * Creates a page for each exercise. Suites, hints and solutions are in a separate chunk for each exercise, which
  * loads on the first Check; the names of chapters and exercises are available to the pages that list them.
  */
-export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<readonly ExerciseSource[]> {
+export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<ExercisesContent> {
   return {
     name: 'lockstep-exercises',
-    ...lateData('lockstep-exercises', 'test/exercises', (id) => JSON.stringify(readExerciseFiles(id, root))),
-    loadContent: async () => readExerciseSources(),
+    ...lazyData('lockstep-exercises', 'test/exercises', (id) => JSON.stringify(readExerciseFiles(id, root))),
+    loadContent: async () => readContentCached(),
     async contentLoaded({ content, actions }) {
-      for (const exercise of content) {
+      for (const exercise of content.exercises) {
         const { id } = exercise;
-        await actions.createData(`${flat(id)}.late.json`, lateKey(id));
+        await actions.createData(`${flat(id)}.lazy.json`, lazyDataPlaceholder(id));
         actions.addRoute({
           path: baseUrl + exercisePath(id).slice(1),
           component: '@site/src/components/exercise/WorkbenchPage.tsx',
@@ -29,19 +30,45 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<readon
         });
       }
       const loader = ({ id }: { id: string }) =>
-        `  ${JSON.stringify(id)}: () => import(/* webpackChunkName: "lockstep-exercise-${flat(id)}" */ './${flat(id)}.late.json'),`;
+        `  ${JSON.stringify(id)}: () => import(/* webpackChunkName: "lockstep-exercise-${flat(id)}" */ './${flat(id)}.lazy.json'),`;
       await actions.createData(
         'loaders.js',
-        `export const loaders = {\n${content.map(loader).join('\n')}\n};\n`,
+        `export const loaders = {\n${content.exercises.map(loader).join('\n')}\n};\n`,
       );
-      const minutes = minutesOfCourse();
-      await actions.createData('hours.json', JSON.stringify(readHours(minutes)));
-      await actions.createData('lessons.json', JSON.stringify(readLessons(minutes)));
-      await actions.createData('core-minutes.json', JSON.stringify(minutesOfCore()));
-      actions.setGlobalData({ chapters: summaries() });
+      await actions.createData('hours.json', JSON.stringify(content.hours));
+      await actions.createData('lessons.json', JSON.stringify(content.lessons));
+      await actions.createData('core-minutes.json', JSON.stringify(content.coreMinutes));
+      actions.setGlobalData({ chapters: content.chapters });
     },
     getPathsToWatch: () => [`${root}/test/exercises/**/*`],
   };
+}
+
+type ExercisesContent = ReturnType<typeof readContent>;
+
+function readContent() {
+  const minutes = minutesOfCourse();
+  return {
+    exercises: readExerciseSources(),
+    chapters: summaries(),
+    hours: readHours(minutes),
+    lessons: readLessons(minutes),
+    coreMinutes: minutesOfCore(),
+  };
+}
+
+/** Reading every lesson and exercise takes most of a second, which a second `npm start` can skip. */
+function readContentCached(): ExercisesContent {
+  const file = `${root}/.lockstep/built/exercise-pages.json`;
+  const stamp = modificationStamp(courseSources);
+  const cached = JSON.parse(readCached(file) ?? 'null') as {
+    stamp: string;
+    content: ExercisesContent;
+  } | null;
+  if (cached?.stamp === stamp) return cached.content;
+  const content = readContent();
+  writeCached(file, JSON.stringify({ stamp, content }));
+  return content;
 }
 
 /** The lists of the course. An exercise without a lesson can be solved only on the command line. */

@@ -1,7 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { HtmlTags, Plugin, LoadContext } from '@docusaurus/types';
-import subset from 'subset-font';
 import { buildCache } from '../grading/cli/build-cache.ts';
 import { isDevServer } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
@@ -71,7 +70,9 @@ const readFont = ({ source, style }: Font): Buffer =>
     ),
   );
 
-function subsetOf(font: Font, part: Part): Promise<Buffer> {
+async function subsetOf(font: Font, part: Part): Promise<Buffer> {
+  // Imported here, so that the dev server doesn't load it.
+  const { default: subset } = await import('subset-font');
   const characters = parts[part].flatMap(([from, to]) =>
     Array.from({ length: to - from + 1 }, (_, index) => String.fromCodePoint(from + index)),
   );

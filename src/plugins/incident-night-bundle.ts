@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { root } from '../lib/node/repo-root.ts';
-import { isDevServer, lateFile } from './lazy-assets.ts';
+import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 import { readLessons } from './durations.ts';
 
@@ -55,7 +55,7 @@ export default function oneFilePlugin({ baseUrl }: LoadContext): Plugin {
   return {
     name: 'lockstep-one-file',
     ...(isDevServer
-      ? { configureWebpack: () => lateFile(`${baseUrl}one-file/`, write) }
+      ? { configureWebpack: () => generateOnRequest(`${baseUrl}one-file/`, write) }
       : { loadContent: write }),
   };
 }

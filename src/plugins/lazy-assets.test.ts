@@ -1,18 +1,30 @@
 import { expect, it, vi } from 'vitest';
-import { lateFile } from './lazy-assets.ts';
+import { generateOnRequest } from './lazy-assets.ts';
 
-interface Served {
-  readonly devServer: { setupMiddlewares(all: { middleware: Middleware }[]): void };
+type Handler = (request: object, response: object, next: (error?: unknown) => void) => void;
+
+/** @returns a function that sends a request through the middleware, and resolves to the error that it passes on */
+function serve(generate: () => Promise<void>) {
+  const middlewares: { middleware: Handler }[] = [];
+  const config = generateOnRequest('/search-index.json', generate) as {
+    devServer: { setupMiddlewares(middlewares: object[]): void };
+  };
+  config.devServer.setupMiddlewares(middlewares);
+  return (url: string) => new Promise((next) => middlewares[0]!.middleware({ url }, {}, next));
 }
-type Middleware = (request: object, response: object, next: (error?: unknown) => void) => void;
 
-it('a file is made once, when a page first asks for it', async () => {
-  const make = vi.fn(async () => {});
-  const all: { middleware: Middleware }[] = [];
-  (lateFile('/search-index.json', make) as Served).devServer.setupMiddlewares(all);
-  const ask = (url: string) => new Promise((next) => all[0]!.middleware({ url }, {}, next));
-  await ask('/lab/');
-  expect(make).not.toHaveBeenCalled();
-  await Promise.all([ask('/search-index.json'), ask('/search-index.json')]);
-  expect(make).toHaveBeenCalledOnce();
+it('generates a file once, when it is first requested', async () => {
+  const generate = vi.fn(async () => {});
+  const request = serve(generate);
+  await request('/lab/');
+  expect(generate).not.toHaveBeenCalled();
+  await Promise.all([request('/search-index.json'), request('/search-index.json')]);
+  expect(generate).toHaveBeenCalledOnce();
+});
+
+it('tries again after a failure', async () => {
+  const error = new Error('The disk is full.');
+  const request = serve(vi.fn(async () => {}).mockRejectedValueOnce(error));
+  expect(await request('/search-index.json')).toBe(error);
+  expect(await request('/search-index.json')).toBeUndefined();
 });

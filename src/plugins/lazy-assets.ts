@@ -1,112 +1,95 @@
+/** Helpers for generated files and data that take seconds to produce. `npm start` produces them on first use. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { fileURLToPath } from 'node:url';
 import type { Plugin } from '@docusaurus/types';
-import { fingerprint } from '../grading/cli/fingerprint.ts';
 import { root } from '../lib/node/repo-root.ts';
+import { modificationStamp } from './modification-stamp.ts';
 
-/** Not NODE_ENV: `docusaurus build --dev` is a build too. */
+/** Whether this is `docusaurus start`. NODE_ENV can't tell, because `docusaurus build --dev` sets it too. */
 export const isDevServer = process.argv.includes('start');
 
+export type Middleware = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  next: (error?: unknown) => void,
+) => unknown;
+
 /**
- * A build makes everything. `npm start` shows the first page sooner, because it makes what takes seconds only when a
- * page asks for it: the other pages, and whatever else the code loads late.
+ * Bundler configuration that generates a static file when a page first requests it from the dev server.
+ *
+ * @param urlPrefix the start of the file's URL path, including the base path
+ * @param generate writes the file. If it fails, the next request calls it again.
  */
-export default function latePlugin(): Plugin {
-  let compile: Middleware;
-  const start = (compiler: { webpack: { lazyCompilationMiddleware: (compiler: unknown) => Middleware } }) => {
-    compile = compiler.webpack.lazyCompilationMiddleware(compiler);
-  };
+export function generateOnRequest(urlPrefix: string, generate: () => Promise<unknown>): object {
+  let generated: Promise<unknown> | undefined;
   return {
-    name: 'lockstep-late',
-    configureWebpack: () =>
-      isDevServer
-        ? {
-            lazyCompilation: { entries: false, imports: true },
-            plugins: [{ apply: start as never }],
-            // Docusaurus puts all styles into one file, which an open page does not load again.
-            optimization: { splitChunks: { cacheGroups: { styles: false } } },
-            // Docusaurus has every page compiled, in order to know which ones have loaded.
-            module: {
-              rules: [
-                rule(/[\\/]\.docusaurus[\\/]registry\.js$/, {
-                  make: (text) => text.replaceAll('require.resolveWeak', ''),
-                }),
-              ],
-            },
-            ...before((...request) => compile(...request)),
-          }
-        : {},
+    devServer: prependMiddleware((request, _response, next) => {
+      if (!request.url?.startsWith(urlPrefix)) return next();
+      return (generated ??= generate()).then(
+        () => next(),
+        (error: unknown) => {
+          generated = undefined;
+          next(error);
+        },
+      );
+    }),
   };
 }
 
-type Bundling = Pick<Plugin, 'configureWebpack'>;
-type Next = (error?: unknown) => void;
-type Middleware = (request: IncomingMessage, response: ServerResponse, next: Next) => unknown;
-
 /**
- * Makes a file of the static folder when a page first asks the dev server for it.
+ * Generates a plugin's `*.lazy.json` files when the bundler reaches them. The plugin creates each file with
+ * `lazyDataPlaceholder(id)` as its content. The server bundle gets `null`, because static rendering doesn't use the data.
  *
- * @param address how its path begins, with the base path
+ * @param watchedFolder relative to the repository root. A change in it makes the dev server generate the data again.
+ * @param generate returns the JSON text for an ID
  */
-export function lateFile(address: string, make: () => Promise<unknown>): object {
-  let made: Promise<unknown> | undefined;
-  return before((request, _response, next) =>
-    request.url?.startsWith(address) ? (made ??= make()).then(() => next(), next) : next(),
-  );
-}
-
-/**
- * Makes the data of a plugin when the bundler reaches it. The plugin creates each file with the text `lateKey(id)`.
- * The server gets none, because it renders pages without running a program.
- *
- * @param reads the folder that changes the data while the dev server runs
- */
-export const lateData = (
-  plugin: string,
-  reads: string,
-  make: (id: string) => string | Promise<string>,
-): Bundling => ({
+export const lazyData = (
+  pluginName: string,
+  watchedFolder: string,
+  generate: (id: string) => string | Promise<string>,
+): Pick<Plugin, 'configureWebpack'> => ({
   configureWebpack: (_config, isServer) => ({
     module: {
       rules: [
-        rule(new RegExp(String.raw`[\\/]${plugin}[\\/]default[\\/].*\.late\.json$`), {
-          make: isServer ? () => 'null' : (key) => make((JSON.parse(key) as Key).id),
-          reads: `${root}/${reads}`,
+        transformRule(new RegExp(String.raw`[\\/]${pluginName}[\\/]default[\\/].*\.lazy\.json$`), {
+          transform: isServer ? () => 'null' : (source) => generate((JSON.parse(source) as Placeholder).id),
+          watchedFolder: `${root}/${watchedFolder}`,
         }),
       ],
     },
   }),
 });
 
-interface Key {
+interface Placeholder {
   readonly id: string;
-  /** Prevents the bundler from using what it stored for other sources. */
-  readonly sources: string;
+  /** Invalidates the bundler's persistent cache when the sources of the data change. */
+  readonly stamp: string;
 }
 
-let sources: string | undefined;
-export const lateKey = (id: string): string =>
-  JSON.stringify({ id, sources: (sources ??= fingerprint(['src', 'test/exercises'])) } satisfies Key);
+/** The files and folders from which the plugins generate their data. */
+export const courseSources = ['src', 'docs', 'test/exercises', 'package-lock.json'];
 
-interface Made {
-  readonly make: (text: string) => string | Promise<string>;
-  /** A folder; when it changes while the dev server runs, the text is made again. */
-  readonly reads?: string;
+let stampAtStart: string | undefined;
+export const lazyDataPlaceholder = (id: string): string =>
+  JSON.stringify({ id, stamp: (stampAtStart ??= modificationStamp(courseSources)) } satisfies Placeholder);
+
+interface TransformOptions {
+  readonly transform: (source: string) => string | Promise<string>;
+  /** An absolute path. A change in this folder makes the dev server run the transform again. */
+  readonly watchedFolder?: string;
 }
 
-const rule = (test: RegExp, options: Made) => ({
+/** A bundler rule that passes the source of each matching file through a function. */
+export const transformRule = (test: RegExp, options: TransformOptions) => ({
   test,
-  loader: fileURLToPath(new URL('late-loader.js', import.meta.url)),
+  loader: `${root}/src/plugins/transform-loader.js`,
   options,
 });
 
-/** Docusaurus merges this into the options of webpack-dev-server, which also serves for Rspack. */
-const before = (middleware: Middleware): object => ({
-  devServer: {
-    setupMiddlewares(all: object[]) {
-      all.unshift({ name: 'lockstep-late', middleware });
-      // Docusaurus also has a function with this name. The merge calls both, and joins their results.
-      return [];
-    },
+/** Options for webpack-dev-server, which Docusaurus also uses with Rspack. */
+export const prependMiddleware = (middleware: Middleware) => ({
+  setupMiddlewares(middlewares: object[]) {
+    middlewares.unshift({ name: 'lockstep-lazy-assets', middleware });
+    // Docusaurus sets this option too. Merging the configurations calls both functions and concatenates the results.
+    return [];
   },
 });

@@ -7,7 +7,7 @@ import { filesUnder } from '../grading/cli/catalogue.ts';
 import type { Edition } from '../offline/cache-version.ts';
 import { redirects } from '../features/course/renamed.ts';
 import { searchIndex } from '../features/course/search.ts';
-import { isDevServer, lateFile } from './lazy-assets.ts';
+import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { writeSearchIndex } from './search.ts';
 import { staticFolder } from './static-folder.ts';
 
@@ -89,7 +89,9 @@ export default function offlinePlugin(context: LoadContext): Plugin {
   return {
     name: 'lockstep-offline',
     configureWebpack: () =>
-      isDevServer ? lateFile(context.baseUrl + searchIndex, async () => writeSearchIndex(staticFolder)) : {},
+      isDevServer
+        ? generateOnRequest(context.baseUrl + searchIndex, async () => writeSearchIndex(staticFolder))
+        : {},
     getClientModules: () => [source('register.ts')],
     injectHtmlTags: () => ({ headTags, postBodyTags: reloadNotice }),
     async postBuild(site) {

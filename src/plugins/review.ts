@@ -1,7 +1,7 @@
 import type { Plugin } from '@docusaurus/types';
 import { readDecks, readWrongAnswers } from '../features/review/read-cards.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { lateData, lateKey } from './lazy-assets.ts';
+import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
 
 const data = { decks: readDecks, 'wrong-answers': (root: string) => readWrongAnswers(root) } as const;
 
@@ -9,11 +9,12 @@ const data = { decks: readDecks, 'wrong-answers': (root: string) => readWrongAns
 export default function reviewPlugin(): Plugin {
   return {
     name: 'lockstep-review',
-    ...lateData('lockstep-review', 'test/exercises', (id) =>
+    ...lazyData('lockstep-review', 'test/exercises', (id) =>
       JSON.stringify(data[id as keyof typeof data](root)),
     ),
     async contentLoaded({ actions }) {
-      for (const id of Object.keys(data)) await actions.createData(`${id}.late.json`, lateKey(id));
+      for (const id of Object.keys(data))
+        await actions.createData(`${id}.lazy.json`, lazyDataPlaceholder(id));
     },
   };
 }

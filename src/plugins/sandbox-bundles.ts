@@ -6,7 +6,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { courseModules, type CourseModule } from '../grading/compiler/course-modules.ts';
 import { root } from '../lib/node/repo-root.ts';
 import type { ProgramModule } from '../grading/compiler/program.ts';
-import { lateData, lateKey } from './lazy-assets.ts';
+import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
 import { notInLessons } from './page-template.ts';
 
 const runner = fileURLToPath(new URL('../grading/sandbox/', import.meta.url));
@@ -95,7 +95,7 @@ async function bundle(entry: string, options: esbuild.BuildOptions): Promise<str
 export default function runtimePlugin(): Plugin<Awaited<ReturnType<typeof buildEarlyScripts>>> {
   return {
     name: 'lockstep-runtime',
-    ...lateData('lockstep-runtime', 'src/grading/sandbox', async (id) =>
+    ...lazyData('lockstep-runtime', 'src/grading/sandbox', async (id) =>
       JSON.stringify(
         id.startsWith('#')
           ? await buildCourseModule(id as CourseModule)
@@ -111,7 +111,7 @@ export default function runtimePlugin(): Plugin<Awaited<ReturnType<typeof buildE
     }),
     async contentLoaded({ actions }) {
       for (const id of [...Object.keys(entries), ...courseModules])
-        await actions.createData(`${id.replace('#', '')}.late.json`, lateKey(id));
+        await actions.createData(`${id.replace('#', '')}.lazy.json`, lazyDataPlaceholder(id));
     },
     getPathsToWatch: () => [`${runner}**/*.ts`],
   };

@@ -2,7 +2,7 @@ import type { Plugin } from '@docusaurus/types';
 import { exerciseIds, readAbout } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import type { CourseData } from '../features/team/meeting-plan.ts';
-import { lateData, lateKey } from './lazy-assets.ts';
+import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
 import { readQuestions } from './questions.ts';
 
 const readCourse = async (): Promise<CourseData> => ({
@@ -14,8 +14,8 @@ const readCourse = async (): Promise<CourseData> => ({
 export default function teamPlugin(): Plugin {
   return {
     name: 'lockstep-team',
-    ...lateData('lockstep-team', 'docs', async () => JSON.stringify(await readCourse())),
+    ...lazyData('lockstep-team', 'docs', async () => JSON.stringify(await readCourse())),
     contentLoaded: async ({ actions }) =>
-      void (await actions.createData('course.late.json', lateKey('course'))),
+      void (await actions.createData('course.lazy.json', lazyDataPlaceholder('course'))),
   };
 }

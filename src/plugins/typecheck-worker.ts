@@ -1,14 +1,17 @@
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { build, type Plugin as EsbuildPlugin } from 'esbuild';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { courseModules } from '../grading/compiler/course-modules.ts';
 import { buildCache } from '../grading/cli/build-cache.ts';
 import { readLibrary } from '../grading/cli/library.ts';
-import { isDevServer, lateFile } from './lazy-assets.ts';
+import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 import { exportedNames, trimTypeScript } from './trim-typescript.ts';
+import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 
 const source = fileURLToPath(new URL('../grading/typecheck/', import.meta.url));
@@ -18,11 +21,7 @@ const notice =
 
 /** The complete script of the language worker: the reduced TypeScript, the libraries, and src/grading/typecheck. */
 export async function buildLanguageWorker(): Promise<string> {
-  const cache = buildCache('language-worker', [
-    'src/plugins/typecheck-worker.ts',
-    'src/grading/typecheck/worker.entry.ts',
-    ...courseModules,
-  ]);
+  const cache = workerCache();
   const before = cache.read();
   if (before !== undefined) return before;
   const { outputFiles } = await build({
@@ -38,6 +37,23 @@ export async function buildLanguageWorker(): Promise<string> {
     plugins: [withLibrary, withTrimmedTypeScript],
   });
   return cache.write(outputFiles[0]!.text);
+}
+
+const workerCache = () =>
+  buildCache('language-worker', [
+    'src/plugins/typecheck-worker.ts',
+    'src/grading/typecheck/worker.entry.ts',
+    ...courseModules,
+  ]);
+
+/** The build blocks its thread for seconds. In the dev server's own process, that would delay saving the learner's code. */
+async function buildInChildProcess(): Promise<string> {
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ['--import', 'tsx', 'src/plugins/build-typecheck-worker.entry.ts'],
+    { cwd: root, maxBuffer: Infinity },
+  );
+  return stdout;
 }
 
 const withLibrary: EsbuildPlugin = {
@@ -80,7 +96,9 @@ function namesUsed(exported: ReadonlySet<string>): string[] {
 export default function languagePlugin({ baseUrl }: LoadContext): Plugin {
   let name = 'lockstep-language.js';
   const write = async () => {
-    const script = await buildLanguageWorker();
+    const script = isDevServer
+      ? (workerCache().read() ?? (await buildInChildProcess()))
+      : await buildLanguageWorker();
     if (!isDevServer)
       name = `lockstep-language.${createHash('sha256').update(script).digest('hex').slice(0, 10)}.js`;
     const folder = `${staticFolder}/language`;
@@ -91,7 +109,7 @@ export default function languagePlugin({ baseUrl }: LoadContext): Plugin {
   return {
     name: 'lockstep-language',
     ...(isDevServer
-      ? { configureWebpack: () => lateFile(`${baseUrl}language/`, write) }
+      ? { configureWebpack: () => generateOnRequest(`${baseUrl}language/`, write) }
       : { loadContent: write }),
     async contentLoaded({ actions }) {
       await actions.createData('service.json', JSON.stringify({ url: `${baseUrl}language/${name}` }));

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import data from '@generated/lockstep-review/default/wrong-answers.late.json';
+import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
 import { everyOrder, systems, usualOf } from '../../systems/harness/index.ts';
 import { exerciseOf, mistakeOf } from '../../features/review/card.ts';
 import { Run } from '../figures/Timeline/Timeline.tsx';

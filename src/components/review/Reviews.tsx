@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
-import data from '@generated/lockstep-review/default/decks.late.json';
+import data from '@generated/lockstep-review/default/decks.lazy.json';
 import { cardIn, exerciseOf, hasCard, isQuestion, type Deck } from '../../features/review/card.ts';
 import { questionKinds } from '../../features/review/questions.ts';
 import { cardsFor } from '../../features/review/schedule.ts';

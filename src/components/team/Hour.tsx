@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import Link from '@docusaurus/Link';
 import { usePluginData } from '@docusaurus/useGlobalData';
-import data from '@generated/lockstep-team/default/course.late.json';
+import data from '@generated/lockstep-team/default/course.lazy.json';
 import { exercisePath, type ChapterSummary, type LessonSummary } from '../../features/course/catalogue.ts';
 import {
   planHour,

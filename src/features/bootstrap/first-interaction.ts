@@ -16,6 +16,8 @@ export function watchForTouch(): void {
     document.documentElement.dataset['touched'] = '';
     dispatchEvent(new Event(touched));
   };
+  // The dev server doesn't prerender pages, so there would be nothing to show in the meantime.
+  if (!document.getElementById('__docusaurus')?.hasChildNodes()) return tell();
   // A link to a place in the page counts, and so does a reload.
   if (location.hash !== '' || wasReloaded()) return tell();
   // A scene asks to be touched, and on a phone the first drag would be lost. A reader who begins with the story finds it awake.

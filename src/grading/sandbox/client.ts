@@ -1,4 +1,4 @@
-import frame from '@generated/lockstep-runtime/default/frame.late.json';
+import frame from '@generated/lockstep-runtime/default/frame.lazy.json';
 import { createRunner } from './create-runner.ts';
 import { markRunning } from './unfinished-runs.ts';
 import type { ProgramModule } from '../compiler/program.ts';
@@ -11,12 +11,12 @@ const parts = {
   frame: async () => ({ default: frame }),
   compiler: () =>
     import(
-      /* webpackChunkName: "lockstep-compiler" */ '@generated/lockstep-runtime/default/compiler.late.json'
+      /* webpackChunkName: "lockstep-compiler" */ '@generated/lockstep-runtime/default/compiler.lazy.json'
     ),
   core: () =>
-    import(/* webpackChunkName: "lockstep-core" */ '@generated/lockstep-runtime/default/core.late.json'),
+    import(/* webpackChunkName: "lockstep-core" */ '@generated/lockstep-runtime/default/core.lazy.json'),
   full: () =>
-    import(/* webpackChunkName: "lockstep-full" */ '@generated/lockstep-runtime/default/full.late.json'),
+    import(/* webpackChunkName: "lockstep-full" */ '@generated/lockstep-runtime/default/full.lazy.json'),
 };
 
 const runner = createRunner({
@@ -24,7 +24,7 @@ const runner = createRunner({
   courseModule: async (name) => {
     const file = name.slice('#course/'.length);
     const { default: module } = (await import(
-      /* webpackChunkName: "lockstep-[request]" */ `@generated/lockstep-runtime/default/course/${file}.late.json`
+      /* webpackChunkName: "lockstep-[request]" */ `@generated/lockstep-runtime/default/course/${file}.lazy.json`
     )) as { default: ProgramModule };
     return module;
   },

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useHistory, useLocation } from '@docusaurus/router';
-import course from '@generated/lockstep-team/default/course.late.json';
+import course from '@generated/lockstep-team/default/course.lazy.json';
 import type { CourseData } from '../../../features/team/meeting-plan.ts';
 import { addressOf, afterVote, isVoting, namesIn, nextQuestions } from '../../../features/team/vote.ts';
 import {

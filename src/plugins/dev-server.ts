@@ -1,0 +1,63 @@
+import type { Plugin } from '@docusaurus/types';
+import { root } from '../lib/node/repo-root.ts';
+import { isDevServer, prependMiddleware, transformRule, type Middleware } from './lazy-assets.ts';
+
+interface LazyCompiler {
+  readonly webpack: { lazyCompilationMiddleware(compiler: unknown): Middleware };
+}
+
+/** The modules of the home page, which `npm start` opens. Compiling them lazily would only add round trips. */
+const homePage =
+  /[\\/](src[\\/]pages[\\/]index\.tsx|docusaurus\.config\.mjs|docusaurus-plugin-content-pages[\\/]default[\\/]__plugin\.json)$/;
+
+/**
+ * Makes `npm start` show its first page sooner (test/bench/start.ts measures it). Rspack compiles a page or an
+ * `import()` only when the browser requests it, and skips the work that only a published site needs.
+ */
+export default function devServerPlugin(): Plugin {
+  const name = 'lockstep-dev-server';
+  if (!isDevServer) return { name };
+  let compileOnRequest: Middleware;
+  const lazyCompilation = {
+    apply(compiler: LazyCompiler) {
+      compileOnRequest = compiler.webpack.lazyCompilationMiddleware(compiler);
+    },
+  };
+  return {
+    name,
+    getClientModules: () => [`${root}/src/theme/warmUpExercise.ts`],
+    // Current browsers don't need prefixes or polyfills, and the project has no PostCSS configuration to search for.
+    configurePostCss: (options) => Object.assign(options, { plugins: [], config: false }),
+    configureWebpack: (config) => ({
+      lazyCompilation: {
+        entries: false,
+        imports: true,
+        test: (module: { nameForCondition(): string | undefined }) =>
+          !homePage.test(module.nameForCondition() ?? ''),
+      },
+      // The dev server reads static files from the disk. Copying them too would recompile whenever one is generated.
+      mergeStrategy: { plugins: 'replace' },
+      plugins: [
+        ...config.plugins!.filter((plugin) => plugin?.constructor.name !== 'CopyRspackPlugin'),
+        lazyCompilation as never,
+      ],
+      // Source maps would be generated again for every cached module on each start.
+      devtool: 'eval',
+      // Docusaurus puts all styles into one file, which an open page wouldn't reload for a lazily compiled module.
+      optimization: { splitChunks: { cacheGroups: { styles: false } } },
+      module: {
+        rules: [
+          // The route registry calls `require.resolveWeak` for every page, which would compile them all.
+          transformRule(/[\\/]\.docusaurus[\\/]registry\.js$/, {
+            transform: (source) => source.replaceAll('require.resolveWeak', ''),
+          }),
+        ],
+      },
+      devServer: {
+        compress: false,
+        client: { progress: false },
+        ...prependMiddleware((...request) => compileOnRequest(...request)),
+      },
+    }),
+  };
+}

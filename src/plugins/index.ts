@@ -1,0 +1,59 @@
+/** Everything that docusaurus.config.ts needs. It loads this module as one bundle (see import-bundled.ts). */
+import type { PluginModule } from '@docusaurus/types';
+import bundlingPlugin from './bundling.ts';
+import { withChapterSummary } from './chapter-summary.ts';
+import clusterLabPresetsPlugin from './cluster-lab-presets.ts';
+import devServerPlugin from './dev-server.ts';
+import fileSyncPlugin from './disk.ts';
+import exercisesPlugin from './exercises.ts';
+import { withFacts } from './facts.ts';
+import fontsPlugin from './fonts.ts';
+import { withGlossary } from './glossary.ts';
+import incidentNightBundlePlugin from './incident-night-bundle.ts';
+import offlinePlugin from './offline.ts';
+import remarkAnswers from './remark-answers.ts';
+import remarkLessonFiles from './remark-lesson-files.ts';
+import remarkMermaid from './remark-mermaid.ts';
+import remarkTerms from './remark-terms.ts';
+import revealAnswersPlugin from './reveal-answers-script.ts';
+import reviewPlugin from './review.ts';
+import sandboxBundlesPlugin from './sandbox-bundles.ts';
+import teamPlugin from './team.ts';
+import typecheckWorkerPlugin from './typecheck-worker.ts';
+
+export { redirects } from '../features/course/renamed.ts';
+export { fontFolder } from './fonts.ts';
+export { pageTemplate } from './page-template.ts';
+export { numberedSidebar } from './sidebar.ts';
+
+/** @param codeHash changes whenever the code of a plugin does */
+export const createPlugins = (codeHash: string) =>
+  [
+    () => bundlingPlugin(codeHash),
+    sandboxBundlesPlugin,
+    typecheckWorkerPlugin,
+    exercisesPlugin,
+    fontsPlugin,
+    fileSyncPlugin,
+    clusterLabPresetsPlugin,
+    devServerPlugin,
+    offlinePlugin,
+    incidentNightBundlePlugin,
+    revealAnswersPlugin,
+    reviewPlugin,
+    teamPlugin,
+  ] as PluginModule[];
+
+export const remarkPlugins = [remarkAnswers, remarkMermaid, remarkLessonFiles, remarkTerms];
+
+/**
+ * Expands the tags that stand for generated Markdown. It also normalizes Windows line endings, because a figure is
+ * identified by a hash of its source.
+ */
+export const preprocessMarkdown = ({
+  fileContent,
+  filePath,
+}: {
+  fileContent: string;
+  filePath: string;
+}): string => withFacts(withGlossary(withChapterSummary(fileContent.replaceAll('\r\n', '\n'), filePath)));
