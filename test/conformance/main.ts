@@ -1,5 +1,5 @@
 /** `npm run maintain -- conformance`: checks our Raft and our linearizability checker against etcd/raft and Porcupine. */
-import { commandLine, refuse } from '../../scripts/command-line.ts';
+import { parseCommandLine, exitWithUsageError } from '../../scripts/command-line.ts';
 import { readArguments } from '../../src/lib/node/arguments.ts';
 import type { ConformanceCheck } from './check.ts';
 import { GoSetupError } from './go-process.ts';
@@ -30,7 +30,7 @@ const command = {
   },
 } as const;
 
-const { names, seeds } = commandLine(command, () => {
+const { names, seeds } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
   const unknown = positionals.find((name) => !Object.hasOwn(checks, name));
   if (unknown !== undefined)
@@ -79,6 +79,6 @@ try {
   console.log(failed.length === 0 ? 'All checks passed.' : `Failed checks: ${failed.join(', ')}.`);
   if (failed.length > 0) process.exitCode = 1;
 } catch (error) {
-  if (error instanceof GoSetupError) refuse(error.message);
+  if (error instanceof GoSetupError) exitWithUsageError(error.message);
   throw error;
 }

@@ -1,6 +1,6 @@
 /** Interoperability testing: our servers and unmodified etcd/raft nodes form one cluster, under the Raft fuzzer's faults. */
 import { runScenario, seededRandom, type NodeId, type ScriptLine, type World } from '../../src/sim/index.ts';
-import { generateRaftScenario, soonCalm } from '../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftScenario, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
 import { observe, type AnyServer, type Cluster } from '../../src/systems/raft/index.ts';
 import { clusterIn } from '../course/raft/storms.ts';
 import { raftNode } from '../exercises/raft/raft-node/solution.ts';
@@ -26,7 +26,7 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
   const cluster = { ...storm.cluster, members: servers, ...(implementation === 'raft-node' && basicRaft) };
   const etcdServers = servers.slice(0, 1 + seededRandom(seed).integer(servers.length - 1));
   const script = storm.scenario.script.filter((line) => isSupported(line, implementation));
-  const base = clusterIn({ ...storm, cluster, recovers: true });
+  const base = clusterIn({ ...storm, cluster, mustRecover: true });
   const leaders = new Map<number, NodeId>();
 
   function recordLeaders(world: World): void {
@@ -54,7 +54,7 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
   }
 
   // Most clusters recover soon after the last fault. One that doesn't is run again with the full time.
-  const short = runUntil(soonCalm);
+  const short = runUntil(typicalRecoveryMs);
   const run = short.failure?.of === 'inTheEnd' ? runUntil(storm.scenario.until) : short;
   return { ...run, etcdServers, leaders: [...leaders.values()] };
 }

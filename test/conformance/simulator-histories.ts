@@ -1,13 +1,13 @@
 /** Differential testing of our linearizability checker against Porcupine, on histories from the Raft fuzzer. */
 import { runScenario } from '../../src/sim/index.ts';
-import { generateRaftScenario, soonCalm } from '../../src/systems/raft/fuzz/storm.ts';
-import { clusterWith, type WrongServer } from '../../src/systems/raft/hunts/inject-bug.ts';
+import { generateRaftScenario, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
+import { clusterWith, type InjectedBug } from '../../src/systems/raft/hunts/inject-bug.ts';
 import { clients as clientBugs } from '../course/raft/planted-bugs/clients.ts';
 import { plantedBugs } from '../course/raft/planted-bugs/index.ts';
 import type { CaseResult, ConformanceCheck } from './check.ts';
 import { startPorcupine, verdictOf } from './porcupine.ts';
 
-function compare(porcupine: ReturnType<typeof startPorcupine>, seed: number, bug?: WrongServer): CaseResult {
+function compare(porcupine: ReturnType<typeof startPorcupine>, seed: number, bug?: InjectedBug): CaseResult {
   const { cluster, scenario } = generateRaftScenario(seed);
   const system = clusterWith(cluster, bug);
   // The invariant checker still has to see every event, because it records the log that guides our search. With a
@@ -15,7 +15,7 @@ function compare(porcupine: ReturnType<typeof startPorcupine>, seed: number, bug
   const always: typeof system.always = bug ? (world) => void system.always!(world) : system.always;
   const { judgement, failure, trace } = runScenario(
     { ...system, always },
-    { ...scenario, until: soonCalm },
+    { ...scenario, until: typicalRecoveryMs },
     { checks: false, trace: 'clients' },
   );
   if (failure && !bug) return { seed, counts: [], failure: `Our server failed: ${failure.sentence}` };
