@@ -1,74 +1,79 @@
 import { reply, type NodeId, type Request } from '../../sim/index.ts';
 import { transferLeadership } from './leadership-transfer.ts';
-import { appendEntry, track } from './leader.ts';
+import { appendEntry, trackFollowers } from './leader.ts';
 import { lastIndex } from './log.ts';
 import { takeSnapshot } from './apply.ts';
 import { changeUnderWay } from './membership.ts';
 import { confirmedRound, onRead } from './reads.ts';
 import { done, notLeader, refused } from './server.ts';
 import type { StepContext } from './step-context.ts';
-import type { Administration, Leader, Reply, Server } from './types.ts';
+import type { AdminCommand, Leader, Reply, Server } from './types.ts';
 
-const kinds: readonly unknown[] = [
+const adminCommandKinds: readonly unknown[] = [
   'add-server',
   'remove-server',
   'transfer-leadership',
   'take-snapshot',
-] satisfies readonly Administration['kind'][];
+] satisfies readonly AdminCommand['kind'][];
 
-export const isAdministration = (command: unknown): command is Administration =>
-  typeof command === 'object' && command !== null && 'kind' in command && kinds.includes(command.kind);
+/** Whether a request is an admin command, rather than a command for the state machine. */
+export const isAdminCommand = (command: unknown): command is AdminCommand =>
+  typeof command === 'object' &&
+  command !== null &&
+  'kind' in command &&
+  adminCommandKinds.includes(command.kind);
 
-export function onAdministration<State, Command>(
-  turn: StepContext<State, Command>,
-  asked: Request<Administration>,
+/** Handles an admin command. Any server can take a snapshot. The other commands need the leader. */
+export function onAdminCommand<State, Command>(
+  context: StepContext<State, Command>,
+  adminRequest: Request<AdminCommand>,
 ): void {
-  const { server, effects } = turn;
+  const { server, effects } = context;
   const { role } = server;
-  const { command } = asked;
+  const { command } = adminRequest;
   if (command.kind === 'take-snapshot') {
     takeSnapshot(server);
-    effects.push(reply(asked, done(server.lastApplied)));
+    effects.push(reply(adminRequest, done(server.lastApplied)));
   } else if (role.kind !== 'leader' || role.handover) {
-    effects.push(reply(asked, notLeader(role)));
+    effects.push(reply(adminRequest, notLeader(role)));
   } else if (command.kind === 'transfer-leadership') {
-    transferLeadership(turn, role, { ...asked, command });
+    transferLeadership(context, role, { ...adminRequest, command });
   } else {
-    changeMembers(turn, role, { ...asked, command });
+    changeMembers(context, role, { ...adminRequest, command });
   }
 }
 
-type Change = Administration & { readonly kind: 'add-server' | 'remove-server' };
+type MembershipChange = AdminCommand & { readonly kind: 'add-server' | 'remove-server' };
 
 /**
- * A new member counts immediately, and receives the log or a snapshot like any other member that is behind. (In the
- * dissertation, it must catch up before it counts, §4.2.1. This makes the cluster more available, but not safer. If an
- * empty fourth member joins three others, a majority is three, so none of the three may fail until the fourth has the
- * log.)
+ * Adds or removes one server (dissertation §4.1). A new member counts toward majorities immediately, and
+ * receives the log or a snapshot like any other lagging member. The dissertation lets it catch up first
+ * (§4.2.1), which improves availability but not safety: if an empty fourth member joins three others, a
+ * majority is three, so none of the three can fail until the fourth has the log.
  */
 function changeMembers<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   role: Leader,
-  asked: Request<Change>,
+  adminRequest: Request<MembershipChange>,
 ): void {
-  const { raft, server, effects } = turn;
+  const { raft, server, effects } = context;
   const { self, log, commitIndex, currentTerm: term } = server;
-  const members = membersWith(server.members, asked.command);
-  const underWay = changeUnderWay(log, commitIndex);
-  // A repeated request is answered when its entry is committed.
-  if (underWay?.client === asked.client && underWay.request === asked.request) return;
-  const answer = (what: Reply) => void effects.push(reply(asked, what));
-  const { client, request } = asked;
+  const members = membersWith(server.members, adminRequest.command);
+  const pendingChange = changeUnderWay(log, commitIndex);
+  // This is a retry. The response is sent when its entry is committed.
+  if (pendingChange?.client === adminRequest.client && pendingChange.request === adminRequest.request) return;
+  const respond = (response: Reply) => void effects.push(reply(adminRequest, response));
+  const { client, request } = adminRequest;
   // There's nothing to append, but the response is a read of the configuration, which is stale on a deposed leader.
-  if (underWay === undefined && members.length === server.members.length)
-    return onRead(turn, role, { client, request, command: asked.command, members });
+  if (pendingChange === undefined && members.length === server.members.length)
+    return onRead(context, role, { client, request, command: adminRequest.command, members });
   if (members.length === 0)
-    return answer(refused(`${asked.command.server} is the only member. Add another first.`));
-  const why = raft.rules.refuseChange(log, commitIndex, term);
-  if (why !== null) return answer(refused(why));
+    return respond(refused(`${adminRequest.command.server} is the only member. Add another first.`));
+  const reason = raft.rules.refuseChange(log, commitIndex, term);
+  if (reason !== null) return respond(refused(reason));
   const others = members.filter((member) => member !== self);
-  const tracking = keepQuorumCheckPassed(server, role, track(role, others, lastIndex(log) + 1));
-  appendEntry(turn, tracking, { term, kind: 'configuration', members, client, request });
+  const tracking = keepQuorumCheckPassed(server, role, trackFollowers(role, others, lastIndex(log) + 1));
+  appendEntry(context, tracking, { term, kind: 'configuration', members, client, request });
 }
 
 /**
@@ -79,7 +84,7 @@ function changeMembers<State, Command>(
 const keepQuorumCheckPassed = (server: Server<unknown, unknown>, before: Leader, after: Leader): Leader =>
   confirmedRound(server, before) > before.checkedRound ? { ...after, checkedRound: -1 } : after;
 
-const membersWith = (members: readonly NodeId[], { kind, server }: Change): readonly NodeId[] =>
+const membersWith = (members: readonly NodeId[], { kind, server }: MembershipChange): readonly NodeId[] =>
   kind === 'remove-server'
     ? members.filter((member) => member !== server)
     : members.includes(server)

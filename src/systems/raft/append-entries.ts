@@ -2,7 +2,7 @@ import { entryAt, firstIndexOfTermAt, lastIndex, replaceFrom, termAt } from './l
 import type { AppendEntries, Conflict, Log, LogIndex } from './types.ts';
 
 /** The result of AppendEntries on a follower's log. */
-export type Appended<Command> =
+export type AppendEntriesResult<Command> =
   | { readonly success: true; readonly log: Log<Command>; readonly matchIndex: LogIndex }
   | { readonly success: false; readonly conflict: Conflict };
 
@@ -10,7 +10,7 @@ export type Appended<Command> =
 export function appendEntries<Command>(
   log: Log<Command>,
   { prevLogIndex, prevLogTerm, entries }: AppendEntries<Command>,
-): Appended<Command> {
+): AppendEntriesResult<Command> {
   // All entries that a snapshot covers are committed, so they are the same on every server.
   const isCovered = prevLogIndex < log.after.index;
   if (!isCovered && termAt(log, prevLogIndex) !== prevLogTerm)

@@ -1,30 +1,30 @@
 import { apply, reply } from '../../sim/index.ts';
 import { discardUpTo, entryAt } from './log.ts';
 import { snapshotOf } from './snapshot.ts';
-import type { Replicated } from './sessions.ts';
+import type { ReplicatedState } from './sessions.ts';
 import type { MutableServer } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { LogIndex, Server } from './types.ts';
 
 /**
- * The first rule for all servers (Figure 2): applies committed entries in order. A leader replies to the clients whose
- * requests are from its own term. Clients that asked an earlier leader repeat their requests.
+ * The first rule for all servers (Figure 2): applies committed entries in order. A leader responds to the
+ * requests from its own term. Clients that sent theirs to an earlier leader retry.
  */
 export function applyUpTo<State, Command>(
   { raft, server, effects }: StepContext<State, Command>,
   commitIndex: LogIndex,
 ): void {
   if (commitIndex <= server.lastApplied) return;
-  const asked = server.role.kind === 'leader' ? server.currentTerm : null;
-  let replicated: Replicated<State> = server;
+  const leaderTerm = server.role.kind === 'leader' ? server.currentTerm : null;
+  let replicated: ReplicatedState<State> = server;
   for (let index = server.lastApplied + 1; index <= commitIndex; index++) {
     const entry = entryAt(server.log, index)!;
     if (entry.kind === 'command') {
-      const taken = raft.rules.takeOnce(raft.machine, replicated, entry, raft.maxSessions);
-      if (taken.isNew) effects.push(apply(index, entry.command));
-      if (entry.term === asked) effects.push(reply(entry, taken.reply));
-      replicated = taken;
-    } else if (entry.kind === 'configuration' && entry.term === asked) {
+      const result = raft.rules.takeOnce(raft.machine, replicated, entry, raft.maxSessions);
+      if (result.isNew) effects.push(apply(index, entry.command));
+      if (entry.term === leaderTerm) effects.push(reply(entry, result.reply));
+      replicated = result;
+    } else if (entry.kind === 'configuration' && entry.term === leaderTerm) {
       effects.push(reply(entry, { kind: 'done', output: entry.members }));
     }
   }
@@ -36,8 +36,8 @@ export function applyUpTo<State, Command>(
 }
 
 /**
- * Each server takes its own snapshots, whether it leads or not. The entries that it has applied are committed, and will
- * not change (§7).
+ * Compacts the log up to `lastApplied` (§7). Each server does this independently, because applied entries are
+ * committed and can't change.
  */
 export function takeSnapshot<State, Command>(server: MutableServer<Server<State, Command>>): void {
   if (server.lastApplied === server.log.after.index) return;

@@ -7,48 +7,48 @@ import type { StepContext } from './step-context.ts';
 import type { Candidacy, Server, Term, VoteReply } from './types.ts';
 
 /**
- * The election timer has fired (§5.2). A server that is not in the cluster waits until it is added. It also stops
- * sending clients to the last leader that it heard from, because it would not learn of a new one.
+ * Handles the election timer (§5.2). A server outside the cluster waits until it's added. It also stops
+ * redirecting clients to its last known leader, because it wouldn't learn of a new one.
  */
-export function onElectionTimeout<State, Command>(turn: StepContext<State, Command>): void {
-  const { raft, server } = turn;
-  if (server.role.kind === 'leader') checkQuorum(turn, server.role);
+export function onElectionTimeout<State, Command>(context: StepContext<State, Command>): void {
+  const { raft, server } = context;
+  if (server.role.kind === 'leader') checkQuorum(context, server.role);
   else if (hasLeft(server)) server.role = { kind: 'follower', leader: null };
-  else if (raft.preVote) askWhetherItCouldWin(turn);
-  else startElection(turn);
+  else if (raft.preVote) startPreVote(context);
+  else startElection(context);
 }
 
 /**
- * The leader has asked this server to become the next leader. The server sends no pre-votes, because the others still
- * hear from the leader and would refuse them (dissertation §3.10).
+ * Handles TimeoutNow, with which the leader transfers leadership to this server. The server skips the
+ * pre-vote, because the others still have a leader and would reject it (dissertation §3.10).
  */
-export function onTimeoutNow<State, Command>(turn: StepContext<State, Command>, term: Term): void {
-  const { raft, server } = turn;
-  const follows = server.role.kind === 'follower' && !hasLeft(server);
-  if (follows && !raft.rules.isStale(term, server.currentTerm)) startElection(turn);
+export function onTimeoutNow<State, Command>(context: StepContext<State, Command>, term: Term): void {
+  const { raft, server } = context;
+  const isFollower = server.role.kind === 'follower' && !hasLeft(server);
+  if (isFollower && !raft.rules.isStale(term, server.currentTerm)) startElection(context);
 }
 
-/** Pre-votes do not change the server's own term (dissertation §9.6). */
-function askWhetherItCouldWin<State, Command>(turn: StepContext<State, Command>): void {
-  const { raft, server, effects } = turn;
+/** Requests pre-votes for the next term, without changing the server's own term (dissertation §9.6). */
+function startPreVote<State, Command>(context: StepContext<State, Command>): void {
+  const { raft, server, effects } = context;
   server.role = { kind: 'pre-candidate', votes: [] };
   const request = { kind: 'PreVote', ...candidacyOf(server, server.currentTerm + 1) } as const;
   effects.push(raft.electionTimer, ...sendAll(othersOf(server), request));
-  count(turn, server.self);
+  recordVote(context, server.self);
 }
 
 /**
  * Starts a new term, votes for itself, and requests the votes of all other members (§5.2). If the election timer fires
  * before the election is decided, the server tries again.
  */
-export function startElection<State, Command>(turn: StepContext<State, Command>): void {
-  const { raft, server, effects } = turn;
+export function startElection<State, Command>(context: StepContext<State, Command>): void {
+  const { raft, server, effects } = context;
   server.currentTerm += 1;
   server.votedFor = server.self;
   server.role = { kind: 'candidate', votes: [] };
   const request = { kind: 'RequestVote', ...candidacyOf(server, server.currentTerm) } as const;
   effects.push(raft.electionTimer, ...sendAll(othersOf(server), request));
-  count(turn, server.self);
+  recordVote(context, server.self);
 }
 
 const candidacyOf = ({ log }: Server<unknown, unknown>, term: Term): Candidacy => ({
@@ -58,29 +58,29 @@ const candidacyOf = ({ log }: Server<unknown, unknown>, term: Term): Candidacy =
 });
 
 /**
- * A pre-vote belongs to no term. Its sender may be in an earlier term, and even a late reply shows that the sender was
- * willing to vote for this server.
+ * Counts a vote or a pre-vote. A pre-vote isn't tied to a term: its sender can be in an earlier term, and
+ * even a late reply shows that the sender would have voted for this server.
  */
 export function onVoteReply<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   voter: NodeId,
   { kind, term, voteGranted }: VoteReply,
 ): void {
-  const { raft, server } = turn;
+  const { raft, server } = context;
   const isAwaited =
     kind === 'PreVoteReply'
       ? server.role.kind === 'pre-candidate'
       : server.role.kind === 'candidate' && !raft.rules.isStale(term, server.currentTerm);
-  if (isAwaited && voteGranted) count(turn, voter);
+  if (isAwaited && voteGranted) recordVote(context, voter);
 }
 
-function count<State, Command>(turn: StepContext<State, Command>, voter: NodeId): void {
-  const { raft, server } = turn;
+function recordVote<State, Command>(context: StepContext<State, Command>, voter: NodeId): void {
+  const { raft, server } = context;
   const { role, members } = server;
   if (role.kind !== 'pre-candidate' && role.kind !== 'candidate') return;
   const votes = raft.rules.countVote(role.votes, voter);
   server.role = { kind: role.kind, votes };
   if (!raft.rules.hasWon(votes, members)) return;
-  if (role.kind === 'pre-candidate') startElection(turn);
-  else becomeLeader(turn);
+  if (role.kind === 'pre-candidate') startElection(context);
+  else becomeLeader(context);
 }

@@ -1,29 +1,35 @@
 import type { NodeId, System, World } from '../../sim/index.ts';
-import { createChecker, watch, type InvariantViolation, type Checker } from './invariants/checker.ts';
+import {
+  createChecker,
+  watchInvariants,
+  type InvariantViolation,
+  type InvariantChecker,
+} from './invariants/checker.ts';
 import { isRead, keyValues, readCommand, type KeyValueCommand, type KeyValues } from './key-value.ts';
 import { checkLinearizability } from './linearizable.ts';
 import type { RaftOptions } from './options.ts';
 import { raftServer } from './step.ts';
-import type { Administration, LogIndex, Message, Reply, Server } from './types.ts';
+import type { AdminCommand, LogIndex, Message, Reply, Server } from './types.ts';
 
-export interface ClusterOptions extends Omit<RaftOptions<KeyValueCommand>, 'isRead'> {
+export interface RaftClusterOptions extends Omit<RaftOptions<KeyValueCommand>, 'isRead'> {
   /** All servers, including those that are not members yet (see `members`); n1 to n3 by default. */
   readonly servers?: readonly NodeId[];
 }
 
+/** A Raft cluster with the key-value state machine, as a system that the simulator can run. */
 export type Cluster = System<
   Server<KeyValues, KeyValueCommand>,
   Message<KeyValues, KeyValueCommand>,
-  KeyValueCommand | Administration,
+  KeyValueCommand | AdminCommand,
   Reply
 >;
 
 /**
- * A cluster that replicates a key-value machine, and its invariants: the five properties of Figure 3 after every event,
- * and linearizability at the end of the run.
+ * A simulated cluster that replicates the key-value state machine. It checks the five properties of Figure 3
+ * after every event, and linearizability at the end of the run.
  */
-export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: ClusterOptions = {}): Cluster &
-  Pick<RaftPromises, 'committedIn'> {
+export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: RaftClusterOptions = {}): Cluster &
+  Pick<RaftProperties, 'committedIn'> {
   return {
     nodes: servers,
     program: () => raftServer(keyValues, { ...options, isRead }),
@@ -34,7 +40,7 @@ export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: Cluster
 }
 
 /**
- * Clients that follow a redirect to the leader. They ask the next server if they get no answer, or if the server knows
+ * Clients that follow redirects to the leader. They try the next server after a timeout, or if a server knows
  * no leader.
  */
 export const retryingClients: NonNullable<Cluster['clients']> = {
@@ -44,28 +50,29 @@ export const retryingClients: NonNullable<Cluster['clients']> = {
   isAnswer: (reply) => reply.kind !== 'not-leader',
 };
 
-export interface RaftPromises extends Required<Pick<System, 'always' | 'inTheEnd'>> {
+/** The checks of a Raft cluster, and access to what they have recorded. */
+export interface RaftProperties extends Required<Pick<System, 'always' | 'inTheEnd'>> {
   /** The highest index that any server has known to be committed so far. */
   committedIn(world: World): LogIndex;
 }
 
 /** The invariants of every Raft cluster with a key-value machine, including one whose servers a learner wrote. */
-export function raftProperties(): RaftPromises {
-  const watches = new WeakMap<
+export function raftProperties(): RaftProperties {
+  const monitors = new WeakMap<
     World,
-    { readonly look: () => InvariantViolation | undefined; readonly checker: Checker }
+    { readonly look: () => InvariantViolation | undefined; readonly checker: InvariantChecker }
   >();
-  const watchOf = (world: World) => {
-    let watched = watches.get(world);
-    if (watched === undefined) {
+  const monitorOf = (world: World) => {
+    let monitor = monitors.get(world);
+    if (monitor === undefined) {
       const checker = createChecker();
-      watches.set(world, (watched = { checker, look: watch(world, checker) }));
+      monitors.set(world, (monitor = { checker, look: watchInvariants(world, checker) }));
     }
-    return watched;
+    return monitor;
   };
   return {
-    always: (world) => watchOf(world).look()?.sentence,
-    inTheEnd: (trace, world) => checkLinearizability(trace, watchOf(world).checker.log()),
-    committedIn: (world) => watchOf(world).checker.committed.last,
+    always: (world) => monitorOf(world).look()?.sentence,
+    inTheEnd: (trace, world) => checkLinearizability(trace, monitorOf(world).checker.log()),
+    committedIn: (world) => monitorOf(world).checker.committed.last,
   };
 }

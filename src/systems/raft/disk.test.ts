@@ -4,7 +4,7 @@ import { createWorld, type Disk, type Effect, type Script } from '../../sim/inde
 import { restore, writes } from './disk.ts';
 import { newServer } from './server.ts';
 import { raftServer } from './step.ts';
-import { command, list, logOf, node, type ListServer } from './testing.ts';
+import { command, listMachine, logOf, serverWith, type ListServer } from './testing.ts';
 
 const persistent = ({ currentTerm, votedFor, log, snapshot }: ListServer) => ({
   currentTerm,
@@ -12,10 +12,10 @@ const persistent = ({ currentTerm, votedFor, log, snapshot }: ListServer) => ({
   log,
   snapshot,
 });
-const fresh = newServer('n1', ['n1', 'n2', 'n3'], list.initial);
+const fresh = newServer('n1', ['n1', 'n2', 'n3'], listMachine.initial);
 
 /** The content of a disk after these writes. */
-function carryOut(disk: Disk, effects: readonly Effect<unknown>[]): Disk {
+function applyWrites(disk: Disk, effects: readonly Effect<unknown>[]): Disk {
   return effects.reduce<Disk>((before, effect) => {
     if (effect.kind === 'persist') return { ...before, [effect.key]: effect.value };
     if (effect.kind !== 'append') return before;
@@ -32,13 +32,13 @@ const snapshot = {
 
 describe('writes', () => {
   it('are empty if no persistent state has changed', () => {
-    const before = node({ log: logOf(1, 1) });
+    const before = serverWith({ log: logOf(1, 1) });
     const after: ListServer = { ...before, commitIndex: 2, role: { kind: 'follower', leader: 'n2' } };
     expect(writes(before, after)).toEqual([]);
   });
 
   it('append the new entries of a log, and sync once', () => {
-    const before = node({ log: logOf(1) });
+    const before = serverWith({ log: logOf(1) });
     expect(writes(before, { ...before, log: logOf(1, 1, 1) })).toEqual([
       { kind: 'append', key: 'log', record: { kind: 'entry', index: 2, entry: command(1, 2) }, sync: false },
       { kind: 'append', key: 'log', record: { kind: 'entry', index: 3, entry: command(1, 3) }, sync: true },
@@ -46,14 +46,14 @@ describe('writes', () => {
   });
 
   it('start at the first entry that has changed', () => {
-    const before = node({ log: logOf(1, 1, 1, 1) });
+    const before = serverWith({ log: logOf(1, 1, 1, 1) });
     const [first, second] = before.log.entries;
     const log = { ...before.log, entries: [first!, second!, command(2, 3)] };
     expect(writes(before, { ...before, log })).toMatchObject([{ kind: 'append', record: { index: 3 } }]);
   });
 
   it('put a snapshot and the remaining log in one write, so that no crash can separate them', () => {
-    const before = node({ log: logOf(1, 1, 2) });
+    const before = serverWith({ log: logOf(1, 1, 2) });
     const log = { after: snapshot.last, entries: [command(2, 3)] };
     const records = [
       { kind: 'snapshot', snapshot },
@@ -103,9 +103,9 @@ describe('restore', () => {
   });
 
   it('keeps an entry that was stored after a snapshot from another server replaced a log that did not match', () => {
-    const { step } = raftServer<readonly string[], string>(list);
-    const old = node({ log: logOf(1, 1, 1, 1, 1), currentTerm: 2 });
-    let disk = carryOut({}, writes(fresh, old));
+    const { step } = raftServer<readonly string[], string>(listMachine);
+    const old = serverWith({ log: logOf(1, 1, 1, 1, 1), currentTerm: 2 });
+    let disk = applyWrites({}, writes(fresh, old));
     const of = { ...snapshot, last: { index: 3, term: 2 } };
     const next = { prevLogIndex: 3, prevLogTerm: 2, entries: [command(2, 4)], leaderCommit: 4 };
     let state: ListServer = old;
@@ -113,9 +113,9 @@ describe('restore', () => {
       { kind: 'InstallSnapshot', term: 2, snapshot: of, round: 1 },
       { kind: 'AppendEntries', term: 2, round: 1, ...next },
     ] as const) {
-      const taken = step(state, { kind: 'message', clock: 0, from: 'n2', message });
-      state = taken.state;
-      disk = carryOut(disk, taken.effects);
+      const result = step(state, { kind: 'message', clock: 0, from: 'n2', message });
+      state = result.state;
+      disk = applyWrites(disk, result.effects);
     }
     expect(restore(fresh, disk).log).toEqual({ after: of.last, entries: [command(2, 4)] });
   });
@@ -126,17 +126,20 @@ describe('the disk', () => {
     const names = ['n1', 'n2', 'n3'];
     fc.assert(
       fc.property(fc.integer(), fc.constantFrom(3, 7, 1_000), (seed, snapshotAfter) => {
-        const program = raftServer<readonly string[], string>(list, { snapshotAfter, entriesPerMessage: 3 });
+        const program = raftServer<readonly string[], string>(listMachine, {
+          snapshotAfter,
+          entriesPerMessage: 3,
+        });
         const disks = new Map<string, Disk>(names.map((name) => [name, {}]));
         const checked = (name: string): typeof program => ({
           init: program.init,
           step(before, input) {
-            const taken = program.step(before, input);
-            disks.set(name, carryOut(disks.get(name)!, taken.effects));
+            const result = program.step(before, input);
+            disks.set(name, applyWrites(disks.get(name)!, result.effects));
             expect(persistent(restore(program.init(name, names), disks.get(name)!))).toEqual(
-              persistent(taken.state),
+              persistent(result.state),
             );
-            return taken;
+            return result;
           },
         });
         const until = 2_500;

@@ -1,7 +1,7 @@
 import { isTorn, persist, type Append, type Disk, type Persist } from '../../sim/index.ts';
 import { entryAt, extendsLog, lastIndex, origin } from './log.ts';
 import { membersAt } from './membership.ts';
-import type { Entry, Log, LogIndex, Server, Snapshot } from './types.ts';
+import type { Entry, Log, LogIndex, Server, RaftSnapshot } from './types.ts';
 
 /**
  * The content of the disk. `vote` holds the term and the vote. `log` holds the records of the log, starting with the
@@ -11,8 +11,8 @@ import type { Entry, Log, LogIndex, Server, Snapshot } from './types.ts';
  * all entries after it. So truncation needs no record of its own, and a crash cannot separate the truncation from the
  * new entry.
  */
-export type LogRecord<State, Command> =
-  | { readonly kind: 'snapshot'; readonly snapshot: Snapshot<State> }
+export type RaftDiskRecord<State, Command> =
+  | { readonly kind: 'snapshot'; readonly snapshot: RaftSnapshot<State> }
   | { readonly kind: 'entry'; readonly index: LogIndex; readonly entry: Entry<Command> };
 
 type Write = Persist | Append;
@@ -47,14 +47,14 @@ export function writes<State, Command>(
 function allRecords<State, Command>({
   snapshot,
   log,
-}: Persistent<State, Command>): readonly LogRecord<State, Command>[] {
+}: Persistent<State, Command>): readonly RaftDiskRecord<State, Command>[] {
   const entries = log.entries.map((entry, n) => recordOf(log.after.index + n + 1, entry));
   return snapshot === null ? entries : [{ kind: 'snapshot', snapshot }, ...entries];
 }
 
 /**
- * Syncs once, after the last record. A crash before the sync leaves a shorter log, but the server has not told anyone
- * about the longer one yet.
+ * Syncs once, after the last record. A crash before the sync leaves a shorter log, but the server hasn't
+ * acknowledged the longer one yet.
  */
 function appendRecords(before: Log<unknown>, after: Log<unknown>, effects: Write[]): void {
   const last = lastIndex(after);
@@ -78,10 +78,10 @@ const recordAppended = (log: Log<unknown>, index: LogIndex, sync: boolean): Appe
 const recordOf = <Command>(index: LogIndex, entry: Entry<Command>) =>
   ({ kind: 'entry', index, entry }) as const;
 
-/** The state in which a server starts: everything that is on its disk, with the machine as it is in the snapshot. */
+/** The state in which a server starts: everything on its disk, with the state machine as of the snapshot. */
 export function restore<State, Command>(fresh: Server<State, Command>, disk: Disk): Server<State, Command> {
   const vote = disk['vote'] as Pick<Server<State, Command>, 'currentTerm' | 'votedFor'> | undefined;
-  const records = (disk['log'] ?? []) as readonly LogRecord<State, Command>[];
+  const records = (disk['log'] ?? []) as readonly RaftDiskRecord<State, Command>[];
   const [first] = records;
   const snapshot = first?.kind === 'snapshot' ? first.snapshot : null;
   const log = replay(records, snapshot?.last ?? origin);
@@ -101,11 +101,11 @@ export function restore<State, Command>(fresh: Server<State, Command>, disk: Dis
 }
 
 /**
- * A torn record was being written when the power failed. It was not synced, so the server has not promised anything
- * that depends on it.
+ * Rebuilds the log from its records. A torn record was being written when the power failed. It wasn't synced,
+ * so the server hasn't acknowledged it, and it's skipped.
  */
 function replay<State, Command>(
-  records: readonly LogRecord<State, Command>[],
+  records: readonly RaftDiskRecord<State, Command>[],
   after: Log<Command>['after'],
 ): Log<Command> {
   const entries: Entry<Command>[] = [];

@@ -26,12 +26,12 @@ export function grantVote(voter: Voter, candidate: NodeId, request: Candidacy): 
 }
 
 /**
- * Whether the server would vote for the sender in a term that neither has started. Without pre-votes, a server that was
- * cut off for a while would return with such a high term that a healthy leader steps down. A server that still hears
- * from a leader needs no other one, and refuses.
+ * Whether the server would vote for the sender in a term that neither has started (dissertation §9.6).
+ * Without pre-votes, a server that was partitioned for a while would return with a higher term and depose a
+ * healthy leader. A server that is still in contact with a leader rejects the request.
  */
-export function grantPreVote(voter: Voter, request: Candidacy, hearsFromLeader: boolean): boolean {
-  return !hearsFromLeader && request.term > voter.currentTerm && isUpToDate(request, voter.log);
+export function grantPreVote(voter: Voter, request: Candidacy, hasLiveLeader: boolean): boolean {
+  return !hasLiveLeader && request.term > voter.currentTerm && isUpToDate(request, voter.log);
 }
 
 /** A vote that arrives twice counts once. */

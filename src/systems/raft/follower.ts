@@ -12,7 +12,10 @@ import type { AppendEntries, InstallSnapshot, Term } from './types.ts';
  */
 const NO_ROUND = 0;
 
-/** A leader that steps down rejects its waiting reads, because it no longer knows whether its data is current. */
+/**
+ * Enters `term` as a follower. A leader that steps down rejects its pending reads, because its data can now
+ * be stale.
+ */
 export function becomeFollower<State, Command>(
   { raft, server, effects }: StepContext<State, Command>,
   term: Term,
@@ -22,7 +25,8 @@ export function becomeFollower<State, Command>(
     effects.push(cancelTimer('heartbeat'), raft.electionTimer);
     const { reads, handover } = server.role;
     for (const read of reads) effects.push(reply(read, { kind: 'not-leader', leader }));
-    // The administrator asks there again, and hears whether it leads.
+    // The administrator retries at the transfer target, which confirms the transfer if it's the leader by
+    // then.
     if (handover) effects.push(reply(handover, { kind: 'not-leader', leader: handover.to }));
   }
   const { currentTerm, votedFor } = raft.rules.enterTerm(server, term);
@@ -34,21 +38,21 @@ export function becomeFollower<State, Command>(
 /**
  * Accepts `leader` as the leader of this term. A candidate becomes a follower, and the election timer restarts (§5.2).
  */
-function heed<State, Command>(turn: StepContext<State, Command>, leader: NodeId): void {
-  const { raft, server, effects, clock } = turn;
+function followLeader<State, Command>(context: StepContext<State, Command>, leader: NodeId): void {
+  const { raft, server, effects, clock } = context;
   const { role } = server;
-  if (role.kind !== 'follower' || role.leader !== leader) becomeFollower(turn, server.currentTerm, leader);
+  if (role.kind !== 'follower' || role.leader !== leader) becomeFollower(context, server.currentTerm, leader);
   effects.push(raft.electionTimer);
   server.heardAt = clock;
 }
 
 /** The AppendEntries receiver (Figure 2). */
 export function onAppendEntries<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   from: NodeId,
   message: AppendEntries<Command>,
 ): void {
-  const { raft, server, effects } = turn;
+  const { raft, server, effects } = context;
   const { currentTerm: term, log } = server;
   const { round } = message;
   if (raft.rules.isStale(message.term, term)) {
@@ -56,7 +60,7 @@ export function onAppendEntries<State, Command>(
     effects.push(send(from, { kind: 'AppendEntriesReply', term, round: NO_ROUND, success: false, conflict }));
     return;
   }
-  heed(turn, from);
+  followLeader(context, from);
   const appended = raft.rules.appendEntries(log, message);
   if (!appended.success) {
     const { conflict } = appended;
@@ -66,7 +70,7 @@ export function onAppendEntries<State, Command>(
   const { matchIndex } = appended;
   effects.push(send(from, { kind: 'AppendEntriesReply', term, round, success: true, matchIndex }));
   if (appended.log !== log) setLog(server, appended.log);
-  applyUpTo(turn, raft.rules.followerCommit(server.commitIndex, message.leaderCommit, matchIndex));
+  applyUpTo(context, raft.rules.followerCommit(server.commitIndex, message.leaderCommit, matchIndex));
 }
 
 /**
@@ -74,11 +78,11 @@ export function onAppendEntries<State, Command>(
  * to the end of the snapshot even if the snapshot is not new, because they are committed here either way.
  */
 export function onInstallSnapshot<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   from: NodeId,
   { term: senderTerm, snapshot, round }: InstallSnapshot<State>,
 ): void {
-  const { raft, server, effects } = turn;
+  const { raft, server, effects } = context;
   const { currentTerm: term } = server;
   const isStale = raft.rules.isStale(senderTerm, term);
   const matchIndex = isStale ? 0 : snapshot.last.index;
@@ -86,7 +90,7 @@ export function onInstallSnapshot<State, Command>(
     send(from, { kind: 'InstallSnapshotReply', term, matchIndex, round: isStale ? NO_ROUND : round }),
   );
   if (isStale) return;
-  heed(turn, from);
+  followLeader(context, from);
   const log = raft.rules.installSnapshot(server.log, server.commitIndex, snapshot.last);
   if (log === null) return;
   server.snapshot = snapshot;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '../voting/index.ts';
-import { isAdministration } from './admin-commands.ts';
+import { isAdminCommand } from './admin-commands.ts';
 import { isRead, keyOf, keyValues, readCommand, type KeyValueCommand } from './key-value.ts';
 
 const outputs = (...commands: KeyValueCommand[]) => run(keyValues, commands).map(({ output }) => output);
@@ -30,10 +30,10 @@ describe('the key-value machine', () => {
 });
 
 describe('readCommand', () => {
-  it.each(['get x', 'set x 1', 'add counter -12', 'cas x 1 2'])('reads %s', (words) => {
-    const command = readCommand(words);
-    expect(command).toBe(words);
-    expect(isAdministration(command)).toBe(false);
+  it.each(['get x', 'set x 1', 'add counter -12', 'cas x 1 2'])('reads %s', (text) => {
+    const command = readCommand(text);
+    expect(command).toBe(text);
+    expect(isAdminCommand(command)).toBe(false);
   });
 
   it.each([
@@ -41,9 +41,9 @@ describe('readCommand', () => {
     ['remove n2', { kind: 'remove-server', server: 'n2' }],
     ['transfer to n2', { kind: 'transfer-leadership', server: 'n2' }],
     ['snapshot', { kind: 'take-snapshot' }],
-  ])('reads what an administrator asks: %s', (words, command) => {
-    expect(readCommand(words)).toEqual(command);
-    expect(isAdministration(readCommand(words))).toBe(true);
+  ])('parses an admin command: %s', (text, command) => {
+    expect(readCommand(text)).toEqual(command);
+    expect(isAdminCommand(readCommand(text))).toBe(true);
   });
 
   it.each([
@@ -57,8 +57,8 @@ describe('readCommand', () => {
     'add x 1 2',
     'get __proto__',
     'drop x',
-  ])('says what to write in place of “%s”', (words) => {
-    expect(() => readCommand(words)).toThrow('Write: set x 1, get x, add x 1, or: cas x 1 2.');
+  ])('lists the valid commands for “%s”', (text) => {
+    expect(() => readCommand(text)).toThrow('Write: set x 1, get x, add x 1, or: cas x 1 2.');
   });
 });
 

@@ -1,10 +1,10 @@
 import type { StateMachine } from '../voting/index.ts';
 import type { NodeId } from '../../sim/index.ts';
-import type { Administration } from './types.ts';
+import type { AdminCommand } from './types.ts';
 
 /**
- * The state machine that the clusters in this course replicate: numbers, each with a key. Its commands are strings, so
- * that scenarios and pictures can show them unchanged.
+ * A command for the state machine that the course's clusters replicate: a map from keys to numbers. Commands
+ * are strings, so that scenarios and diagrams can show them unchanged.
  */
 export type KeyValueCommand =
   | `get ${string}`
@@ -38,7 +38,10 @@ export const keyValues: StateMachine<KeyValues, KeyValueCommand, KeyValueOutput>
   },
 };
 
-/** A command that changes nothing. It needs no entry in the log if the server knows that it is still the leader. */
+/**
+ * Whether a command is read-only. It then needs no log entry, if the server confirms that it's still the
+ * leader.
+ */
 export const isRead = (command: KeyValueCommand): boolean => command.startsWith('get ');
 
 export const keyOf = (command: KeyValueCommand): string => command.split(' ')[1]!;
@@ -48,18 +51,22 @@ const number = '-?\\d{1,9}';
 const commands = new RegExp(`^(?:get ${key}|(?:set|add) ${key} ${number}|cas ${key} ${number} ${number})$`);
 const node = '([A-Za-z]\\w*)';
 
-const administration: readonly [pattern: RegExp, read: (server: NodeId) => Administration][] = [
+const adminCommands: readonly [pattern: RegExp, read: (server: NodeId) => AdminCommand][] = [
   [new RegExp(`^add ${node}$`), (server) => ({ kind: 'add-server', server })],
   [new RegExp(`^remove ${node}$`), (server) => ({ kind: 'remove-server', server })],
   [new RegExp(`^transfer to ${node}$`), (server) => ({ kind: 'transfer-leadership', server })],
   [/^snapshot$/, () => ({ kind: 'take-snapshot' })],
 ];
 
-/** Parses the command of a client or an administrator. @throws Error that says what to write, if the text is neither */
-export function readCommand(words: string): KeyValueCommand | Administration {
-  if (commands.test(words)) return words as KeyValueCommand;
-  for (const [pattern, read] of administration) {
-    const match = pattern.exec(words);
+/**
+ * Parses a client command or an admin command.
+ *
+ * @throws Error that lists the valid forms, if the text is neither
+ */
+export function readCommand(text: string): KeyValueCommand | AdminCommand {
+  if (commands.test(text)) return text as KeyValueCommand;
+  for (const [pattern, read] of adminCommands) {
+    const match = pattern.exec(text);
     if (match) return read(match[1]!);
   }
   throw new Error(

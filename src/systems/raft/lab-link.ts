@@ -4,7 +4,7 @@ import type { Time } from '../../sim/index.ts';
 export interface LabLink {
   /** The text of a scenario: its system, seed, nodes and script. */
   readonly scenario: string;
-  /** A second future, which differs from the first after this many events of the trace. */
+  /** An alternative run that branches from the first after `from` events of the trace. */
   readonly other?: { readonly scenario: string; readonly from: number; readonly shown: boolean };
   /**
    * The moment to open: after this many events of the trace, and at `time`, which is between the last of them and the
@@ -17,14 +17,14 @@ export interface LabLink {
 }
 
 /** The path of the lab on the site. */
-export const labAddress = '/lab/';
+export const labPath = '/lab/';
 
-/** The start of the hash of such a link. */
+/** The prefix of a lab link's URL fragment. */
 export const labHashPrefix = '#lab=';
 
 /**
- * The hash of a link to the lab. It is not compressed, because compression is asynchronous. The lab itself creates
- * shorter links.
+ * The URL fragment of a link to the lab. It isn't compressed, because compression is asynchronous. The lab
+ * itself creates shorter links.
  */
 export const labHash = (link: LabLink): string =>
   `${labHashPrefix}${uncompressedPrefix}${encodeURIComponent(JSON.stringify(link))}`;

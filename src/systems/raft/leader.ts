@@ -1,26 +1,26 @@
 import { reply, type NodeId } from '../../sim/index.ts';
 import { becomeFollower } from './follower.ts';
-import { continueHandover } from './leadership-transfer.ts';
+import { continueTransfer } from './leadership-transfer.ts';
 import { append, lastIndex } from './log.ts';
 import { applyUpTo } from './apply.ts';
-import { ofEachMember } from './majority.ts';
+import { valuesOfMembers } from './majority.ts';
 import { hasLeft } from './membership.ts';
-import type { Outcome } from './progress.ts';
-import { answerReads, confirmedRound } from './reads.ts';
+import type { ReplicationResult } from './progress.ts';
+import { serveReads, confirmedRound } from './reads.ts';
 import { beginRound, sendLastEntry, sendTo } from './replication.ts';
 import { draftLeader, othersOf, refused, setLog, withValue } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { Entry, Leader, LogIndex } from './types.ts';
 
 /**
- * A new leader guesses that all other members have its log, but knows of no entry that they have (Figure 2). Its first
- * entry is a no-op: see `advanceCommit`.
+ * Initializes `nextIndex` optimistically and `matchIndex` to 0 (Figure 2), and appends a no-op: see
+ * `advanceCommit`.
  */
-export function becomeLeader<State, Command>(turn: StepContext<State, Command>): void {
-  const { raft, server, effects } = turn;
+export function becomeLeader<State, Command>(context: StepContext<State, Command>): void {
+  const { raft, server, effects } = context;
   effects.push(raft.electionTimer, raft.heartbeatTimer);
-  const role = track(newLeader, othersOf(server), lastIndex(server.log) + 1);
-  appendEntry(turn, role, { term: server.currentTerm, kind: 'no-op' });
+  const role = trackFollowers(newLeader, othersOf(server), lastIndex(server.log) + 1);
+  appendEntry(context, role, { term: server.currentTerm, kind: 'no-op' });
 }
 
 const newLeader: Leader = {
@@ -34,10 +34,13 @@ const newLeader: Leader = {
   handover: null,
 };
 
-/** Keeps what is known about these members. Nothing is known about new ones yet. */
-export function track(before: Leader, others: readonly NodeId[], nextIndex: LogIndex): Leader {
-  const known = (values: Readonly<Record<NodeId, number>>, otherwise: number) =>
-    Object.fromEntries(others.map((member) => [member, values[member] ?? otherwise]));
+/**
+ * Limits the leader's per-follower state to `others`. Existing members keep theirs, and new ones start at
+ * `nextIndex`.
+ */
+export function trackFollowers(before: Leader, others: readonly NodeId[], nextIndex: LogIndex): Leader {
+  const known = (values: Readonly<Record<NodeId, number>>, fallback: number) =>
+    Object.fromEntries(others.map((member) => [member, values[member] ?? fallback]));
   const role = draftLeader(before);
   role.nextIndex = known(before.nextIndex, nextIndex);
   role.matchIndex = known(before.matchIndex, 0);
@@ -45,88 +48,94 @@ export function track(before: Leader, others: readonly NodeId[], nextIndex: LogI
   return role;
 }
 
-/** A leader only ever appends to its log (Leader Append-Only, §5.3). */
+/**
+ * Appends an entry and starts to replicate it. A leader never changes its log in any other way (Leader
+ * Append-Only, §5.3).
+ */
 export function appendEntry<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   role: Leader,
   entry: Entry<Command>,
 ): void {
-  const { server } = turn;
+  const { server } = context;
   setLog(server, append(server.log, entry));
-  sendLastEntry(turn, role);
-  if (isAlone(turn)) advance(turn);
+  sendLastEntry(context, role);
+  if (isAlone(context)) advance(context);
 }
 
-/** A single member is a majority, and there is no one whose answer could trigger the commit. */
+/** A single member is a majority by itself, and gets no reply that could trigger the commit. */
 const isAlone = <State, Command>({ server }: StepContext<State, Command>): boolean =>
   othersOf(server).length === 0;
 
-/** A heartbeat also sends lost entries again. */
-export function onHeartbeatTimeout<State, Command>(turn: StepContext<State, Command>): void {
-  const { raft, server, effects } = turn;
+/** Sends a heartbeat, which also resends lost entries. */
+export function onHeartbeatTimeout<State, Command>(context: StepContext<State, Command>): void {
+  const { raft, server, effects } = context;
   if (server.role.kind !== 'leader') return;
   effects.push(raft.heartbeatTimer);
-  beginRound(turn, server.role);
+  beginRound(context, server.role);
 }
 
-/** Handles a member's answer: it has the entries or the snapshot, or it refused the entries. */
+/** Handles a follower's reply to AppendEntries or InstallSnapshot. */
 export function onReplicationReply<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   from: NodeId,
-  answer: Outcome & { readonly term: number; readonly round: number },
+  response: ReplicationResult & { readonly term: number; readonly round: number },
 ): void {
-  const { raft, server } = turn;
+  const { raft, server } = context;
   const { role: before, log, currentTerm } = server;
-  if (before.kind !== 'leader' || raft.rules.isStale(answer.term, currentTerm)) return;
+  if (before.kind !== 'leader' || raft.rules.isStale(response.term, currentTerm)) return;
   const nextIndex = before.nextIndex[from];
   const matchIndex = before.matchIndex[from];
   // The sender is no longer a member.
   if (nextIndex === undefined || matchIndex === undefined) return;
-  const progress = raft.rules.progressAfter(log, { nextIndex, matchIndex }, answer);
+  const progress = raft.rules.progressAfter(log, { nextIndex, matchIndex }, response);
   const role = draftLeader(before);
   role.nextIndex = withValue(before.nextIndex, from, progress.nextIndex);
   role.matchIndex = withValue(before.matchIndex, from, progress.matchIndex);
   role.acknowledged = withValue(
     before.acknowledged,
     from,
-    Math.max(before.acknowledged[from]!, answer.round),
+    Math.max(before.acknowledged[from]!, response.round),
   );
   server.role = role;
-  // After a lost message, the follower refuses every later one. Only the first refusal lowers `nextIndex`, so the
-  // entries are sent again only once.
-  if (progress.nextIndex !== nextIndex && progress.nextIndex <= lastIndex(log)) sendTo(turn, role, from);
-  // Answers about committed entries change nothing, unless a read waits for them.
-  if (progress.matchIndex > server.commitIndex || role.reads.length > 0) advance(turn);
-  continueHandover(turn);
-}
-
-/** Does everything that has become possible: commits and applies entries, answers reads, or leaves the cluster. */
-export function advance<State, Command>(turn: StepContext<State, Command>): void {
-  const { raft, server } = turn;
-  const { role, log, commitIndex, currentTerm } = server;
-  if (role.kind !== 'leader') return;
-  const matchIndexes = ofEachMember(server, role.matchIndex, lastIndex(log));
-  applyUpTo(turn, raft.rules.advanceCommit(log, commitIndex, currentTerm, matchIndexes));
-  answerReads(turn);
-  if (hasLeft(server)) becomeFollower(turn, currentTerm, null);
+  // After a lost message, the follower rejects every later one. Only the first rejection lowers `nextIndex`,
+  // so the entries are resent only once.
+  if (progress.nextIndex !== nextIndex && progress.nextIndex <= lastIndex(log)) sendTo(context, role, from);
+  // A reply about committed entries changes nothing, unless a read is waiting for its round.
+  if (progress.matchIndex > server.commitIndex || role.reads.length > 0) advance(context);
+  continueTransfer(context);
 }
 
 /**
- * A leader steps down if no majority has answered it for a whole election timeout (dissertation §6.2). It cannot
- * commit anything. If followers still hear the leader, but their answers get lost, they would otherwise wait for it
- * forever, because they grant no pre-votes. A leader that still hears from a majority, and has not been able to hand over in this
- * time, takes requests again (§3.10).
+ * Commits and applies entries, serves the reads that are ready, and steps down if the leader's removal is
+ * committed.
  */
-export function checkQuorum<State, Command>(turn: StepContext<State, Command>, before: Leader): void {
-  const { raft, server, effects } = turn;
+export function advance<State, Command>(context: StepContext<State, Command>): void {
+  const { raft, server } = context;
+  const { role, log, commitIndex, currentTerm } = server;
+  if (role.kind !== 'leader') return;
+  const matchIndexes = valuesOfMembers(server, role.matchIndex, lastIndex(log));
+  applyUpTo(context, raft.rules.advanceCommit(log, commitIndex, currentTerm, matchIndexes));
+  serveReads(context);
+  if (hasLeft(server)) becomeFollower(context, currentTerm, null);
+}
+
+/**
+ * CheckQuorum (dissertation §6.2): a leader steps down if no majority has replied for a whole election
+ * timeout. It can't commit anything, and followers that still receive its heartbeats grant no pre-votes, so
+ * they would otherwise wait for it forever. A leader that passes the check abandons an unfinished leadership
+ * transfer, and accepts requests again (§3.10).
+ */
+export function checkQuorum<State, Command>(context: StepContext<State, Command>, before: Leader): void {
+  const { raft, server, effects } = context;
   if (confirmedRound(server, before) <= before.checkedRound)
-    return becomeFollower(turn, server.currentTerm, null);
+    return becomeFollower(context, server.currentTerm, null);
   effects.push(raft.electionTimer);
   const role = draftLeader(before);
   role.checkedRound = role.round;
   role.handover = null;
   server.role = role;
   if (!before.handover) return;
-  const why = `${before.handover.to} did not take over within an election timeout, so ${server.self} still leads.`;
-  effects.push(reply(before.handover, refused(why)));
+  const reason = `${before.handover.to} did not take over within an election timeout, so ${server.self} still leads.`;
+  effects.push(reply(before.handover, refused(reason)));
 }

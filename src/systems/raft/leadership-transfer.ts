@@ -2,34 +2,37 @@ import { reply, send, type Request } from '../../sim/index.ts';
 import { lastIndex } from './log.ts';
 import { done, draftLeader, refused } from './server.ts';
 import type { StepContext } from './step-context.ts';
-import type { Administration, Leader } from './types.ts';
+import type { AdminCommand, Leader } from './types.ts';
 
 /**
- * Hands the leadership over to another member (dissertation §3.10). From now on, the leader takes no requests: if its log grew,
- * the others would soon have more than the next leader, and refuse it their votes.
+ * Starts a leadership transfer (dissertation §3.10). From now on, the leader accepts no requests: if its log
+ * grew, the other servers could get ahead of the target and deny it their votes.
  */
 export function transferLeadership<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   before: Leader,
-  asked: Request<Administration & { readonly kind: 'transfer-leadership' }>,
+  adminRequest: Request<AdminCommand & { readonly kind: 'transfer-leadership' }>,
 ): void {
-  const { raft, server, effects } = turn;
-  const { client, request, command } = asked;
+  const { raft, server, effects } = context;
+  const { client, request, command } = adminRequest;
   const to = command.server;
-  if (to === server.self) return void effects.push(reply(asked, done(to)));
+  if (to === server.self) return void effects.push(reply(adminRequest, done(to)));
   if (!server.members.includes(to)) {
-    const why = `${to} is not a member. The members are ${server.members.join(', ')}.`;
-    return void effects.push(reply(asked, refused(why)));
+    const reason = `${to} is not a member. The members are ${server.members.join(', ')}.`;
+    return void effects.push(reply(adminRequest, refused(reason)));
   }
   const role = draftLeader(before);
   role.handover = { client, request, to };
   server.role = role;
   effects.push(raft.electionTimer);
-  continueHandover(turn);
+  continueTransfer(context);
 }
 
-/** Once the next leader has the whole log, it need not wait for its election timeout. */
-export function continueHandover<State, Command>({ server, effects }: StepContext<State, Command>): void {
+/**
+ * Sends TimeoutNow once the target has the whole log, so that it doesn't have to wait for its election
+ * timeout.
+ */
+export function continueTransfer<State, Command>({ server, effects }: StepContext<State, Command>): void {
   const { role, log, currentTerm: term } = server;
   if (role.kind !== 'leader' || !role.handover) return;
   const { to } = role.handover;

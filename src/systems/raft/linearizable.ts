@@ -10,7 +10,7 @@ import {
   type Trace,
   type WrongAnswer,
 } from '../../sim/index.ts';
-import { isAdministration } from './admin-commands.ts';
+import { isAdminCommand } from './admin-commands.ts';
 import type { ClusterLog } from './invariants/checker.ts';
 import {
   isRead,
@@ -21,30 +21,33 @@ import {
   type KeyValues,
 } from './key-value.ts';
 import { takeOnce } from './sessions.ts';
-import type { Administration, Reply, Sessions } from './types.ts';
+import type { AdminCommand, Reply, Sessions } from './types.ts';
 
-/** What the cluster promises its clients: it behaves like one machine that executes one command at a time. */
+/**
+ * The sequential specification: the cluster behaves like one state machine that executes one command at a
+ * time.
+ */
 const model: SequentialModel<KeyValues, KeyValueCommand, KeyValueOutput> = {
   machine: keyValues,
   keyOf,
   isRead,
 };
 
-/** How many steps a search for an order may take: a tenth of a second. */
+/** The step limit of each search, which takes about a tenth of a second. */
 const budget = 50_000;
 
-/** Judges whether the cluster answered its clients like one machine. */
+/** Checks that the clients' history is linearizable. The order of the log is tried first. */
 export const checkLinearizability = (trace: Trace, log: ClusterLog): CheckResult<WrongAnswer> =>
-  checkLinearizable(model, operationsOf(trace, placesIn(log)), {
+  checkLinearizable(model, operationsOf(trace, logPositionsOf(log)), {
     budget,
     isLogged: (key) => log.isCertain && !mayTakeEffectAgain(log, key),
   });
 
 /**
- * The place in the log at which each request took effect. A request that is in the log twice takes effect once. A
- * request that comes after a later request of the same client takes no effect (§8).
+ * The log position at which each request took effect. A request that is in the log twice takes effect once. A
+ * request that comes after a later request from the same client has no effect (§8).
  */
-function placesIn({ entries }: ClusterLog): ReadonlyMap<string, number> {
+function logPositionsOf({ entries }: ClusterLog): ReadonlyMap<string, number> {
   const latest = new Map<NodeId, number>();
   const places = new Map<string, number>();
   for (const [place, entry] of entries.entries()) {
@@ -55,10 +58,10 @@ function placesIn({ entries }: ClusterLog): ReadonlyMap<string, number> {
   return places;
 }
 
-/** Every cluster of the course remembers at least so many clients. */
-const fewestSessions = 4;
+/** Every cluster in the course keeps at least this many sessions. */
+const minSessions = 4;
 
-/** Whether a request for this key is in the log again after the cluster may have forgotten its client. */
+/** Whether a request for this key is in the log again after its session can have been evicted. */
 function mayTakeEffectAgain({ entries }: ClusterLog, key: string): boolean {
   const latest = new Map<NodeId, number>();
   let sessions: Sessions = [];
@@ -67,36 +70,36 @@ function mayTakeEffectAgain({ entries }: ClusterLog, key: string): boolean {
     const { client, request, command } = entry;
     const isLate = (latest.get(client) ?? 0) >= request;
     if (!isLate) latest.set(client, request);
-    const taken = takeOnce(nothing, { machine: null, sessions }, entry, fewestSessions);
-    sessions = taken.sessions;
-    return isLate && taken.isNew && keyOf(command as KeyValueCommand) === key;
+    const result = takeOnce(noOpMachine, { machine: null, sessions }, entry, minSessions);
+    sessions = result.sessions;
+    return isLate && result.isNew && keyOf(command as KeyValueCommand) === key;
   });
 }
 
-const nothing: StateMachine<null, unknown, null> = {
+const noOpMachine: StateMachine<null, unknown, null> = {
   initial: null,
   apply: () => ({ state: null, output: null }),
 };
 
-/** The clients' commands for the machine, and its outputs. */
+/** The clients' state machine commands and their outputs, without admin commands. */
 function operationsOf(
   trace: Trace,
   places: ReadonlyMap<string, number>,
 ): History<KeyValueCommand, KeyValueOutput> {
   const requests = new Map<NodeId, number>();
   const operations: Operation<KeyValueCommand, KeyValueOutput>[] = [];
-  for (const operation of historyOf<KeyValueCommand | Administration, Reply<KeyValueOutput>>(trace)) {
+  for (const operation of historyOf<KeyValueCommand | AdminCommand, Reply<KeyValueOutput>>(trace)) {
     const { client, command, asked, answered } = operation;
     const request = (requests.get(client) ?? 0) + 1;
     requests.set(client, request);
-    if (isAdministration(command)) continue;
+    if (isAdminCommand(command)) continue;
     const place = places.get(`${client} ${request}`);
     operations.push({ client, command, asked, answered: outputIn(answered), place });
   }
   return operations;
 }
 
-/** A client that was redirected or refused does not know whether an earlier try took effect. */
+/** A redirect or a rejection counts as no response, because an earlier attempt can have taken effect. */
 function outputIn(
   answered: Operation<unknown, Reply<KeyValueOutput>>['answered'],
 ): Operation<KeyValueCommand, KeyValueOutput>['answered'] {

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ofEachMember, quorumValue } from './majority.ts';
-import { node } from './testing.ts';
+import { valuesOfMembers, quorumValue } from './majority.ts';
+import { serverWith } from './testing.ts';
 
-describe('reachedByMajority', () => {
+describe('quorumValue', () => {
   it('is the highest value that more than half of the members have reached', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(12), { minLength: 1, maxLength: 7 }), (values) => {
         const reached = (at: number) => values.filter((value) => value >= at).length > values.length / 2;
-        const answer = quorumValue(values);
-        expect(reached(answer)).toBe(true);
-        expect(reached(answer + 1)).toBe(false);
+        const result = quorumValue(values);
+        expect(reached(result)).toBe(true);
+        expect(reached(result + 1)).toBe(false);
       }),
     );
   });
@@ -20,9 +20,9 @@ describe('reachedByMajority', () => {
   });
 });
 
-describe('ofEachMember', () => {
+describe('valuesOfMembers', () => {
   it('counts the server itself only while it is a member', () => {
-    expect(ofEachMember(node(), { n2: 4, n3: 5 }, 9)).toEqual([9, 4, 5]);
-    expect(ofEachMember(node({ members: ['n2', 'n3'] }), { n2: 4, n3: 5 }, 9)).toEqual([4, 5]);
+    expect(valuesOfMembers(serverWith(), { n2: 4, n3: 5 }, 9)).toEqual([9, 4, 5]);
+    expect(valuesOfMembers(serverWith({ members: ['n2', 'n3'] }), { n2: 4, n3: 5 }, 9)).toEqual([4, 5]);
   });
 });

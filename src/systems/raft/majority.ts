@@ -14,7 +14,7 @@ const countReached = (values: readonly number[], at: number): number =>
   values.reduce((count, value) => (value >= at ? count + 1 : count), 0);
 
 /** The value of each member. A leader that is no longer a member does not count itself (dissertation §4.2.2). */
-export const ofEachMember = (
+export const valuesOfMembers = (
   { members, self }: Server<unknown, unknown>,
   byOthers: Readonly<Record<NodeId, number>>,
   bySelf: number,

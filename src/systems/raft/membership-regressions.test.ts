@@ -1,11 +1,11 @@
 /** Bugs that a comparison with etcd/raft's source found. See test/conformance/README.md. */
 import { describe, expect, it } from 'vitest';
 import { historyOf, parseScenario, runScenario } from '../../sim/index.ts';
-import { raftSystem, type ClusterOptions } from './cluster.ts';
+import { raftSystem, type RaftClusterOptions } from './cluster.ts';
 import { observe } from './server-view.ts';
 
 /** Runs a script in which n1 is elected first and every message takes 5 ms. */
-function run(options: ClusterOptions, script: string) {
+function run(options: RaftClusterOptions, script: string) {
   const system = raftSystem(options);
   const scenario = parseScenario(`latency 5ms\nfire election of n1\n${script}`, system);
   const { world, trace, judgement } = runScenario(system, scenario);

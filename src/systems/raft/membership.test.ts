@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { discardUpTo } from './log.ts';
 import { changeUnderWay, hasLeft, membersAfter, membersAt, refuseChange } from './membership.ts';
-import { command, logOf, node } from './testing.ts';
+import { command, logOf, serverWith } from './testing.ts';
 import type { Entry, Log } from './types.ts';
 
 const change = (term: number, ...members: string[]): Entry<string> => ({
@@ -14,7 +14,7 @@ const change = (term: number, ...members: string[]): Entry<string> => ({
 const log = (...entries: Entry<string>[]): Log<string> => ({ after: { index: 0, term: 0 }, entries });
 
 describe('membersAt', () => {
-  const server = node({ log: log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)) });
+  const server = serverWith({ log: log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)) });
 
   it('returns the latest configuration up to an index, or the initial members', () => {
     expect(membersAt(server, 1)).toEqual(['n1', 'n2', 'n3']);
@@ -30,7 +30,7 @@ describe('membersAt', () => {
 });
 
 describe('membersAfter', () => {
-  const before = node({ log: logOf(1) });
+  const before = serverWith({ log: logOf(1) });
 
   it('applies a configuration as soon as it is stored', () => {
     expect(membersAfter(before, log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)))).toEqual([
@@ -41,7 +41,7 @@ describe('membersAfter', () => {
   });
 
   it('returns to the previous configuration if the new one is overwritten', () => {
-    const changed = node({ log: log(command(1, 1), change(1, 'n1', 'n2')), members: ['n1', 'n2'] });
+    const changed = serverWith({ log: log(command(1, 1), change(1, 'n1', 'n2')), members: ['n1', 'n2'] });
     expect(membersAfter(changed, logOf(1, 2))).toEqual(['n1', 'n2', 'n3']);
   });
 });
@@ -50,13 +50,13 @@ describe('hasLeft', () => {
   const out = log(command(1, 1), change(1, 'n2', 'n3'));
 
   it('is true once the configuration without the server is committed, and not before', () => {
-    expect(hasLeft(node({ log: out, members: ['n2', 'n3'], commitIndex: 1 }))).toBe(false);
-    expect(hasLeft(node({ log: out, members: ['n2', 'n3'], commitIndex: 2 }))).toBe(true);
-    expect(hasLeft(node())).toBe(false);
+    expect(hasLeft(serverWith({ log: out, members: ['n2', 'n3'], commitIndex: 1 }))).toBe(false);
+    expect(hasLeft(serverWith({ log: out, members: ['n2', 'n3'], commitIndex: 2 }))).toBe(true);
+    expect(hasLeft(serverWith())).toBe(false);
   });
 
   it('is true for a server that has not been added yet', () => {
-    expect(hasLeft(node({ members: ['n2', 'n3'], initialMembers: ['n2', 'n3'] }))).toBe(true);
+    expect(hasLeft(serverWith({ members: ['n2', 'n3'], initialMembers: ['n2', 'n3'] }))).toBe(true);
   });
 });
 

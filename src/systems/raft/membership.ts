@@ -2,12 +2,15 @@ import type { NodeId } from '../../sim/index.ts';
 import { entryAt, extendsLog, lastIndex, termAt } from './log.ts';
 import type { Entry, Log, LogIndex, Server, Term } from './types.ts';
 
-type Configuration = Entry<unknown> & { readonly kind: 'configuration' };
+type ConfigurationEntry = Entry<unknown> & { readonly kind: 'configuration' };
 
-type Known = Pick<Server<unknown, unknown>, 'log' | 'snapshot' | 'members' | 'initialMembers'>;
+type MembershipState = Pick<Server<unknown, unknown>, 'log' | 'snapshot' | 'members' | 'initialMembers'>;
 
 /** The members in the latest configuration up to an index. */
-export function membersAt({ log, snapshot, initialMembers }: Known, index: LogIndex): readonly NodeId[] {
+export function membersAt(
+  { log, snapshot, initialMembers }: MembershipState,
+  index: LogIndex,
+): readonly NodeId[] {
   return latestIn(log, log.after.index, index)?.members ?? snapshot?.members ?? initialMembers;
 }
 
@@ -15,19 +18,21 @@ export function membersAt({ log, snapshot, initialMembers }: Known, index: LogIn
  * The members after the log has changed to `log`. A configuration applies as soon as it is stored, and no longer
  * applies when it is overwritten.
  */
-export function membersAfter(before: Known, log: Log<unknown>): readonly NodeId[] {
+export function membersAfter(before: MembershipState, log: Log<unknown>): readonly NodeId[] {
   return extendsLog(log, before.log)
     ? (latestIn(log, lastIndex(before.log), lastIndex(log))?.members ?? before.members)
     : membersAt({ ...before, log }, lastIndex(log));
 }
 
 /**
- * Whether the server has left the cluster. It leaves only when a configuration without it is committed, because until
- * then it may be the only server that can lead. For example, n1 leads n1 and n2, stores a configuration that contains
- * only n2, and crashes before n2 receives it. n2 cannot win, because n1 has the longer log. It waits until n1 asks for
- * its vote (dissertation §4.2.2).
+ * Whether the server is out of the cluster, and so must not run for election. A removed server is out only
+ * once its removal is committed, because until then it can be the only server that can win. For example, n1
+ * leads n1 and n2, stores a configuration that contains only n2, and crashes before n2 receives it. n2 can't
+ * win, because it needs n1's vote and has the shorter log (dissertation §4.2.2).
  */
-export function hasLeft(server: Known & Pick<Server<unknown, unknown>, 'self' | 'commitIndex'>): boolean {
+export function hasLeft(
+  server: MembershipState & Pick<Server<unknown, unknown>, 'self' | 'commitIndex'>,
+): boolean {
   const { self, members, log, commitIndex } = server;
   if (members.includes(self)) return false;
   // Only the latest configuration can be uncommitted, so the one before it decides. The one at `commitIndex` can be
@@ -38,7 +43,7 @@ export function hasLeft(server: Known & Pick<Server<unknown, unknown>, 'self' | 
 }
 
 /** The latest configuration after the index `after`, up to and including `upTo`. */
-function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): Configuration | undefined {
+function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): ConfigurationEntry | undefined {
   for (let index = upTo; index > after; index--) {
     const entry = entryAt(log, index)!;
     if (entry.kind === 'configuration') return entry;
@@ -46,8 +51,11 @@ function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): Configura
   return undefined;
 }
 
-/** The change of members that is in the log and not committed yet. There is never more than one. */
-export const changeUnderWay = (log: Log<unknown>, commitIndex: LogIndex): Configuration | undefined =>
+/**
+ * The latest configuration entry after `commitIndex`. A leader that has committed an entry in its term has at
+ * most one.
+ */
+export const changeUnderWay = (log: Log<unknown>, commitIndex: LogIndex): ConfigurationEntry | undefined =>
   latestIn(log, commitIndex, lastIndex(log));
 
 /**

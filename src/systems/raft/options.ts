@@ -6,18 +6,18 @@ export interface RaftOptions<Command = unknown> {
   /** The initial members; all nodes of the world by default. */
   readonly members?: readonly NodeId[];
   /**
-   * The range of the election timeout, in milliseconds. Each timeout is drawn at random from it; 150 to 300 by
+   * The range of the election timeout, in milliseconds. Each timeout is sampled from it; 150 to 300 by
    * default (§5.2).
    */
   readonly electionTimeout?: readonly [from: number, to: number];
   /** The time between two heartbeats, in milliseconds; 50 by default. */
   readonly heartbeatEvery?: number;
-  /** Whether a server asks if it could win before it starts a new term; true by default (dissertation §9.6). */
+  /** Whether a server holds a pre-vote before it starts a new term; true by default (dissertation §9.6). */
   readonly preVote?: boolean;
-  /** Which commands change nothing; none by default. */
+  /** Which commands are read-only; none by default. */
   readonly isRead?: (command: Command) => boolean;
   /**
-   * Whether reads go through the log like all other commands, or only ask a majority; `read-index` by default
+   * Whether reads go through the log like other commands, or use ReadIndex; `read-index` by default
    * (dissertation §6.4).
    */
   readonly reads?: 'log' | 'read-index';
@@ -27,29 +27,35 @@ export interface RaftOptions<Command = unknown> {
    */
   readonly snapshotAfter?: number;
   /**
-   * The number of clients whose last answer is stored; 1,000 by default. It must be higher than the number of clients
-   * that wait for an answer at the same time.
+   * The size of the session table, which has each client's last response; 1,000 by default. It must exceed
+   * the number of clients that can have a request pending at the same time.
    */
   readonly maxSessions?: number;
   /** The maximum number of entries in a message; 64 by default. */
   readonly entriesPerMessage?: number;
-  /** Decisions that replace those of the paper: a planted bug, or a learner's answer. */
+  /** Replacements for the paper's rules: a planted bug, or a learner's solution. */
   readonly rules?: Partial<Rules>;
 }
 
-/** The part of a server that never changes while it runs. */
-export interface Raft<State, Command> extends Required<Omit<RaftOptions<Command>, 'members' | 'rules'>> {
+/** A server's options with all defaults filled in. They never change while it runs. */
+export interface RaftConfig<State, Command> extends Required<
+  Omit<RaftOptions<Command>, 'members' | 'rules'>
+> {
   readonly machine: StateMachine<State, Command, unknown>;
   readonly rules: Rules;
   readonly electionTimer: SetTimer;
   readonly heartbeatTimer: SetTimer;
 }
 
-/** @throws RangeError if a time or a count is invalid */
-export function setUp<State, Command>(
+/**
+ * Validates the options and fills in the defaults.
+ *
+ * @throws RangeError if a time or a count is invalid
+ */
+export function resolveOptions<State, Command>(
   machine: StateMachine<State, Command, unknown>,
   options: RaftOptions<Command>,
-): Raft<State, Command> {
+): RaftConfig<State, Command> {
   const { electionTimeout = [150, 300], heartbeatEvery = 50 } = options;
   const { snapshotAfter = 1_000, maxSessions = 1_000, entriesPerMessage = 64 } = options;
   if (heartbeatEvery >= electionTimeout[0])

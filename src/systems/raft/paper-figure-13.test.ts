@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { command, leading, logOf, node, steps, type ListMessage } from './testing.ts';
-import type { Log, Snapshot } from './types.ts';
+import { command, leaderWith, logOf, serverWith, createStepper, type ListMessage } from './testing.ts';
+import type { Log, RaftSnapshot } from './types.ts';
 
 /**
  * Figure 13 of the paper, and §7 around it. A snapshot is sent in one message here, so the rules for chunks (receiver 2
  * to 4) do not apply.
  */
-const { hear, fire, ask } = steps();
+const { receive, fire, submit } = createStepper();
 
-const snapshot: Snapshot<readonly string[]> = {
+const snapshot: RaftSnapshot<readonly string[]> = {
   last: { index: 3, term: 2 },
   members: ['n1', 'n2', 'n3', 'n4'],
   machine: ['c1', 'c2', 'c3'],
@@ -27,7 +27,7 @@ const afterSnapshot = (...entries: Log<string>['entries']): Log<string> => ({
 
 describe('InstallSnapshot', () => {
   it('is sent to a follower that needs what the leader has discarded (Figure 13, §7)', () => {
-    const leader = leading(
+    const leader = leaderWith(
       { log: afterSnapshot(command(2, 4)), snapshot },
       { nextIndex: { n2: 3, n3: 4 }, round: 6 },
     );
@@ -36,40 +36,49 @@ describe('InstallSnapshot', () => {
     expect(sent[1]).toMatchObject(['n3', { kind: 'AppendEntries', prevLogIndex: 3, prevLogTerm: 2 }]);
   });
 
-  it('is answered with the term of the follower (Figure 13, results)', () => {
-    expect(hear(node({ currentTerm: 5 }), 'n2', install()).sent).toMatchObject([['n2', { term: 5 }]]);
+  it('gets a reply with the term of the follower (Figure 13, results)', () => {
+    expect(receive(serverWith({ currentTerm: 5 }), 'n2', install()).sent).toMatchObject([
+      ['n2', { term: 5 }],
+    ]);
   });
 
-  it('is refused if its term is old (Figure 13, receiver 1)', () => {
-    const follower = node({ currentTerm: 5 });
-    expect(hear(follower, 'n2', install(4)).server).toBe(follower);
+  it('is rejected if its term is old (Figure 13, receiver 1)', () => {
+    const follower = serverWith({ currentTerm: 5 });
+    expect(receive(follower, 'n2', install(4)).server).toBe(follower);
   });
 
-  it('is written to the disk, and replaces an older one, before it is answered (Figure 13, receiver 5)', () => {
-    const { server, effects } = hear(node({ currentTerm: 2 }), 'n2', install());
+  it('is written to the disk, and replaces an older one, before the reply (Figure 13, receiver 5)', () => {
+    const { server, effects } = receive(serverWith({ currentTerm: 2 }), 'n2', install());
     expect(server.snapshot).toBe(snapshot);
     expect(effects.map(({ kind }) => kind)).toEqual(['persist', 'send', 'setTimer']);
   });
 
   it('changes nothing if the follower has committed as much, because a follower never goes back (Figure 13, receiver 5)', () => {
-    const follower = node({ log: logOf(1, 2, 2, 2), commitIndex: 4, lastApplied: 4, machine: ['newer'] });
-    const { server, sent } = hear(follower, 'n2', install());
+    const follower = serverWith({
+      log: logOf(1, 2, 2, 2),
+      commitIndex: 4,
+      lastApplied: 4,
+      machine: ['newer'],
+    });
+    const { server, sent } = receive(follower, 'n2', install());
     expect(server).toMatchObject({ snapshot: null, commitIndex: 4, machine: ['newer'] });
     expect(sent).toMatchObject([['n2', { kind: 'InstallSnapshotReply', matchIndex: 3, round: 7 }]]);
   });
 
   it('keeps the entries after it if the log contains its last one (Figure 13, receiver 6)', () => {
-    const follower = node({ log: logOf(1, 2, 2, 2), commitIndex: 1, lastApplied: 1 });
-    expect(hear(follower, 'n2', install()).server.log).toEqual(afterSnapshot(command(2, 4)));
+    const follower = serverWith({ log: logOf(1, 2, 2, 2), commitIndex: 1, lastApplied: 1 });
+    expect(receive(follower, 'n2', install()).server.log).toEqual(afterSnapshot(command(2, 4)));
   });
 
   it('replaces the whole log if it does not (Figure 13, receiver 7)', () => {
     for (const log of [logOf(1), logOf(1, 1, 1, 1)])
-      expect(hear(node({ log, currentTerm: 2 }), 'n2', install()).server.log).toEqual(afterSnapshot());
+      expect(receive(serverWith({ log, currentTerm: 2 }), 'n2', install()).server.log).toEqual(
+        afterSnapshot(),
+      );
   });
 
   it('restores the machine, the sessions and the members (Figure 13, receiver 8)', () => {
-    const { server } = hear(node({ currentTerm: 2 }), 'n2', install());
+    const { server } = receive(serverWith({ currentTerm: 2 }), 'n2', install());
     const { machine, sessions, members } = snapshot;
     expect(server).toMatchObject({ machine, sessions, members, commitIndex: 3, lastApplied: 3 });
   });
@@ -77,24 +86,29 @@ describe('InstallSnapshot', () => {
 
 describe('a snapshot', () => {
   it('is taken by each server independently, of the entries that it has applied (§7)', () => {
-    const { ask: askSoon } = steps({ snapshotAfter: 3 });
+    const { submit: submitWithSnapshots } = createStepper({ snapshotAfter: 3 });
     const applied = { log: logOf(1, 1), commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] };
-    const alone = leading({ ...applied, members: ['n1'], initialMembers: ['n1'] });
-    const { server } = askSoon(alone, 'x');
+    const alone = leaderWith({ ...applied, members: ['n1'], initialMembers: ['n1'] });
+    const { server } = submitWithSnapshots(alone, 'x');
     expect(server.log).toEqual({ after: { index: 3, term: 1 }, entries: [] });
     expect(server.snapshot).toMatchObject({ last: { index: 3, term: 1 }, machine: ['c1', 'c2', 'x'] });
   });
 
   it('is not taken again until more entries are applied (§7)', () => {
-    const follower = node({ log: logOf(1), commitIndex: 1, lastApplied: 1, machine: ['c1'] });
-    const { server } = ask(follower, { kind: 'take-snapshot' });
-    expect(ask(server, { kind: 'take-snapshot' }).server).toBe(server);
+    const follower = serverWith({ log: logOf(1), commitIndex: 1, lastApplied: 1, machine: ['c1'] });
+    const { server } = submit(follower, { kind: 'take-snapshot' });
+    expect(submit(server, { kind: 'take-snapshot' }).server).toBe(server);
   });
 
   it('leaves uncommitted entries in the log (§7)', () => {
-    const follower = node({ log: logOf(1, 1, 2), commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] });
-    const { server, told } = ask(follower, { kind: 'take-snapshot' });
-    expect(told).toEqual([{ kind: 'done', output: 2 }]);
+    const follower = serverWith({
+      log: logOf(1, 1, 2),
+      commitIndex: 2,
+      lastApplied: 2,
+      machine: ['c1', 'c2'],
+    });
+    const { server, replies } = submit(follower, { kind: 'take-snapshot' });
+    expect(replies).toEqual([{ kind: 'done', output: 2 }]);
     expect(server.log).toEqual({ after: { index: 2, term: 1 }, entries: [command(2, 3)] });
     expect(server.snapshot?.machine).toEqual(['c1', 'c2']);
   });
@@ -108,8 +122,14 @@ describe('a snapshot', () => {
       request: 1,
     } as const;
     const log = { after: { index: 0, term: 0 }, entries: [command(1, 1), change] };
-    const follower = node({ log, members: ['n1', 'n2'], commitIndex: 1, lastApplied: 1, machine: ['c1'] });
-    const { server } = ask(follower, { kind: 'take-snapshot' });
+    const follower = serverWith({
+      log,
+      members: ['n1', 'n2'],
+      commitIndex: 1,
+      lastApplied: 1,
+      machine: ['c1'],
+    });
+    const { server } = submit(follower, { kind: 'take-snapshot' });
     expect(server.snapshot?.members).toEqual(['n1', 'n2', 'n3']);
     expect(server.members).toEqual(['n1', 'n2']);
   });

@@ -2,13 +2,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createWorld, type Script } from '../../sim/index.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { raftServer } from './step.ts';
-import { list, type ListServer } from './testing.ts';
+import { listMachine, type ListServer } from './testing.ts';
 
 /**
  * Figure 3 of the paper: the properties that always hold. They are checked after every event of runs in which servers
  * crash, pause and are disconnected, and messages are lost, duplicated and reordered.
  */
-interface Moment {
+interface StateChange {
   readonly name: string;
   readonly before: ListServer | undefined;
   readonly server: ListServer;
@@ -28,8 +28,8 @@ const script: Script<string> = [
 ];
 
 /** Each server, after each change of its state. */
-function watch(seed: number): readonly Moment[] {
-  const program = raftServer<readonly string[], string>(list, { snapshotAfter: seed % 2 ? 8 : 1_000 });
+function recordRun(seed: number): readonly StateChange[] {
+  const program = raftServer<readonly string[], string>(listMachine, { snapshotAfter: seed % 2 ? 8 : 1_000 });
   const world = createWorld({
     seed,
     nodes: Object.fromEntries(names.map((name) => [name, program])),
@@ -39,33 +39,35 @@ function watch(seed: number): readonly Moment[] {
     trace: false,
   });
   const known = new Map<string, ListServer>();
-  const moments: Moment[] = [];
-  const look = () => {
+  const changes: StateChange[] = [];
+  const recordChanges = () => {
     for (const name of names) {
       const server = world.state(name);
       if (known.get(name) === server) continue;
-      moments.push({ name, before: known.get(name), server });
+      changes.push({ name, before: known.get(name), server });
       known.set(name, server);
     }
     return undefined;
   };
-  world.run({ until: until + 1_000, stopIf: look });
-  return moments;
+  world.run({ until: until + 1_000, stopIf: recordChanges });
+  return changes;
 }
 
 describe('at all times', () => {
-  const runs: (readonly Moment[])[] = [];
+  const runs: (readonly StateChange[])[] = [];
   beforeAll(() => {
-    for (let seed = 1; seed <= 30; seed++) runs.push(watch(seed));
+    for (let seed = 1; seed <= 30; seed++) runs.push(recordRun(seed));
   });
 
   /** A value that is recorded for a key must never change. */
-  const expectOne = (of: (moment: Moment, note: (key: unknown, value: unknown) => void) => void): number => {
+  const expectOne = (
+    of: (change: StateChange, note: (key: unknown, value: unknown) => void) => void,
+  ): number => {
     let noted = 0;
-    for (const moments of runs) {
+    for (const changes of runs) {
       const all = new Map<unknown, unknown>();
-      for (const moment of moments)
-        of(moment, (key, value) => {
+      for (const change of changes)
+        of(change, (key, value) => {
           noted += 1;
           if (!all.has(key)) all.set(key, value);
           else if (all.get(key) !== value) expect(value).toBe(all.get(key));
@@ -108,9 +110,9 @@ describe('at all times', () => {
 
   it('a leader has every entry that was committed before its term (Leader Completeness, §5.4)', () => {
     let leaders = 0;
-    for (const moments of runs) {
+    for (const changes of runs) {
       const committed = new Map<number, unknown>();
-      for (const { before, server } of moments) {
+      for (const { before, server } of changes) {
         if (server.role.kind === 'leader' && before?.role.kind !== 'leader') {
           for (const [index, entry] of committed)
             if (index > server.log.after.index)

@@ -1,8 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { appendEntries, command, leading, logOf, node, requestVote, steps, stored } from './testing.ts';
+import {
+  appendEntries,
+  command,
+  leaderWith,
+  logOf,
+  serverWith,
+  requestVote,
+  createStepper,
+  appendSucceeded,
+} from './testing.ts';
 
-/** Figure 2 of the paper (Ongaro, Ousterhout, extended version), sentence by sentence, in other words. */
-const { hear, fire, ask, program } = steps();
+/** Figure 2 of the paper (Ongaro and Ousterhout, extended version), paraphrased sentence by sentence. */
+const { receive, fire, submit, program } = createStepper();
 
 const vote = (voteGranted: boolean, term: number) =>
   ({ kind: 'RequestVoteReply', term, voteGranted }) as const;
@@ -17,11 +26,11 @@ describe('State', () => {
     expect(program.init('n1', ['n1', 'n2'])).toMatchObject({ commitIndex: 0, lastApplied: 0 });
   });
 
-  it('is written to the disk before the server answers, with its term, vote and entries (Figure 2, State)', () => {
-    const voted = hear(node(), 'n2', requestVote(1, 0, 0)).effects;
+  it('is written to the disk before the server replies, with its term, vote and entries (Figure 2, State)', () => {
+    const voted = receive(serverWith(), 'n2', requestVote(1, 0, 0)).effects;
     expect(voted.map(({ kind }) => kind)).toEqual(['persist', 'send', 'setTimer']);
-    const followed = hear(
-      node({ currentTerm: 1 }),
+    const followed = receive(
+      serverWith({ currentTerm: 1 }),
       'n2',
       appendEntries({ entries: [command(1, 1)] }),
     ).effects;
@@ -29,51 +38,59 @@ describe('State', () => {
   });
 
   it('never lowers the term (Figure 2, State)', () => {
-    expect(hear(node({ currentTerm: 5 }), 'n2', appendEntries({ term: 3 })).server.currentTerm).toBe(5);
-    expect(hear(node({ currentTerm: 5 }), 'n2', requestVote(3, 9, 3)).server.currentTerm).toBe(5);
+    expect(receive(serverWith({ currentTerm: 5 }), 'n2', appendEntries({ term: 3 })).server.currentTerm).toBe(
+      5,
+    );
+    expect(receive(serverWith({ currentTerm: 5 }), 'n2', requestVote(3, 9, 3)).server.currentTerm).toBe(5);
   });
 
   it('never lowers the commit index (Figure 2, State)', () => {
-    const server = node({ log: logOf(1, 1, 1), commitIndex: 3, lastApplied: 3 });
-    expect(hear(server, 'n2', appendEntries({ leaderCommit: 1 })).server.commitIndex).toBe(3);
+    const server = serverWith({ log: logOf(1, 1, 1), commitIndex: 3, lastApplied: 3 });
+    expect(receive(server, 'n2', appendEntries({ leaderCommit: 1 })).server.commitIndex).toBe(3);
   });
 
   it('starts a leader with the guess that all have its log, and with no entry that any is known to have (Figure 2, State)', () => {
-    const candidate = node({ currentTerm: 3, log: logOf(1, 2), role: { kind: 'candidate', votes: ['n1'] } });
+    const candidate = serverWith({
+      currentTerm: 3,
+      log: logOf(1, 2),
+      role: { kind: 'candidate', votes: ['n1'] },
+    });
     // Its no-op is entry 3, and has already been sent.
-    const { role } = hear(candidate, 'n2', vote(true, 3)).server;
+    const { role } = receive(candidate, 'n2', vote(true, 3)).server;
     expect(role).toMatchObject({ nextIndex: { n2: 4, n3: 4 }, matchIndex: { n2: 0, n3: 0 } });
   });
 });
 
 describe('AppendEntries', () => {
   it('tells a follower which server leads, so that it can send clients there (Figure 2, AppendEntries, arguments)', () => {
-    const { server } = hear(node({ currentTerm: 1 }), 'n2', appendEntries());
-    expect(ask(server, 'x').told).toEqual([{ kind: 'not-leader', leader: 'n2' }]);
+    const { server } = receive(serverWith({ currentTerm: 1 }), 'n2', appendEntries());
+    expect(submit(server, 'x').replies).toEqual([{ kind: 'not-leader', leader: 'n2' }]);
   });
 
   it('can carry more than one entry, or none (Figure 2, AppendEntries, arguments)', () => {
     const entries = [command(1, 1), command(1, 2)];
-    expect(hear(node({ currentTerm: 1 }), 'n2', appendEntries({ entries })).server.log).toEqual(logOf(1, 1));
-    expect(hear(node({ currentTerm: 1 }), 'n2', appendEntries()).server.log).toEqual(logOf());
+    expect(receive(serverWith({ currentTerm: 1 }), 'n2', appendEntries({ entries })).server.log).toEqual(
+      logOf(1, 1),
+    );
+    expect(receive(serverWith({ currentTerm: 1 }), 'n2', appendEntries()).server.log).toEqual(logOf());
   });
 
-  it('is answered with the term of the follower (Figure 2, AppendEntries, results)', () => {
-    const { sent } = hear(node({ currentTerm: 4 }), 'n2', appendEntries({ term: 2 }));
+  it('gets a reply with the term of the follower (Figure 2, AppendEntries, results)', () => {
+    const { sent } = receive(serverWith({ currentTerm: 4 }), 'n2', appendEntries({ term: 2 }));
     expect(sent).toMatchObject([['n2', { kind: 'AppendEntriesReply', term: 4 }]]);
   });
 
-  it('is refused if its term is old (Figure 2, AppendEntries, receiver 1, §5.1)', () => {
-    const follower = node({ currentTerm: 2 });
-    const { server, sent } = hear(follower, 'n2', appendEntries({ term: 1, entries: [command(1, 1)] }));
+  it('is rejected if its term is old (Figure 2, AppendEntries, receiver 1, §5.1)', () => {
+    const follower = serverWith({ currentTerm: 2 });
+    const { server, sent } = receive(follower, 'n2', appendEntries({ term: 1, entries: [command(1, 1)] }));
     expect(sent).toMatchObject([['n2', { success: false, term: 2 }]]);
     expect(server).toBe(follower);
   });
 
-  it('is refused if the follower has no entry before it, or a different one (Figure 2, AppendEntries, receiver 2, §5.3)', () => {
+  it('is rejected if the follower has no entry before it, or a different one (Figure 2, AppendEntries, receiver 2, §5.3)', () => {
     const message = appendEntries({ term: 3, prevLogIndex: 2, prevLogTerm: 2, entries: [command(3, 3)] });
     for (const log of [logOf(1), logOf(1, 1)]) {
-      const { server, sent } = hear(node({ log, currentTerm: 3 }), 'n2', message);
+      const { server, sent } = receive(serverWith({ log, currentTerm: 3 }), 'n2', message);
       expect(sent).toMatchObject([['n2', { success: false }]]);
       expect(server.log).toBe(log);
     }
@@ -81,55 +98,57 @@ describe('AppendEntries', () => {
 
   it('deletes an entry that conflicts with a new one, and all after it (Figure 2, AppendEntries, receiver 3, §5.3)', () => {
     const message = appendEntries({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: [command(3, 2)] });
-    expect(hear(node({ log: logOf(1, 2, 2, 2) }), 'n2', message).server.log).toEqual(logOf(1, 3));
+    expect(receive(serverWith({ log: logOf(1, 2, 2, 2) }), 'n2', message).server.log).toEqual(logOf(1, 3));
   });
 
   it('deletes nothing if nothing conflicts, no matter how old the message is (Figure 2, AppendEntries, receiver 3, §5.3)', () => {
     const message = appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries: [command(1, 2)] });
-    expect(hear(node({ log: logOf(1, 1, 1, 1) }), 'n2', message).server.log).toEqual(logOf(1, 1, 1, 1));
+    expect(receive(serverWith({ log: logOf(1, 1, 1, 1) }), 'n2', message).server.log).toEqual(
+      logOf(1, 1, 1, 1),
+    );
   });
 
   it('appends only the entries that the log lacks (Figure 2, AppendEntries, receiver 4)', () => {
     const message = appendEntries({ entries: [command(1, 1), command(1, 2), command(1, 3)] });
-    const { server, effects } = hear(node({ log: logOf(1, 1) }), 'n2', message);
+    const { server, effects } = receive(serverWith({ log: logOf(1, 1) }), 'n2', message);
     expect(server.log).toEqual(logOf(1, 1, 1));
     expect(effects.filter(({ kind }) => kind === 'append')).toHaveLength(1);
   });
 
   it('commits entries up to the last one that it contains (Figure 2, AppendEntries, receiver 5)', () => {
     const whole = appendEntries({ entries: [command(1, 1), command(1, 2)], leaderCommit: 1 });
-    expect(hear(node({ currentTerm: 1 }), 'n2', whole).server.commitIndex).toBe(1);
+    expect(receive(serverWith({ currentTerm: 1 }), 'n2', whole).server.commitIndex).toBe(1);
     // This leader never sent entry 2 of this follower. It may come from another leader, and may still be deleted.
     const half = appendEntries({ term: 2, entries: [command(1, 1)], leaderCommit: 2 });
-    expect(hear(node({ log: logOf(1, 1) }), 'n2', half).server.commitIndex).toBe(1);
+    expect(receive(serverWith({ log: logOf(1, 1) }), 'n2', half).server.commitIndex).toBe(1);
   });
 });
 
 describe('RequestVote', () => {
-  it('is answered with the term of the voter (Figure 2, RequestVote, results)', () => {
-    const { sent } = hear(node({ currentTerm: 4 }), 'n2', requestVote(2, 0, 0));
+  it('gets a reply with the term of the voter (Figure 2, RequestVote, results)', () => {
+    const { sent } = receive(serverWith({ currentTerm: 4 }), 'n2', requestVote(2, 0, 0));
     expect(sent).toEqual([['n2', vote(false, 4)]]);
   });
 
-  it('is refused if its term is old (Figure 2, RequestVote, receiver 1, §5.1)', () => {
-    const voter = node({ currentTerm: 4, votedFor: null });
-    const { server, sent } = hear(voter, 'n2', requestVote(3, 9, 3));
+  it('is rejected if its term is old (Figure 2, RequestVote, receiver 1, §5.1)', () => {
+    const voter = serverWith({ currentTerm: 4, votedFor: null });
+    const { server, sent } = receive(voter, 'n2', requestVote(3, 9, 3));
     expect(sent).toEqual([['n2', vote(false, 4)]]);
     expect(server).toBe(voter);
   });
 
   it('gets the only vote of a term, and gets it again if it is repeated (Figure 2, RequestVote, receiver 2, §5.2)', () => {
-    const first = hear(node(), 'n2', requestVote(1, 0, 0));
+    const first = receive(serverWith(), 'n2', requestVote(1, 0, 0));
     expect(first.sent).toEqual([['n2', vote(true, 1)]]);
-    expect(hear(first.server, 'n3', requestVote(1, 0, 0)).sent).toEqual([['n3', vote(false, 1)]]);
-    expect(hear(first.server, 'n2', requestVote(1, 0, 0)).sent).toEqual([['n2', vote(true, 1)]]);
-    expect(hear(first.server, 'n3', requestVote(2, 0, 0)).sent).toEqual([['n3', vote(true, 2)]]);
+    expect(receive(first.server, 'n3', requestVote(1, 0, 0)).sent).toEqual([['n3', vote(false, 1)]]);
+    expect(receive(first.server, 'n2', requestVote(1, 0, 0)).sent).toEqual([['n2', vote(true, 1)]]);
+    expect(receive(first.server, 'n3', requestVote(2, 0, 0)).sent).toEqual([['n3', vote(true, 2)]]);
   });
 
   it('requires a log at least as up to date as the voter’s: a later last term, or the same and at least the same length (Figure 2, RequestVote, receiver 2, §5.4)', () => {
-    const voter = node({ log: logOf(1, 2, 2), currentTerm: 2 });
+    const voter = serverWith({ log: logOf(1, 2, 2), currentTerm: 2 });
     const grants = (index: number, term: number) => {
-      const [, reply] = hear(voter, 'n2', requestVote(3, index, term)).sent[0]!;
+      const [, reply] = receive(voter, 'n2', requestVote(3, index, term)).sent[0]!;
       return reply.kind === 'RequestVoteReply' && reply.voteGranted;
     };
     expect([grants(2, 2), grants(9, 1), grants(3, 2), grants(4, 2), grants(1, 3)]).toEqual([
@@ -144,7 +163,7 @@ describe('RequestVote', () => {
 
 describe('Rules for all servers', () => {
   it('apply committed entries in order (Figure 2, Rules for Servers, all, §5.3)', () => {
-    const { server, effects } = hear(node({ log: logOf(1, 1, 1) }), 'n2', appendEntries({ prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 })); // oxfmt-ignore
+    const { server, effects } = receive(serverWith({ log: logOf(1, 1, 1) }), 'n2', appendEntries({ prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 })); // oxfmt-ignore
     expect(server).toMatchObject({ lastApplied: 3, machine: ['c1', 'c2', 'c3'] });
     expect(effects.filter(({ kind }) => kind === 'apply')).toMatchObject([
       { position: 1 },
@@ -156,14 +175,22 @@ describe('Rules for all servers', () => {
   it('apply them even if the message with the commit index contains no entries (Figure 2, Rules for Servers, all, §5.3)', () => {
     const heartbeat = (leaderCommit: number) =>
       appendEntries({ prevLogIndex: 1, prevLogTerm: 1, leaderCommit });
-    const before = hear(node({ log: logOf(1) }), 'n2', heartbeat(0), 1_000).server;
-    expect(hear(before, 'n2', heartbeat(1), 1_000).server).toMatchObject({ commitIndex: 1, machine: ['c1'] });
+    const before = receive(serverWith({ log: logOf(1) }), 'n2', heartbeat(0), 1_000).server;
+    expect(receive(before, 'n2', heartbeat(1), 1_000).server).toMatchObject({
+      commitIndex: 1,
+      machine: ['c1'],
+    });
   });
 
   it('make a server a follower when any request or reply has a newer term (Figure 2, Rules for Servers, all, §5.1)', () => {
-    const leader = leading({ log: logOf(1), currentTerm: 1 });
-    for (const message of [appendEntries({ term: 7 }), requestVote(7, 0, 0), stored(7, 0), vote(false, 7)]) {
-      const { server } = hear(leader, 'n2', message);
+    const leader = leaderWith({ log: logOf(1), currentTerm: 1 });
+    for (const message of [
+      appendEntries({ term: 7 }),
+      requestVote(7, 0, 0),
+      appendSucceeded(7, 0),
+      vote(false, 7),
+    ]) {
+      const { server } = receive(leader, 'n2', message);
       expect(server.currentTerm).toBe(7);
       expect(server.role.kind).toBe('follower');
     }
@@ -171,27 +198,31 @@ describe('Rules for all servers', () => {
 });
 
 describe('Rules for followers', () => {
-  it('start an election when no leader is heard for too long (Figure 2, Rules for Servers, followers, §5.2)', () => {
-    const { server } = fire(node(), 'election');
+  it('start an election when the election timeout passes without a leader’s message (Figure 2, Rules for Servers, followers, §5.2)', () => {
+    const { server } = fire(serverWith(), 'election');
     expect(server).toMatchObject({ currentTerm: 1, votedFor: 'n1', role: { kind: 'candidate' } });
   });
 
-  it('restart the timer only when the leader is heard or a vote is granted (Figure 2, Rules for Servers, followers, §5.2)', () => {
-    const waits = (message: Parameters<typeof hear>[2], server = node({ currentTerm: 2, votedFor: 'n3' })) =>
-      hear(server, 'n2', message).effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'election'); // oxfmt-ignore
+  it('restart the timer only when the leader’s message arrives or a vote is granted (Figure 2, Rules for Servers, followers, §5.2)', () => {
+    const waits = (message: Parameters<typeof receive>[2], server = serverWith({ currentTerm: 2, votedFor: 'n3' })) =>
+      receive(server, 'n2', message).effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'election'); // oxfmt-ignore
     expect(waits(appendEntries({ term: 2 }))).toBe(true);
     expect(waits(requestVote(3, 0, 0))).toBe(true);
     expect(waits(appendEntries({ term: 1 }))).toBe(false);
     expect(waits(requestVote(2, 0, 0))).toBe(false);
-    expect(waits(requestVote(3, 0, 0), node({ log: logOf(1) }))).toBe(false);
+    expect(waits(requestVote(3, 0, 0), serverWith({ log: logOf(1) }))).toBe(false);
   });
 });
 
 describe('Rules for candidates', () => {
-  const candidate = node({ currentTerm: 1, votedFor: 'n1', role: { kind: 'candidate', votes: ['n1'] } });
+  const candidate = serverWith({
+    currentTerm: 1,
+    votedFor: 'n1',
+    role: { kind: 'candidate', votes: ['n1'] },
+  });
 
-  it('start a term, vote for themselves, restart the timer and ask all others (Figure 2, Rules for Servers, candidates, §5.2)', () => {
-    const { server, effects, sent } = fire(node({ log: logOf(1), currentTerm: 1 }), 'election');
+  it('start a term, vote for themselves, restart the timer and request all votes (Figure 2, Rules for Servers, candidates, §5.2)', () => {
+    const { server, effects, sent } = fire(serverWith({ log: logOf(1), currentTerm: 1 }), 'election');
     expect(server).toMatchObject({ currentTerm: 2, votedFor: 'n1', role: { votes: ['n1'] } });
     expect(effects).toContainEqual({ kind: 'setTimer', timer: 'election', after: [150, 300] });
     expect(sent).toEqual([
@@ -202,21 +233,21 @@ describe('Rules for candidates', () => {
 
   it('lead once a majority has voted for them, and not before (Figure 2, Rules for Servers, candidates, §5.2)', () => {
     const five = { ...candidate, members: ['n1', 'n2', 'n3', 'n4', 'n5'] };
-    const once = hear(five, 'n2', vote(true, 1)).server;
+    const once = receive(five, 'n2', vote(true, 1)).server;
     expect(once.role.kind).toBe('candidate');
-    expect(hear(once, 'n2', vote(true, 1)).server.role.kind).toBe('candidate');
-    expect(hear(once, 'n3', vote(false, 1)).server.role.kind).toBe('candidate');
-    expect(hear(once, 'n3', vote(true, 1)).server.role.kind).toBe('leader');
+    expect(receive(once, 'n2', vote(true, 1)).server.role.kind).toBe('candidate');
+    expect(receive(once, 'n3', vote(false, 1)).server.role.kind).toBe('candidate');
+    expect(receive(once, 'n3', vote(true, 1)).server.role.kind).toBe('leader');
   });
 
   it('ignore votes from an earlier term (Figure 2, Rules for Servers, candidates, §5.2)', () => {
     const again = fire(candidate, 'election').server;
-    expect(hear(again, 'n2', vote(true, 1)).server).toBe(again);
+    expect(receive(again, 'n2', vote(true, 1)).server).toBe(again);
   });
 
-  it('become followers when a leader of their term is heard (Figure 2, Rules for Servers, candidates, §5.2)', () => {
-    expect(hear(candidate, 'n2', appendEntries()).server.role).toEqual({ kind: 'follower', leader: 'n2' });
-    expect(hear(candidate, 'n2', appendEntries({ term: 0 })).server.role.kind).toBe('candidate');
+  it('become followers when a message from a leader of their term arrives (Figure 2, Rules for Servers, candidates, §5.2)', () => {
+    expect(receive(candidate, 'n2', appendEntries()).server.role).toEqual({ kind: 'follower', leader: 'n2' });
+    expect(receive(candidate, 'n2', appendEntries({ term: 0 })).server.role.kind).toBe('candidate');
   });
 
   it('start another election when the timer fires (Figure 2, Rules for Servers, candidates, §5.2)', () => {
@@ -228,8 +259,8 @@ describe('Rules for candidates', () => {
 
 describe('Rules for leaders', () => {
   it('send heartbeats immediately, and then regularly (Figure 2, Rules for Servers, leaders, §5.2)', () => {
-    const candidate = node({ currentTerm: 1, role: { kind: 'candidate', votes: ['n1'] } });
-    const elected = hear(candidate, 'n2', vote(true, 1));
+    const candidate = serverWith({ currentTerm: 1, role: { kind: 'candidate', votes: ['n1'] } });
+    const elected = receive(candidate, 'n2', vote(true, 1));
     expect(elected.sent.map(([to, { kind }]) => `${to} ${kind}`)).toEqual(['n2 AppendEntries', 'n3 AppendEntries']); // oxfmt-ignore
     expect(elected.effects).toContainEqual({ kind: 'setTimer', timer: 'heartbeat', after: 50 });
     const beat = fire(elected.server, 'heartbeat');
@@ -237,17 +268,17 @@ describe('Rules for leaders', () => {
     expect(beat.effects).toContainEqual({ kind: 'setTimer', timer: 'heartbeat', after: 50 });
   });
 
-  it('append a client’s command, and answer when it is applied (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const asked = ask(leading({ currentTerm: 1 }), 'x');
-    expect(asked.server.log.entries).toMatchObject([{ term: 1, command: 'x', client: 'bo', request: 1 }]);
-    expect(asked.told).toEqual([]);
-    const answered = hear(asked.server, 'n2', stored(1, 1));
-    expect(answered.server.machine).toEqual(['x']);
-    expect(answered.told).toEqual([{ kind: 'done', output: 1 }]);
+  it('append a client’s command, and respond when it is applied (Figure 2, Rules for Servers, leaders, §5.3)', () => {
+    const pending = submit(leaderWith({ currentTerm: 1 }), 'x');
+    expect(pending.server.log.entries).toMatchObject([{ term: 1, command: 'x', client: 'bo', request: 1 }]);
+    expect(pending.replies).toEqual([]);
+    const acknowledged = receive(pending.server, 'n2', appendSucceeded(1, 1));
+    expect(acknowledged.server.machine).toEqual(['x']);
+    expect(acknowledged.replies).toEqual([{ kind: 'done', output: 1 }]);
   });
 
   it('send a follower all entries from its next index on (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const leader = leading({ log: logOf(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
+    const leader = leaderWith({ log: logOf(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
     const entries = [command(1, 2), command(1, 3)];
     expect(fire(leader, 'heartbeat').sent).toMatchObject([
       ['n2', { prevLogIndex: 1, prevLogTerm: 1, entries }],
@@ -256,23 +287,23 @@ describe('Rules for leaders', () => {
   });
 
   it('remember which entries a follower has stored (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const leader = leading({ log: logOf(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
-    const { role } = hear(leader, 'n2', stored(1, 3)).server;
+    const leader = leaderWith({ log: logOf(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
+    const { role } = receive(leader, 'n2', appendSucceeded(1, 3)).server;
     expect(role).toMatchObject({ nextIndex: { n2: 4, n3: 4 }, matchIndex: { n2: 3, n3: 0 } });
   });
 
   it('go back and try again if the logs differ (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const leader = leading({ log: logOf(1, 1, 3), currentTerm: 3 });
+    const leader = leaderWith({ log: logOf(1, 1, 3), currentTerm: 3 });
     const conflict = { term: null, index: 2 };
     const refused = { kind: 'AppendEntriesReply', term: 3, round: 1, success: false, conflict } as const;
-    const { server, sent } = hear(leader, 'n2', refused);
+    const { server, sent } = receive(leader, 'n2', refused);
     expect(server.role).toMatchObject({ nextIndex: { n2: 2 } });
     expect(sent).toMatchObject([['n2', { prevLogIndex: 1, entries: [command(1, 2), command(3, 3)] }]]);
   });
 
   it('commit an entry that a majority has stored, if it is from their own term (Figure 2, Rules for Servers, leaders, §5.3, §5.4)', () => {
-    const leader = leading({ log: logOf(1, 2, 4), currentTerm: 4 });
-    expect(hear(leader, 'n2', stored(4, 2)).server.commitIndex).toBe(0);
-    expect(hear(leader, 'n2', stored(4, 3)).server.commitIndex).toBe(3);
+    const leader = leaderWith({ log: logOf(1, 2, 4), currentTerm: 4 });
+    expect(receive(leader, 'n2', appendSucceeded(4, 2)).server.commitIndex).toBe(0);
+    expect(receive(leader, 'n2', appendSucceeded(4, 3)).server.commitIndex).toBe(3);
   });
 });

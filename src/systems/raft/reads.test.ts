@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { isReadReady, readIndex } from './reads.ts';
 import {
   appendEntries,
-  leading,
-  list,
+  leaderWith,
+  listMachine,
   logOf,
   members,
-  node,
-  steps,
-  stored,
+  serverWith,
+  createStepper,
+  appendSucceeded,
   type ListMessage,
 } from './testing.ts';
 
-const { hear, ask, fire } = steps();
+const { receive, submit, fire } = createStepper();
 const applied = { commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] };
-const leader = leading({ log: logOf(1, 1), ...applied });
+const leader = leaderWith({ log: logOf(1, 1), ...applied });
 
 describe('readIndex', () => {
   it('is the commit index if the leader has committed an entry from its term', () => {
@@ -37,7 +37,7 @@ describe('isReadReady', () => {
 
 describe('a read', () => {
   it('writes nothing, and starts a new round of messages to all others', () => {
-    const { server, sent, effects } = ask(leader, 'look');
+    const { server, sent, effects } = submit(leader, 'look');
     expect(server.log).toBe(leader.log);
     expect(sent).toMatchObject([
       ['n2', { kind: 'AppendEntries', entries: [], round: 2 }],
@@ -46,19 +46,21 @@ describe('a read', () => {
     expect(effects.filter(({ kind }) => kind === 'append' || kind === 'reply')).toEqual([]);
   });
 
-  it('is answered when a majority has answered a message that was sent after it arrived, and not an earlier one', () => {
-    const asked = ask(leader, 'look').server;
-    const early = hear(asked, 'n2', stored(1, 2, 1));
-    expect(early.told).toEqual([]);
-    const late = hear(early.server, 'n3', stored(1, 2, 2));
-    expect(late.told).toEqual([{ kind: 'done', output: 2 }]);
-    expect(hear(late.server, 'n2', stored(1, 2, 2)).told).toEqual([]);
+  it('is served when a majority has acknowledged a message that was sent after it arrived, and not an earlier one', () => {
+    const pending = submit(leader, 'look').server;
+    const early = receive(pending, 'n2', appendSucceeded(1, 2, 1));
+    expect(early.replies).toEqual([]);
+    const late = receive(early.server, 'n3', appendSucceeded(1, 2, 2));
+    expect(late.replies).toEqual([{ kind: 'done', output: 2 }]);
+    expect(receive(late.server, 'n2', appendSucceeded(1, 2, 2)).replies).toEqual([]);
   });
 
-  it('counts a refusal as an answer, because it contains no later term', () => {
+  it('counts a rejection as an acknowledgment, because it contains no later term', () => {
     const conflict = { term: null, index: 1 };
-    const refused = { kind: 'AppendEntriesReply', term: 1, round: 2, success: false, conflict } as const;
-    expect(hear(ask(leader, 'look').server, 'n2', refused).told).toEqual([{ kind: 'done', output: 2 }]);
+    const rejection = { kind: 'AppendEntriesReply', term: 1, round: 2, success: false, conflict } as const;
+    expect(receive(submit(leader, 'look').server, 'n2', rejection).replies).toEqual([
+      { kind: 'done', output: 2 },
+    ]);
   });
 
   const snapshot = { last: { index: 2, term: 1 }, members, machine: [], sessions: [] };
@@ -74,48 +76,51 @@ describe('a read', () => {
     },
     { kind: 'InstallSnapshot', term: 1, snapshot, round: 2 },
   ])('is not confirmed by the reply to an $kind that the leader sent in an earlier term', (delayed) => {
-    const reelected = leading({ currentTerm: 2, log: logOf(1, 2), ...applied });
-    const [, reply] = hear(node({ self: 'n2', currentTerm: 2 }), 'n1', delayed).sent[0]!;
-    const waiting = ask(reelected, 'look').server;
+    const reelected = leaderWith({ currentTerm: 2, log: logOf(1, 2), ...applied });
+    const [, reply] = receive(serverWith({ self: 'n2', currentTerm: 2 }), 'n1', delayed).sent[0]!;
+    const waiting = submit(reelected, 'look').server;
     expect(reply).toMatchObject({ term: 2 });
-    expect(hear(waiting, 'n2', reply).told).toEqual([]);
-    expect(hear(waiting, 'n2', stored(2, 2, 2)).told).toEqual([{ kind: 'done', output: 2 }]);
+    expect(receive(waiting, 'n2', reply).replies).toEqual([]);
+    expect(receive(waiting, 'n2', appendSucceeded(2, 2, 2)).replies).toEqual([{ kind: 'done', output: 2 }]);
   });
 
   it('waits at a new leader until an entry of its term is committed', () => {
-    const fresh = leading({
+    const fresh = leaderWith({
       log: logOf(1, 1, 2),
       ...applied,
       commitIndex: 1,
       lastApplied: 1,
       machine: ['c1'],
     });
-    const confirmed = hear(ask(fresh, 'look').server, 'n2', stored(2, 2, 2));
-    expect(confirmed.told).toEqual([]);
-    expect(hear(confirmed.server, 'n2', stored(2, 3, 2)).told.at(-1)).toEqual({ kind: 'done', output: 3 });
+    const confirmed = receive(submit(fresh, 'look').server, 'n2', appendSucceeded(2, 2, 2));
+    expect(confirmed.replies).toEqual([]);
+    expect(receive(confirmed.server, 'n2', appendSucceeded(2, 3, 2)).replies.at(-1)).toEqual({
+      kind: 'done',
+      output: 3,
+    });
   });
 
-  it('is answered immediately if there is no other member', () => {
-    const alone = leading({ log: logOf(1, 1), ...applied, members: ['n1'], initialMembers: ['n1'] });
-    expect(ask(alone, 'look').told).toEqual([{ kind: 'done', output: 2 }]);
+  it('is served immediately if there is no other member', () => {
+    const alone = leaderWith({ log: logOf(1, 1), ...applied, members: ['n1'], initialMembers: ['n1'] });
+    expect(submit(alone, 'look').replies).toEqual([{ kind: 'done', output: 2 }]);
   });
 
   it('is redirected, not forgotten, when the leader steps down', () => {
-    const asked = ask(leader, 'look').server;
-    const away = { kind: 'not-leader', leader: null };
-    expect(hear(asked, 'n2', stored(5, 0, 1)).told).toEqual([away]);
-    expect(hear(asked, 'n3', appendEntries({ term: 5 })).told).toEqual([away]);
-    expect(fire(asked, 'election').told).toEqual([away]);
+    const pending = submit(leader, 'look').server;
+    const redirect = { kind: 'not-leader', leader: null };
+    expect(receive(pending, 'n2', appendSucceeded(5, 0, 1)).replies).toEqual([redirect]);
+    expect(receive(pending, 'n3', appendEntries({ term: 5 })).replies).toEqual([redirect]);
+    expect(fire(pending, 'election').replies).toEqual([redirect]);
   });
 
   it('goes through the log if the options say so', () => {
-    const { ask: askLog } = steps({ reads: 'log' });
-    expect(askLog(leader, 'look').server.log.entries).toHaveLength(3);
+    const { submit: submitLog } = createStepper({ reads: 'log' });
+    expect(submitLog(leader, 'look').server.log.entries).toHaveLength(3);
   });
 
   it('is redirected to the leader by all other servers', () => {
-    const follower = node({ role: { kind: 'follower', leader: 'n3' } });
-    expect(ask(follower, 'look').told).toEqual([{ kind: 'not-leader', leader: 'n3' }]);
-    expect(list.apply(['x'], 'look').state).toEqual(['x']);
+    const follower = serverWith({ role: { kind: 'follower', leader: 'n3' } });
+    expect(submit(follower, 'look').replies).toEqual([{ kind: 'not-leader', leader: 'n3' }]);
+    expect(listMachine.apply(['x'], 'look').state).toEqual(['x']);
   });
 });

@@ -26,19 +26,20 @@ function messageFrom<State, Command>(
   };
 }
 
-export function sendTo<State, Command>(turn: StepContext<State, Command>, role: Leader, to: NodeId): void {
-  turn.effects.push(send(to, messageFrom(turn, role, role.nextIndex[to]!)));
+export function sendTo<State, Command>(context: StepContext<State, Command>, role: Leader, to: NodeId): void {
+  context.effects.push(send(to, messageFrom(context, role, role.nextIndex[to]!)));
 }
 
 /**
- * Sends the new entry to every member that has been sent all earlier entries. The leader assumes that it arrives, so
- * the next entry can follow without waiting for an answer. If a message is lost, the follower refuses the next one, and
- * its answer says where to continue. A member that is behind gets no more entries until it answers.
+ * Sends the new entry to every member that has been sent all earlier entries. This is pipelining: the leader
+ * assumes that it arrives, so the next entry can follow without waiting for a reply. If a message is lost,
+ * the follower rejects the next one, and its reply says where to continue. A lagging member gets no more
+ * entries until it replies.
  */
-export function sendLastEntry<State, Command>(turn: StepContext<State, Command>, before: Leader): void {
-  const { server, effects } = turn;
+export function sendLastEntry<State, Command>(context: StepContext<State, Command>, before: Leader): void {
+  const { server, effects } = context;
   const index = lastIndex(server.log);
-  const message = messageFrom(turn, before, index);
+  const message = messageFrom(context, before, index);
   const nextIndex = { ...before.nextIndex };
   for (const to of server.members) {
     if (nextIndex[to] !== index) continue;
@@ -51,12 +52,12 @@ export function sendLastEntry<State, Command>(turn: StepContext<State, Command>,
 }
 
 /**
- * Sends a message to every other member, even if there is nothing new. An answer to this round must have been sent
- * after this moment.
+ * Starts a heartbeat round: sends a message to every other member, even if there's nothing new. A reply with
+ * this round's number proves that its sender was still in this term after now.
  */
-export function beginRound<State, Command>(turn: StepContext<State, Command>, before: Leader): void {
+export function beginRound<State, Command>(context: StepContext<State, Command>, before: Leader): void {
   const role = draftLeader(before);
   role.round += 1;
-  turn.server.role = role;
-  for (const to of othersOf(turn.server)) sendTo(turn, role, to);
+  context.server.role = role;
+  for (const to of othersOf(context.server)) sendTo(context, role, to);
 }

@@ -1,13 +1,13 @@
 import type { StateMachine } from '../voting/index.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { appendEntries, followerCommit, type Appended } from './append-entries.ts';
+import { appendEntries, followerCommit, type AppendEntriesResult } from './append-entries.ts';
 import { advanceCommit } from './commit.ts';
 import { writes } from './disk.ts';
 import { countVote, grantPreVote, grantVote, hasWon, type Voter } from './election.ts';
 import { refuseChange } from './membership.ts';
-import { progressAfter, type Outcome, type Progress } from './progress.ts';
+import { progressAfter, type ReplicationResult, type FollowerProgress } from './progress.ts';
 import { isReadReady, readIndex } from './reads.ts';
-import { takeOnce, type Replicated, type Taken } from './sessions.ts';
+import { takeOnce, type ReplicatedState, type AppliedRequest } from './sessions.ts';
 import { installSnapshot } from './snapshot.ts';
 import type { Effects } from './step-context.ts';
 import type {
@@ -23,27 +23,27 @@ import type {
 } from './types.ts';
 
 /**
- * All decisions on which safety depends, as pure functions. A server makes none of them itself, so each can be
- * replaced: by a planted bug that a storm must find, or by a learner's answer to an exercise. Each decision is
- * explained where it is defined.
+ * Every rule on which safety depends, as a pure function. The server delegates to these, so each can be
+ * replaced: by a planted bug that the fuzzer must find, or by a learner's solution to an exercise. Each rule
+ * is explained where it's defined.
  */
 export interface Rules {
   // Terms
   /** Whether a message of this term is too old to be accepted (§5.1). */
   isStale(term: Term, currentTerm: Term): boolean;
   /** The term and vote of a server after it has seen a term that is equal to its own or later (§5.1). */
-  enterTerm(own: Ballot, term: Term): Ballot;
+  enterTerm(own: TermAndVote, term: Term): TermAndVote;
 
   // Elections
   grantVote(voter: Voter, candidate: NodeId, request: Candidacy): boolean;
-  grantPreVote(voter: Voter, request: Candidacy, hearsFromLeader: boolean): boolean;
+  grantPreVote(voter: Voter, request: Candidacy, hasLiveLeader: boolean): boolean;
   countVote(votes: readonly NodeId[], voter: NodeId): readonly NodeId[];
   hasWon(votes: readonly NodeId[], members: readonly NodeId[]): boolean;
 
   // The log
-  appendEntries<Command>(log: Log<Command>, request: AppendEntries<Command>): Appended<Command>;
+  appendEntries<Command>(log: Log<Command>, request: AppendEntries<Command>): AppendEntriesResult<Command>;
   followerCommit(commitIndex: LogIndex, leaderCommit: LogIndex, lastNew: LogIndex): LogIndex;
-  progressAfter(log: Log<unknown>, progress: Progress, outcome: Outcome): Progress;
+  progressAfter(log: Log<unknown>, progress: FollowerProgress, outcome: ReplicationResult): FollowerProgress;
   advanceCommit(
     log: Log<unknown>,
     commitIndex: LogIndex,
@@ -62,30 +62,30 @@ export interface Rules {
   // Clients
   takeOnce<State, Command>(
     machine: StateMachine<State, Command, unknown>,
-    before: Replicated<State>,
+    before: ReplicatedState<State>,
     entry: Entry<Command> & { readonly kind: 'command' },
     maxSessions: number,
-  ): Taken<State>;
+  ): AppliedRequest<State>;
   readIndex(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): LogIndex;
   isReadReady(read: PendingRead, confirmedRound: number, lastApplied: LogIndex): boolean;
 
-  // The members
+  // Membership
   refuseChange(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): string | null;
 }
 
-export type Ballot = Pick<Server<unknown, unknown>, 'currentTerm' | 'votedFor'>;
+export type TermAndVote = Pick<Server<unknown, unknown>, 'currentTerm' | 'votedFor'>;
 
 const isStale = (term: Term, currentTerm: Term): boolean => term < currentTerm;
 
 /** A vote is valid for one term. A newer term clears it, and within a term it cannot change. */
-const enterTerm = ({ currentTerm, votedFor }: Ballot, term: Term): Ballot => ({
+const enterTerm = ({ currentTerm, votedFor }: TermAndVote, term: Term): TermAndVote => ({
   currentTerm: term,
   votedFor: term > currentTerm ? null : votedFor,
 });
 
 /**
- * Puts the writes before the effects that depend on them. A server that answered first, and crashed before the write,
- * would restart without the vote that it gave or the entry that it confirmed.
+ * Puts the writes before the effects that depend on them. A server that replied first and crashed before the
+ * write would restart without the vote that it granted or the entry that it acknowledged.
  */
 function persistFirst<State, Command>(
   before: Server<State, Command>,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { entryAt, lastIndex, termAt } from './log.ts';
-import { observe, wordsOf } from './server-view.ts';
+import { observe, formatEntry } from './server-view.ts';
 import type { Entry, Server } from './types.ts';
 
 const entries: readonly Entry<string>[] = [
@@ -8,7 +8,7 @@ const entries: readonly Entry<string>[] = [
   { term: 2, kind: 'command', client: 'c1', request: 1, command: 'set x 1' },
 ];
 
-const core: Server<unknown, string> = {
+const server: Server<unknown, string> = {
   self: 'n1',
   currentTerm: 2,
   votedFor: 'n3',
@@ -26,11 +26,11 @@ const core: Server<unknown, string> = {
 
 describe('observe', () => {
   it('reads the course’s server', () => {
-    expect(observe(core)).toEqual({
+    expect(observe(server)).toEqual({
       currentTerm: 2,
       votedFor: 'n3',
       role: 'candidate',
-      log: core.log,
+      log: server.log,
       commitIndex: 5,
       lastApplied: 5,
       machine: { x: 1 },
@@ -61,16 +61,16 @@ describe('observe', () => {
     'leader',
     {},
     { role: 'leader' },
-    { ...core, log: 'none' },
-    { ...core, role: 'primary' },
-  ])('says nothing of %j', (state) => {
+    { ...server, log: 'none' },
+    { ...server, role: 'primary' },
+  ])('returns null for %j', (state) => {
     expect(observe(state)).toBeNull();
   });
 });
 
 describe('a position in a log', () => {
   it('can be in the snapshot, at its end, among the entries, or after them', () => {
-    const { log } = core;
+    const { log } = server;
     expect([3, 4, 5, 6, 7].map((index) => termAt(log, index))).toEqual([undefined, 1, 1, 2, undefined]);
     expect(lastIndex(log)).toBe(6);
     expect(entryAt(log, 4)).toBeUndefined();
@@ -78,12 +78,12 @@ describe('a position in a log', () => {
   });
 });
 
-describe('an entry in words', () => {
-  it('is short enough for a picture', () => {
-    expect(entries.map(wordsOf)).toEqual(['no-op', 'set x 1']);
-    expect(wordsOf({ term: 3, kind: 'configuration', members: ['n1', 'n2'], client: 'a', request: 1 })).toBe(
-      'members n1 n2',
-    );
-    expect(wordsOf({ term: 1, command: 'set y 2' } as never)).toBe('set y 2');
+describe('formatEntry', () => {
+  it('is short enough for a diagram', () => {
+    expect(entries.map(formatEntry)).toEqual(['no-op', 'set x 1']);
+    expect(
+      formatEntry({ term: 3, kind: 'configuration', members: ['n1', 'n2'], client: 'a', request: 1 }),
+    ).toBe('members n1 n2');
+    expect(formatEntry({ term: 1, command: 'set y 2' } as never)).toBe('set y 2');
   });
 });

@@ -1,16 +1,16 @@
 import { describe } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { origin } from './log.ts';
-import type { Entry, Log, LogIndex, Role, Server, Term } from './types.ts';
+import type { Entry, Log, LogIndex, RaftRole, Server, Term } from './types.ts';
 
 /**
- * The part of a server's state that pictures and invariants read. Every Raft server has it, whether it is the course's
- * or a learner's. A learner's log is a plain array, with entry n at index n - 1.
+ * The part of a server's state that diagrams and invariants read. Every Raft server has it, whether it's the
+ * course's or a learner's. A learner's log is a plain array, with entry n at index n - 1.
  */
-export interface Observed {
+export interface RaftServerView {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
-  readonly role: Role['kind'];
+  readonly role: RaftRole['kind'];
   readonly log: Log<unknown>;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
@@ -18,8 +18,11 @@ export interface Observed {
   readonly machine: unknown;
 }
 
-/** Null if the state is not that of a Raft server. Nothing is copied, because this runs after every event. */
-export function observe(state: unknown): Observed | null {
+/**
+ * Reads a server's state, or returns null if it isn't a Raft server's. Nothing is copied, because this runs
+ * after every event.
+ */
+export function observe(state: unknown): RaftServerView | null {
   if (typeof state !== 'object' || state === null) return null;
   const { currentTerm, votedFor, role, log, commitIndex, lastApplied, machine } = state as Partial<
     Server<unknown, unknown>
@@ -38,12 +41,12 @@ export function observe(state: unknown): Observed | null {
   };
 }
 
-const kinds: readonly string[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
+const roleKinds: readonly string[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
 /** A learner's role may be a string. The role in the course's server is an object. */
-function kindOf(role: unknown): Role['kind'] | null {
+function kindOf(role: unknown): RaftRole['kind'] | null {
   const kind: unknown = typeof role === 'object' && role !== null && 'kind' in role ? role.kind : role;
-  return kinds.includes(kind as string) ? (kind as Role['kind']) : null;
+  return roleKinds.includes(kind as string) ? (kind as RaftRole['kind']) : null;
 }
 
 function logOf(log: unknown): Log<unknown> | null {
@@ -61,8 +64,8 @@ function logOf(log: unknown): Log<unknown> | null {
 
 const isCount = (value: unknown): value is number => typeof value === 'number';
 
-/** The content of an entry, short enough for a cell in a picture: `set x 1`, `no-op`, `members n1 n2 n3`. */
-export function wordsOf(entry: Entry<unknown>): string {
+/** The content of an entry, short enough for a cell in a diagram: `set x 1`, `no-op`, `members n1 n2 n3`. */
+export function formatEntry(entry: Entry<unknown>): string {
   const { term: _, ...content } = entry;
   switch (content.kind) {
     case 'command':

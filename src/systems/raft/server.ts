@@ -1,11 +1,12 @@
 import type { NodeId } from '../../sim/index.ts';
 import { emptyLog } from './log.ts';
 import { membersAfter } from './membership.ts';
-import type { Leader, Log, Reply, Role, Server } from './types.ts';
+import type { Leader, Log, Reply, RaftRole, Server } from './types.ts';
 
 /** A mutable copy that only the current step can see. */
 export type MutableServer<Data> = { -readonly [Field in keyof Data]: Data[Field] };
 
+/** The state of a server that has never run. */
 export const newServer = <State>(
   self: NodeId,
   members: readonly NodeId[],
@@ -60,7 +61,7 @@ export const draftLeader = (leader: Leader): MutableServer<Leader> => ({
  * Whether a step has changed nothing. The fields that change most often come first. The other fields need no
  * comparison: a new snapshot always comes with a new log, and a new machine with a new commit index.
  */
-export const isSame = (one: Server<unknown, unknown>, other: Server<unknown, unknown>): boolean =>
+export const isUnchanged = (one: Server<unknown, unknown>, other: Server<unknown, unknown>): boolean =>
   one.role === other.role &&
   one.log === other.log &&
   one.heardAt === other.heardAt &&
@@ -75,6 +76,7 @@ export function setLog<Command>(server: MutableServer<Server<unknown, Command>>,
   server.log = log;
 }
 
+/** A copy of the record with one value changed, or the same record if it already has that value. */
 export function withValue(
   record: Readonly<Record<NodeId, number>>,
   key: NodeId,
@@ -89,8 +91,8 @@ export function withValue(
 export const othersOf = ({ members, self }: Pick<Server<unknown, unknown>, 'members' | 'self'>) =>
   members.filter((member) => member !== self);
 
-/** The reply to a client that asked the wrong server. It names the leader if this server knows it. */
-export const notLeader = (role: Role): Reply => ({
+/** The reply to a request that needs the leader. It names the leader if this server knows it. */
+export const notLeader = (role: RaftRole): Reply => ({
   kind: 'not-leader',
   leader: role.kind === 'follower' ? role.leader : null,
 });

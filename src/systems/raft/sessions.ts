@@ -1,36 +1,37 @@
 import type { StateMachine } from '../voting/index.ts';
-import type { Entry, Reply, Session, Sessions } from './types.ts';
+import type { Entry, Reply, RaftClientSession, Sessions } from './types.ts';
 
 /** The state that is the same on all servers that have applied the same entries. */
-export interface Replicated<State> {
+export interface ReplicatedState<State> {
   readonly machine: State;
   readonly sessions: Sessions;
 }
 
-export interface Taken<State> extends Replicated<State> {
+/** The replicated state after a command entry, and the response to its client. */
+export interface AppliedRequest<State> extends ReplicatedState<State> {
   readonly reply: Reply;
-  /** False if the request was executed before. The machine does not receive it again. */
+  /** False if the request was executed before, in which case the state machine doesn't receive it again. */
   readonly isNew: boolean;
 }
 
 /**
- * Executes a request only once, no matter how often it is in the log (§8). A client that gets no answer repeats its
- * request, perhaps to another leader, although the first leader may have stored it before it crashed. The answers are
- * part of the replicated state, so the next leader knows them too.
+ * Executes a request once, however often it's in the log (§8). A client that gets no response retries,
+ * possibly at another leader, although the first leader can have stored the request before it crashed. The
+ * responses are part of the replicated state, so the next leader has them too.
  *
- * Without a limit, the table of sessions would grow forever. The client whose last request is oldest is removed first.
- * All servers see the requests in the same order, so they remove the same client at the same entry. With clocks, they
- * might not.
+ * The session table is limited to `maxSessions`, and evicts the client whose last request is oldest. All
+ * servers see the requests in the same order, so they evict the same client at the same entry, which expiry
+ * by local clocks wouldn't guarantee.
  */
 export function takeOnce<State, Command>(
   machine: StateMachine<State, Command, unknown>,
-  before: Replicated<State>,
+  before: ReplicatedState<State>,
   { client, request, command }: Entry<Command> & { readonly kind: 'command' },
   maxSessions: number,
-): Taken<State> {
+): AppliedRequest<State> {
   const { sessions } = before;
   const place = sessions.findIndex((session) => session.client === client);
-  const known = place < 0 ? undefined : replyKnown(sessions[place]!, request);
+  const known = place < 0 ? undefined : cachedReply(sessions[place]!, request);
   if (known !== undefined) return { machine: before.machine, sessions, reply: known, isNew: false };
   const { state, output } = machine.apply(before.machine, command);
   const latest = { client, request, output };
@@ -42,15 +43,15 @@ export function takeOnce<State, Command>(
 }
 
 /** Removes the session at `place` and appends the latest one. Two calls of `toSpliced` would copy the list twice. */
-function replaceWithLatest(sessions: Sessions, place: number, latest: Session): Sessions {
+function replaceWithLatest(sessions: Sessions, place: number, latest: RaftClientSession): Sessions {
   const after = sessions.slice();
   for (let index = place + 1; index < after.length; index++) after[index - 1] = after[index]!;
   after[after.length - 1] = latest;
   return after;
 }
 
-/** The answer to a request that was already executed, or undefined for a new one. */
-function replyKnown(latest: Session, request: number): Reply | undefined {
+/** The response to a request that was already executed or superseded, or undefined for a new one. */
+function cachedReply(latest: RaftClientSession, request: number): Reply | undefined {
   if (latest.request < request) return undefined;
   if (latest.request === request) return { kind: 'done', output: latest.output };
   return {

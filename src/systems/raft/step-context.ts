@@ -1,5 +1,5 @@
 import type { Effect, Time } from '../../sim/index.ts';
-import type { Raft } from './options.ts';
+import type { RaftConfig } from './options.ts';
 import type { MutableServer } from './server.ts';
 import type { Message, Reply, Server } from './types.ts';
 
@@ -8,7 +8,7 @@ import type { Message, Reply, Server } from './types.ts';
  * `effects`. `server` is a copy, so the step as a whole is a pure function.
  */
 export interface StepContext<State, Command> {
-  readonly raft: Raft<State, Command>;
+  readonly raft: RaftConfig<State, Command>;
   readonly server: MutableServer<Server<State, Command>>;
   readonly effects: Effects<State, Command>;
   /** The time on the server's own clock. */

@@ -4,17 +4,17 @@ import { onElectionTimeout, onTimeoutNow, onVoteReply } from './candidate.ts';
 import { restore } from './disk.ts';
 import { becomeFollower, onAppendEntries, onInstallSnapshot } from './follower.ts';
 import { onReplicationReply, onHeartbeatTimeout } from './leader.ts';
-import { setUp, type RaftOptions } from './options.ts';
+import { resolveOptions, type RaftOptions } from './options.ts';
 import { onRequest } from './requests.ts';
-import { draftServer, isSame, newServer } from './server.ts';
+import { draftServer, isUnchanged, newServer } from './server.ts';
 import type { StepContext } from './step-context.ts';
-import type { Administration, Message, Reply, Server } from './types.ts';
+import type { AdminCommand, Message, Reply, Server } from './types.ts';
 import { onPreVote, onRequestVote } from './voter.ts';
 
 export type RaftServer<State, Command> = Program<
   Server<State, Command>,
   Message<State, Command>,
-  Command | Administration,
+  Command | AdminCommand,
   Reply
 >;
 
@@ -23,39 +23,42 @@ export function raftServer<State, Command>(
   machine: StateMachine<State, Command, unknown>,
   options: RaftOptions<Command> = {},
 ): RaftServer<State, Command> {
-  const raft = setUp(machine, options);
+  const raft = resolveOptions(machine, options);
   return {
     init: (self, nodes) => newServer(self, options.members ?? nodes, machine.initial),
     step(before, input) {
       if (input.kind === 'start')
         return { state: restore(before, input.disk), effects: [raft.electionTimer] };
-      const turn: StepContext<State, Command> = {
+      const context: StepContext<State, Command> = {
         raft,
         server: draftServer(before),
         effects: [],
         clock: input.clock,
       };
-      handle(turn, input);
-      const after = isSame(before, turn.server) ? before : turn.server;
-      return { state: after, effects: raft.rules.persistFirst(before, after, turn.effects) };
+      handle(context, input);
+      const after = isUnchanged(before, context.server) ? before : context.server;
+      return { state: after, effects: raft.rules.persistFirst(before, after, context.effects) };
     },
   };
 }
 
-type Happening<State, Command> = Exclude<
-  Input<Message<State, Command>, Command | Administration>,
+type RuntimeInput<State, Command> = Exclude<
+  Input<Message<State, Command>, Command | AdminCommand>,
   { readonly kind: 'start' }
 >;
 
-function handle<State, Command>(turn: StepContext<State, Command>, input: Happening<State, Command>): void {
+function handle<State, Command>(
+  context: StepContext<State, Command>,
+  input: RuntimeInput<State, Command>,
+): void {
   switch (input.kind) {
     case 'message':
-      return onMessage(turn, input.from, input.message);
+      return onMessage(context, input.from, input.message);
     case 'request':
-      return onRequest(turn, input);
+      return onRequest(context, input);
     case 'timer':
-      if (input.timer === 'election') onElectionTimeout(turn);
-      if (input.timer === 'heartbeat') onHeartbeatTimeout(turn);
+      if (input.timer === 'election') onElectionTimeout(context);
+      if (input.timer === 'heartbeat') onHeartbeatTimeout(context);
       return;
     default:
       input satisfies never;
@@ -63,34 +66,34 @@ function handle<State, Command>(turn: StepContext<State, Command>, input: Happen
 }
 
 /**
- * The second rule for all servers (Figure 2): a server that sees a newer term becomes a follower in that term. A
- * pre-vote is an exception: it asks about a term that has not started, and does not start it.
+ * The second rule for all servers (Figure 2): a server that sees a newer term becomes a follower in that
+ * term. A pre-vote is the exception, because its term hasn't started.
  */
 function onMessage<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   from: NodeId,
   message: Message<State, Command>,
 ): void {
-  const isNewer = message.term > turn.server.currentTerm && message.kind !== 'PreVote';
-  if (isNewer) becomeFollower(turn, message.term, null);
+  const isNewer = message.term > context.server.currentTerm && message.kind !== 'PreVote';
+  if (isNewer) becomeFollower(context, message.term, null);
   switch (message.kind) {
     case 'RequestVote':
-      return onRequestVote(turn, from, message);
+      return onRequestVote(context, from, message);
     case 'PreVote':
-      return onPreVote(turn, from, message);
+      return onPreVote(context, from, message);
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      return onVoteReply(turn, from, message);
+      return onVoteReply(context, from, message);
     case 'AppendEntries':
-      return onAppendEntries(turn, from, message);
+      return onAppendEntries(context, from, message);
     case 'InstallSnapshot':
-      return onInstallSnapshot(turn, from, message);
+      return onInstallSnapshot(context, from, message);
     case 'AppendEntriesReply':
-      return onReplicationReply(turn, from, message);
+      return onReplicationReply(context, from, message);
     case 'InstallSnapshotReply':
-      return onReplicationReply(turn, from, { ...message, success: true });
+      return onReplicationReply(context, from, { ...message, success: true });
     case 'TimeoutNow':
-      return onTimeoutNow(turn, message.term);
+      return onTimeoutNow(context, message.term);
     default:
       message satisfies never;
   }

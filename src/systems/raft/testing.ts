@@ -3,20 +3,20 @@ import type { Effect, NodeId } from '../../sim/index.ts';
 import type { RaftOptions } from './options.ts';
 import { newServer } from './server.ts';
 import { raftServer } from './step.ts';
-import type { Administration, Entry, Leader, Log, Message, Reply, Server, Term } from './types.ts';
+import type { AdminCommand, Entry, Leader, Log, Message, Reply, Server, Term } from './types.ts';
 
 /**
- * Runs one server of the cluster n1, n2 and n3 without a simulated world. A test gives it a state and an input, one
- * step at a time.
+ * Helpers for unit tests, which run one server of the cluster n1, n2 and n3 without the simulator, one step
+ * at a time.
  */
 
-/** A machine that stores its commands and returns their number. `look` changes nothing. */
-export const list: StateMachine<readonly string[], string, number> = {
+/** A state machine that stores its commands and returns their count. `look` is a read. */
+export const listMachine: StateMachine<readonly string[], string, number> = {
   initial: [],
-  apply: (told, command) =>
+  apply: (commands, command) =>
     command === 'look'
-      ? { state: told, output: told.length }
-      : { state: [...told, command], output: told.length + 1 },
+      ? { state: commands, output: commands.length }
+      : { state: [...commands, command], output: commands.length + 1 },
 };
 
 export type ListServer = Server<readonly string[], string>;
@@ -40,14 +40,14 @@ export const logOf = (...terms: readonly Term[]): Log<string> => ({
 export const members = ['n1', 'n2', 'n3'];
 
 /** By default, the server is in the term of its last entry. */
-export function node(changes: Partial<ListServer> = {}): ListServer {
+export function serverWith(changes: Partial<ListServer> = {}): ListServer {
   const currentTerm = changes.log?.entries.at(-1)?.term ?? 0;
-  return { ...newServer('n1', members, list.initial), currentTerm, ...changes };
+  return { ...newServer('n1', members, listMachine.initial), currentTerm, ...changes };
 }
 
 /** A leader that knows nothing about the other members, and has sent them its whole log. */
-export function leading(changes: Partial<ListServer> = {}, role: Partial<Leader> = {}): ListServer {
-  const server = node({ votedFor: 'n1', ...changes });
+export function leaderWith(changes: Partial<ListServer> = {}, role: Partial<Leader> = {}): ListServer {
+  const server = serverWith({ votedFor: 'n1', ...changes });
   const others = server.members.filter((member) => member !== 'n1');
   const each = (value: number) => Object.fromEntries(others.map((member) => [member, value]));
   const next = server.log.after.index + server.log.entries.length + 1;
@@ -61,33 +61,36 @@ export function leading(changes: Partial<ListServer> = {}, role: Partial<Leader>
   return { ...server, role: { kind: 'leader', round: 1, checkedRound: 0, ...fresh, ...role } };
 }
 
-export interface Seen {
+export interface ObservedStep {
   readonly server: ListServer;
   readonly effects: readonly Effect<ListMessage, Reply>[];
   /** The sent messages, each with its receiver. */
   readonly sent: readonly (readonly [to: NodeId, message: ListMessage])[];
-  readonly told: readonly Reply[];
+  readonly replies: readonly Reply[];
 }
 
-/** Pre-votes are off by default, because the paper has none. */
-export function steps(options: RaftOptions<string> = {}) {
-  const program = raftServer(list, { preVote: false, isRead: (word) => word === 'look', ...options });
-  const see = (server: ListServer, input: Parameters<typeof program.step>[1]): Seen => {
+/**
+ * Functions that give a server one input and return the result. Pre-vote is off by default, because the paper
+ * has none.
+ */
+export function createStepper(options: RaftOptions<string> = {}) {
+  const program = raftServer(listMachine, { preVote: false, isRead: (text) => text === 'look', ...options });
+  const runStep = (server: ListServer, input: Parameters<typeof program.step>[1]): ObservedStep => {
     const { state, effects } = program.step(server, input);
     const sent = effects.flatMap((effect) =>
       effect.kind === 'send' ? [[effect.to, effect.message] as const] : [],
     );
-    const told = effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.reply] : []));
-    return { server: state, effects, sent, told };
+    const replies = effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.reply] : []));
+    return { server: state, effects, sent, replies };
   };
   return {
     program,
-    hear: (server: ListServer, from: NodeId, message: ListMessage, clock = 1_000) =>
-      see(server, { kind: 'message', clock, from, message }),
+    receive: (server: ListServer, from: NodeId, message: ListMessage, clock = 1_000) =>
+      runStep(server, { kind: 'message', clock, from, message }),
     fire: (server: ListServer, timer: 'election' | 'heartbeat', clock = 1_000) =>
-      see(server, { kind: 'timer', clock, timer }),
-    ask: (server: ListServer, asked: string | Administration, client = 'bo', request = 1) =>
-      see(server, { kind: 'request', clock: 1_000, client, request, command: asked }),
+      runStep(server, { kind: 'timer', clock, timer }),
+    submit: (server: ListServer, command: string | AdminCommand, client = 'bo', request = 1) =>
+      runStep(server, { kind: 'request', clock: 1_000, client, request, command }),
   };
 }
 
@@ -105,7 +108,8 @@ export const appendEntries = (
   ...changes,
 });
 
-export const stored = (term: Term, matchIndex: number, round = 1): ListMessage => ({
+/** A successful reply to AppendEntries. */
+export const appendSucceeded = (term: Term, matchIndex: number, round = 1): ListMessage => ({
   kind: 'AppendEntriesReply',
   term,
   round,

@@ -15,10 +15,10 @@ export type Term = number;
 export type LogIndex = number;
 
 /** An entry of a log: the term of the leader that created it, and its content. */
-export type Entry<Command> = { readonly term: Term } & Content<Command>;
+export type Entry<Command> = { readonly term: Term } & EntryContent<Command>;
 
-export type Content<Command> =
-  /** A client's command. A repeated request has the same client and request number. */
+export type EntryContent<Command> =
+  /** A client's command. A retry has the same client and request number. */
   | {
       readonly kind: 'command';
       readonly client: NodeId;
@@ -37,7 +37,7 @@ export type Content<Command> =
   | {
       readonly kind: 'configuration';
       readonly members: readonly NodeId[];
-      /** The administrator's request, answered when the entry is committed. */
+      /** The admin request, which gets its response when the entry is committed. */
       readonly client: NodeId;
       readonly request: number;
     };
@@ -58,7 +58,7 @@ export interface Log<Command> {
 }
 
 /** The state after the entries up to `last`. It replaces these entries (§7). */
-export interface Snapshot<State> {
+export interface RaftSnapshot<State> {
   readonly last: Position;
   readonly members: readonly NodeId[];
   readonly machine: State;
@@ -66,21 +66,21 @@ export interface Snapshot<State> {
 }
 
 /**
- * The machine's last answer to each client, starting with the client that has been inactive longest. The sessions are
- * part of the replicated state (§8, dissertation §6.3).
+ * Each client's last response, starting with the client that has been inactive longest. The sessions are part
+ * of the replicated state (§8, dissertation §6.3).
  */
-export type Sessions = readonly Session[];
+export type Sessions = readonly RaftClientSession[];
 
-export interface Session {
+export interface RaftClientSession {
   readonly client: NodeId;
   readonly request: number;
   readonly output: unknown;
 }
 
 /** The current role of a server. Only a candidate has votes, and only a leader has `nextIndex` and `matchIndex`. */
-export type Role =
+export type RaftRole =
   | { readonly kind: 'follower'; readonly leader: NodeId | null }
-  /** Asks whether it could win, and increases its term only if it could (dissertation §9.6). */
+  /** Collects pre-votes, and increases its term only if it gets a majority (dissertation §9.6). */
   | { readonly kind: 'pre-candidate'; readonly votes: readonly NodeId[] }
   | { readonly kind: 'candidate'; readonly votes: readonly NodeId[] }
   | Leader;
@@ -92,22 +92,25 @@ export interface Leader {
   /** For each other member, the index up to which its log is known to match the leader's. */
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>>;
   /**
-   * The number of the current round of messages. It shows which answers were sent after a read arrived (§8,
-   * dissertation §6.4).
+   * The current heartbeat round, from 1 in each term. Replies echo it, which shows whether they were sent
+   * after a read arrived (§8, dissertation §6.4).
    */
   readonly round: number;
-  /** For each other member, the latest round that it answered in this term. */
+  /** For each other member, the latest round that it acknowledged in this term. */
   readonly acknowledged: Readonly<Record<NodeId, number>>;
-  /** The current round when the leader last checked that a majority still answers (dissertation §6.2). */
+  /**
+   * A majority must acknowledge a later round than this for the next quorum check to pass (dissertation
+   * §6.2). It's the round at the last check, or -1 if the next check has already passed.
+   */
   readonly checkedRound: number;
-  /** Reads that wait until a majority has answered `round` and the machine has reached `index`. */
+  /** Reads that wait until a majority has acknowledged `round` and the state machine has reached `index`. */
   readonly reads: readonly PendingRead[];
-  /** While the leader hands over, it takes no requests. */
-  readonly handover: Handover | null;
+  /** The leadership transfer in progress, during which the leader accepts no requests. */
+  readonly handover: LeadershipTransfer | null;
 }
 
-/** An administrator's request that another member leads. */
-export interface Handover {
+/** An admin request to transfer leadership to the member `to`. */
+export interface LeadershipTransfer {
   readonly client: NodeId;
   readonly request: number;
   readonly to: NodeId;
@@ -126,13 +129,13 @@ export interface PendingRead {
 /** The complete state of a server. */
 export interface Server<State, Command> {
   readonly self: NodeId;
-  // Persistent: written to stable storage before the server answers.
+  // Persistent: written to stable storage before the server replies.
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly log: Log<Command>;
-  readonly snapshot: Snapshot<State> | null;
+  readonly snapshot: RaftSnapshot<State> | null;
   // Volatile: lost in a crash.
-  readonly role: Role;
+  readonly role: RaftRole;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
   readonly machine: State;
@@ -142,8 +145,8 @@ export interface Server<State, Command> {
   /** The members until the log or the snapshot contains a configuration. */
   readonly initialMembers: readonly NodeId[];
   /**
-   * The time on its own clock when the server last heard from a leader. It grants no pre-vote shortly after that
-   * (dissertation §4.2.3).
+   * When the server last received a message from a leader, by its own clock. It grants no pre-vote within the
+   * minimum election timeout after that (dissertation §4.2.3).
    */
   readonly heardAt: number | null;
 }
@@ -162,7 +165,7 @@ export type Message<State, Command> =
       readonly matchIndex: LogIndex;
       readonly round: number;
     }
-  /** Tells the next leader to start an election without waiting for a timeout (dissertation §3.10). */
+  /** Makes the target of a leadership transfer start an election immediately (dissertation §3.10). */
   | { readonly kind: 'TimeoutNow'; readonly term: Term };
 
 export interface VoteReply {
@@ -204,7 +207,7 @@ export interface Conflict {
 export interface InstallSnapshot<State> {
   readonly kind: 'InstallSnapshot';
   readonly term: Term;
-  readonly snapshot: Snapshot<State>;
+  readonly snapshot: RaftSnapshot<State>;
   readonly round: number;
 }
 
@@ -212,11 +215,13 @@ export interface InstallSnapshot<State> {
 export type Reply<Output = unknown> =
   | { readonly kind: 'done'; readonly output: Output }
   | { readonly kind: 'not-leader'; readonly leader: NodeId | null }
-  /** The final answer to a request that the server refuses, with the reason. */
+  /** The request was rejected, and retrying it at another server won't help. */
   | { readonly kind: 'refused'; readonly why: string };
 
-/** An administrator's requests to the cluster, in addition to the commands of its machine. */
-export type Administration =
+/**
+ * An administrator's commands, which the cluster handles itself instead of passing them to the state machine.
+ */
+export type AdminCommand =
   | { readonly kind: 'add-server'; readonly server: NodeId }
   | { readonly kind: 'remove-server'; readonly server: NodeId }
   | { readonly kind: 'transfer-leadership'; readonly server: NodeId }

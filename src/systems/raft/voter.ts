@@ -21,21 +21,25 @@ export function onRequestVote<State, Command>(
 
 /** A pre-vote changes nothing in the voter: not its term, not its vote, and not its timer. */
 export function onPreVote<State, Command>(
-  turn: StepContext<State, Command>,
+  context: StepContext<State, Command>,
   from: NodeId,
   request: Candidacy,
 ): void {
-  const { raft, server, effects } = turn;
-  const hearsFromLeader = server.role.kind === 'leader' || heardLately(turn);
-  const voteGranted = raft.rules.grantPreVote(server, request, hearsFromLeader);
+  const { raft, server, effects } = context;
+  const hasLiveLeader = server.role.kind === 'leader' || hadRecentLeaderContact(context);
+  const voteGranted = raft.rules.grantPreVote(server, request, hasLiveLeader);
   effects.push(send(from, { kind: 'PreVoteReply', term: server.currentTerm, voteGranted }));
 }
 
 /**
- * Whether the server heard from a leader within the shortest election timeout. After its clock was set back, it cannot
- * tell how long ago that was.
+ * Whether the server received a message from a leader within the minimum election timeout. If its clock was
+ * set back, the elapsed time is unknown, and the result is false.
  */
-function heardLately<State, Command>({ raft, server, clock }: StepContext<State, Command>): boolean {
+function hadRecentLeaderContact<State, Command>({
+  raft,
+  server,
+  clock,
+}: StepContext<State, Command>): boolean {
   const elapsed = server.heardAt === null ? Infinity : clock - server.heardAt;
   return elapsed >= 0 && elapsed < raft.electionTimeout[0];
 }

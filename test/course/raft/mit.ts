@@ -1,16 +1,16 @@
-import { checkCluster } from '../../../src/systems/raft/conformance/check-cluster.ts';
+import { checkCluster } from '../../../src/systems/raft/cluster-tests/check-cluster.ts';
 import {
   isRead,
   keyValues,
   raftServer,
-  trialRandom,
-  trials,
+  clusterTestRandom,
+  clusterTestCases,
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
-import { snapshotAfter, snapshots } from '../../../src/systems/raft/conformance/snapshots.ts';
+import { snapshotAfter, snapshotCases } from '../../../src/systems/raft/cluster-tests/snapshots.ts';
 
 export const seedsOfEach = 100;
-export const allTrials: readonly ClusterTestCase[] = [...trials, ...snapshots];
+export const allTrials: readonly ClusterTestCase[] = [...clusterTestCases, ...snapshotCases];
 
 /** The test for Figure 8 makes election timers fire unexpectedly. With a pre-vote, that would start no election. */
 const options = { isRead, preVote: false };
@@ -24,7 +24,7 @@ const withSnapshots = raftServer(keyValues, { ...options, snapshotAfter });
  */
 export function holdUnderSeeds(trial: ClusterTestCase): void {
   const { drive, ...how } = trial;
-  const program = snapshots.includes(trial) ? withSnapshots : server;
+  const program = snapshotCases.includes(trial) ? withSnapshots : server;
   for (let seed = 1; seed <= seedsOfEach; seed++) {
     const setup = {
       ...how,
@@ -32,7 +32,7 @@ export function holdUnderSeeds(trial: ClusterTestCase): void {
       checks: seed % 8 === 0,
       again: 'To run the whole list: npx vitest run test/course/raft/mit',
     };
-    checkCluster(program, setup, (cluster) => drive(cluster, trialRandom(seed)));
+    checkCluster(program, setup, (cluster) => drive(cluster, clusterTestRandom(seed)));
   }
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
-import { createChecker, checkLinearizability, watch } from '../../../src/systems/raft/index.ts';
+import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { createChecker, checkLinearizability, watchInvariants } from '../../../src/systems/raft/index.ts';
 import { generateRaftScenario } from '../../../src/systems/raft/fuzz/storm.ts';
 import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { clients } from './planted-bugs/clients.ts';
@@ -9,14 +9,14 @@ import { clients } from './planted-bugs/clients.ts';
 const until = 800;
 
 /** Judges the answers in the storm of a seed along the log, and without a log. Undefined if another invariant breaks first. */
-function judgeTwice(seed: number, bug?: WrongServer): readonly CheckResult['kind'][] | undefined {
+function judgeTwice(seed: number, bug?: InjectedBug): readonly CheckResult['kind'][] | undefined {
   const { cluster, scenario } = generateRaftScenario(seed);
   const checker = createChecker();
-  let look: ReturnType<typeof watch> | undefined;
+  let look: ReturnType<typeof watchInvariants> | undefined;
   let kinds: readonly CheckResult['kind'][] | undefined;
   const system = {
     ...clusterWith(cluster, bug),
-    always: (world) => (look ??= watch(world, checker))()?.sentence,
+    always: (world) => (look ??= watchInvariants(world, checker))()?.sentence,
     inTheEnd(trace) {
       const logs = [checker.log(), { entries: [], isCertain: false }];
       kinds = logs.map((log) => checkLinearizability(trace, log).kind);

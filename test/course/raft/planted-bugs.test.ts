@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../src/lib/node/repo-root.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
-import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
-import { clusterFor } from '../../../src/systems/raft/setup.ts';
+import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { clusterFor } from '../../../src/systems/raft/variant.ts';
 import { parseScenario, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { expectFound } from '../found-by-storm.ts';
 import { plantedBugs } from './planted-bugs/index.ts';
 import { runStorm } from './storms.ts';
 
-function judgementOn(scenario: string, bug?: WrongServer): CheckResult['kind'] {
+function judgementOn(scenario: string, bug?: InjectedBug): CheckResult['kind'] {
   const text = readText(`${root}/src/systems/raft/scenarios/${scenario}.scenario`);
   const parsed = parseScenario(text);
   const system = clusterWith(clusterFor(parsed), bug);

@@ -3,7 +3,7 @@ import { root } from '../../../src/lib/node/repo-root.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
 import { parseScenario, runScenario } from '../../../src/sim/index.ts';
 import { clusterWith } from '../../../src/systems/raft/hunts/inject-bug.ts';
-import { clusterFor } from '../../../src/systems/raft/setup.ts';
+import { clusterFor } from '../../../src/systems/raft/variant.ts';
 import { echoesEveryRound } from './planted-bugs/clients.ts';
 
 const text = readText(`${root}/src/systems/raft/scenarios/round-of-an-earlier-term.scenario`);

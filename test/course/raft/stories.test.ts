@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { root } from '../../../src/lib/node/repo-root.ts';
 import {
   checkClusterInSteps,
-  trialRandom,
-  trials,
+  clusterTestRandom,
+  clusterTestCases,
   type AnyServer,
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
 import { readMistakes, type Mistake } from '../../../src/grading/cli/solution-patches.ts';
-import { mostEvents } from '../../../src/systems/raft/conformance/failure-message.ts';
+import { maxEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 
 /** Clusters with these mistakes keep all invariants under the tested seeds: another test catches each. */
 const harmless = [
@@ -50,7 +50,7 @@ function tell(server: AnyServer, { drive, ...trial }: ClusterTestCase, seed: num
     },
   };
   const run = checkClusterInSteps(counted, { ...trial, seed, again: 'Again.' }, (it) =>
-    drive(it, trialRandom(seed)),
+    drive(it, clusterTestRandom(seed)),
   );
   try {
     do pieces.push(0);
@@ -63,7 +63,7 @@ function tell(server: AnyServer, { drive, ...trial }: ClusterTestCase, seed: num
 
 function firstStory(server: AnyServer): { told: Told; again: () => Told | null } {
   for (let seed = 1; seed <= 20; seed++)
-    for (const trial of trials) {
+    for (const trial of clusterTestCases) {
       const told = tell(server, trial, seed);
       if (told) return { told, again: () => tell(server, trial, seed) };
     }
@@ -74,7 +74,7 @@ function firstStory(server: AnyServer): { told: Told; again: () => Told | null }
  * The grader stops a thread that shows no sign of progress for 3 seconds, and the machine may be slow. So the suite
  * yields after each run, and no run has more events than this.
  */
-const mostWithoutPause = mostEvents;
+const mostWithoutPause = maxEvents;
 /** With a correct answer, the suite makes three times as many steps. */
 const mostInAll = 40_000;
 

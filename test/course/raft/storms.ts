@@ -1,7 +1,11 @@
 import type { Cluster } from '../../../src/systems/raft/cluster.ts';
-import { clusterWith, type WrongServer } from '../../../src/systems/raft/hunts/inject-bug.ts';
-import { recovered } from '../../../src/systems/raft/fuzz/liveness.ts';
-import { generateRaftScenario, soonCalm, type RaftStorm } from '../../../src/systems/raft/fuzz/storm.ts';
+import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { findLivenessViolation } from '../../../src/systems/raft/fuzz/liveness.ts';
+import {
+  generateRaftScenario,
+  typicalRecoveryMs,
+  type RaftStorm,
+} from '../../../src/systems/raft/fuzz/storm.ts';
 import {
   keptUnless,
   printScenario,
@@ -17,7 +21,10 @@ import {
 } from '../../../src/sim/index.ts';
 
 /** The cluster of a storm, with the conditions for its end. */
-export function clusterIn({ cluster, recovers, peace }: RaftStorm, bug?: WrongServer): Cluster {
+export function clusterIn(
+  { cluster, mustRecover: recovers, healing: peace }: RaftStorm,
+  bug?: InjectedBug,
+): Cluster {
   const system = clusterWith(cluster, bug);
   const hadPeace = ({ script }: Trace) => {
     const lines = new Set(script.map((line) => JSON.stringify(line)));
@@ -27,21 +34,21 @@ export function clusterIn({ cluster, recovers, peace }: RaftStorm, bug?: WrongSe
     ...system,
     clients: { ...system.clients, retryAfter: 200, tries: 1_000 },
     inTheEnd: (trace, world) => {
-      const isOver = recovers && world.now >= soonCalm && hadPeace(trace);
+      const isOver = recovers && world.now >= typicalRecoveryMs && hadPeace(trace);
       return together([
         system.inTheEnd!(trace, world),
-        keptUnless(isOver ? recovered(trace, world) : undefined),
+        keptUnless(isOver ? findLivenessViolation(trace, world) : undefined),
       ]);
     },
   };
 }
 
 /** Whether the cluster keeps its promises in the storm of a seed. Every eighth run also refuses states that are changed in place. */
-export function runStorm(seed: number, bug?: WrongServer): CheckResult<RunViolation> {
+export function runStorm(seed: number, bug?: InjectedBug): CheckResult<RunViolation> {
   const storm = generateRaftScenario(seed);
   const system = clusterIn(storm, bug);
   const options = { checks: seed % 8 === 0, trace: 'clients' } as const;
-  const soon = runScenario(system, { ...storm.scenario, until: soonCalm }, options).judgement;
+  const soon = runScenario(system, { ...storm.scenario, until: typicalRecoveryMs }, options).judgement;
   // A cluster that needs longer, because of a few split votes, gets the time that it needs.
   return soon.kind === 'broken' && soon.of === 'inTheEnd'
     ? runScenario(system, storm.scenario, options).judgement
@@ -49,7 +56,7 @@ export function runStorm(seed: number, bug?: WrongServer): CheckResult<RunViolat
 }
 
 /** The shortest run that breaks the same invariant, and the command that runs the whole storm again. */
-export function storyOf(seed: number, bug?: WrongServer): string {
+export function storyOf(seed: number, bug?: InjectedBug): string {
   const again = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
   const judgement = runStorm(seed, bug);
   if (judgement.kind !== 'broken') return `${tellJudgement(judgement)}\n${again}`;

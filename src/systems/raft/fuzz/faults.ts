@@ -1,9 +1,9 @@
 import type { Latency, NodeId, Random, ScriptLine, Time } from '../../../sim/index.ts';
-import { between, line, over, times } from './random.ts';
-import { change } from './workload.ts';
+import { randomBetween, scriptLine, faultsEndMs, randomTimes } from './schedule.ts';
+import { randomMembershipChange } from './workload.ts';
 
 /** The settings of the network, the disks and the clocks for the whole storm. */
-export function settings(random: Random, servers: readonly NodeId[]): ScriptLine[] {
+export function environmentFaults(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   const latency = random.pick<Latency>([
     { kind: 'constant', ms: 5 },
     { kind: 'uniform', from: 1, to: 20 },
@@ -17,18 +17,21 @@ export function settings(random: Random, servers: readonly NodeId[]): ScriptLine
     reordering: random.pick([0, 0, 0.1, 0.5]),
   };
   const disk = { unsynced: random.pick(['lost', 'kept', 'some'] as const), torn: random.pick([0, 0.5, 1]) };
-  const wrong = random.chance(0.3) ? servers : [];
+  const skewedServers = random.chance(0.3) ? servers : [];
   return [
-    line(0, { kind: 'network', faults: network }),
-    line(0, { kind: 'disk', faults: disk }),
-    ...wrong.map((node) => {
-      const faults = { ahead: between(random, -500, 500), drift: between(random, -100_000, 100_000) };
-      return line(0, { kind: 'clock', node, faults });
+    scriptLine(0, { kind: 'network', faults: network }),
+    scriptLine(0, { kind: 'disk', faults: disk }),
+    ...skewedServers.map((node) => {
+      const faults = {
+        ahead: randomBetween(random, -500, 500),
+        drift: randomBetween(random, -100_000, 100_000),
+      };
+      return scriptLine(0, { kind: 'clock', node, faults });
     }),
   ];
 }
 
-/** Crashes, pauses, cuts and partitions between events. */
+/** Random crashes, pauses, link failures and partitions, each between two steps. */
 export function randomFaults(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   return (['crashes', 'pauses', 'cuts', 'partitions'] as const).flatMap((of) => {
     if (random.chance(0.5)) return [];
@@ -39,30 +42,30 @@ export function randomFaults(random: Random, servers: readonly NodeId[]): Script
     ]);
     // With more servers, it takes more faults to hit one that matters.
     const every = Math.ceil((random.pick([150, 300, 600]) * 4) / servers.length);
-    return [line(0, { kind: 'storm', of, every, lasting, until: over })];
+    return [scriptLine(0, { kind: 'storm', of, every, lasting, until: faultsEndMs })];
   });
 }
 
 /** Crashes between two effects of a step, each followed by a restart some time later. */
 export function crashesWithinSteps(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   if (random.chance(0.4)) return [];
-  return times(random, random.pick([50, 100, 300])).flatMap((at) => {
+  return randomTimes(random, random.pick([50, 100, 300])).flatMap((at) => {
     const node = random.pick(servers);
     const effect = random.pick(['send', 'persist', 'append', 'apply', 'reply', 'setTimer'] as const);
     const point = random.pick([{ before: effect }, { after: effect }, { after: random.integer(5) }]);
-    const restart = at + between(random, 20, 300);
-    return [line(at, { kind: 'crash', node, point }), line(restart, { kind: 'restart', node })];
+    const restart = at + randomBetween(random, 20, 300);
+    return [scriptLine(at, { kind: 'crash', node, point }), scriptLine(restart, { kind: 'restart', node })];
   });
 }
 
 /** Delays or duplicates single messages, so that they arrive unexpectedly late. */
-export function lateMessages(random: Random, servers: readonly NodeId[]): ScriptLine[] {
+export function delayedMessages(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   if (random.chance(0.5)) return [];
   return Array.from({ length: 4 * servers.length }, () => {
     const from = random.pick(servers);
     const to = random.pick(servers.filter((server) => server !== from));
-    const [nth, by] = [between(random, 1, 30), between(random, 50, 600)];
-    return line(
+    const [nth, by] = [randomBetween(random, 1, 30), randomBetween(random, 50, 600)];
+    return scriptLine(
       0,
       random.chance(0.5)
         ? { kind: 'delay', from, to, nth, by }
@@ -72,9 +75,9 @@ export function lateMessages(random: Random, servers: readonly NodeId[]): Script
 }
 
 /**
- * Makes a random server a candidate again and again, often in a part of the cluster that the last leader cannot reach,
- * while clients continue to send requests. So logs diverge, and old leaders return with entries that no other server
- * has. Figure 8 is such a run. After each candidate, a client reads, perhaps from a leader that has been replaced.
+ * Repeatedly makes a random server a candidate, often in a partition that the last leader can't reach, while
+ * clients keep sending requests. Logs diverge, and old leaders return with entries that no other server has,
+ * as in Figure 8. After each election, a client reads, possibly from a deposed leader.
  */
 export function leaderFaults(
   random: Random,
@@ -83,19 +86,28 @@ export function leaderFaults(
 ): ScriptLine[] {
   const lasting = random.pick([30, 60, 120, 250]);
   const lines: ScriptLine[] = [];
-  const ask = (at: Time, client: NodeId, to: NodeId, command: string) =>
-    lines.push(line(at, { kind: 'request', client, to, command }));
-  for (let at = between(random, 10, 50); at < over; at += between(random, lasting >> 1, 2 * lasting)) {
+  const addRequest = (at: Time, client: NodeId, to: NodeId, command: string) =>
+    lines.push(scriptLine(at, { kind: 'request', client, to, command }));
+  for (
+    let at = randomBetween(random, 10, 50);
+    at < faultsEndMs;
+    at += randomBetween(random, lasting >> 1, 2 * lasting)
+  ) {
     const left = servers.filter(() => random.chance(0.5));
     const right = servers.filter((server) => !left.includes(server));
-    lines.push(line(at, { kind: 'heal-all' }));
+    lines.push(scriptLine(at, { kind: 'heal-all' }));
     if (left.length > 0 && right.length > 0)
-      lines.push(line(at, { kind: 'partition', groups: [left, right] }));
+      lines.push(scriptLine(at, { kind: 'partition', groups: [left, right] }));
     const candidate = random.pick(servers);
-    lines.push(line(at, { kind: 'fire', node: candidate, timer: 'election' }));
+    lines.push(scriptLine(at, { kind: 'fire', node: candidate, timer: 'election' }));
     if (changesMembers && random.chance(0.5))
-      ask(at + between(random, 1, 30), 'admin', candidate, change(random, servers));
-    ask(at + lasting, random.pick(['r1', 'r2']), random.pick(servers), 'get x');
+      addRequest(
+        at + randomBetween(random, 1, 30),
+        'admin',
+        candidate,
+        randomMembershipChange(random, servers),
+      );
+    addRequest(at + lasting, random.pick(['r1', 'r2']), random.pick(servers), 'get x');
   }
   return lines;
 }

@@ -3,11 +3,13 @@ import type { KeyValueCommand, KeyValues } from '../key-value.ts';
 import type { Server } from '../types.ts';
 
 /**
- * Checks the end of a run whose last seconds were calm: there is a leader, every request was answered, and no member is
- * more than a few entries behind. Raft guarantees this only while messages arrive in time, so it cannot be checked
- * after every event (§5.6).
+ * Checks liveness at the end of a run whose last seconds had no faults: there's a leader, every request has a
+ * response, and no member is more than a few entries behind. Raft guarantees this only while messages arrive
+ * in time, so it can't be checked after every event (§5.6).
+ *
+ * @returns a description of the violation, or undefined
  */
-export function recovered(trace: Trace, world: World): string | undefined {
+export function findLivenessViolation(trace: Trace, world: World): string | undefined {
   const servers = world.nodes.map((node) => world.state(node) as Server<KeyValues, KeyValueCommand>);
   const leader = servers
     .filter(({ role }) => role.kind === 'leader')
@@ -17,17 +19,17 @@ export function recovered(trace: Trace, world: World): string | undefined {
     );
   if (leader === null) return `At ${world.now}ms, long after the last fault, there is no leader.`;
   const behind = servers.find(
-    ({ self, commitIndex }) => leader.members.includes(self) && commitIndex < leader.commitIndex - most,
+    ({ self, commitIndex }) => leader.members.includes(self) && commitIndex < leader.commitIndex - maxLag,
   );
   if (behind)
     return `At ${world.now}ms, long after the last fault, ${behind.self} has commit index ${behind.commitIndex}, but the leader ${leader.self} has ${leader.commitIndex}.`;
-  return unanswered(trace);
+  return findPendingRequest(trace);
 }
 
-/** The number of entries that may still be on their way when the run ends. */
-const most = 2;
+/** The number of entries that can still be in flight when the run ends. */
+const maxLag = 2;
 
-function unanswered({ events }: Trace): string | undefined {
+function findPendingRequest({ events }: Trace): string | undefined {
   const open = new Map<string, string>();
   for (const event of events) {
     if (event.kind === 'invoke')

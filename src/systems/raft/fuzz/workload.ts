@@ -1,8 +1,8 @@
 import type { NodeId, Random, ScriptLine, Time } from '../../../sim/index.ts';
-import { line, times } from './random.ts';
+import { scriptLine, randomTimes } from './schedule.ts';
 
 /** The clients' commands, each sent to a random server. */
-export function requests(
+export function clientRequests(
   random: Random,
   clients: readonly NodeId[],
   servers: readonly NodeId[],
@@ -15,32 +15,38 @@ export function requests(
     return random.pick([get, get, add, add, `set ${key} ${first}`, `cas ${key} ${first} ${second}`]);
   };
   return clients.flatMap((client) =>
-    times(random, random.pick([80, 150, 300])).map((at) =>
-      line(at, { kind: 'request', client, to: random.pick(servers), command: command() }),
+    randomTimes(random, random.pick([80, 150, 300])).map((at) =>
+      scriptLine(at, { kind: 'request', client, to: random.pick(servers), command: command() }),
     ),
   );
 }
 
-/** Unexpected elections, snapshots, transfers of leadership, and changes of the members. */
-export function administration(
+/** Forced elections, snapshots, leadership transfers and membership changes. */
+export function adminActions(
   random: Random,
   servers: readonly NodeId[],
   changesMembers: boolean,
 ): ScriptLine[] {
-  const ask = (at: Time, words: string) =>
-    line(at, { kind: 'request', client: 'admin', to: random.pick(servers), command: words });
+  const adminRequest = (at: Time, text: string) =>
+    scriptLine(at, { kind: 'request', client: 'admin', to: random.pick(servers), command: text });
   /** Adds lines at random times, but only in some storms. */
-  const sometimes = (chance: number, every: readonly Time[], what: (at: Time) => ScriptLine): ScriptLine[] =>
-    random.chance(chance) ? times(random, random.pick(every)).map(what) : [];
+  const sometimes = (
+    chance: number,
+    every: readonly Time[],
+    lineAt: (at: Time) => ScriptLine,
+  ): ScriptLine[] => (random.chance(chance) ? randomTimes(random, random.pick(every)).map(lineAt) : []);
   return [
     ...sometimes(0.4, [100, 300], (at) =>
-      line(at, { kind: 'fire', node: random.pick(servers), timer: 'election' }),
+      scriptLine(at, { kind: 'fire', node: random.pick(servers), timer: 'election' }),
     ),
-    ...sometimes(0.5, [50, 200], (at) => ask(at, 'snapshot')),
-    ...sometimes(0.3, [200, 500], (at) => ask(at, `transfer to ${random.pick(servers)}`)),
-    ...sometimes(changesMembers ? 1 : 0, [60, 120, 250], (at) => ask(at, change(random, servers))),
+    ...sometimes(0.5, [50, 200], (at) => adminRequest(at, 'snapshot')),
+    ...sometimes(0.3, [200, 500], (at) => adminRequest(at, `transfer to ${random.pick(servers)}`)),
+    ...sometimes(changesMembers ? 1 : 0, [60, 120, 250], (at) =>
+      adminRequest(at, randomMembershipChange(random, servers)),
+    ),
   ];
 }
 
-export const change = (random: Random, servers: readonly NodeId[]): string =>
+/** The text of an admin command that adds or removes a random server. */
+export const randomMembershipChange = (random: Random, servers: readonly NodeId[]): string =>
   `${random.pick(['add', 'remove'])} ${random.pick(servers)}`;

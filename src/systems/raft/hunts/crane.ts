@@ -1,5 +1,5 @@
 import { figure2, lastIndex, type LogIndex } from '../index.ts';
-import { beginsAnew } from './appended.ts';
+import { restartFromMatchIndex } from './replication-helpers.ts';
 import type { Hunt } from './hunt.ts';
 
 export const crane: Hunt = {
@@ -12,7 +12,7 @@ export const crane: Hunt = {
       // BEGIN SWITCH: bug
       let end: LogIndex = 0;
       return {
-        progressAfter: beginsAnew,
+        progressAfter: restartFromMatchIndex,
         appendEntries: (log, request) => {
           const appended = figure2.appendEntries(log, request);
           end = lastIndex(appended.success ? appended.log : log);

@@ -6,7 +6,7 @@ export const customs: Hunt = {
   cluster: {},
   promise: 'An acknowledged write is never lost.',
   bug: {
-    // Found in a public library: it never looks at the index.
+    // This bug was found in an open-source library, which never compared the index.
     name: 'votes for a candidate with the same last term, even if its log is shorter',
     rules: {
       // BEGIN SWITCH: bug

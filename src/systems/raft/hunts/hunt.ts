@@ -1,14 +1,17 @@
-import type { ClusterOptions } from '../index.ts';
-import type { WrongServer } from './inject-bug.ts';
+import type { RaftClusterOptions } from '../index.ts';
+import type { InjectedBug } from './inject-bug.ts';
 
 /** A cluster with a hidden bug. The learner looks for a scenario in which it violates a guarantee. */
 export interface Hunt {
-  /** The exercise is `hunts/<name>`, and the system `hunt-<name>`. It names the cluster, and says nothing about the bug. */
+  /**
+   * The exercise is `hunts/<name>`, and the system is `hunt-<name>`. The name is arbitrary, so that it
+   * doesn't reveal the bug.
+   */
   readonly name: string;
-  /** The servers, and the options in which they differ from those of all hunts. */
-  readonly cluster: ClusterOptions;
+  /** The servers, and the options that differ from the defaults for hunts. */
+  readonly cluster: RaftClusterOptions;
   /** The guarantee that the bug violates, as one sentence. */
   readonly promise: string;
-  /** The wrong rule. Its code is between the marks `BEGIN SWITCH: bug` and `END SWITCH` in the file of the hunt. */
-  readonly bug: WrongServer;
+  /** The bug. Its code is between `BEGIN SWITCH: bug` and `END SWITCH` in the hunt's file. */
+  readonly bug: InjectedBug;
 }

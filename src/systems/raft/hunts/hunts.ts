@@ -40,8 +40,11 @@ export function huntNamed(name: string): Hunt {
   return hunt;
 }
 
-/** How many clients a cluster remembers. A request of another one can take effect twice, even without the bug. */
-export const mostClients = 4;
+/**
+ * The size of a hunt cluster's session table. With more clients, a request can take effect twice even without
+ * the bug.
+ */
+export const maxHuntClients = 4;
 
 /** The name of a hunt’s system: `hunt-lighthouse`, or `hunt-lighthouse-repaired` without the bug. */
 export const huntSystemName = ({ name }: Hunt, isRepaired = false): string =>
@@ -54,11 +57,11 @@ export function huntSystem(name: string): System | undefined {
 }
 
 /**
- * The cluster of a hunt. Every message takes 10 ms, so that the moments of a run can be calculated. There are no
- * pre-votes, so a server whose election timer fires begins a new term.
+ * The cluster of a hunt. Every message takes 10 ms, so a learner can calculate when things happen. Pre-vote
+ * is off, so a server whose election timer fires starts a new term.
  */
 export function systemOf({ cluster, bug }: Hunt, isRepaired = false): System {
-  const options = { preVote: false, maxSessions: mostClients, ...cluster };
+  const options = { preVote: false, maxSessions: maxHuntClients, ...cluster };
   return {
     ...clusterWith(options, isRepaired ? {} : bug),
     faults: { network: { latency: { kind: 'constant', ms: 10 } } },

@@ -1,7 +1,7 @@
 import {
   raftSystem,
   type Cluster,
-  type ClusterOptions,
+  type RaftClusterOptions,
   type KeyValueCommand,
   type KeyValues,
   type RaftServer,
@@ -12,24 +12,27 @@ export type KeyValueServer = RaftServer<KeyValues, KeyValueCommand>;
 export type KeyValueInput = Parameters<KeyValueServer['step']>[1];
 export type KeyValueState = Parameters<KeyValueServer['step']>[0];
 
-/** A server that makes one plausible wrong decision. */
-export interface WrongServer {
-  /** What the server does wrong, as the end of a sentence. */
+/** A plausible bug that can be injected into the course's Raft server. */
+export interface InjectedBug {
+  /** What the server does wrong. It completes the sentence “A server that …”. */
   readonly name: string;
-  /** One of the rules, with a wrong decision. */
-  readonly rules?: Partial<Rules> | ((cluster: ClusterOptions) => Partial<Rules>);
-  /** Changes what a server receives, sends or remembers. */
+  /** Faulty replacements for some of the rules. */
+  readonly rules?: Partial<Rules> | ((cluster: RaftClusterOptions) => Partial<Rules>);
+  /** Wraps a server, to change what it receives, sends or stores. */
   readonly around?: (server: KeyValueServer) => KeyValueServer;
 }
 
 /** A cluster whose servers have the given bug, if there is one. */
-export function clusterWith(options: ClusterOptions, { rules, around }: Partial<WrongServer> = {}): Cluster {
+export function clusterWith(
+  options: RaftClusterOptions,
+  { rules, around }: Partial<InjectedBug> = {},
+): Cluster {
   const system = raftSystem({ ...options, rules: typeof rules === 'function' ? rules(options) : rules });
   return around ? { ...system, program: (node) => around(system.program(node)) } : system;
 }
 
-/** Replaces some inputs of a server. */
-export const hears =
+/** A wrapper that transforms a server's inputs before the server handles them. */
+export const mapInputs =
   (change: (input: KeyValueInput, state: KeyValueState) => KeyValueInput) =>
   (server: KeyValueServer): KeyValueServer => ({
     ...server,

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { figure2 } from '../index.ts';
 import type { Hunt } from './hunt.ts';
 import { huntNamed } from './hunts.ts';
-import { questionsAbout } from './judge.ts';
+import { createHuntTests } from './judge.ts';
 
-/** The first flaw of an answer; the link to the lab is shortened. */
-function flawOf(text: string, hunt: Hunt = huntNamed('lighthouse')) {
-  for (const find of Object.values(questionsAbout(hunt, text).tests)) {
-    const flaw = find();
-    if (flaw) return { ...flaw, sentence: flaw.sentence.replace(/\/lab\/#\S+$/, '/lab/#…') };
+/** The first problem with a solution, with the link to the lab shortened. */
+function problemOf(text: string, hunt: Hunt = huntNamed('lighthouse')) {
+  for (const find of Object.values(createHuntTests(hunt, text).tests)) {
+    const problem = find();
+    if (problem) return { ...problem, sentence: problem.sentence.replace(/\/lab\/#\S+$/, '/lab/#…') };
   }
   return undefined;
 }
 
-const right = 'fire election of n1\nat 5ms fire election of n3\nat 12ms crash n2\nrestart n2\nuntil 1s';
+const solution = 'fire election of n1\nat 5ms fire election of n3\nat 12ms crash n2\nrestart n2\nuntil 1s';
 
-/** A request of c1 is repeated when the cluster has forgotten it, because of four other clients. */
+/** A request from c1 is retried after four other clients have evicted its session. */
 const tooManyClients = `fire election of n1
 at 50ms lose message 1 from n1 to c1
 client c1 sends add x 1 to n1
@@ -25,32 +25,37 @@ client c4 sends add y 1 to n1
 client c5 sends add y 1 to n1
 until 1s`;
 
-describe('an answer is right', () => {
+describe('a solution is accepted', () => {
   it('if only the cluster with the bug violates a guarantee', () => {
-    expect(flawOf(right)).toBeUndefined();
-    expect(flawOf(`system hunt-lighthouse\nnodes n1 n2 n3\n${right}`)).toBeUndefined();
+    expect(problemOf(solution)).toBeUndefined();
+    expect(problemOf(`system hunt-lighthouse\nnodes n1 n2 n3\n${solution}`)).toBeUndefined();
   });
 });
 
-describe('an answer is wrong', () => {
+describe('a solution is rejected', () => {
   it.each([
     ['is empty', ' \n', undefined, /^This file is empty\. Reset restores the starter code\.$/],
     [
       'has typing errors',
-      `crsh n1\n${right}\ncut n1`,
+      `crsh n1\n${solution}\ncut n1`,
       1,
       /^“crsh” is not a command\. .*\nLine 7: “cut n1” is not/,
     ],
-    ['crashes a server that does not exist', `${right}\ncrash n9`, 6, /^There is no node n9\. The nodes are/],
+    [
+      'crashes a server that does not exist',
+      `${solution}\ncrash n9`,
+      6,
+      /^There is no node n9\. The nodes are/,
+    ],
     [
       'cuts off a server that does not exist',
-      `${right}\ncut n1 -> n9`,
+      `${solution}\ncut n1 -> n9`,
       6,
       /^There is no server n9, and no client/,
     ],
-    ['sends what no client can say', 'client c1 sends hello to n1', 1, /^“hello” is not a command\./],
-    ['is about another cluster', `system raft\n${right}`, 1, /Write: system hunt-lighthouse$/],
-    ['has other servers', `nodes n1 n2 n3 n4\n${right}`, 1, /^This cluster has the servers n1, n2, n3\./],
+    ['sends an invalid command', 'client c1 sends hello to n1', 1, /^“hello” is not a command\./],
+    ['is about another cluster', `system raft\n${solution}`, 1, /Write: system hunt-lighthouse$/],
+    ['has other servers', `nodes n1 n2 n3 n4\n${solution}`, 1, /^This cluster has the servers n1, n2, n3\./],
     ['never ends', 'fire election of n1', undefined, /^This run would never end, .* Write: until 1s$/],
     ['is too long', 'until 11s', 1, /^This run is too long\./],
     [
@@ -59,16 +64,21 @@ describe('an answer is wrong', () => {
       undefined,
       /^This scenario has 61 commands/,
     ],
-    ['is too busy', 'clock of n1 runs 100000% fast\nuntil 10s', undefined, /^This run is too large: 5000/],
+    [
+      'has too many events',
+      'clock of n1 runs 100000% fast\nuntil 10s',
+      undefined,
+      /^This run is too large: 5000/,
+    ],
   ])('if it %s', (_name, text, line, sentence) => {
-    expect(flawOf(text)).toEqual({
+    expect(problemOf(text)).toEqual({
       ...(line !== undefined && { line }),
       sentence: expect.stringMatching(sentence),
     });
   });
 
-  it('if the cluster keeps every guarantee, and the message tells what the scenario has done', () => {
-    expect(flawOf('crash n1\nat 10ms restart n1\nuntil 100ms')?.sentence).toBe(
+  it('if the cluster keeps every guarantee, and the message summarizes the run', () => {
+    expect(problemOf('crash n1\nat 10ms restart n1\nuntil 100ms')?.sentence).toBe(
       'No guarantee was violated in 100 ms. No leader was elected.\nOpen in the cluster lab: /lab/#…',
     );
     const cutOff = `fire election of n1
@@ -77,25 +87,26 @@ client c1 sends set x 1 to n1
 at 300ms fire election of n2
 at 400ms heal everything
 until 1s`;
-    expect(flawOf(cutOff, huntNamed('warehouse'))?.sentence).toMatch(
+    expect(problemOf(cutOff, huntNamed('warehouse'))?.sentence).toMatch(
       /^No guarantee was violated in 1000 ms\. n1 was leader from \d+ ms and n2 from \d+ ms\. At \d+ ms n1 lost an entry\.\n/,
     );
   });
 
   it('if a majority is down, which violates no guarantee', () => {
-    expect(flawOf('crash n1\ncrash n3\nuntil 1s')?.sentence).toContain(
+    expect(problemOf('crash n1\ncrash n3\nuntil 1s')?.sentence).toContain(
       'At the end, n1 and n3 are down. No cluster can respond without a majority, so that isn’t a bug. Restart a server.',
     );
   });
 
   it('if a correct cluster violates a guarantee, too', () => {
-    expect(flawOf(tooManyClients)?.sentence).toMatch(
+    expect(problemOf(tooManyClients)?.sentence).toMatch(
       /^This scenario also violates a guarantee on a correct cluster\. Linearizability: c1’s “add x 1” .* your scenario has 5\. Use fewer clients\.\nOpen in/,
     );
   });
 
-  it('if nobody can tell whether the cluster violates a guarantee, and the message says what would help', () => {
-    // A single server appends, commits and compacts in one step, so nobody sees its log. With the bug, a read adds 1.
+  it('if the checker can’t decide whether the cluster violates a guarantee, and the message says what would help', () => {
+    // A single server appends, commits and compacts in one step, so the checker never sees its log. With the
+    // bug, a read adds 1.
     const rules = {
       takeOnce(machine, before, entry, maxSessions) {
         const taken = figure2.takeOnce(machine, before, entry, maxSessions);
@@ -109,10 +120,12 @@ until 1s`;
       cluster: { servers: ['n1'], snapshotAfter: 1, reads: 'log', maxSessions: 20 },
       bug: { name: 'counts its reads', rules },
     };
-    const ask = (count: number, command: (nth: number) => string) =>
-      Array.from({ length: count }, (_, nth) => `client c${nth} sends ${command(nth)} to n1`).join('\n');
-    const crowd = `at 400ms ${ask(12, (nth) => `set x ${nth * 10}`)}\nat 500ms ${ask(2, () => 'get x')}\nuntil 1s`;
-    expect(flawOf(crowd, unseen)?.sentence).toMatch(
+    const requests = (count: number, command: (index: number) => string) =>
+      Array.from({ length: count }, (_, index) => `client c${index} sends ${command(index)} to n1`).join(
+        '\n',
+      );
+    const concurrentRequests = `at 400ms ${requests(12, (index) => `set x ${index * 10}`)}\nat 500ms ${requests(2, () => 'get x')}\nuntil 1s`;
+    expect(problemOf(concurrentRequests, unseen)?.sentence).toMatch(
       /^The checker couldn’t decide whether this cluster violates a guarantee\. .* Send fewer concurrent commands.*\nOpen in/,
     );
   });
@@ -122,7 +135,7 @@ until 1s`;
       takeOnce: (...[machine, before, entry]) => figure2.takeOnce(machine, before, entry, 1_000),
     } satisfies Hunt['bug']['rules'];
     const harmless = { ...huntNamed('lighthouse'), bug: { name: 'remembers more clients', rules } };
-    expect(flawOf(tooManyClients, harmless)?.sentence).toMatch(
+    expect(problemOf(tooManyClients, harmless)?.sentence).toMatch(
       /^This scenario violates a guarantee only on the correct cluster, not on the buggy one\. Linearizability: /,
     );
   });
@@ -132,7 +145,7 @@ describe('a stub', () => {
   const stub = '# The task.\nsystem hunt-lighthouse\n\n# To do: write it\n\nuntil 1s\n';
 
   it('is to do until a command is written', () => {
-    const todoIn = (text: string) => questionsAbout(huntNamed('lighthouse'), text).todo;
+    const todoIn = (text: string) => createHuntTests(huntNamed('lighthouse'), text).todo;
     expect(todoIn(stub)).toBe('write it');
     expect(todoIn(`${stub}crash n1`)).toBeUndefined();
     expect(todoIn('until 1s')).toBeUndefined();

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../../../sim/index.ts';
 import { huntNamed } from './hunts.ts';
-import { isSolved, judge } from './judge.ts';
-import { movesNeeded, tellMoves } from './minimize.ts';
+import { isSolved, runHunt } from './judge.ts';
+import { minimizeSolution, describeMinimization } from './minimize.ts';
 
 const lighthouse = huntNamed('lighthouse');
-const told = (text: string, most?: number) => {
-  const moves = runToCompletion(movesNeeded(lighthouse, text, most));
-  return moves && tellMoves(moves);
+const describeMinimized = (text: string, maxAttempts?: number) => {
+  const result = runToCompletion(minimizeSolution(lighthouse, text, maxAttempts));
+  return result && describeMinimization(result);
 };
 
 const four = 'fire election of n1\nat 5ms fire election of n3\nat 12ms crash n2\nrestart n2';
@@ -17,26 +17,30 @@ at 300ms heal everything
 client c2 sends get x to n2
 at 400ms crash n3`;
 
-it('says how many moves of an answer are enough', () => {
-  expect(told(`${nine}\nuntil 1s`)).toBe('Your scenario has 9 actions. It only needs 4.');
+it('reports how many of a solution’s actions are needed', () => {
+  expect(describeMinimized(`${nine}\nuntil 1s`)).toBe('Your scenario has 9 actions. It only needs 4.');
 });
 
-it('says that none can be left out only if each was tried', () => {
-  expect(told(`${four}\nuntil 1s`)).toBe('Your scenario has 4 actions, and all of them are needed.');
-  expect(told(`${four}\nuntil 1s`, 3)).toBe('Your scenario has 4 actions. We didn’t find a shorter one.');
+it('reports that all are needed only if the search finished', () => {
+  expect(describeMinimized(`${four}\nuntil 1s`)).toBe(
+    'Your scenario has 4 actions, and all of them are needed.',
+  );
+  expect(describeMinimized(`${four}\nuntil 1s`, 3)).toBe(
+    'Your scenario has 4 actions. We didn’t find a shorter one.',
+  );
   const shorter = four.split('\n').map((_, at) => four.split('\n').toSpliced(at, 1).join('\n'));
   for (const text of shorter) {
-    const judged = judge(lighthouse, `${text}\nuntil 1s`);
+    const judged = runHunt(lighthouse, `${text}\nuntil 1s`);
     expect('hunted' in judged && isSolved(judged), text).toBe(false);
   }
 });
 
-it('says that fewer are not possible only of a single move', () => {
-  const moves = runToCompletion(movesNeeded(huntNamed('sluice'), 'partition n1 n2 | n3 n4\nuntil 1s'));
-  expect(tellMoves(moves!)).toBe('Your scenario has 1 action, which is the minimum.');
+it('reports a minimum only for a single action', () => {
+  const result = runToCompletion(minimizeSolution(huntNamed('sluice'), 'partition n1 n2 | n3 n4\nuntil 1s'));
+  expect(describeMinimization(result!)).toBe('Your scenario has 1 action, which is the minimum.');
 });
 
-it('says nothing about an answer that is not right', () => {
-  expect(told('fire election of n1\nuntil 1s')).toBeNull();
-  expect(told('fire')).toBeNull();
+it('returns null for a scenario that doesn’t solve the hunt', () => {
+  expect(describeMinimized('fire election of n1\nuntil 1s')).toBeNull();
+  expect(describeMinimized('fire')).toBeNull();
 });

@@ -1,46 +1,61 @@
 import { printScenario, type Script, type Steps } from '../../../sim/index.ts';
 import { ddmin } from '../../../sim/shrink/ddmin.ts';
 import type { Hunt } from './hunt.ts';
-import { isSolved, judge } from './judge.ts';
-import { readAnswer } from './read.ts';
+import { isSolved, runHunt } from './judge.ts';
+import { parseHuntScenario } from './parse-scenario.ts';
 
-/** What is known about the length of a right answer. */
-export interface Moves {
-  /** How many commands the answer has. */
-  readonly taken: number;
-  /** The smallest number of them that is known to be right as well. */
-  readonly enough: number;
-  /** Whether the search has ended. Then none of the commands that are enough can be left out. */
-  readonly isSure: boolean;
+/** How much a correct solution can be shortened. */
+export interface MinimizationResult {
+  /** The number of actions in the solution. */
+  readonly originalLength: number;
+  /** The size of the smallest subset that's known to solve the hunt too. */
+  readonly minimalLength: number;
+  /** Whether the search finished. If so, no single action can be removed from that subset. */
+  readonly isComplete: boolean;
 }
 
-/** How many shorter answers are tried. Each is two runs of a few milliseconds. */
-const mostTries = 300;
+/** How many shorter scenarios are tried. Each takes two runs of a few milliseconds. */
+const defaultMaxAttempts = 300;
 
 /**
- * Leaves out the commands of an answer that it does not need. Yields before each attempt. It finds no answer with other
- * commands, so it cannot say that fewer are impossible. @returns null if the answer is not right
+ * Removes the actions that a solution doesn't need, by delta debugging (Zeller and Hildebrandt 2002). Yields
+ * before each attempt. It only tries subsets, so a shorter solution with other actions can exist.
+ *
+ * @returns null if the scenario doesn't solve the hunt
  */
-export function* movesNeeded(hunt: Hunt, text: string, most = mostTries): Steps<Moves | null> {
+export function* minimizeSolution(
+  hunt: Hunt,
+  text: string,
+  maxAttempts = defaultMaxAttempts,
+): Steps<MinimizationResult | null> {
   yield;
-  const answer = readAnswer(hunt, text);
+  const solution = parseHuntScenario(hunt, text);
   const solves = (text: string) => {
-    const judged = judge(hunt, text);
-    return 'hunted' in judged && isSolved(judged);
+    const runs = runHunt(hunt, text);
+    return 'hunted' in runs && isSolved(runs);
   };
-  if ('sentence' in answer || !solves(text)) return null;
+  if ('sentence' in solution || !solves(text)) return null;
   let tries = 0;
-  const kept = yield* ddmin(answer.script, function* (script: Script): Steps<boolean> {
-    if (tries++ >= most) return false;
+  const minimal = yield* ddmin(solution.script, function* (script: Script): Steps<boolean> {
+    if (tries++ >= maxAttempts) return false;
     yield;
-    return solves(printScenario({ ...answer, script }));
+    return solves(printScenario({ ...solution, script }));
   });
-  return { taken: answer.script.length, enough: kept.length, isSure: tries <= most };
+  return {
+    originalLength: solution.script.length,
+    minimalLength: minimal.length,
+    isComplete: tries <= maxAttempts,
+  };
 }
 
-export function tellMoves({ taken, enough, isSure }: Moves): string {
-  const moves = `Your scenario has ${taken} ${taken === 1 ? 'action' : 'actions'}`;
-  if (enough < taken) return `${moves}. It only needs ${enough}.`;
-  if (!isSure) return `${moves}. We didn’t find a shorter one.`;
-  return taken === 1 ? `${moves}, which is the minimum.` : `${moves}, and all of them are needed.`;
+/** The feedback that a learner sees about the length of their solution. */
+export function describeMinimization({
+  originalLength: taken,
+  minimalLength: enough,
+  isComplete: isSure,
+}: MinimizationResult): string {
+  const summary = `Your scenario has ${taken} ${taken === 1 ? 'action' : 'actions'}`;
+  if (enough < taken) return `${summary}. It only needs ${enough}.`;
+  if (!isSure) return `${summary}. We didn’t find a shorter one.`;
+  return taken === 1 ? `${summary}, which is the minimum.` : `${summary}, and all of them are needed.`;
 }

@@ -1,10 +1,10 @@
-import type { KeyValues, Snapshot } from '../index.ts';
+import type { KeyValues, RaftSnapshot } from '../index.ts';
 import type { Hunt } from './hunt.ts';
-import { hears, type KeyValueInput } from './inject-bug.ts';
+import { mapInputs, type KeyValueInput } from './inject-bug.ts';
 
 /** Changes a snapshot that arrives from another server. */
-export const snapshotArrives = (change: (snapshot: Snapshot<KeyValues>) => Snapshot<KeyValues>) =>
-  hears((input): KeyValueInput => {
+export const snapshotArrives = (change: (snapshot: RaftSnapshot<KeyValues>) => RaftSnapshot<KeyValues>) =>
+  mapInputs((input): KeyValueInput => {
     if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
     return { ...input, message: { ...input.message, snapshot: change(input.message.snapshot) } };
   });

@@ -3,15 +3,15 @@ import { keyValues } from '../index.ts';
 import type { Hunt } from './hunt.ts';
 import type { KeyValueServer } from './inject-bug.ts';
 
-/** Answers some requests immediately, from the server's own state machine. */
-export const answersAtOnce =
-  (isAnswered: (command: string, role: string) => boolean) =>
+/** A wrapper that responds to some requests immediately, from the server's own state machine. */
+export const respondsImmediately =
+  (applies: (command: string, role: string) => boolean) =>
   (server: KeyValueServer): KeyValueServer => ({
     ...server,
     step(state, input) {
       const step = server.step(state, input);
       if (input.kind !== 'request' || typeof input.command !== 'string') return step;
-      if (!isAnswered(input.command, state.role.kind)) return step;
+      if (!applies(input.command, state.role.kind)) return step;
       const { output } = keyValues.apply(state.machine, input.command);
       return {
         state: step.state,
@@ -30,7 +30,7 @@ export const ticketOffice: Hunt = {
   bug: {
     name: 'acknowledges a write before it’s committed',
     // BEGIN SWITCH: bug
-    around: answersAtOnce((command, role) => !command.startsWith('get') && role === 'leader'),
+    around: respondsImmediately((command, role) => !command.startsWith('get') && role === 'leader'),
     // END SWITCH
   },
 };

@@ -1,5 +1,5 @@
 import { figure2 } from '../index.ts';
-import { stored } from './appended.ts';
+import { stored } from './replication-helpers.ts';
 import type { Hunt } from './hunt.ts';
 
 export const warehouse: Hunt = {

@@ -9,7 +9,7 @@ export const acknowledgedRounds = {
   name: 'Only started rounds are acknowledged',
 
   /** @param state a server's state. One that has no rounds, such as a learner's, never violates the invariant. */
-  broken(node: NodeId, state: { readonly role: Partial<Leader> }): string | undefined {
+  check(node: NodeId, state: { readonly role: Partial<Leader> }): string | undefined {
     const { round, acknowledged } = state.role;
     if (typeof round !== 'number' || !acknowledged) return undefined;
     for (const member in acknowledged)

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../sim/index.ts';
 import { lastIndex, termAt } from '../log.ts';
-import { observe, type Observed } from '../server-view.ts';
+import { observe, type RaftServerView } from '../server-view.ts';
 import type { Entry } from '../types.ts';
 import { createChecker, type InvariantViolation } from './checker.ts';
 
@@ -15,7 +15,7 @@ const entry = (term: number, command = `of ${term}`): Entry<string> => ({
 });
 
 /** The state of a learner’s server. `terms` are the terms of its entries. */
-const server = (part: Partial<Observed> & { readonly terms?: readonly number[] }) => ({
+const server = (part: Partial<RaftServerView> & { readonly terms?: readonly number[] }) => ({
   currentTerm: 1,
   votedFor: null,
   role: 'follower',
@@ -27,33 +27,35 @@ const server = (part: Partial<Observed> & { readonly terms?: readonly number[] }
 
 type Step = readonly [node: NodeId, state: unknown];
 
-/** The result of the last step. No earlier step may break an invariant. */
-function verdictOn(...steps: readonly Step[]): InvariantViolation | undefined {
+/** The result of the last step. No earlier step can violate an invariant. */
+function violationAfter(...steps: readonly Step[]): InvariantViolation | undefined {
   const checker = createChecker();
-  const said = steps.map(([node, state], index) => checker.see(node, state, index * 10));
-  expect(said.slice(0, -1).filter(Boolean)).toEqual([]);
-  return said.at(-1);
+  const results = steps.map(([node, state], index) => checker.see(node, state, index * 10));
+  expect(results.slice(0, -1).filter(Boolean)).toEqual([]);
+  return results.at(-1);
 }
 
 describe('Election Safety', () => {
   const leader = (currentTerm: number) => server({ role: 'leader', currentTerm });
 
-  it('is broken by two leaders of one term', () => {
-    expect(verdictOn(['n1', leader(4)], ['n2', server({ currentTerm: 4 })], ['n3', leader(4)])).toEqual({
+  it('is violated by two leaders of one term', () => {
+    expect(violationAfter(['n1', leader(4)], ['n2', server({ currentTerm: 4 })], ['n3', leader(4)])).toEqual({
       invariant: 'Election Safety',
       sentence: 'n1 and n3 are both leaders of term 4.',
     });
   });
 
-  it('is broken even when the first of the two has crashed or stepped down', () => {
-    expect(verdictOn(['n1', leader(4)], ['n1', null], ['n3', leader(4)])?.invariant).toBe('Election Safety');
+  it('is violated even when the first of the two has crashed or stepped down', () => {
+    expect(violationAfter(['n1', leader(4)], ['n1', null], ['n3', leader(4)])?.invariant).toBe(
+      'Election Safety',
+    );
     expect(
-      verdictOn(['n1', leader(4)], ['n1', server({ currentTerm: 4 })], ['n3', leader(4)])?.invariant,
+      violationAfter(['n1', leader(4)], ['n1', server({ currentTerm: 4 })], ['n3', leader(4)])?.invariant,
     ).toBe('Election Safety');
   });
 
   it('allows leaders of different terms at the same time', () => {
-    expect(verdictOn(['n1', leader(4)], ['n3', leader(5)])).toBeUndefined();
+    expect(violationAfter(['n1', leader(4)], ['n3', leader(5)])).toBeUndefined();
   });
 });
 
@@ -62,7 +64,7 @@ describe('Only started rounds are acknowledged', () => {
   const inRound2 = (n2: number) => ({ ...leader, role: { kind: 'leader', round: 2, acknowledged: { n2 } } });
 
   it('is violated by an acknowledgment of a later round, even if nothing else changes', () => {
-    expect(verdictOn(['n1', inRound2(2)], ['n1', inRound2(3)])).toEqual({
+    expect(violationAfter(['n1', inRound2(2)], ['n1', inRound2(3)])).toEqual({
       invariant: 'Only started rounds are acknowledged',
       sentence: 'n1 counts round 3 as acknowledged by n2, but has only started round 2 in this term.',
     });
@@ -72,27 +74,27 @@ describe('Only started rounds are acknowledged', () => {
 describe('One vote in a term', () => {
   const voted = (votedFor: string | null, currentTerm = 2) => server({ votedFor, currentTerm });
 
-  it('is broken by a second vote, with a crash in between or without', () => {
+  it('is violated by a second vote, with a crash in between or without', () => {
     const sentence = 'n2 voted twice in term 2: for n1, and for n3.';
-    expect(verdictOn(['n2', voted('n1')], ['n2', voted('n3')])?.sentence).toBe(sentence);
+    expect(violationAfter(['n2', voted('n1')], ['n2', voted('n3')])?.sentence).toBe(sentence);
     expect(
-      verdictOn(['n2', voted('n1')], ['n2', null], ['n2', voted(null)], ['n2', voted('n3')])?.sentence,
+      violationAfter(['n2', voted('n1')], ['n2', null], ['n2', voted(null)], ['n2', voted('n3')])?.sentence,
     ).toBe(sentence);
   });
 
   it('allows another vote in another term', () => {
-    expect(verdictOn(['n2', voted('n1')], ['n2', voted('n3', 3)])).toBeUndefined();
+    expect(violationAfter(['n2', voted('n1')], ['n2', voted('n3', 3)])).toBeUndefined();
   });
 });
 
 describe('Leader Append-Only', () => {
   const leader = (...terms: number[]) => server({ role: 'leader', currentTerm: 3, terms });
 
-  it('is broken by a leader that shortens or rewrites its log', () => {
-    expect(verdictOn(['n1', leader(1, 2, 3)], ['n1', leader(1, 2)])?.sentence).toBe(
+  it('is violated by a leader that shortens or rewrites its log', () => {
+    expect(violationAfter(['n1', leader(1, 2, 3)], ['n1', leader(1, 2)])?.sentence).toBe(
       'n1, leader of term 3, deleted entry 3 of its own log.',
     );
-    expect(verdictOn(['n1', leader(1, 2, 3)], ['n1', leader(1, 3, 3)])?.sentence).toBe(
+    expect(violationAfter(['n1', leader(1, 2, 3)], ['n1', leader(1, 3, 3)])?.sentence).toBe(
       'n1, leader of term 3, overwrote entry 2 of its own log.',
     );
   });
@@ -103,27 +105,27 @@ describe('Leader Append-Only', () => {
       log: { after: { index: 2, term: 2 }, entries: [entry(3), entry(3)] },
       commitIndex: 2,
     };
-    expect(verdictOn(['n1', leader(1, 2, 3)], ['n1', compacted])).toBeUndefined();
+    expect(violationAfter(['n1', leader(1, 2, 3)], ['n1', compacted])).toBeUndefined();
   });
 
   it('applies only to leaders', () => {
     expect(
-      verdictOn(['n1', server({ terms: [1, 2, 3] })], ['n1', server({ terms: [1, 3] })]),
+      violationAfter(['n1', server({ terms: [1, 2, 3] })], ['n1', server({ terms: [1, 3] })]),
     ).toBeUndefined();
   });
 });
 
 describe('Log Matching', () => {
-  it('is broken by two different entries with the same index and term', () => {
+  it('is violated by two different entries with the same index and term', () => {
     const other = server({ log: [entry(1), entry(2, 'else')] as never });
-    expect(verdictOn(['n1', server({ terms: [1, 2] })], ['n2', other])?.sentence).toBe(
+    expect(violationAfter(['n1', server({ terms: [1, 2] })], ['n2', other])?.sentence).toBe(
       'The logs of n1 and n2 both have an entry 2 of term 2, but it’s “of 2” in one and “else” in the other.',
     );
   });
 
-  it('is broken by an entry that follows a different entry in another log', () => {
+  it('is violated by an entry that follows a different entry in another log', () => {
     expect(
-      verdictOn(['n1', server({ terms: [1, 1, 3] })], ['n2', server({ terms: [1, 2, 3] })])?.sentence,
+      violationAfter(['n1', server({ terms: [1, 1, 3] })], ['n2', server({ terms: [1, 2, 3] })])?.sentence,
     ).toBe(
       'The logs of n1 and n2 both have the entry 3 of term 3, but the preceding entry is from term 1 in one and term 2 in the other.',
     );
@@ -137,10 +139,10 @@ describe('Log Matching', () => {
     fc.assert(
       fc.property(steps, (steps) => {
         const checker = createChecker();
-        const everSeen: Observed[] = [];
+        const everSeen: RaftServerView[] = [];
         const now = new Map<NodeId, readonly Entry<unknown>[]>();
-        for (const [name, terms, goesOn] of steps) {
-          const kept = goesOn ? (now.get(name) ?? []) : [];
+        for (const [name, terms, extendsPrevious] of steps) {
+          const kept = extendsPrevious ? (now.get(name) ?? []) : [];
           const log = terms.map((term, index) => (kept[index]?.term === term ? kept[index] : entry(term)));
           now.set(name, log);
           const state = server({ log: log as never });
@@ -156,7 +158,7 @@ describe('Log Matching', () => {
   });
 
   /** The property as Figure 3 states it. */
-  function match(one: Observed, other: Observed): boolean {
+  function match(one: RaftServerView, other: RaftServerView): boolean {
     const end = Math.min(lastIndex(one.log), lastIndex(other.log));
     for (let index = 1; index <= end; index++) {
       if (termAt(one.log, index) !== termAt(other.log, index)) continue;
@@ -168,49 +170,49 @@ describe('Log Matching', () => {
 });
 
 describe('State Machine Safety', () => {
-  it('is broken if two servers consider different entries committed', () => {
+  it('is violated if two servers consider different entries committed', () => {
     expect(
-      verdictOn(
+      violationAfter(
         ['n1', server({ terms: [1, 2], commitIndex: 2, currentTerm: 2 })],
         ['n3', server({ terms: [1, 3], commitIndex: 2, currentTerm: 3 })],
       )?.sentence,
     ).toBe('n3 applied “of 3” of term 3 as entry 2, where n1 committed “of 2” of term 2 at 0ms.');
   });
 
-  it('is broken by an entry that changes between commit and apply', () => {
+  it('is violated by an entry that changes between commit and apply', () => {
     expect(
-      verdictOn(
+      violationAfter(
         ['n1', server({ terms: [1, 2], commitIndex: 2, lastApplied: 1, currentTerm: 3 })],
         ['n1', server({ terms: [1, 3], commitIndex: 2, lastApplied: 2, currentTerm: 3 })],
       )?.invariant,
     ).toBe('State Machine Safety');
   });
 
-  it('is broken by a server that considers an entry committed that it does not have', () => {
-    expect(verdictOn(['n2', server({ terms: [1], commitIndex: 2, lastApplied: 1 })])?.sentence).toBe(
+  it('is violated by a server that considers an entry committed that it does not have', () => {
+    expect(violationAfter(['n2', server({ terms: [1], commitIndex: 2, lastApplied: 1 })])?.sentence).toBe(
       'The commitIndex of n2 is 2, but its log ends at 1.',
     );
   });
 
-  it('is broken by a server that applies an entry before it knows that it is committed', () => {
-    expect(verdictOn(['n2', server({ terms: [1, 1], commitIndex: 1, lastApplied: 2 })])?.sentence).toBe(
+  it('is violated by a server that applies an entry before it knows that it is committed', () => {
+    expect(violationAfter(['n2', server({ terms: [1, 1], commitIndex: 1, lastApplied: 2 })])?.sentence).toBe(
       'n2 has applied entry 2, but its commitIndex is only 1.',
     );
   });
 
-  it('is broken by a snapshot whose last entry is not the committed one', () => {
+  it('is violated by a snapshot whose last entry is not the committed one', () => {
     const installed = {
       ...server({ commitIndex: 2, currentTerm: 3 }),
       log: { after: { index: 2, term: 3 }, entries: [] },
     };
     expect(
-      verdictOn(
+      violationAfter(
         ['n1', server({ terms: [1, 2], commitIndex: 2, currentTerm: 2 })],
         ['n3', { ...installed, log: { after: { index: 2, term: 2 }, entries: [] } }],
       ),
     ).toBeUndefined();
     expect(
-      verdictOn(['n1', server({ terms: [1, 2], commitIndex: 2, currentTerm: 2 })], ['n3', installed])
+      violationAfter(['n1', server({ terms: [1, 2], commitIndex: 2, currentTerm: 2 })], ['n3', installed])
         ?.sentence,
     ).toBe(
       'The snapshot of n3 ends with entry 2 of term 3, but entry 2 of term 2 was committed at 0ms by n1.',
@@ -221,9 +223,9 @@ describe('State Machine Safety', () => {
 describe('Leader Completeness', () => {
   const committed = server({ terms: [1, 2], commitIndex: 2, currentTerm: 2 });
 
-  it('is broken by a later leader that lacks a committed entry', () => {
+  it('is violated by a later leader that lacks a committed entry', () => {
     expect(
-      verdictOn(
+      violationAfter(
         ['n5', server({ terms: [1], currentTerm: 3 })],
         ['n1', committed],
         ['n5', server({ terms: [1], currentTerm: 3, role: 'leader' })],
@@ -238,27 +240,30 @@ describe('Leader Completeness', () => {
   it('names the first entry that is missing', () => {
     const long = server({ terms: [1, 2, 2, 2], commitIndex: 4, currentTerm: 2 });
     expect(
-      verdictOn(['n1', long], ['n5', server({ terms: [1, 3], currentTerm: 3, role: 'leader' })])?.sentence,
+      violationAfter(['n1', long], ['n5', server({ terms: [1, 3], currentTerm: 3, role: 'leader' })])
+        ?.sentence,
     ).toContain('Entry 2 of term 2');
   });
 
-  it('is also broken if a server in an earlier term commits an entry that the later leader lacks', () => {
+  it('is also violated if a server in an earlier term commits an entry that the later leader lacks', () => {
     const leader = server({ terms: [1], currentTerm: 3, role: 'leader' });
-    expect(verdictOn(['n5', leader], ['n1', committed])?.invariant).toBe('Leader Completeness');
+    expect(violationAfter(['n5', leader], ['n1', committed])?.invariant).toBe('Leader Completeness');
   });
 
-  it('skips an entry that no server ever showed', () => {
+  it('skips an entry that was never observed', () => {
     const compacted = server({ commitIndex: 2, currentTerm: 2 });
     const log = { after: { index: 1, term: 1 }, entries: [entry(2)] };
     const leader = server({ terms: [1], currentTerm: 3, role: 'leader' });
-    expect(verdictOn(['n1', { ...compacted, log }], ['n5', leader])?.sentence).toContain('Entry 2 of term 2');
+    expect(violationAfter(['n1', { ...compacted, log }], ['n5', leader])?.sentence).toContain(
+      'Entry 2 of term 2',
+    );
   });
 
   it('does not apply to leaders that are down, or to those of earlier terms', () => {
     const late = server({ terms: [1], currentTerm: 3, role: 'leader' });
-    expect(verdictOn(['n5', late], ['n5', null], ['n1', committed])).toBeUndefined();
+    expect(violationAfter(['n5', late], ['n5', null], ['n1', committed])).toBeUndefined();
     const stale = server({ terms: [1], currentTerm: 1, role: 'leader' });
-    expect(verdictOn(['n1', committed], ['n4', stale])).toBeUndefined();
+    expect(violationAfter(['n1', committed], ['n4', stale])).toBeUndefined();
   });
 
   it('holds for a leader that has the entry in its snapshot', () => {
@@ -266,7 +271,7 @@ describe('Leader Completeness', () => {
       ...server({ role: 'leader', currentTerm: 3, commitIndex: 2 }),
       log: { after: { index: 2, term: 2 }, entries: [] },
     };
-    expect(verdictOn(['n1', committed], ['n5', leader])).toBeUndefined();
+    expect(violationAfter(['n1', committed], ['n5', leader])).toBeUndefined();
   });
 });
 
@@ -298,20 +303,20 @@ describe('the log of the cluster', () => {
     });
   });
 
-  it('is not certain if no server showed an entry, or if an invariant is broken', () => {
+  it('is not certain if an entry was never observed, or if an invariant is violated', () => {
     expect(logAfter(['n1', compacted(2)])).toEqual({ entries: [undefined, undefined], isCertain: false });
     const leader = server({ terms: [1], role: 'leader' });
     expect(logAfter(['n1', leader], ['n2', leader]).isCertain).toBe(false);
   });
 });
 
-describe('what never goes back', () => {
+describe('monotonic state', () => {
   it('includes the term, even after a crash', () => {
-    expect(verdictOn(['n1', server({ currentTerm: 4 })], ['n1', server({ currentTerm: 3 })])?.sentence).toBe(
-      'n1’s term decreased from 4 to 3.',
-    );
     expect(
-      verdictOn(['n1', server({ currentTerm: 4 })], ['n1', null], ['n1', server({ currentTerm: 3 })])
+      violationAfter(['n1', server({ currentTerm: 4 })], ['n1', server({ currentTerm: 3 })])?.sentence,
+    ).toBe('n1’s term decreased from 4 to 3.');
+    expect(
+      violationAfter(['n1', server({ currentTerm: 4 })], ['n1', null], ['n1', server({ currentTerm: 3 })])
         ?.sentence,
     ).toBe('n1’s term decreased from 4 to 3 after a restart.');
   });
@@ -319,33 +324,33 @@ describe('what never goes back', () => {
   it('includes the commit index and the last applied index, until a crash', () => {
     const terms = [1, 1];
     expect(
-      verdictOn(['n1', server({ terms, commitIndex: 2 })], ['n1', server({ terms, commitIndex: 1 })])
+      violationAfter(['n1', server({ terms, commitIndex: 2 })], ['n1', server({ terms, commitIndex: 1 })])
         ?.sentence,
     ).toBe('n1’s commit index decreased from 2 to 1.');
     expect(
-      verdictOn(
+      violationAfter(
         ['n1', server({ terms, commitIndex: 2 })],
         ['n1', server({ terms, commitIndex: 2, lastApplied: 1 })],
       )?.sentence,
     ).toBe('n1’s lastApplied decreased from 2 to 1.');
     expect(
-      verdictOn(['n1', server({ terms, commitIndex: 2 })], ['n1', null], ['n1', server({ terms })]),
+      violationAfter(['n1', server({ terms, commitIndex: 2 })], ['n1', null], ['n1', server({ terms })]),
     ).toBeUndefined();
   });
 });
 
-describe('machines that have applied the same entries', () => {
+describe('state machines that have applied the same entries', () => {
   const machine = (x: number) => server({ terms: [1, 1], commitIndex: 2, machine: { x } });
 
   it('must be equal, and the message shows how they differ', () => {
-    expect(verdictOn(['n1', machine(1)], ['n2', machine(1)])).toBeUndefined();
-    expect(verdictOn(['n1', machine(1)], ['n2', machine(2)])?.sentence).toBe(
+    expect(violationAfter(['n1', machine(1)], ['n2', machine(1)])).toBeUndefined();
+    expect(violationAfter(['n1', machine(1)], ['n2', machine(2)])?.sentence).toBe(
       'After applying entries 1 to 2, the state of n1 is {x=1}, but the state of n2 is {x=2}.',
     );
   });
 
   it('must not change without an entry', () => {
-    expect(verdictOn(['n1', machine(1)], ['n1', machine(2)])?.sentence).toBe(
+    expect(violationAfter(['n1', machine(1)], ['n1', machine(2)])?.sentence).toBe(
       'After applying entries 1 to 2, the state of n1 was {x=1} before, but is {x=2} now.',
     );
   });
@@ -354,7 +359,7 @@ describe('machines that have applied the same entries', () => {
 describe('a state that is not a server’s', () => {
   it('is ignored', () => {
     expect(
-      verdictOn(['n1', { ballot: 1 }], ['n2', 'asleep'], ['n3', { currentTerm: 1, log: 'x' }]),
+      violationAfter(['n1', { ballot: 1 }], ['n2', 'asleep'], ['n3', { currentTerm: 1, log: 'x' }]),
     ).toBeUndefined();
   });
 });

@@ -1,32 +1,32 @@
 import type { NodeId, Time, World } from '../../../sim/index.ts';
-import { observe, type Observed } from '../server-view.ts';
+import { observe, type RaftServerView } from '../server-view.ts';
 import type { Entry, Leader } from '../types.ts';
 import { acknowledgedRounds } from './acknowledged-rounds.ts';
-import { changeOf, type Invariant } from './change.ts';
-import { createCommitted, type Committed } from './committed.ts';
-import { createEntries } from './entries.ts';
+import { changeOf, type Invariant } from './state-change.ts';
+import { createCommitHistory, type CommitHistory } from './commit-history.ts';
+import { createEntryHistory } from './entry-history.ts';
 import { electionSafety } from './election-safety.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
 import { monotonicity } from './monotonicity.ts';
 import { oneVote } from './one-vote.ts';
-import { sameMachine } from './replica-consistency.ts';
+import { replicaConsistency } from './replica-consistency.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 
-/** The first invariant that a run broke, and a sentence that says how. */
+/** The name of a violated invariant, and a description of the violation. */
 export interface InvariantViolation {
   readonly invariant: string;
   readonly sentence: string;
 }
 
 /**
- * Checks the servers of one run. Call `see` after every event. Its cost depends on what has changed, not on the length
- * of the logs.
+ * Checks Raft's invariants during one run. Call `see` after every event. Its cost depends on what has
+ * changed, not on the length of the logs.
  */
-export interface Checker {
+export interface InvariantChecker {
   /** The entries that are committed so far. */
-  readonly committed: Committed;
+  readonly committed: CommitHistory;
   log(): ClusterLog;
   /**
    * Checks the state of a server after an event. The state of a server that is down is null. Each invariant is reported
@@ -35,23 +35,32 @@ export interface Checker {
   see(node: NodeId, state: unknown, at: Time): InvariantViolation | undefined;
 }
 
-/** All committed entries, and those that the latest leader has added to them. */
+/** All committed entries, followed by those that the latest leader has appended. */
 export interface ClusterLog {
-  /** Undefined is an entry that no server ever showed, because it appended, committed and compacted it in one step. */
+  /**
+   * An entry is undefined if it was never observed, because a server appended, committed and compacted it in
+   * one step.
+   */
   readonly entries: readonly (Entry<unknown> | undefined)[];
-  /** Whether it shows what took effect: no invariant is broken, and no entry is missing. */
+  /**
+   * Whether the log is a reliable record of what took effect: no invariant was violated, and no entry is
+   * missing.
+   */
   readonly isCertain: boolean;
 }
 
 export interface CheckerOptions {
-  /** Whether to also compare the machines of servers that have applied the same entries; true by default. */
+  /**
+   * Whether to also compare the state machines of servers that have applied the same entries; true by
+   * default.
+   */
   readonly machines?: boolean;
 }
 
 /** Checks the five properties of Figure 3 and the invariants on which they depend, and reports the first violation. */
-export function createChecker({ machines = true }: CheckerOptions = {}): Checker {
-  const committed = createCommitted();
-  const entries = createEntries();
+export function createChecker({ machines = true }: CheckerOptions = {}): InvariantChecker {
+  const committed = createCommitHistory();
+  const entries = createEntryHistory();
   const reported = new Set<string>();
   const invariants: readonly Invariant[] = [
     monotonicity(),
@@ -61,9 +70,9 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
     logMatching(entries),
     stateMachineSafety(committed, entries),
     leaderCompleteness(committed),
-    ...(machines ? [sameMachine()] : []),
+    ...(machines ? [replicaConsistency()] : []),
   ];
-  const known = new Map<NodeId, Observed>();
+  const known = new Map<NodeId, RaftServerView>();
 
   function report(invariant: string, sentence: string): InvariantViolation | undefined {
     if (reported.has(invariant)) return undefined;
@@ -71,9 +80,13 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
     return { invariant, sentence };
   }
 
-  function checkRounds(node: NodeId, state: unknown, { role }: Observed): InvariantViolation | undefined {
+  function checkRounds(
+    node: NodeId,
+    state: unknown,
+    { role }: RaftServerView,
+  ): InvariantViolation | undefined {
     if (role !== 'leader') return undefined;
-    const sentence = acknowledgedRounds.broken(node, state as { readonly role: Partial<Leader> });
+    const sentence = acknowledgedRounds.check(node, state as { readonly role: Partial<Leader> });
     return sentence === undefined ? undefined : report(acknowledgedRounds.name, sentence);
   }
 
@@ -87,7 +100,7 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
     see(node, state, at) {
       const after = observe(state);
       if (after === null) {
-        if (known.delete(node)) for (const { down } of invariants) down?.(node);
+        if (known.delete(node)) for (const { onDown: down } of invariants) down?.(node);
         return undefined;
       }
       const before = known.get(node) ?? null;
@@ -96,7 +109,7 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
       known.set(node, after);
       let first: InvariantViolation | undefined;
       for (const invariant of invariants) {
-        const sentence = invariant.broken(change);
+        const sentence = invariant.check(change);
         if (sentence !== undefined) first ??= report(invariant.name, sentence);
       }
       return first ?? checkRounds(node, state, after);
@@ -104,10 +117,10 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Checker
   };
 }
 
-/** Watches a world. Call the returned function after every event and every manual change. */
-export function watch(
+/** Connects a checker to a world. Call the returned function after every event and every intervention. */
+export function watchInvariants(
   world: World,
-  checker: Checker = createChecker(),
+  checker: InvariantChecker = createChecker(),
 ): () => InvariantViolation | undefined {
   const seen = world.nodes.map((node) => ({
     node,
@@ -125,15 +138,15 @@ export function watch(
       if (starts !== last.starts) checker.see(node, null, world.now);
       last.state = state;
       last.starts = starts;
-      const broken = checker.see(node, state, world.now);
-      if (broken) return broken;
+      const violation = checker.see(node, state, world.now);
+      if (violation) return violation;
     }
     return undefined;
   };
 }
 
 /** Most messages change a server's state, but often no part of it that an invariant reads. */
-const isSame = (one: Observed, other: Observed): boolean =>
+const isSame = (one: RaftServerView, other: RaftServerView): boolean =>
   one.log === other.log &&
   one.commitIndex === other.commitIndex &&
   one.currentTerm === other.currentTerm &&

@@ -1,8 +1,8 @@
 import { lastIndex, termAt } from '../log.ts';
-import { wordsOf } from '../server-view.ts';
+import { formatEntry } from '../server-view.ts';
 import type { LogIndex } from '../types.ts';
-import { sameEntry, type Change, type Invariant } from './change.ts';
-import type { Entries } from './entries.ts';
+import { sameEntry, type ServerStateChange, type Invariant } from './state-change.ts';
+import type { EntryHistory } from './entry-history.ts';
 
 /**
  * If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the
@@ -11,8 +11,8 @@ import type { Entries } from './entries.ts';
  * It is enough to check that all entries with the same index and term are equal, and that the entries before them have
  * the same term. The earlier entries have passed the same check.
  */
-export function logMatching(entries: Entries): Invariant {
-  function flawAt(index: LogIndex, { node, after: { log } }: Change): string | undefined {
+export function logMatching(entries: EntryHistory): Invariant {
+  function checkIndex(index: LogIndex, { node, after: { log } }: ServerStateChange): string | undefined {
     const entry = log.entries[index - log.after.index - 1]!;
     const first = entries.at(index, entry.term);
     const previous = termAt(log, index - 1);
@@ -22,7 +22,7 @@ export function logMatching(entries: Entries): Invariant {
     }
     const where = `entry ${index} of term ${entry.term}`;
     if (!sameEntry(first.entry, entry))
-      return `The logs of ${first.node} and ${node} both have an ${where}, but it’s “${wordsOf(first.entry)}” in one and “${wordsOf(entry)}” in the other.`;
+      return `The logs of ${first.node} and ${node} both have an ${where}, but it’s “${formatEntry(first.entry)}” in one and “${formatEntry(entry)}” in the other.`;
     if (first.previous !== previous)
       return `The logs of ${first.node} and ${node} both have the ${where}, but the preceding entry is from term ${first.previous} in one and term ${previous} in the other.`;
     return undefined;
@@ -30,11 +30,11 @@ export function logMatching(entries: Entries): Invariant {
 
   return {
     name: 'Log Matching',
-    broken(change) {
+    check(change) {
       const last = lastIndex(change.after.log);
       for (let index = change.changedFrom; index <= last; index++) {
-        const flaw = flawAt(index, change);
-        if (flaw !== undefined) return flaw;
+        const violation = checkIndex(index, change);
+        if (violation !== undefined) return violation;
       }
       return undefined;
     },

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Term } from '../types.ts';
-import type { Change, Invariant } from './change.ts';
+import type { ServerStateChange, Invariant } from './state-change.ts';
 
 /**
  * The term never decreases, not even in a crash. The commit index and the last applied index never decrease while a
@@ -9,7 +9,7 @@ import type { Change, Invariant } from './change.ts';
 export function monotonicity(): Invariant {
   const terms = new Map<NodeId, Term>();
 
-  function broken({ node, before, after }: Change): string | undefined {
+  function check({ node, before, after }: ServerStateChange): string | undefined {
     const highest = terms.get(node) ?? 0;
     if (after.currentTerm < highest)
       return `${node}’s term decreased from ${highest} to ${after.currentTerm}${before ? '' : ' after a restart'}.`;
@@ -22,5 +22,5 @@ export function monotonicity(): Invariant {
     return undefined;
   }
 
-  return { name: 'Monotonic terms and indexes', broken };
+  return { name: 'Monotonic terms and indexes', check };
 }

@@ -2,30 +2,30 @@ import { sameState } from '../../voting/index.ts';
 import { describe } from '../../../lib/text/describe-value.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import type { LogIndex } from '../types.ts';
-import type { Change, Invariant } from './change.ts';
+import type { ServerStateChange, Invariant } from './state-change.ts';
 
 /**
  * Machines that have applied the same entries are in the same state: no entry was applied twice or left out, and every
  * snapshot was complete. The checker stores a machine for each index and compares whole machines, which would be slow
  * if they were large.
  */
-export function sameMachine(): Invariant {
+export function replicaConsistency(): Invariant {
   const machines: { readonly machine: unknown; readonly node: NodeId }[] = [];
 
-  function broken({ node, before, after }: Change): string | undefined {
+  function check({ node, before, after }: ServerStateChange): string | undefined {
     const { lastApplied, machine } = after;
     if (machine === undefined || (before?.machine === machine && before.lastApplied === lastApplied))
       return undefined;
     const first = (machines[lastApplied] ??= { machine, node });
     return first.machine === machine || sameState(first.machine, machine)
       ? undefined
-      : different(first, node, lastApplied, machine);
+      : describeDifference(first, node, lastApplied, machine);
   }
 
-  return { name: 'Identical replica states', broken };
+  return { name: 'Identical replica states', check };
 }
 
-const different = (
+const describeDifference = (
   first: { readonly machine: unknown; readonly node: NodeId },
   node: NodeId,
   lastApplied: LogIndex,

@@ -1,23 +1,23 @@
 import type { Trace, TraceEvent } from '../../../sim/index.ts';
-import { createChecker, type InvariantViolation, type Checker } from './checker.ts';
+import { createChecker, type InvariantViolation, type InvariantChecker } from './checker.ts';
 
-/** The first event of a trace that breaks an invariant, and a sentence that says how; null if none does. */
-export function findBroken(
+/** The first violation in a trace, with the index of its event, or null if there is none. */
+export function findViolation(
   { events }: Trace,
-  checker: Checker = createChecker(),
+  checker: InvariantChecker = createChecker(),
 ): (InvariantViolation & { readonly event: number }) | null {
   for (const event of events.keys()) {
-    const broken = lookAt(events, event, checker);
-    if (broken) return { ...broken, event };
+    const violation = checkEvent(events, event, checker);
+    if (violation) return { ...violation, event };
   }
   return null;
 }
 
-/** Shows the checker the server that one event changed. The checker must have seen all earlier events. */
-export function lookAt(
+/** Passes one event's state change to the checker, which must have seen all earlier events. */
+export function checkEvent(
   events: readonly TraceEvent[],
   index: number,
-  checker: Checker,
+  checker: InvariantChecker,
 ): InvariantViolation | undefined {
   const event = events[index]!;
   if (event.kind === 'crash' || event.kind === 'stop') checker.see(event.node, null, event.at);

@@ -1,4 +1,4 @@
-import { answersAtOnce, ticketOffice } from '../../../../src/systems/raft/hunts/ticket-office.ts';
+import { respondsImmediately, ticketOffice } from '../../../../src/systems/raft/hunts/ticket-office.ts';
 import { tideTable } from '../../../../src/systems/raft/hunts/tide-table.ts';
 import { tollBridge } from '../../../../src/systems/raft/hunts/toll-bridge.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
@@ -80,7 +80,7 @@ export const clients: readonly PlantedBug[] = [
   {
     name: 'answers reads as a follower',
     seed: 7,
-    around: answersAtOnce((command, role) => command.startsWith('get') && role === 'follower'),
+    around: respondsImmediately((command, role) => command.startsWith('get') && role === 'follower'),
   },
   { ...ticketOffice.bug, seed: 5 },
 ];

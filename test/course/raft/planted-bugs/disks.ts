@@ -1,7 +1,7 @@
 import { lighthouse } from '../../../../src/systems/raft/hunts/lighthouse.ts';
-import { hears } from '../../../../src/systems/raft/hunts/inject-bug.ts';
+import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { lastIndex } from '../../../../src/systems/raft/log.ts';
-import { writes, type LogRecord } from '../../../../src/systems/raft/disk.ts';
+import { writes, type RaftDiskRecord } from '../../../../src/systems/raft/disk.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import { isTorn, type Disk } from '../../../../src/sim/index.ts';
 import type { PlantedBug } from './planted.ts';
@@ -52,7 +52,7 @@ export const disks: readonly PlantedBug[] = [
       persistFirst: (before, after, effects) =>
         figure2.persistFirst(before, after, effects).filter((effect) => {
           if (effect.kind !== 'append') return true;
-          const record = effect.record as LogRecord<unknown, unknown>;
+          const record = effect.record as RaftDiskRecord<unknown, unknown>;
           return record.kind !== 'entry' || record.index > lastIndex(before.log);
         }),
     },
@@ -60,16 +60,16 @@ export const disks: readonly PlantedBug[] = [
   {
     name: 'treats a torn record as an entry',
     seed: 504,
-    around: hears((input) => (input.kind === 'start' ? { ...input, disk: mended(input.disk) } : input)),
+    around: mapInputs((input) => (input.kind === 'start' ? { ...input, disk: mended(input.disk) } : input)),
   },
 ];
 
 /** Reads a record that was cut in half as an empty command. */
 function mended(disk: Disk): Disk {
-  const records = (disk['log'] ?? []) as LogRecord<unknown, unknown>[];
+  const records = (disk['log'] ?? []) as RaftDiskRecord<unknown, unknown>[];
   let last = 0;
   let term = 0;
-  const log = records.map((record): LogRecord<unknown, unknown> => {
+  const log = records.map((record): RaftDiskRecord<unknown, unknown> => {
     if (isTorn(record)) return { kind: 'entry', index: last + 1, entry: { term, kind: 'no-op' } };
     last = record.kind === 'entry' ? record.index : record.snapshot.last.index;
     term = record.kind === 'entry' ? record.entry.term : record.snapshot.last.term;

@@ -1,4 +1,4 @@
-import { beginsAnew, stored } from '../../../../src/systems/raft/hunts/appended.ts';
+import { restartFromMatchIndex, stored } from '../../../../src/systems/raft/hunts/replication-helpers.ts';
 import { crane } from '../../../../src/systems/raft/hunts/crane.ts';
 import { harbourMaster } from '../../../../src/systems/raft/hunts/harbour-master.ts';
 import { warehouse } from '../../../../src/systems/raft/hunts/warehouse.ts';
@@ -63,7 +63,7 @@ export const followers: readonly PlantedBug[] = [
     name: 'says that its whole log matches, not only the entries of the message',
     seed: 6,
     rules: {
-      progressAfter: beginsAnew,
+      progressAfter: restartFromMatchIndex,
       appendEntries: (log, request) => {
         const appended = figure2.appendEntries(log, request);
         return appended.success ? { ...appended, matchIndex: lastIndex(appended.log) } : appended;

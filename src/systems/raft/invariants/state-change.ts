@@ -1,16 +1,16 @@
 import type { NodeId, Time } from '../../../sim/index.ts';
 import { sameState } from '../../voting/index.ts';
 import { lastIndex } from '../log.ts';
-import type { Observed } from '../server-view.ts';
+import type { RaftServerView } from '../server-view.ts';
 import type { Entry, LogIndex } from '../types.ts';
 
 /** How one event changed one server. */
-export interface Change {
+export interface ServerStateChange {
   readonly node: NodeId;
   readonly at: Time;
   /** The state before the event, or null if the server was down and now starts from its disk. */
-  readonly before: Observed | null;
-  readonly after: Observed;
+  readonly before: RaftServerView | null;
+  readonly after: RaftServerView;
   /**
    * The first index at which the log is different or has become shorter. It is after the end of the log if nothing
    * changed.
@@ -18,15 +18,23 @@ export interface Change {
   readonly changedFrom: LogIndex;
 }
 
-/** An invariant, checked after every change in a run. `broken` returns a sentence if the change violates it. */
+/**
+ * An invariant that's checked after every change in a run. `check` returns a description if the change
+ * violates it.
+ */
 export interface Invariant {
   readonly name: string;
-  broken(change: Change): string | undefined;
-  /** The server crashed, or was shut down. */
-  down?(node: NodeId): void;
+  check(change: ServerStateChange): string | undefined;
+  /** Called when a server crashes or is shut down. */
+  onDown?(node: NodeId): void;
 }
 
-export function changeOf(node: NodeId, at: Time, before: Observed | null, after: Observed): Change {
+export function changeOf(
+  node: NodeId,
+  at: Time,
+  before: RaftServerView | null,
+  after: RaftServerView,
+): ServerStateChange {
   return {
     node,
     at,
@@ -37,17 +45,17 @@ export function changeOf(node: NodeId, at: Time, before: Observed | null, after:
 }
 
 /**
- * Skips the entries that the server knew to be committed, because they were checked when it learnt that. So only the
- * few uncommitted entries are compared, not the whole log.
+ * The first index at which two logs differ. It skips the entries that the server knew to be committed,
+ * because they were checked at that time, so only the few uncommitted entries are compared.
  */
-function firstChange({ log: one, commitIndex }: Observed, { log: other }: Observed): LogIndex {
+function firstChange({ log: one, commitIndex }: RaftServerView, { log: other }: RaftServerView): LogIndex {
   const end = Math.min(lastIndex(one), lastIndex(other));
   const from = Math.max(one.after.index, other.after.index, commitIndex) + 1;
-  const [mine, theirs] = [one.entries, other.entries];
-  const [myFirst, theirFirst] = [one.after.index + 1, other.after.index + 1];
-  if (mine !== theirs || myFirst !== theirFirst) {
+  const [oldEntries, newEntries] = [one.entries, other.entries];
+  const [oldFirst, newFirst] = [one.after.index + 1, other.after.index + 1];
+  if (oldEntries !== newEntries || oldFirst !== newFirst) {
     for (let index = from; index <= end; index++)
-      if (!sameEntry(mine[index - myFirst]!, theirs[index - theirFirst]!)) return index;
+      if (!sameEntry(oldEntries[index - oldFirst]!, newEntries[index - newFirst]!)) return index;
   }
   // If a snapshot covers more than the old log, the entries begin after the snapshot.
   return Math.max(end, other.after.index) + 1;

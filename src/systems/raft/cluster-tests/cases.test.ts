@@ -3,13 +3,13 @@ import { send } from '../../../sim/index.ts';
 import { isRead, keyValues, raftServer } from '../index.ts';
 import { figure2, type Rules } from '../rules.ts';
 import { checkCluster, type AnyServer } from './check-cluster.ts';
-import { storyOf } from './testing.ts';
-import { trialRandom, trials } from './trials.ts';
+import { firstFailureMessage } from './testing.ts';
+import { clusterTestRandom, clusterTestCases } from './cases.ts';
 
-const core = (rules: Partial<Rules> = {}): AnyServer =>
+const createServer = (rules: Partial<Rules> = {}): AnyServer =>
   raftServer(keyValues, { isRead, preVote: false, rules });
 
-describe('a trial finds', () => {
+describe('the cluster tests find', () => {
   it.each<[bug: string, found: RegExp, rules: Partial<Rules>]>([
     ['two votes of one server', /whichever minority/, { grantVote: () => true }],
     [
@@ -22,15 +22,16 @@ describe('a trial finds', () => {
             : { ...before, nextIndex: Math.max(before.matchIndex + 1, before.nextIndex - 1) },
       },
     ],
-    ['an answer before the write', /power fails/, { persistFirst: (_before, _after, effects) => effects }],
+    ['a reply before the write', /power fails/, { persistFirst: (_before, _after, effects) => effects }],
   ])('%s', (_, title, rules) => {
-    expect(storyOf(trials, title, core(rules))).not.toBe('');
+    expect(firstFailureMessage(clusterTestCases, title, createServer(rules))).not.toBe('');
   });
 });
 
-it('a run that cannot be judged is neither right nor wrong', () => {
-  // A single server appends, commits and compacts an entry in one step, so nobody sees its log. Each read of this one adds 1.
-  const odd: AnyServer = raftServer(
+it('a run that the linearizability check can’t decide is reported as unknown', () => {
+  // A single server appends, commits and compacts an entry in one step, so the checker never sees its log. On
+  // this server, each read adds 1.
+  const countingServer: AnyServer = raftServer(
     {
       ...keyValues,
       apply(values, command) {
@@ -40,10 +41,10 @@ it('a run that cannot be judged is neither right nor wrong', () => {
     },
     { snapshotAfter: 1 },
   );
-  const judgement = checkCluster(odd, { servers: 1, seed: 1, again: '' }, (trial) => {
-    const askAll = (command: (nth: number) => string, count: number) =>
-      Array.from({ length: count }, (_, nth) => trial.ask(command(nth), { client: `c${nth}` }));
-    trial.answered(askAll((nth) => `set x ${nth * 10}`, 12));
+  const judgement = checkCluster(countingServer, { servers: 1, seed: 1, again: '' }, (trial) => {
+    const askAll = (command: (index: number) => string, count: number) =>
+      Array.from({ length: count }, (_, index) => trial.ask(command(index), { client: `c${index}` }));
+    trial.answered(askAll((index) => `set x ${index * 10}`, 12));
     trial.answered(askAll(() => 'get x', 2));
   });
   expect(judgement).toEqual({
@@ -54,21 +55,30 @@ it('a run that cannot be judged is neither right nor wrong', () => {
 
 describe('a failure message', () => {
   it('contains the shortest run that fails in the same way, and a link to it', () => {
-    const story = storyOf(trials, /repeated server failures$/, core({ grantVote: () => true }), 40);
-    expect(story).toMatch(
+    const message = firstFailureMessage(
+      clusterTestCases,
+      /repeated server failures$/,
+      createServer({ grantVote: () => true }),
+      40,
+    );
+    expect(message).toMatch(
       /^With seed \d+: .+\nMinimal reproduction \(\d+ of \d+ lines, found in \d+ runs\):\n( +\d+ms .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
     );
   });
 
   it('contains the original script if something did not happen, and none if the script is empty', () => {
-    const story = storyOf(trials, /keeps it while/, core({ hasWon: () => false }));
-    expect(story).toMatch(
+    const message = firstFailureMessage(
+      clusterTestCases,
+      /keeps it while/,
+      createServer({ hasWon: () => false }),
+    );
+    expect(message).toMatch(
       /^With seed 1: After 2000 ms there is no leader, although a majority is connected\.\nAgain\.\nOpen in/,
     );
   });
 
   it('appears before a flood of messages takes too long', () => {
-    const server = core();
+    const server = createServer();
     const echoing: AnyServer = {
       ...server,
       step(state, input) {
@@ -77,7 +87,7 @@ describe('a failure message', () => {
         return { state: after, effects: [...effects, ...echo, ...echo] };
       },
     };
-    expect(storyOf(trials, /keeps it while/, echoing)).toMatch(
+    expect(firstFailureMessage(clusterTestCases, /keeps it while/, echoing)).toMatch(
       /^With seed 1: The run exceeded 5000 events by \d+ ms/,
     );
   });
@@ -89,9 +99,9 @@ describe('a failure message', () => {
         throw new RangeError('no such term');
       },
     };
-    const { drive, ...trial } = trials[0]!;
+    const { drive, ...trial } = clusterTestCases[0]!;
     const run = () =>
-      checkCluster(broken, { ...trial, seed: 3, again: '' }, (it) => drive(it, trialRandom(3)));
+      checkCluster(broken, { ...trial, seed: 3, again: '' }, (it) => drive(it, clusterTestRandom(3)));
     expect(run).toThrow(/^With seed 3: n\d threw while handling its start event: RangeError: no such term/);
     expect(run).toThrow(expect.objectContaining({ cause: expect.anything() }));
   });

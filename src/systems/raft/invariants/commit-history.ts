@@ -2,23 +2,26 @@ import type { NodeId, Time } from '../../../sim/index.ts';
 import type { Entry, LogIndex, Term } from '../types.ts';
 
 /** The entries that a run has committed so far, each as it was on the first server that knew it to be committed. */
-export interface Committed {
+export interface CommitHistory {
   readonly last: LogIndex;
-  at(index: LogIndex): Commit | undefined;
-  /** Undefined is an entry that no server has shown, because it appended, committed and compacted it in one step. */
-  add(index: LogIndex, commit: Commit | undefined): void;
+  at(index: LogIndex): CommitRecord | undefined;
+  /**
+   * `commit` is undefined for an entry that was never observed, because a server appended, committed and
+   * compacted it in one step.
+   */
+  add(index: LogIndex, commit: CommitRecord | undefined): void;
 }
 
-export interface Commit {
+export interface CommitRecord {
   readonly entry: Entry<unknown>;
-  /** The term of the server that first knew. It may be later than the term of the entry. */
+  /** The term of the first server that knew it to be committed. It can be later than the entry's term. */
   readonly inTerm: Term;
   readonly by: NodeId;
   readonly at: Time;
 }
 
-export function createCommitted(): Committed {
-  const commits: (Commit | undefined)[] = [];
+export function createCommitHistory(): CommitHistory {
+  const commits: (CommitRecord | undefined)[] = [];
   return {
     get last() {
       return Math.max(0, commits.length - 1);

@@ -3,24 +3,24 @@ import { origin } from '../log.ts';
 import type { Entry, LogIndex, Position, Term } from '../types.ts';
 
 /** An entry as it was first seen in a log, and the term of the entry before it. */
-export interface Seen {
+export interface ObservedEntry {
   readonly entry: Entry<unknown>;
   readonly previous: Term | undefined;
   readonly node: NodeId;
 }
 
 /** All entries that the logs of a run have contained so far, even if they are only in snapshots now. */
-export interface Entries {
+export interface EntryHistory {
   /** The last entry of the latest term. The log that ends with it contains every committed entry. */
   readonly latest: Position;
-  at(index: LogIndex, term: Term): Seen | undefined;
-  add(index: LogIndex, seen: Seen): void;
+  at(index: LogIndex, term: Term): ObservedEntry | undefined;
+  add(index: LogIndex, seen: ObservedEntry): void;
   /** A log from index `first` on. Because of Log Matching, its last entry determines all others. */
   logUpTo(last: Position, first: LogIndex): readonly (Entry<unknown> | undefined)[];
 }
 
-export function createEntries(): Entries {
-  const all: Seen[][] = [];
+export function createEntryHistory(): EntryHistory {
+  const all: ObservedEntry[][] = [];
   let latest = origin;
   const at = (index: LogIndex, term: Term) => all[index]?.find(({ entry }) => entry.term === term);
   return {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { asInThePaper, readSystemName, serversOf, systemName, type Setup } from './setup.ts';
+import { standardVariant, readSystemName, serversOf, systemName, type RaftVariant } from './variant.ts';
 import { systemFor } from './systems.ts';
 
-const setups: readonly Setup[] = [2, 3, null].flatMap((members) =>
+const variants: readonly RaftVariant[] = [2, 3, null].flatMap((members) =>
   [true, false].flatMap((commitRule) =>
     [true, false].flatMap((preVote) =>
       (['read-index', 'log', 'leader-alone'] as const).flatMap((reads) =>
@@ -26,12 +26,12 @@ const setups: readonly Setup[] = [2, 3, null].flatMap((members) =>
 
 describe('the name of a system', () => {
   it('says which rules apply, and can be parsed', () => {
-    expect(systemName(asInThePaper)).toBe('raft');
-    expect(systemName({ ...asInThePaper, commitRule: false, members: 3 })).toBe(
+    expect(systemName(standardVariant)).toBe('raft');
+    expect(systemName({ ...standardVariant, commitRule: false, members: 3 })).toBe(
       'raft-of-3-without-commit-rule',
     );
-    for (const setup of setups) expect(readSystemName(systemName(setup))).toEqual(setup);
-    expect(new Set(setups.map(systemName)).size).toBe(setups.length);
+    for (const variant of variants) expect(readSystemName(systemName(variant))).toEqual(variant);
+    expect(new Set(variants.map(systemName)).size).toBe(variants.length);
   });
 
   it.each(['quorum', 'raft2', 'raft-without', 'raft-without-commit-rules', 'raft-of-', 'raft-'])(

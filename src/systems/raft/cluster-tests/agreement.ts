@@ -1,0 +1,133 @@
+import type { NodeId } from '../../../sim/index.ts';
+import {
+  commands,
+  submitAll,
+  except,
+  sampleServers,
+  expectMessagesAtMost,
+  expectNoResponse,
+} from './helpers.ts';
+import type { ClusterTestCase } from './cluster-test.ts';
+
+/** Half of an even number of servers is not a majority. */
+const evenSplit = (servers: number, sizeName: string): ClusterTestCase => ({
+  title: `of ${sizeName} elects no leader and commits nothing while it is partitioned in half`,
+  servers,
+  drive(cluster, random) {
+    cluster.agree();
+    const leader = cluster.leader();
+    const leaderSide = sampleServers(random, except(cluster.servers, leader), servers / 2 - 1);
+    const others = except(cluster.servers, leader, ...leaderSide);
+    cluster.do({ kind: 'partition', groups: [[leader, ...leaderSide], others] });
+    const pending = cluster.ask('add x 1', { to: leader });
+    cluster.wait(1_000);
+    expectNoResponse(cluster, [pending], `only ${servers / 2} of ${servers} servers could reach each other`);
+    const second = others.find((server) => cluster.look(server)!.role === 'leader');
+    cluster.expect(
+      second === undefined,
+      `${second} became leader with only ${servers / 2} of ${servers} votes.`,
+    );
+    cluster.do({ kind: 'heal-all' });
+    cluster.agree([pending]);
+  },
+});
+
+export const agreementCases: readonly ClusterTestCase[] = [
+  {
+    title: 'sends few messages while idle',
+    servers: 3,
+    drive(cluster) {
+      cluster.agree();
+      cluster.wait(100);
+      expectMessagesAtMost(cluster, 'be idle for a second', 60, () => cluster.wait(1_000));
+    },
+  },
+  {
+    title: 'commits sequential requests without resending entries needlessly',
+    servers: 5,
+    drive(cluster) {
+      cluster.leader();
+      cluster.wait(200);
+      const before = cluster.traffic().entries;
+      for (const command of commands(8)) cluster.agree([cluster.ask(command)]);
+      const entries = cluster.traffic().entries - before;
+      cluster.expect(
+        entries <= 2 * 8 * 4,
+        `Replicating 8 entries to 4 followers took ${entries} entry transmissions, although nothing was lost. The limit is 64.`,
+      );
+    },
+  },
+  {
+    title: 'stays available without one follower, but not without both',
+    servers: 3,
+    drive(cluster, random) {
+      cluster.agree();
+      const [disconnected] = sampleServers(random, except(cluster.servers, cluster.leader()), 1) as [NodeId];
+      cluster.cutOff(disconnected);
+      cluster.agree();
+      cluster.wait(300);
+      cluster.agree();
+      cluster.cutOff(...except(cluster.servers, cluster.leader()));
+      const pending = cluster.ask('add x 1');
+      cluster.wait(1_000);
+      expectNoResponse(cluster, [pending], 'no server could reach another one');
+    },
+  },
+  {
+    title: 'stays available without its leader, but not without two servers',
+    servers: 3,
+    drive(cluster) {
+      cluster.agree();
+      const first = cluster.leader();
+      cluster.cutOff(first);
+      cluster.agree();
+      const second = cluster.leader();
+      cluster.cutOff(first, second);
+      const pending = cluster.servers.map((to, at) => cluster.ask('add x 1', { client: `c${at + 2}`, to }));
+      cluster.wait(1_000);
+      expectNoResponse(cluster, pending, 'no server could reach another one');
+    },
+  },
+  {
+    title: 'catches up a follower that was disconnected',
+    servers: 3,
+    drive(cluster, random) {
+      cluster.agree();
+      const [disconnected] = sampleServers(random, except(cluster.servers, cluster.leader()), 1) as [NodeId];
+      cluster.cutOff(disconnected);
+      for (let n = 0; n < 4; n++) cluster.agree();
+      cluster.rejoin(disconnected);
+      cluster.agree();
+      cluster.agree();
+    },
+  },
+  {
+    title: 'converges on one log after a minority couldn’t commit its entries',
+    servers: 5,
+    drive(cluster, random) {
+      cluster.agree();
+      const leader = cluster.leader();
+      cluster.cutOff(...sampleServers(random, except(cluster.servers, leader), 3));
+      const pending = cluster.ask('add x 1', { to: leader });
+      cluster.wait(1_000);
+      expectNoResponse(cluster, [pending], 'only two of five servers could reach each other');
+      cluster.cutOff();
+      cluster.agree([pending]);
+      cluster.agree();
+    },
+  },
+  {
+    title: 'commits concurrent requests with few messages',
+    servers: 3,
+    drive(cluster) {
+      const leader = cluster.leader();
+      cluster.wait(200);
+      const count = 10;
+      expectMessagesAtMost(cluster, `agree on ${count} requests`, (count + 1 + 3) * 3, () =>
+        cluster.agree(submitAll(cluster, commands(count), leader)),
+      );
+    },
+  },
+  evenSplit(4, 'four'),
+  evenSplit(6, 'six'),
+];

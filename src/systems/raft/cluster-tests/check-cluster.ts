@@ -1,0 +1,111 @@
+import {
+  runToCompletion,
+  startScenario,
+  WorldError,
+  type CheckResult,
+  type LinkFaults,
+  type Program,
+  type Steps,
+  type System,
+  type World,
+} from '../../../sim/index.ts';
+import { raftSystem } from '../cluster.ts';
+import { serversOf } from '../variant.ts';
+import { maxEvents, describeViolation, describeLivenessFailure } from './failure-message.ts';
+import { createClusterTest, ClusterTestError, type ClusterTest } from './cluster-test.ts';
+
+export interface ClusterTestOptions {
+  readonly servers: number;
+  readonly seed: number;
+  /** Network faults that apply from the start. */
+  readonly network?: Partial<LinkFaults>;
+  /** Whether mutating a state in place is an error; true by default. */
+  readonly checks?: boolean;
+  /** A line of the failure message that says how to repeat the run. */
+  readonly again: string;
+}
+
+/** Any program whose state has the fields of every Raft server; see `observe`. */
+// oxlint-disable-next-line @typescript-eslint/no-explicit-any -- its messages are its own
+export type AnyServer = Program<any, any, any, any>;
+
+/**
+ * Runs a test on a cluster of these servers. Raft's invariants must hold after every event, and the clients'
+ * history must be linearizable at the end.
+ *
+ * @returns `kept`, or `unknown` if the linearizability check gave up
+ * @throws Error that describes the shortest failing run found, and ends with a link to the cluster lab. Its
+ * cause, if any, is what the program threw.
+ */
+export const checkCluster = (
+  program: AnyServer,
+  options: ClusterTestOptions,
+  drive: (cluster: ClusterTest) => void,
+): CheckResult<never> => runToCompletion(checkClusterInSteps(program, options, drive));
+
+/**
+ * `checkCluster` for callers that must not block for long: it yields before each attempt to shrink a failing
+ * run. Runs are limited by counts instead of time, so a seed gives the same message on every machine.
+ */
+export function* checkClusterInSteps(
+  program: AnyServer,
+  options: ClusterTestOptions,
+  drive: (cluster: ClusterTest) => void,
+): Steps<CheckResult<never>> {
+  const { servers, seed, network, checks, again } = options;
+  const nodes = serversOf(servers);
+  const cluster = raftSystem({ servers: nodes });
+  const system = { ...cluster, program: () => program };
+  const script = network ? [{ at: 0, do: { kind: 'network', faults: network } as const }] : [];
+  const scenario = { title: '', system: 'raft', seed, nodes, script, until: null };
+  const world = startScenario(system, scenario, { checks });
+  try {
+    const run = (until: number) => runChecked(system, world, until);
+    drive(createClusterTest(world, run, () => cluster.committedIn(world)));
+    const judgement = system.inTheEnd!(world.trace(), world);
+    if (judgement.kind === 'broken') throw new ViolationError('inTheEnd', judgement.sentence);
+    return judgement;
+  } catch (error) {
+    if (error instanceof ClusterTestError)
+      throw new Error(describeLivenessFailure(world, error.message, again));
+    if (error instanceof ViolationError)
+      throw new Error(yield* describeViolation(system, world, error, again));
+    if (error instanceof WorldError)
+      throw new Error(
+        yield* describeViolation(system, world, { of: 'rule', sentence: error.message }, again),
+        {
+          cause: error,
+        },
+      );
+    throw error;
+  }
+}
+
+const tooManyEvents = 'flood';
+
+/**
+ * Runs the world up to `until`, and checks the invariants after every event.
+ *
+ * @throws ViolationError, ClusterTestError or WorldError
+ */
+function runChecked({ always }: System, world: World, until: number): void {
+  const stopIf = () => (world.events > maxEvents ? tooManyEvents : always?.(world));
+  const sentence = world.run({ until, stopIf });
+  if (sentence === tooManyEvents)
+    throw new ClusterTestError(
+      `The run exceeded ${maxEvents} events by ${world.now} ms. Look for messages that trigger each other in a loop.`,
+    );
+  if (sentence !== undefined) throw new ViolationError('always', sentence);
+}
+
+/** The run violated an invariant or linearizability. */
+class ViolationError extends Error {
+  readonly of: 'always' | 'inTheEnd';
+  readonly sentence: string;
+
+  constructor(of: 'always' | 'inTheEnd', sentence: string) {
+    super(sentence);
+    this.of = of;
+    this.sentence = sentence;
+  }
+}

@@ -1,0 +1,57 @@
+import type { NodeId } from '../../../sim/index.ts';
+import { except, sampleServers, expectMessagesAtMost, expectNoLeader, expectOneLeader } from './helpers.ts';
+import type { ClusterTestCase } from './cluster-test.ts';
+
+export const electionCases: readonly ClusterTestCase[] = [
+  {
+    title: 'elects a leader, and keeps it while nothing fails',
+    servers: 3,
+    drive(cluster) {
+      expectMessagesAtMost(cluster, 'elect a leader', 30, () => cluster.leader());
+      const leader = cluster.leader();
+      cluster.wait(200);
+      const { currentTerm } = cluster.look(leader)!;
+      cluster.wait(1_000);
+      for (const server of cluster.servers)
+        cluster.expect(
+          cluster.look(server)!.currentTerm === currentTerm,
+          `${server} moved to term ${cluster.look(server)!.currentTerm}, although the leader of term ${currentTerm} never failed.`,
+        );
+    },
+  },
+  {
+    title: 'elects another leader when the first is cut off, and none without a majority',
+    servers: 3,
+    drive(cluster) {
+      const first = cluster.leader();
+      cluster.cutOff(first);
+      cluster.leader();
+      cluster.rejoin(first);
+      cluster.wait(300);
+      expectOneLeader(cluster);
+      const last = cluster.leader();
+      const [other] = except(cluster.servers, last) as [NodeId, NodeId];
+      cluster.cutOff(last, other);
+      cluster.wait(1_000);
+      expectNoLeader(cluster);
+      cluster.rejoin(other);
+      cluster.leader();
+      cluster.rejoin(last);
+      cluster.wait(300);
+      expectOneLeader(cluster);
+    },
+  },
+  {
+    title: 'elects a leader whichever minority is cut off',
+    servers: 7,
+    drive(cluster, random) {
+      cluster.leader();
+      for (let round = 0; round < 5; round++) {
+        cluster.cutOff(...sampleServers(random, cluster.servers, 3));
+        cluster.leader();
+        cluster.cutOff();
+      }
+      cluster.leader();
+    },
+  },
+];

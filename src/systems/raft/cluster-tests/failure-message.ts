@@ -1,0 +1,86 @@
+import {
+  printScenario,
+  runScenario,
+  shrinkInSteps,
+  tellScript,
+  describeShrunk,
+  type RunViolation,
+  type Scenario,
+  type Shrunk,
+  type Steps,
+  type System,
+  type World,
+} from '../../../sim/index.ts';
+import { labPath, labHash } from '../lab-link.ts';
+import { minServers } from '../variant.ts';
+
+/**
+ * The event limit of a cluster test. A normal one has a few hundred events, but a server that responds to
+ * each message with two more would soon cause millions.
+ */
+export const maxEvents = 5_000;
+/** Limits on shrinking a failing run. A learner is waiting for the result, possibly on a slow machine. */
+const shrinkLimits = { runs: 150, events: maxEvents, fewest: minServers };
+/** How many of the last script lines are shown if the script wasn't shrunk. */
+const maxLinesShown = 20;
+
+/**
+ * The message for a safety violation. It shrinks the script first, by removing lines as long as the run fails
+ * in the same way.
+ */
+export function* describeViolation(
+  system: System,
+  world: World,
+  failure: RunViolation,
+  rerunHint: string,
+): Steps<string> {
+  const shrunk = yield* shrinkScenario(system, scenarioOf(world), failure);
+  if (!shrunk)
+    return `With seed ${world.trace().seed}: ${failure.sentence} This didn’t happen again when the run was repeated, so the program is not deterministic.`;
+  yield;
+  const { trace, world: after } = runScenario(system, shrunk.scenario);
+  return [
+    ...describeShrunk(shrunk),
+    ...reproductionLines(shrunk.scenario, trace.events.length, after.now, rerunHint),
+  ].join('\n');
+}
+
+/**
+ * Shrinks a version of the script that uses only times, because lines that are placed by event number would
+ * shift when others are removed. A line that ran after all events of one millisecond then runs before those
+ * of the next. Falls back to the original script if that changes the failure.
+ */
+function* shrinkScenario(system: System, scenario: Scenario, { of }: RunViolation): Steps<Shrunk | null> {
+  const script = scenario.script.map(({ at, event, do: action }) =>
+    event === undefined ? { at, do: action } : { at: at + 1, do: action },
+  );
+  const until = scenario.until! + 1;
+  const shrunk = yield* shrinkInSteps(system, { ...scenario, script, until }, shrinkLimits);
+  return shrunk?.failure.of === of ? shrunk : yield* shrinkInSteps(system, scenario, shrinkLimits);
+}
+
+/**
+ * The message for a liveness failure: something that should have happened didn't. The script isn't shrunk,
+ * because a shorter one could fail for an unrelated reason.
+ */
+export function describeLivenessFailure(world: World, sentence: string, rerunHint: string): string {
+  const scenario = scenarioOf(world);
+  const lines = tellScript(scenario.script);
+  const omitted = lines.length - maxLinesShown;
+  return [
+    `With seed ${scenario.seed}: ${sentence}`,
+    ...(lines.length === 0 ? [] : [omitted > 0 ? `Steps (the first ${omitted} are omitted):` : 'Steps:']),
+    ...lines.slice(-maxLinesShown),
+    ...reproductionLines(scenario, world.recorded, world.now, rerunHint),
+  ].join('\n');
+}
+
+const scenarioOf = (world: World): Scenario => {
+  const { seed, script } = world.trace();
+  return { title: '', system: 'raft', seed, nodes: world.nodes, script, until: world.now };
+};
+
+const reproductionLines = (scenario: Scenario, event: number, time: number, rerunHint: string): string[] => [
+  rerunHint,
+  `Open in the cluster lab: ${labPath}${labHash({ scenario: printScenario(scenario), event, time, own: true })}`,
+];

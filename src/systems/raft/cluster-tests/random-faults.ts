@@ -1,0 +1,72 @@
+import type { NodeId, Random } from '../../../sim/index.ts';
+import { majorityOf } from '../../ordering/quorum/quorum.ts';
+import { commands, submitAll, except } from './helpers.ts';
+import type { SubmittedRequest, ClusterTestCase, ClusterTest } from './cluster-test.ts';
+
+export const lossyNetwork = { latency: { kind: 'uniform', from: 1, to: 26 }, loss: 0.1 } as const;
+
+/** Ends all faults. The requests that were sent during them must then complete. */
+function healAndAgree(cluster: ClusterTest, pending: readonly SubmittedRequest[]): void {
+  cluster.do({ kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } });
+  cluster.cutOff();
+  cluster.restart(...cluster.servers);
+  cluster.agree(pending);
+  cluster.agree();
+}
+
+function churn(cluster: ClusterTest, random: Random): void {
+  const pending: SubmittedRequest[] = [];
+  const disconnected = new Set<NodeId>();
+  for (let round = 0; round < 12; round++) {
+    pending.push(
+      cluster.ask('add x 1', { client: `c${random.integer(3) + 1}`, to: random.pick(cluster.servers) }),
+    );
+    const server = random.pick(cluster.servers);
+    const what = random.integer(3);
+    if (what === 0 && disconnected.size < 2) cluster.cutOff(...disconnected.add(server));
+    if (what === 1 && except(cluster.connected(), server).length >= majorityOf(cluster.servers.length))
+      cluster.crash(server);
+    if (what === 2) {
+      cluster.restart(server);
+      if (disconnected.delete(server)) cluster.cutOff(...disconnected);
+    }
+    cluster.wait(random.integer(150));
+  }
+  healAndAgree(cluster, pending);
+}
+
+export const randomFaultCases: readonly ClusterTestCase[] = [
+  {
+    title: 'reaches agreement when one message in ten is lost',
+    servers: 5,
+    network: lossyNetwork,
+    drive(cluster) {
+      for (let round = 0; round < 5; round++) cluster.agree(submitAll(cluster, commands(4)), 3);
+      healAndAgree(cluster, []);
+    },
+  },
+  {
+    title: 'survives partitioned leaders and reordered messages',
+    servers: 5,
+    network: { ...lossyNetwork, duplication: 0.1, reordering: 0.4 },
+    drive(cluster, random) {
+      let disconnected: readonly NodeId[] = [];
+      for (let round = 0; round < 25; round++) {
+        const leaders = cluster.servers.filter((server) => cluster.look(server)?.role === 'leader');
+        for (const to of leaders) cluster.ask(`set x ${round}`, { client: `c${round}`, to });
+        cluster.wait(random.chance(0.2) ? random.integer(250) : random.integer(14));
+        if (random.chance(0.5)) disconnected = [...new Set([...disconnected, ...leaders])];
+        if (disconnected.length > 2) disconnected = except(disconnected, random.pick(disconnected));
+        cluster.cutOff(...disconnected);
+      }
+      healAndAgree(cluster, []);
+    },
+  },
+  { title: 'survives repeated server failures', servers: 5, drive: churn },
+  {
+    title: 'survives repeated server failures while the network drops, duplicates and reorders messages',
+    servers: 5,
+    network: { ...lossyNetwork, duplication: 0.1, reordering: 0.3 },
+    drive: churn,
+  },
+];

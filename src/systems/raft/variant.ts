@@ -1,0 +1,138 @@
+import type { NodeId, Scenario } from '../../sim/index.ts';
+import type { RaftClusterOptions } from './cluster.ts';
+import { termAt } from './log.ts';
+import { quorumValue } from './majority.ts';
+import { figure2, type Rules } from './rules.ts';
+
+/**
+ * A variant of the Raft cluster: its initial members, and which rules are turned off. A scenario's system
+ * name encodes all of it.
+ */
+export interface RaftVariant {
+  /** The number of initial members, starting with n1, or null for all. The other servers wait until they are added. */
+  readonly members: number | null;
+  /** A leader counts only copies of entries from its own term (§5.4.2). */
+  readonly commitRule: boolean;
+  /** A server holds a pre-vote before it starts a term (dissertation §9.6). */
+  readonly preVote: boolean;
+  readonly reads: ReadMode;
+  /** A server persists its term, vote and log before it replies. */
+  readonly disk: boolean;
+  /** A leader commits an entry from its own term before it changes the members (Ongaro’s correction of 2015). */
+  readonly changeRule: boolean;
+  /** Each message contains only one entry, so that a reader can intervene between two entries. */
+  readonly oneByOne: boolean;
+}
+
+/** How a leader serves reads: with ReadIndex, through the log, or from its own state without any check. */
+export type ReadMode = 'read-index' | 'log' | 'leader-alone';
+
+export const standardVariant: RaftVariant = {
+  members: null,
+  commitRule: true,
+  preVote: true,
+  reads: 'read-index',
+  disk: true,
+  changeRule: true,
+  oneByOne: false,
+};
+
+export const minServers = 3;
+export const maxServers = 7;
+
+export const serversOf = (count: number): readonly NodeId[] =>
+  Array.from({ length: count }, (_, index) => `n${index + 1}`);
+
+/** For example, `raft-without-commit-rule-without-pre-vote`. */
+export const systemName = (variant: RaftVariant): string =>
+  ['raft', ...segments.flatMap(({ word }) => word(variant) ?? [])].join('-');
+
+interface NameSegment {
+  readonly word: (variant: RaftVariant) => string | undefined;
+  readonly pattern: RegExp;
+  readonly read: (found: string) => Partial<RaftVariant>;
+}
+
+const segments: readonly NameSegment[] = [
+  {
+    word: ({ members }) => (members === null ? undefined : `of-${members}`),
+    pattern: /^-of-(\d)/,
+    read: (found) => ({ members: Number(found) }),
+  },
+  flagSegment('without-commit-rule', ({ commitRule }) => !commitRule, { commitRule: false }),
+  flagSegment('without-pre-vote', ({ preVote }) => !preVote, { preVote: false }),
+  flagSegment('reads-by-log', ({ reads }) => reads === 'log', { reads: 'log' }),
+  flagSegment('reads-by-leader-alone', ({ reads }) => reads === 'leader-alone', { reads: 'leader-alone' }),
+  flagSegment('without-disk', ({ disk }) => !disk, { disk: false }),
+  flagSegment('without-change-rule', ({ changeRule }) => !changeRule, { changeRule: false }),
+  flagSegment('one-by-one', ({ oneByOne }) => oneByOne, { oneByOne: true }),
+];
+
+function flagSegment(
+  word: string,
+  applies: (variant: RaftVariant) => boolean,
+  change: Partial<RaftVariant>,
+): NameSegment {
+  return {
+    word: (variant) => (applies(variant) ? word : undefined),
+    pattern: new RegExp(`^-${word}(?=-|$)`),
+    read: () => change,
+  };
+}
+
+/** Parses a system name. Returns undefined if it isn't the name of a Raft system. */
+export function readSystemName(name: string): RaftVariant | undefined {
+  if (!name.startsWith('raft')) return undefined;
+  let variant = standardVariant;
+  let rest = name.slice('raft'.length);
+  for (const { pattern, read } of segments) {
+    const match = pattern.exec(rest);
+    if (!match) continue;
+    variant = { ...variant, ...read(match[1] ?? '') };
+    rest = rest.slice(match[0].length);
+  }
+  return rest === '' ? variant : undefined;
+}
+
+/**
+ * The options of the cluster that a scenario names.
+ *
+ * @throws Error if there's no system with this name
+ */
+export function clusterFor({ system, nodes }: Pick<Scenario, 'system' | 'nodes'>): RaftClusterOptions {
+  const variant = system === '' ? standardVariant : readSystemName(system);
+  if (variant === undefined)
+    throw new Error(`There is no Raft system called “${system}”. Write: system raft, or leave the line out.`);
+  const servers = nodes.length > 0 ? nodes : serversOf(minServers);
+  const { members, preVote, reads, oneByOne } = variant;
+  return {
+    servers,
+    ...(members !== null && { members: servers.slice(0, members) }),
+    preVote,
+    reads: reads === 'log' ? 'log' : 'read-index',
+    ...(oneByOne && { entriesPerMessage: 1 }),
+    rules: rulesOf(variant),
+  };
+}
+
+/** Each setting disables one rule, and leaves the others unchanged. */
+const rulesOf = ({ commitRule, reads, disk, changeRule }: RaftVariant): Partial<Rules> => ({
+  ...(!commitRule && {
+    advanceCommit: (_log, commitIndex, _term, matchIndexes) =>
+      Math.max(commitIndex, quorumValue(matchIndexes)),
+  }),
+  ...(reads === 'leader-alone' && {
+    isReadReady: (read, _round, lastApplied) => figure2.isReadReady(read, Infinity, lastApplied),
+    readIndex: (_log, commitIndex) => commitIndex,
+  }),
+  ...(!changeRule && {
+    refuseChange: (log, commitIndex) => figure2.refuseChange(log, commitIndex, termAt(log, commitIndex)!),
+  }),
+  ...(!disk && { persistFirst: (_before, _after, effects) => effects }),
+});
+
+/** The part of a scenario that changes when the same run is repeated with another setup. */
+export const withVariant = (variant: RaftVariant, servers: number): Pick<Scenario, 'system' | 'nodes'> => ({
+  system: systemName(variant),
+  nodes: serversOf(servers),
+});
