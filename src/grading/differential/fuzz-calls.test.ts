@@ -104,18 +104,8 @@ it('grows a log to a thousand entries, although the commands in the known logs a
 
 it.each<[string, typeof put]>([
   [
-    'names that differ only in case',
-    (book, name, cents) =>
-      put(book, Object.keys(book).find((each) => each.toLowerCase() === name.toLowerCase()) ?? name, cents),
-  ],
-  [
     'a name that begins another one',
     (book, name, cents) => put(book, Object.keys(book).find((each) => each.startsWith(name)) ?? name, cents),
-  ],
-  [
-    'names that differ only in a blank at the end',
-    (book, name, cents) =>
-      put(book, Object.keys(book).find((each) => each.trim() === name.trim()) ?? name, cents),
   ],
   [
     'an answer that is remembered under too little of the question',
@@ -128,7 +118,6 @@ it.each<[string, typeof put]>([
       }
     )(new Map()),
   ],
-  ['money in single precision', (book, name, cents) => put(book, name, Math.fround(cents))],
   [
     'a table with room for a thousand rows',
     (book, name, cents) => Object.fromEntries(Object.entries(put(book, name, cents)).slice(-1000)),

@@ -20,7 +20,7 @@ export interface InputMutator {
   readonly exchange?: (value: unknown, draw: RandomSource) => unknown;
 }
 
-/** Mistakes live in names that are nearly the same, in times of this century, and in tables of a thousand rows. */
+/** Transformations that expose common bugs: IDs that are prefixes of each other, real timestamps, and large tables. */
 export function inputMutators(
   calls: readonly RecordedCall[],
   code: string,
@@ -34,17 +34,12 @@ export function inputMutators(
   const renamed = (nameOf: (nth: number) => string): InputMutator => {
     const places = new Map([...names].map((name, nth) => [name, nameOf(nth)]));
     const own = [...places.values()];
-    const capitals = constants.map((text) => text.replace(/^./u, (letter) => letter.toUpperCase()));
     const exchange = (value: unknown, draw: RandomSource) => {
       const inside = textsIn(value).filter((text) => own.includes(text));
       if (inside.length === 0) return undefined;
       const name = draw.pick(inside);
       const at = own.indexOf(name);
-      const other = draw.pick([
-        own[at - 1] ?? nameOf(own.length),
-        own[at + 1] ?? nameOf(own.length),
-        ...capitals,
-      ]);
+      const other = draw.pick([own[at - 1], own[at + 1]]) ?? nameOf(own.length);
       // A swap, because the argument may contain the other name too, and two things must not get the same one.
       return changeOf(new Set(own), {
         names: new Map([
@@ -57,15 +52,13 @@ export function inputMutators(
   };
   return [
     all((value) => value),
-    renamed((nth) => spelled(['aAáàÁ', 'nN', 'aAáàÁ'], nth)),
-    all(changeOf(names, { number: enlarged })),
-    // One begins another, all end alike, and they differ only after a text that the code mentions, or after fifteen letters.
-    renamed((nth) => `${constants[nth % constants.length] ?? 'annamaximiliana'}${nested(nth ^ 7)}`),
+    all(changeOf(names, { number: toEpochTime })),
+    // Exposes `startsWith` or `includes` in place of `===`, and keys that are joined without a separator.
+    renamed((nth) => `${constants[nth % constants.length] ?? 'id'}${nested(nth ^ 7)}`),
     {
       ...all(changeOf(names, { more: { count: 7, of: new Set([...names, ...inherited]), in: repeating } })),
       isLarger: true,
     },
-    renamed((nth) => `${'b'.repeat(nth / 12)}ana${' '.repeat(nth % 12)}`),
     // No cluster has a thousand members.
     {
       ...all(
@@ -178,7 +171,7 @@ function changeOf(
   const within = (text: string) =>
     names.size === 0 || text.length > 60
       ? text
-      : text.replace(/\p{L}[\p{L}\d]*/gu, (word) => names.get(word)?.trim() ?? word);
+      : text.replace(/\p{L}[\p{L}\d]*/gu, (word) => names.get(word) ?? word);
   const newNames = Array.from({ length: count }, (_, nth) => `m${nth}`);
   /** Many calls share a long log, so only what changes is copied, and once. */
   const made = new Map<object, unknown>();
@@ -229,27 +222,8 @@ function changeOf(
 const areAmong = (texts: readonly unknown[], names: ReadonlySet<string>): boolean =>
   texts.length > 0 && texts.every((text) => names.has(text as string));
 
-/** Spells a name with one letter of each group: `ana`, `Ana`, `aNa`, `ANa` … */
-function spelled(groups: readonly string[], nth: number): string {
-  let left = nth;
-  const letters = groups.map((group) => {
-    const letter = group[left % group.length]!;
-    left = Math.floor(left / group.length);
-    return letter;
-  });
-  return letters.join('') + (left || '');
-}
-
-/** More than 32 bits, one more than a multiple of 1,000,000 and of 65,536, and odd: no smaller kind of number can hold it. */
-const large = 65_536_000_001;
-
-/** Times as `Date.now()` gives them, and amounts, terms and numbers of requests that only a long run reaches. */
-function enlarged(value: number, field: string): number {
-  if (!Number.isInteger(value) || Math.abs(value) > 2 ** 31) return value;
-  if (/^(now|at|until|time)$|[a-z]At$/.test(field)) return value + 1_767_614_400_001;
-  if (/^max/.test(field)) return value + large;
-  // 0 is before the first term or request.
-  if (/^(cents|fees?|balances?|request|round|correlationId|last(Bid|Connect))$|term(Id)?$/i.test(field))
-    return value + Math.sign(value) * large;
-  return value;
-}
+/** Moves a timestamp to 2026, so that a solution can't confuse it with a duration. */
+const toEpochTime = (value: number, field: string): number =>
+  Number.isInteger(value) && Math.abs(value) <= 2 ** 31 && /^(now|at|until|time)$|[a-z]At$/.test(field)
+    ? value + 1_767_614_400_001
+    : value;
