@@ -22,7 +22,7 @@
  *   could be different by then.
  * - A duplicate command gets its original response and has no other effect. A
  *   client that gets no response resends its command with the same ID.
- *   Recognize it even after a restart.
+ *   Recognize it however late it arrives, even after a restart.
  * - Don't mutate the arguments.
  */
 // Lesson: docs/05-events/06-command-sourcing/index.mdx
@@ -69,7 +69,7 @@ export type Executed =
 export interface Entry {
   /** 1 for the first. */
   readonly position: number;
-  /** Chosen by the client, which resends a command with the same ID. */
+  /** Any string. The client resends a command with the same ID. */
   readonly id: string;
   readonly command: Command;
   /** The version of the rules: 1 for the first in the book. */

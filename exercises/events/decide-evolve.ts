@@ -35,6 +35,7 @@ export type Time = number;
 export type OrderCommand =
   | {
       readonly kind: 'place';
+      /** Any string. */
       readonly item: string;
       readonly price: number;
       readonly at: Time;

@@ -31,6 +31,7 @@ import { unfinished } from '#course/unfinished';
 export type Time = number;
 
 export interface Query {
+  /** Any string. */
   readonly id: string;
   readonly stream: string;
   /** The version that the view must show at least; 0 for any. */

@@ -12,7 +12,8 @@
  *   changes nothing and returns how the hold ended. A duplicate `hold` for an
  *   open hold changes nothing and returns `open`.
  * - Time advances only through a command's timestamp, `at`. Before executing
- *   the command, expire every open hold whose `until` has been reached.
+ *   the command, expire every open hold whose `until` has been reached. A
+ *   rejected or duplicate command advances the time too.
  * - Time never goes backward. A new leader can have a slower clock, so keep the
  *   latest time that the account has seen, and start new holds from that time.
  * - Don't mutate the account. Return a new one.
@@ -24,6 +25,7 @@ import { unfinished } from '#course/unfinished';
 export type Time = number;
 
 export interface Hold {
+  /** Any string. */
   readonly id: string;
   readonly cents: number;
   readonly until: Time;
@@ -35,7 +37,7 @@ export interface Account {
   readonly now: Time;
   /** The posted balance, including held money. */
   readonly balance: number;
-  /** Includes holds that have ended. */
+  /** Includes all holds that have ended, however long ago. */
   readonly holds: readonly Hold[];
 }
 
@@ -46,7 +48,7 @@ export type Command = { readonly at: Time } & (
       readonly kind: 'hold';
       readonly id: string;
       readonly cents: number;
-      /** How long until the hold expires. */
+      /** How long until the hold expires: 0 or more. */
       readonly lasts: Time;
     }
   | { readonly kind: 'capture'; readonly id: string; readonly cents: number }

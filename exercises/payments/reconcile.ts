@@ -12,8 +12,9 @@
  *   If its line arrives later, match it anyway.
  * - Report a line that doesn't match, and never correct it: `unknown` if the
  *   ledger has no such payment, `again` if the payment was already matched
- *   (whatever the amount), and otherwise `amount` if the amounts differ. The
- *   payment's status becomes `reported`. A bank can charge a card twice.
+ *   (whatever the amount), and otherwise `amount` if the amounts differ. Only
+ *   `amount` changes the payment's state, to `reported`. After `again`, it
+ *   stays `matched`. A bank can charge a card twice, even months apart.
  * - Don't mutate `books`. Return a new object.
  */
 // Lesson: docs/07-payments/03-the-file-from-the-bank/index.mdx
@@ -21,8 +22,9 @@ import { unfinished } from '#course/unfinished';
 
 /** A line of the settlement file. */
 export interface Line {
-  /** The ID that you gave the payment before sending it. */
+  /** The ID that you gave the payment before sending it. Any string. */
   readonly id: string;
+  /** Negative for a refund, and 0 for a card check. */
   readonly cents: number;
 }
 

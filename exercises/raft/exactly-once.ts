@@ -17,7 +17,8 @@
  *   executed before the session was evicted.
  * - The table holds at most `maxSessions` sessions. When another is opened,
  *   evict the least recently used one. Opening a session counts as a use, and
- *   so does every command in it, even a retried or rejected one.
+ *   so does every command in it, even a retried or rejected one. Sessions
+ *   never expire for any other reason.
  * - All replicas return the same responses, including one that restarts from a
  *   snapshot. Use only the order of the log, never a clock.
  * - Don't mutate the replica that you're given.

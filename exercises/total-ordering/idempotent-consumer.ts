@@ -12,7 +12,8 @@
  *   decreases. Offsets increase, but can have gaps.
  * - A settled payment never takes effect again. A payment is settled once it
  *   has been applied or rejected. An application that gets no response retries,
- *   which creates a new record with a new offset and the same payment ID.
+ *   which creates a new record with a new offset and the same payment ID. A
+ *   retry can arrive after any number of other payments.
  * - Reject a payment that would take a balance below 0.
  * - A record changes only its partition's offset, its account's balance and the
  *   list of settled payments.

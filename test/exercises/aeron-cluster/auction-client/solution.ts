@@ -10,7 +10,7 @@
  *   bid in flight at a time, so a correlation ID lower than the customer's
  *   latest belongs to a bid that's already finished.
  * - Store the latest response per customer, because a retry can arrive in a new
- *   session.
+ *   session. Never evict a customer.
  * - Don't mutate the auction that you're given.
  */
 

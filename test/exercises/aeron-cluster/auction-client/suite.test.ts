@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { attemptBid, newAuction, type Auction } from '#exercise/aeron-cluster/auction-client';
 
@@ -81,6 +81,26 @@ it('does not mutate the auction that it was given', () => {
   attemptBid(auction, { customerId: 7, correlationId: 1, raise: 10 });
   attemptBid(auction, { customerId: 7, correlationId: 2, raise: 10 });
   expect(auction).toEqual(before);
+});
+
+edgeCase('a retry is recognized after thousands of other customers have bid', () => {
+  const others = Array.from({ length: longHistory }, (_, nth) => [nth + 2, no(1, 10)] as const);
+  const first = { customerId: 1, correlationId: 1, raise: 10 };
+  const early = attemptBid(newAuction, first).auction;
+  const busy = { ...early, answers: { ...early.answers, ...Object.fromEntries(others) } };
+  const { auction } = attemptBid(busy, { customerId: longHistory + 2, correlationId: 1, raise: 5 });
+  const retry = attemptBid(auction, first);
+  if (retry.answer?.bestPrice !== 10 || retry.auction.bestPrice !== 15)
+    expect.fail(
+      `Customer 1 retried a bid after ${longHistory} other customers had bid, and didn't get the original response. The auction must keep every customer's latest response.`,
+    );
+});
+
+edgeCase('a negative raise is rejected, and the rejection is stored', () => {
+  expect(
+    auctionAfter([7, 2, -5], [7, 1, 10]),
+    'Bid 2 has a raise of -5, and then bid 1 arrives late',
+  ).toEqual({ answers: [no(2, 0), null], bestPrice: 0, winner: -1 });
 });
 
 atFullSize();

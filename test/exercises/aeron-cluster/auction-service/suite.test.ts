@@ -12,7 +12,7 @@ import {
   type ClusteredService,
   type Role,
 } from '#course/aeron';
-import { alone, atFullSize, note, seeds, stepsBefore } from '#suite';
+import { alone, atFullSize, edgeCase, note, seeds, stepsBefore } from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AuctionClusteredService } from '#exercise/aeron-cluster/auction-service';
 
@@ -471,6 +471,29 @@ it('three members stay identical through snapshots, restarts and a failover', as
     expect(answers.at(-1), again).toBe('won, best is 160 by 1');
     await new Promise((done) => setTimeout(done));
   }
+});
+
+edgeCase('a bid gets a response even if its IDs or its price are 0', () => {
+  const { open, bid } = member();
+  const session = open();
+  bid(session, 100, 0, { id: 0 });
+  bid(session, 0, 1);
+  expect(
+    session.heard.map(({ correlationId, customerId, hasWon }) => ({ correlationId, customerId, hasWon })),
+    '0 is a value like any other, so both bids get a response',
+  ).toEqual([
+    { correlationId: 0, customerId: 0, hasWon: true },
+    { correlationId: 1, customerId: 0, hasWon: false },
+  ]);
+});
+
+edgeCase('a negative price loses, and the winner stays -1 across a snapshot', () => {
+  const { open, bid } = member(member().snapshot());
+  const session = open();
+  bid(session, -100, 4);
+  expect(session.heard, 'A price of -100 is lower than the initial price of 0').toMatchObject([
+    { customerId: -1, price: 0, hasWon: false },
+  ]);
 });
 
 atFullSize();

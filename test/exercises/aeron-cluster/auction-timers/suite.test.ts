@@ -13,7 +13,7 @@ import {
   type Image,
 } from '#course/aeron';
 import { parseScenario, runScenario } from '#course/sim';
-import { alone, atFullSize, note, seeds, stepsBefore } from '#suite';
+import { alone, atFullSize, edgeCase, longHistory, note, seeds, stepsBefore } from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AuctionHouse, BID, EXTENSION, OPEN, WITHDRAW } from '#exercise/aeron-cluster/auction-timers';
 
@@ -159,10 +159,10 @@ const clock = (at: number) => `At ${(at - noon) / second} s`;
 const sinceNoon = (timers: ReadonlyMap<number, number>) =>
   Object.fromEntries([...timers].map(([id, deadline]) => [id, deadline - noon]));
 
-function house(snapshot: readonly ExpandableArrayBuffer[] | null = null) {
+function house(snapshot: Image | null = null) {
   const { cluster, session, timers, onFollower, heard, within, ...more } = bench();
   const service: ClusteredService = new AuctionHouse();
-  service.onStart(cluster, snapshot && imageOf(snapshot));
+  service.onStart(cluster, snapshot);
   let correlationId = 0;
 
   function ask(at: number, ...longs: readonly number[]) {
@@ -450,7 +450,7 @@ it('a member that starts from a snapshot schedules no timer, and closes the auct
   const before = house();
   before.open(7, 60 * second);
   before.bid(7, 100, noon + second);
-  const after = house(before.snapshot());
+  const after = house(imageOf(before.snapshot()));
   after.service.onRoleChange('LEADER');
   expect({ timers: after.timers() }).toEqual({ timers: {} });
   expect(after.fire(7, noon + 60 * second)).toMatchObject([{ auction: 7, bestPrice: 100 }]);
@@ -556,6 +556,52 @@ describe('three members', () => {
       if (sentence !== null) expect.fail(`${sentence}\n${again(seed)}`);
     }
   });
+});
+
+edgeCase('an ID stays taken after thousands of later auctions, and years later', () => {
+  const first = house();
+  first.open(1, second);
+  first.fire(1, noon + second);
+  // Loading a snapshot is much faster than running all these auctions. A fragment starts with the auction's ID.
+  const fragment = first.snapshot()[0]!;
+  let loaded = 0;
+  const later = house({
+    poll(handler) {
+      fragment.putLong(0, ++loaded);
+      handler(fragment, 0, fragment.capacity, { position: 64 });
+      return 1;
+    },
+    get isEndOfStream() {
+      return loaded === longHistory;
+    },
+  });
+  const now = noon + 100_000 * hour;
+  for (const id of [longHistory + 1, longHistory + 2]) later.open(id, second, now);
+  later.withdraw(longHistory + 1, now);
+  later.fire(longHistory + 2, now + second);
+  if (later.open(1, second, now + second).isDone)
+    expect.fail(
+      `Auction 1 was opened again, ${longHistory} auctions and 11 years after it closed. An ID must never be reused, so the service can't forget finished auctions.`,
+    );
+});
+
+edgeCase('an ID or a duration of 0 is valid', () => {
+  const { open, bid, fire } = house();
+  open(0, second);
+  bid(0, 100, noon, 0);
+  expect(fire(0, noon + second), 'Auction 0 and customer 0 are like any others').toMatchObject([
+    { auction: 0, isOpen: false, winner: 0 },
+  ]);
+  expect(
+    open(1, 0, noon + second).deadline - noon,
+    'With a duration of 0, the deadline is the timestamp',
+  ).toBe(second);
+});
+
+edgeCase('a bid with a negative price is rejected', () => {
+  const { open, bid } = house();
+  open(7, second);
+  expect(bid(7, -100, noon), '-100 is not higher than 0').toMatchObject({ isDone: false, bestPrice: 0 });
 });
 
 atFullSize();

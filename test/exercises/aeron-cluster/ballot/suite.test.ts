@@ -1,4 +1,4 @@
-import { atFullSize, stepsBefore } from '#suite';
+import { atFullSize, edgeCase, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   afterBallot,
@@ -155,6 +155,18 @@ describe('a candidate', () => {
       '2 of 5': next(true, null, 'yes', null, null),
     }).toEqual({ '1 of 2': 'CANVASS', '2 of 4': 'CANVASS', '2 of 5': 'CANVASS' });
   });
+});
+
+edgeCase('an empty log counts as a report, and term 0 is later than term -1', () => {
+  const empty = { logLeadershipTermId: -1, logPosition: 0 };
+  expect(
+    afterCanvass({ own: empty, others: [empty, empty], isOver: false }),
+    'All members of a new cluster have reported an empty log',
+  ).toBe('NOMINATE');
+  expect(
+    compareLog({ logLeadershipTermId: 0, logPosition: 0 }, empty) > 0,
+    'A log with term 0 is better than one with term -1',
+  ).toBe(true);
 });
 
 atFullSize();

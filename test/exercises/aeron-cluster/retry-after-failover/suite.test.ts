@@ -23,7 +23,7 @@ import {
   type NodeId,
   type Program,
 } from '#course/sim';
-import { alone, atFullSize, seeds, stepsBefore } from '#suite';
+import { alone, atFullSize, edgeCase, seeds, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   newClient,
@@ -485,6 +485,30 @@ it('every bid gets a response and counts once, despite cluster failures', async 
       `the best price, where customers were told:\n${told.join('\n')}\n${again}`,
     ).toBe(raised(told));
   }
+});
+
+edgeCase('session 0 is a session like any other', () => {
+  const asking = onInput(newClient(7, 3), { kind: 'bid', raise: 5 }).client;
+  const ok = {
+    kind: 'SessionEvent',
+    code: 'OK',
+    clusterSessionId: 0,
+    correlationId: 1,
+    leadershipTermId: 0,
+    leaderMemberId: 0,
+  } as const;
+  const { client, effects } = onInput(asking, ok);
+  expect(
+    effects.filter(({ kind }) => kind !== 'wait'),
+    'The session has ID 0, so the client offers its bid',
+  ).toMatchObject([{ kind: 'offer', clusterSessionId: 0, leadershipTermId: 0 }]);
+  expect(onInput(client, ok).effects, 'The client has session 0, so it ignores a duplicate `OK`').toEqual([]);
+});
+
+edgeCase('a raise of 0 or less is queued unchanged', () => {
+  const queued = (raise: number) =>
+    onInput(newClient(7, 3), { kind: 'bid', raise }).client.bids.map((bid) => bid.raise);
+  expect([0, -5].map(queued), 'Only the auction can reject a bid').toEqual([[0], [-5]]);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longReplay } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { balancesIn, entryOf, findFlaw, type Entry, type Posting } from '#exercise/capstone/audit-trail';
 
@@ -215,6 +215,26 @@ describe('an auditor', () => {
       'a day goes back, and then a cent is missing': 'Position 2',
     });
   });
+});
+
+edgeCase('an order that is executed again much later is a flaw', () => {
+  const deposit = [posting('Ana', 1), posting('cash', -1)];
+  const trail = trailOf(...Array.from({ length: longReplay + 1 }, () => deposit));
+  trail[longReplay] = { ...trail[longReplay]!, order: 'a1' };
+  if (placeOf(trail) !== `Position ${longReplay + 1}`)
+    expect.fail(
+      `Order a1 has a second entry, ${longReplay} entries and days after its first. \`findFlaw\` must report it, so it has to remember every order ID.`,
+    );
+});
+
+edgeCase('an empty string is a valid order ID or account name', () => {
+  const twice = right().map((entry) => (entry.position > 2 ? { ...entry, order: '' } : entry));
+  expect(placeOf(twice), 'The order with the empty ID has two entries').toBe('Position 4');
+  const deposit = order({ kind: 'deposit', account: '', cents: 100 });
+  expect(
+    recorded(deposit, accounts({ '': 0 }), accounts({ '': 100 }))?.postings,
+    'The account with the empty name gets a posting',
+  ).toEqual([' 100', 'cash -100']);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { post, total, type Accounts, type Command, type Name } from '#exercise/capstone/ledger';
 
@@ -169,6 +169,14 @@ describe('the bank', () => {
     post(before, { kind: 'close', account: 'Eva' }, 40);
     expect(before).toEqual(bank({ Eva: open(0) }));
   });
+});
+
+edgeCase('an empty string is a valid account name', () => {
+  const { accounts } = post({}, { kind: 'open', account: '' }, 0);
+  expect(
+    post(accounts, { kind: 'deposit', account: '', cents: 5 }, 0),
+    'The account with the empty name is open',
+  ).toEqual({ accounts: { '': { status: 'open', balance: 5 } }, outcome: 'done' });
 });
 
 atFullSize();

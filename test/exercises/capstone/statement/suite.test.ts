@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { newView, statementOf, take, type Line, type View } from '#exercise/capstone/statement';
 
@@ -150,6 +150,34 @@ describe('the view', () => {
     take(before, trail);
     expect(before).toEqual(copy);
   });
+});
+
+edgeCase('a final statement survives thousands of later lines', () => {
+  const lines = (sign: number) =>
+    Array.from({ length: longHistory }, (_, nth) => line(nth + 1, `a${nth + 1}`, sign, sign * (nth + 1)));
+  const view: View = {
+    ...newView,
+    position: longHistory,
+    day: longHistory,
+    lines: { Ana: lines(1), cash: lines(-1) },
+    receiver: { ...newView.receiver, next: longHistory + 1, highest: longHistory },
+  };
+  const next = { ...trail[0]!, position: longHistory + 1, day: longHistory + 1, order: 'b1' };
+  if (statementOf(take(view, [next]), 'Ana', 1).lines.length !== 1)
+    expect.fail(
+      `Ana's statement for day 1 lost its line after ${longHistory} later entries. A final statement never changes, so the view must keep every line.`,
+    );
+});
+
+edgeCase('a balance of 0 or an empty account name is not treated as missing', () => {
+  const emptied = trailOf([1, { '': 70, cash: -70 }], [2, { '': -70, cash: 70 }]);
+  expect(
+    [2, 3].map((day) => shown('', day, emptied)),
+    'The account with the empty name is emptied on day 2',
+  ).toMatchObject([
+    { opening: 70, closing: 0 },
+    { opening: 0, closing: 0 },
+  ]);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize, stepsBefore } from '#suite';
+import { atFullSize, edgeCase, longHistory, longReplay, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { execute, startDay, type Book, type Order, type Receipt } from '#exercise/capstone/transfers';
 
@@ -181,6 +181,24 @@ it('does not mutate the book', () => {
   execute(before, order('a1', 7), 40);
   startDay(before, 20);
   expect(before).toEqual(book(old));
+});
+
+edgeCase('a receipt is kept however many other orders arrive', () => {
+  const withReceipts = (count: number) =>
+    book(Array.from({ length: count }, (_, nth) => receipt(order(`a${nth}`, 10))));
+  const isForgotten = (busy: Book) => execute(busy, order('a0', 10), 0).isNew;
+  if (isForgotten(execute(withReceipts(longHistory), order('b1', 10), 0).book))
+    expect.fail(
+      `Order a0 was retried after ${longHistory} other orders on the same day, and was executed again. Keep every receipt until its order is too old.`,
+    );
+  if (isForgotten(startDay(withReceipts(longReplay), 11)))
+    expect.fail(
+      `Order a0, the first of ${longReplay}, was retried on the next day, and was executed again. \`startDay\` must keep every receipt whose order can still be accepted.`,
+    );
+});
+
+edgeCase('an order from far in the future is not-yet, and not too-old', () => {
+  expect(execute(book(), order('a1', 20), 0).outcome, 'Day 20 comes after day 10').toBe('not-yet');
 });
 
 atFullSize();

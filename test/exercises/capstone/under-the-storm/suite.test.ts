@@ -1,6 +1,6 @@
 import { promises, stormInSteps, type BankParts, type BankProperty, type BrokenStorm } from '#course/bank';
 import type { AnyServer } from '#course/raft';
-import { alone, runLink, seeds, stepsBefore } from '#suite';
+import { alone, edgeCase, longHistory, runLink, seeds, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   applyLine,
@@ -115,6 +115,20 @@ describe('the bank', () => {
       'missing for a new one after 300 deposits': [],
     });
   });
+});
+
+edgeCase('the audit trail keeps its first entry after thousands of orders', () => {
+  const { state } = take(...opened);
+  const trail = Array.from({ length: longHistory }, (_, nth) => ({
+    ...state.trail[0]!,
+    position: nth + 1,
+    order: `c${nth}`,
+  }));
+  const after = bank.apply({ ...state, trail }, 'a3 on day 1: deposit 1.00 to Ana').state;
+  if (!entriesAfter(after, 0).some(({ position }) => position === 1))
+    expect.fail(
+      `After ${longHistory} orders, a new read model isn't sent entry 1. The bank must keep the whole trail.`,
+    );
 });
 
 /** Gives each step its own time limit: the guard stops an endless loop, but not a long run of short steps. */

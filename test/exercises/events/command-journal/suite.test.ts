@@ -1,4 +1,4 @@
-import { atFullSize, unnamedIn } from '#suite';
+import { atFullSize, edgeCase, longHistory, longReplay, unnamedIn } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   receive,
@@ -335,6 +335,53 @@ it('does not mutate its arguments', () => {
   ]);
   const { book: _again, ...after } = shop;
   expect({ kept: before, shop: after }).toEqual({ kept, shop: copy });
+});
+
+edgeCase('a duplicate is recognized after thousands of other commands', () => {
+  const isForgotten = (shop: Shop, id: string) =>
+    entries(
+      give(shop, [
+        ['new', pay(7)],
+        [id, pay(7)],
+      ]).effects,
+    ).length > 1;
+  const { shop } = give(opened().shop, [['a1', pay(7)]]);
+  const others = Array.from({ length: longHistory }, (_, nth) => [`c${nth}`, shop.outcomes['a1']!] as const);
+  if (
+    isForgotten(
+      { ...shop, last: longHistory + 1, outcomes: { ...shop.outcomes, ...Object.fromEntries(others) } },
+      'a1',
+    )
+  )
+    expect.fail(
+      `Command a1 was resent after ${longHistory} other commands, and was appended again. The shop must remember every command ID.`,
+    );
+  // With numeric IDs, a solution that copies `outcomes` for each entry is still fast.
+  const long = Array.from({ length: longReplay }, (_, nth) => line(nth + 1, pay(7), { id: String(nth + 1) }));
+  if (isForgotten(start([first], { journal: long, marked: longReplay }, outside().answer).shop, '1'))
+    expect.fail(
+      `After a restart, the first of ${longReplay} commands was resent, and was appended again. A replay must restore every command ID.`,
+    );
+});
+
+edgeCase('an empty ID, an empty query and a charge of 0 are not treated as missing', () => {
+  const free: Rules = {
+    question: () => '',
+    execute: (orders) => ({ kind: 'done', orders, charges: [{ kind: 'charge', order: 7, cents: 0 }] }),
+  };
+  const world = outside();
+  const { effects } = give(
+    opened(undefined, [free]).shop,
+    [
+      ['', pay(7)],
+      ['', pay(7)],
+    ],
+    world,
+  );
+  expect(
+    { queries: world.asked, entries: entries(effects).length, charges: charges(effects) },
+    'A command with an empty ID is sent twice. Its rules make an empty query, and charge 0 cents',
+  ).toEqual({ queries: [''], entries: 1, charges: [charge('1.1', 7, 0)] });
 });
 
 atFullSize();

@@ -1,5 +1,5 @@
 import { fold, given } from '#course/events';
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   decide,
@@ -259,6 +259,28 @@ describe('decide and evolve', () => {
       evolve(before, event);
     expect(before).toEqual(copy);
   });
+});
+
+edgeCase('a time of 0 or an empty item is not treated as missing', () => {
+  const placed = decide(initialState(), { kind: 'place', item: '', price: 100, at: 0 }).reduce(
+    (state, event) => evolve(state, event),
+    initialState(),
+  );
+  expect(
+    () => decide(placed, { kind: 'pay', cents: 100, at: payWithin + 1 }),
+    'The order was placed at time 0, so this payment is too late',
+  ).toThrow();
+});
+
+edgeCase('evolve accepts a total of 0 and a negative payment as they are', () => {
+  const free = evolve(initialState(), {
+    type: 'OrderPlaced',
+    data: { item: 'lamp', price: 100, total: 0, at: 1 },
+  });
+  expect(
+    evolve(free, { type: 'PaymentReceived', data: { cents: -30, at: 2 } }),
+    'An administrator waived the price, and then recorded a refund',
+  ).toMatchObject({ total: 0, received: -30 });
 });
 
 atFullSize();

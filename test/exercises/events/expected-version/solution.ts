@@ -27,7 +27,7 @@ import {
  * - Never execute a command twice. Its events have its ID as their
  *   `metadata.causationId`. If the stream contains such events, return them.
  *   This happens when the response to your own append was lost, and when the
- *   client resends a command a week later.
+ *   client resends a command a week later. Any string can be an ID.
  * - A rejection is final. Don't retry after it.
  * - If the decision has no events, the command succeeds with nothing to append.
  * - Give up after `tries` attempts. One attempt is a read, a decision and an

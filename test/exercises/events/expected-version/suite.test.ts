@@ -11,7 +11,7 @@ import {
   type NewEvent,
   type RecordedEvent,
 } from '#course/events';
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { carryOut, type Answer, type Outcome, type Store } from '#exercise/events/expected-version';
 
@@ -270,6 +270,37 @@ describe('a command that the client resends', () => {
       invoices: [issued(1, 7), issued(2, 7), issued(3, 8), issued(4, 7)],
     });
   });
+});
+
+edgeCase('a resent command is recognized after thousands of later events', () => {
+  const { front, send } = storeWith([issued(1, 7)]);
+  send('c1', 'correct', 7);
+  const history = [...front.read('invoices')];
+  const last = history.at(-1)!;
+  for (let nth = 1; nth <= longHistory; nth++)
+    history.push({
+      ...last,
+      event: issued(2 + nth, 8),
+      version: last.version + nth,
+      metadata: { id: `d${nth}.1`, causationId: `d${nth}` },
+    });
+  const executedAgain = () =>
+    expect.fail(
+      `Command c1 was resent after ${longHistory} later events, and was executed again. Search the whole stream for its events.`,
+    );
+  const outcome = carryOut(invoices, { read: () => history, append: executedAgain }, 'invoices', {
+    id: 'c1',
+    command: { kind: 'correct', order: 7 },
+  });
+  expect(brief(outcome)).toEqual([cancelled(1, 7), issued(2, 7)]);
+});
+
+edgeCase('a command with an empty ID is executed once', () => {
+  const { send } = storeWith();
+  expect(
+    [send('', 'issue', 7), send('', 'issue', 7)],
+    'The resent command returns its original event',
+  ).toEqual([[issued(1, 7)], [issued(1, 7)]]);
 });
 
 atFullSize();

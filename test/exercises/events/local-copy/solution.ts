@@ -18,7 +18,8 @@
  *   missing, the order waits. Otherwise, ship it to the address in the copy, or
  *   refund it if the customer is deleted. When an event arrives, release all
  *   the orders that were waiting for it, in arrival order.
- * - Ship or refund each order only once. Detect duplicates by order number.
+ * - Ship or refund each order only once. Detect duplicates by order number,
+ *   however late they arrive.
  * - An event changes only the data that it's about. An event of an unknown type
  *   changes nothing.
  * - Don't mutate the state that you're given. The new state and the effects are
@@ -48,14 +49,14 @@ export interface PaidOrder {
   readonly customer: string;
   /** The version of its customer when the order was placed. */
   readonly customerVersion: number;
-  /** An address of its own; null to send it to its customer. */
+  /** An address of its own, even an empty one; null to send it to its customer. */
   readonly deliverTo: string | null;
 }
 
 /** What shipping knows about a customer. */
 export interface Copy {
   readonly version: number;
-  /** Null when the customer is deleted. */
+  /** Null when the customer is deleted. An empty string is an address. */
   readonly address: string | null;
 }
 

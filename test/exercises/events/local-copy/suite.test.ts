@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onEvent,
@@ -238,6 +238,36 @@ it('an event leaves everything else as it was', () => {
     'an order that waits': all,
     'an order that comes again': all,
   });
+});
+
+edgeCase('settled orders and tombstones are kept after thousands of later events', () => {
+  const numbers = Array.from({ length: longHistory }, (_, nth) => nth + 1);
+  const customers = Object.fromEntries(
+    numbers.map((number) => [`c${number}`, copy(2, number === 1 ? null : 'Bonn')]),
+  );
+  let state: State = { ...known(customers), settled: numbers };
+  // One order is shipped immediately, and one after it has waited.
+  for (const event of [paid(1_000_001, 'bo', 1, 'Rome'), paid(1_000_002, 'bo'), registered('bo', 1, 'Kiel')])
+    ({ state } = onEvent(state, event));
+  if (onEvent(state, paid(1, 'bo')).effects.length > 0)
+    expect.fail(
+      `Order 1 was redelivered after ${longHistory} other orders, and was shipped again. Keep the number of every settled order.`,
+    );
+  if (onEvent(state, registered('c1', 1, 'Rome')).state.customers['c1']?.address !== null)
+    expect.fail(
+      `An old event brought a deleted customer back after ${longHistory} other customers had registered. Keep every tombstone.`,
+    );
+});
+
+edgeCase('an empty address or order 0 is not treated as missing', () => {
+  expect(
+    effects(nothing(), registered('bo', 1, ''), paid(7, 'bo')),
+    'An empty address is not a tombstone',
+  ).toEqual([ship(7, '')]);
+  expect(effects(ana(), paid(7, 'ana', 5, '')), 'An empty `deliverTo` is not null').toEqual([ship(7, '')]);
+  expect(effects(ana(), paid(0, 'ana'), paid(0, 'ana')), 'Order 0 is shipped once').toEqual([
+    ship(0, 'Bonn'),
+  ]);
 });
 
 atFullSize();

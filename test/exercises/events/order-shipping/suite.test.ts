@@ -14,7 +14,7 @@ import {
   type System,
   type Trace,
 } from '#course/sim';
-import { alone, atFullSize, seeds, stepsBefore } from '#suite';
+import { alone, atFullSize, edgeCase, longHistory, longReplay, seeds, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   pause,
@@ -531,6 +531,41 @@ describe('with lost, duplicated and reordered messages, and crashes of every ser
     if (sentence !== undefined)
       expect.fail(`With seed ${seed}: ${sentence}\n${alone('events/order-shipping', seed)}`);
   });
+});
+
+edgeCase('a redelivered order is recognized after thousands of later orders', () => {
+  const numbers = (length: number) => Array.from({ length }, (_, nth) => nth + 7);
+  const busy = new Service().hear(paid(7)).talk();
+  const settled = busy.state[7]!;
+  busy.state = Object.fromEntries(numbers(longHistory).map((order) => [order, settled]));
+  const next = longHistory + 7;
+  busy.hear(paid(next), orderIs(next, orders[7]), livesIn(next, 'Berlin'), answerOf(orderShipped(next))!);
+  if (asked(busy.after(paid(7))).length > 0)
+    expect.fail(
+      `OrderPaid for order 7 was redelivered after ${longHistory} other orders, and shipping started on it again. Remember every settled order.`,
+    );
+  const restarted = new Service();
+  const all = numbers(longReplay);
+  restarted.disk = {
+    paid: all,
+    shipments: all.map((order) => ({ order, address: 'Berlin' })),
+    announced: all,
+  };
+  restarted.start();
+  if (asked(restarted.after(paid(7))).length > 0)
+    expect.fail(
+      `After a restart, OrderPaid for the first of ${longReplay} orders was redelivered, and shipping started on it again. Restore every settled order.`,
+    );
+});
+
+edgeCase('an empty address or order 0 is not treated as missing', () => {
+  const service = new Service().hear(paid(0), orderIs(0, orders[7]), livesIn(0, ''));
+  expect(service.parcels, 'The user exists, although the address is empty').toEqual([
+    { order: 0, address: '' },
+  ]);
+  expect(asked(service.start()), 'Order 0 has been shipped, so a restart only announces it').toEqual([
+    { to: 'bus', ...orderShipped(0) },
+  ]);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   project,
@@ -236,6 +236,22 @@ it('does not mutate its arguments', () => {
     take(saved, recorded([event], 3));
   start(saved, 9);
   expect(saved).toEqual(before);
+});
+
+edgeCase('an empty address, 0 cents or code version 0 is not treated as missing', () => {
+  const rows = { ana: { address: 'Bonn', orders: 1, cents: 500 } };
+  expect(
+    project(rows, { type: 'UserMoved', data: { user: 'ana', address: '' } }),
+    'The event replaces the address, even with an empty one',
+  ).toEqual({ ana: { address: '', orders: 1, cents: 500 } });
+  expect(
+    project(rows, { type: 'OrderPaid', data: { order: 0, user: 'ana', cents: 0 } }),
+    'A free order counts as an order',
+  ).toEqual({ ana: { address: 'Bonn', orders: 2, cents: 500 } });
+  expect(
+    start({ code: 0, checkpoint: 4, rows }, 1).readFrom,
+    'Code version 0 built these rows, so version 1 rebuilds them',
+  ).toBe(1);
 });
 
 atFullSize();

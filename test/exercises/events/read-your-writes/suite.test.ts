@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   advanced,
@@ -180,6 +180,23 @@ describe('the gate', () => {
       expect(same).toEqual(before);
     }
   });
+});
+
+edgeCase('a version is remembered after thousands of other streams have advanced', () => {
+  const others = Array.from({ length: longHistory }, (_, nth) => [`user-${nth}`, 1] as const);
+  const busy = { ...gate(), versions: { ...gate().versions, ...Object.fromEntries(others) } };
+  const later = tick(advanced(busy, 'order-8', 1).gate, 1e12).gate;
+  if (asks('a', 3)(later).replies[0]?.kind !== 'answer')
+    expect.fail(
+      `The view is at version 3 of order-7, but the gate forgot that after ${longHistory} other streams had advanced. Keep the version of every stream.`,
+    );
+});
+
+edgeCase('a resent query with an empty ID gets one reply', () => {
+  expect(
+    told(gate(), asks('', 4), asks('', 4), shows(4)),
+    'Both have the same ID, so they are one query',
+  ).toHaveLength(1);
 });
 
 atFullSize();

@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/crane';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('crane'), scenario));
+ask(createHuntTests(huntNamed('crane'), scenario));

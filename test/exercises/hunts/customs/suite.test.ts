@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/customs';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('customs'), scenario));
+ask(createHuntTests(huntNamed('customs'), scenario));

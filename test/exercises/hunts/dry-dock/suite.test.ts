@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/dry-dock';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('dry-dock'), scenario));
+ask(createHuntTests(huntNamed('dry-dock'), scenario));

@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/ferry';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('ferry'), scenario));
+ask(createHuntTests(huntNamed('ferry'), scenario));

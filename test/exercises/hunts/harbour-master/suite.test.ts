@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/harbour-master';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('harbour-master'), scenario));
+ask(createHuntTests(huntNamed('harbour-master'), scenario));

@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/lighthouse';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('lighthouse'), scenario));
+ask(createHuntTests(huntNamed('lighthouse'), scenario));

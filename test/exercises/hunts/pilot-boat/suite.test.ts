@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/pilot-boat';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('pilot-boat'), scenario));
+ask(createHuntTests(huntNamed('pilot-boat'), scenario));

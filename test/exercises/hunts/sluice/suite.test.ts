@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/sluice';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('sluice'), scenario));
+ask(createHuntTests(huntNamed('sluice'), scenario));

@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/ticket-office';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('ticket-office'), scenario));
+ask(createHuntTests(huntNamed('ticket-office'), scenario));

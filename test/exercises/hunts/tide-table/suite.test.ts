@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/tide-table';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('tide-table'), scenario));
+ask(createHuntTests(huntNamed('tide-table'), scenario));

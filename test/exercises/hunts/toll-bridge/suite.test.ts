@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/toll-bridge';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('toll-bridge'), scenario));
+ask(createHuntTests(huntNamed('toll-bridge'), scenario));

@@ -1,5 +1,5 @@
-import { huntNamed, questionsAbout } from '#course/hunts';
+import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/warehouse';
 import { ask } from '#suite';
 
-ask(questionsAbout(huntNamed('warehouse'), scenario));
+ask(createHuntTests(huntNamed('warehouse'), scenario));

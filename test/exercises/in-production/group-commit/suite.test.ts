@@ -1,6 +1,7 @@
-import { atFullSize, stepsBefore } from '#suite';
+import { atFullSize, edgeCase, stepsBefore } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
+  emptyLog,
   onCommand,
   onSyncEnd,
   onTick,
@@ -133,6 +134,14 @@ describe('while a sync is running,', () => {
       'one has to wait until 12 ms': ['0 ms: sync', '12 ms: sync'],
     });
   });
+});
+
+edgeCase('a command with an empty ID is acknowledged', () => {
+  const single = { commands: 1, ms: 5 };
+  const { log } = onCommand(emptyLog, single, 0, '');
+  expect(onSyncEnd(log, single, 1, true).effects, 'The sync covered the command with the empty ID').toEqual([
+    { kind: 'answer', id: '' },
+  ]);
 });
 
 atFullSize();

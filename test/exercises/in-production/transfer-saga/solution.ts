@@ -11,7 +11,8 @@
  *   account can't be closed during a transfer.
  * - A group applies each step once, and detects duplicates by `id`. For a
  *   duplicate, it changes nothing and returns the original outcome, even if it
- *   would now decide differently.
+ *   would now decide differently. A duplicate can arrive after any number of
+ *   other steps.
  * - A group rejects a step (`'refused'`) if the account is unknown or the
  *   balance would go below 0. It records that outcome too.
  * - Different steps have different IDs, within a transfer and across transfers.
@@ -22,6 +23,7 @@
  */
 
 export interface Step {
+  /** Any string. */
   readonly id: string;
   readonly account: string;
   /** Negative for a debit. */

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   carryOut,
@@ -151,6 +151,23 @@ it('does not mutate its arguments', () => {
   carryOut(before, step('s2', 'ana', -600));
   answered(asked, 'done');
   expect({ before, asked }).toEqual({ before: group({ ana: 100 }, { s0: 'done' }), asked: transfer() });
+});
+
+edgeCase('a duplicate step is recognized after thousands of other steps', () => {
+  const first = carryOut(group({ ana: 100 }), step('s1', 'ana', -60)).group;
+  const others = Array.from({ length: longHistory }, (_, nth) => [`t${nth}`, 'done'] as const);
+  const busy = { ...first, outcomes: { ...first.outcomes, ...Object.fromEntries(others) } };
+  const later = carryOut(busy, step('s2', 'ana', 60)).group;
+  if (carryOut(later, step('s1', 'ana', -60)).group.balances['ana'] !== 100)
+    expect.fail(
+      `Step s1 arrived again after ${longHistory} other steps, and debited Ana twice. A group must remember every step ID.`,
+    );
+});
+
+edgeCase('a step with an empty ID is applied once', () => {
+  const debit = step('', 'ana', -30);
+  const once = carryOut(group({ ana: 100 }), debit).group;
+  expect(carryOut(once, debit).group.balances, 'The second step is a duplicate').toEqual({ ana: 70 });
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize, stepsBefore } from '#suite';
+import { atFullSize, edgeCase, stepsBefore } from '#suite';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   announce,
@@ -176,6 +176,14 @@ describe('in every case,', () => {
       1, 1, 1, 2, 2, 2, 3, 3, 5, 5, 5, 5, 6, 6, 8,
     ]);
   });
+});
+
+edgeCase('a fee of 0 is a valid fee', () => {
+  const first = program(1);
+  expect(
+    apply(begin(members, first), { kind: 'pay', cents: 50 }, first).fees,
+    'Version 1 rounds this fee down to 0',
+  ).toBe(0);
 });
 
 atFullSize();

@@ -12,15 +12,17 @@
  *   If its line arrives later, match it anyway.
  * - Report a line that doesn't match, and never correct it: `unknown` if the
  *   ledger has no such payment, `again` if the payment was already matched
- *   (whatever the amount), and otherwise `amount` if the amounts differ. The
- *   payment's status becomes `reported`. A bank can charge a card twice.
+ *   (whatever the amount), and otherwise `amount` if the amounts differ. Only
+ *   `amount` changes the payment's state, to `reported`. After `again`, it
+ *   stays `matched`. A bank can charge a card twice, even months apart.
  * - Don't mutate `books`. Return a new object.
  */
 
 /** A line of the settlement file. */
 export interface Line {
-  /** The ID that you gave the payment before sending it. */
+  /** The ID that you gave the payment before sending it. Any string. */
   readonly id: string;
+  /** Negative for a refund, and 0 for a card check. */
   readonly cents: number;
 }
 

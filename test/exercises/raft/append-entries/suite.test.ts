@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   handleAppendEntries,
@@ -236,6 +236,18 @@ it('does not mutate the follower or the request that it is given', () => {
   const came = structuredClone({ before, sent });
   handleAppendEntries(before, sent);
   expect({ before, sent }).toEqual(came);
+});
+
+edgeCase('an empty command is stored, and a leaderCommit of 0 commits nothing', () => {
+  const entries = [{ term: 1, command: '' }];
+  const { follower } = handleAppendEntries(
+    { currentTerm: 1, votedFor: null, log: [], commitIndex: 0 },
+    { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 },
+  );
+  expect(follower, 'The leader sent one entry, and has committed none').toMatchObject({
+    log: entries,
+    commitIndex: 0,
+  });
 });
 
 atFullSize();

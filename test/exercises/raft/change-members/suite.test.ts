@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { decideChange, type Decision, type Entry, type Leader } from '#exercise/raft/change-members';
 
@@ -141,6 +141,15 @@ it('does not mutate the leader or the requested members', () => {
   const copies = structuredClone({ came, members });
   decideChange(came, members);
   expect({ came, members }).toEqual(copies);
+});
+
+edgeCase('a commit index of 0 means that no configuration is committed', () => {
+  const members = ['n1', 'n2'];
+  const log = [{ kind: 'configuration', term: 1, members }] as const;
+  expect(
+    decideChange({ self: 'n1', currentTerm: 1, log, commitIndex: 0, initialMembers: ['n1'] }, members).kind,
+    'The configuration at index 1 is not committed',
+  ).toBe('refused');
 });
 
 atFullSize();

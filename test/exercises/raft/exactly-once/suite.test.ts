@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   applyEntry,
@@ -197,6 +197,49 @@ it('does not mutate the replica that it is given', () => {
     for (const request of [1, 2, 3]) applyEntry(before, { kind: 'command', client, request, command }, 2);
   restore(takeSnapshot(before));
   expect(before).toEqual(was);
+});
+
+edgeCase('a session never expires while the table has room', () => {
+  const { register, send, replica } = replicaFrom();
+  const [ana, idle] = [register(), register()];
+  send(ana, 1, 100);
+  const { sessions } = replica();
+  const others = Array.from({ length: longHistory }, (_, nth) => ({ ...sessions.at(-1)!, client: nth + 10 }));
+  const apply = (to: Replica, entry: Entry) => applyEntry(to, entry, 2 * longHistory);
+  const deposit = (client: ClientId, request: number): Entry => ({
+    kind: 'command',
+    client,
+    request,
+    command: { account: 'shared', cents: 100 },
+  });
+  let busy: Replica = { ...replica(), lastApplied: 100_000_000, sessions: [...sessions, ...others] };
+  for (const entry of [{ kind: 'register' } as const, deposit(10, 2)]) busy = apply(busy, entry).replica;
+  const replicas = {
+    After: busy,
+    'In a replica restored from a snapshot, after': restore(takeSnapshot(busy)),
+  };
+  for (const [where, each] of Object.entries(replicas)) {
+    const when = `${where} ${longHistory} more sessions and millions of entries`;
+    const { reply } = apply(each, deposit(ana, 1));
+    if (reply?.kind !== 'done' || reply.output.balance !== 100)
+      expect.fail(
+        `${when}, a retry didn't get its saved response. The table has room for ${2 * longHistory} sessions, so none can be dropped.`,
+      );
+    if (apply(each, deposit(idle, 1)).reply?.kind !== 'done')
+      expect.fail(
+        `${when}, the first command of an idle session was rejected. The table has room for ${2 * longHistory} sessions, so none can be dropped.`,
+      );
+  }
+});
+
+edgeCase('a saved response with a balance of 0 is returned to a retry', () => {
+  const { register, send } = replicaFrom();
+  const ana = register();
+  send(ana, 1, 100);
+  expect(
+    [send(ana, 2, -100), send(ana, 2, -100)],
+    'The withdrawal empties the account, and is then retried',
+  ).toEqual([done(0), done(0)]);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   effectsOf,
@@ -332,6 +332,22 @@ it('does not mutate the servers or the messages that it is given', () => {
     restart('a', after);
   }
   expect(used).toEqual(steps);
+});
+
+edgeCase('an entry with an empty command is applied', () => {
+  const before = {
+    self: 'n1',
+    currentTerm: 1,
+    votedFor: null,
+    log: [{ term: 1, command: '' }],
+    role: { kind: 'leader' },
+    commitIndex: 0,
+    lastApplied: 0,
+  } as const;
+  expect(
+    effectsOf(before, { ...before, commitIndex: 1, lastApplied: 1 }, []),
+    'Entry 1 has been committed',
+  ).toEqual([{ kind: 'apply', index: 1, command: '' }]);
 });
 
 atFullSize();

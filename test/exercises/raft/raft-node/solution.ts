@@ -28,7 +28,7 @@
  *    takes effect once. A request that reaches the log after a later one from
  *    the same client has no effect. The leader responds when it has applied the
  *    entry. Any other server responds immediately, and names the leader if it
- *    knows it.
+ *    knows it. Sessions never expire.
  *
  * Don't mutate your arguments. Messages, states and effects are plain data: no
  * Map, Set or class.

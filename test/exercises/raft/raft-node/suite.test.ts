@@ -1,6 +1,12 @@
-import { checkClusterInSteps, trialRandom, trials, type AnyServer, type ClusterTestCase } from '#course/raft';
+import {
+  checkClusterInSteps,
+  clusterTestRandom,
+  clusterTestCases,
+  type AnyServer,
+  type ClusterTestCase,
+} from '#course/raft';
 import { parseScenario, runScenario, send, type CheckResult, type NodeId, type Program } from '#course/sim';
-import { alone, atFullSize, seeds, stepsBefore } from '#suite';
+import { alone, atFullSize, edgeCase, longHistory, seeds, stepsBefore } from '#suite';
 import { beforeEach, describe, expect, it } from 'vitest';
 import {
   createRaftNode,
@@ -650,6 +656,41 @@ inStep(4, 'a server with another machine', () => {
   });
 });
 
+edgeCase('a retry takes effect once, even after thousands of other clients', () => {
+  const commitAll = (log: Entry[], more: Partial<Server>) =>
+    receive(leader(log, { matchIndex: { ...others(0), n2: log.length } }, more), 'n3', success(log.length))
+      .state;
+  const first = entry(3, 1);
+  const { sessions, machine } = commitAll([first], {});
+  const reads = Array.from({ length: longHistory }, (_, nth) => ({
+    ...entry(3, 1, `d${nth}`),
+    command: 'get x',
+  }));
+  const after = commitAll([first, ...reads, { ...entry(3, 1, 'c2'), command: 'get x' }, first], {
+    machine,
+    sessions: { ...sessions, ...Object.fromEntries(reads.map(({ client }) => [client, sessions['c1']!])) },
+    commitIndex: longHistory + 1,
+    lastApplied: longHistory + 1,
+  });
+  if ((after.machine as { x: number }).x !== 1)
+    expect.fail(
+      `Client c1 retried \`add x 1\` after requests from ${longHistory} other clients, and it was executed again. Sessions must never expire in this server.`,
+    );
+});
+
+edgeCase('a request with an empty command is appended', () => {
+  const { state } = raftNode.step(leader([]), {
+    kind: 'request',
+    clock,
+    client: 'c1',
+    request: 1,
+    command: '',
+  });
+  expect(state.log, 'The leader appends a command without looking at it').toEqual([
+    { ...entry(3, 1), command: '' },
+  ]);
+});
+
 /** Gives each step its own time limit: the guard stops an endless loop, but not a long run of short steps. */
 declare const __lockstep: { turn(): void };
 const watched: AnyServer = {
@@ -666,7 +707,7 @@ const turn = () => new Promise((done) => setTimeout(done));
 async function hold({ drive, ...trial }: ClusterTestCase, seed: number): Promise<CheckResult> {
   const again = alone('raft/raft-node', seed);
   const run = checkClusterInSteps(watched, { ...trial, seed, again }, (cluster) =>
-    drive(cluster, trialRandom(seed)),
+    drive(cluster, clusterTestRandom(seed)),
   );
   try {
     for (let step = run.next(); ; step = run.next()) {
@@ -682,7 +723,7 @@ async function hold({ drive, ...trial }: ClusterTestCase, seed: number): Promise
 }
 
 describe('a cluster', () => {
-  for (const trial of trials) {
+  for (const trial of clusterTestCases) {
     it(trial.title, async ({ skip }) => {
       onceStepsPass({ skip });
       let unclear: string | undefined;

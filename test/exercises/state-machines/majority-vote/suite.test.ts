@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { majority, vote, type Balances, type Report } from '#exercise/state-machines/majority-vote';
 
@@ -106,6 +106,11 @@ describe('vote', () => {
     expect(vote(all)).toEqual(undecidable([1]));
     expect(all).toEqual(before);
   });
+});
+
+edgeCase('replica 0 and position 0 are not treated as missing', () => {
+  const reports = [0, 1, 2].map((replica) => ({ replica, position: replica === 0 ? 0 : 4, state: {} }));
+  expect(vote(reports).lagging, 'Replica 0 has applied nothing yet').toEqual([0]);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   apply,
@@ -149,6 +149,16 @@ describe('the report', () => {
     const bookings = { A10: held('di'), A9: held('ana'), B2: held('bo'), a1: held('cy') };
     expect(report(bookings)).toBe('A10 di, A9 ana, B2 bo, a1 cy');
   });
+});
+
+edgeCase('a timestamp of 0 or an empty holder is not treated as missing', () => {
+  let now = 0;
+  const input = stamp({ kind: 'hold', seat: 'A1', holder: '' }, { now: () => now++, newId: () => 'h1' });
+  expect(input.at, 'The clock returned 0').toBe(0);
+  expect(
+    apply(apply({}, input).bookings, { ...input, holder: 'bo', id: 'h2' }).outcome,
+    'The seat is held, although its holder has an empty name',
+  ).toBe('taken');
 });
 
 atFullSize();

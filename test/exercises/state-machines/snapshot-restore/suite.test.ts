@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   apply,
@@ -178,6 +178,25 @@ describe('a replay', () => {
       'replay of 3 entries from a snapshot at position 4': outcomeOf(() => replay(snapshot, log.slice(0, 3))),
     }).toEqual({ 'replay of 3 entries from a snapshot at position 4': refused });
   });
+});
+
+edgeCase('a snapshot keeps every one of thousands of IDs', () => {
+  const ids = Array.from({ length: longHistory }, (_, nth) => 1 + 100 * nth);
+  const { seen } = restore(
+    takeSnapshot({ balances: new Map([['ana', longHistory]]), seen: new Set(ids), position: longHistory }),
+  );
+  const lost = ids.filter((id) => !seen.has(id));
+  if (lost.length > 0)
+    expect.fail(
+      `The restored ledger has forgotten ${lost.length} of ${longHistory} IDs, such as ${lost[0]}. It would apply a retry of that entry again.`,
+    );
+});
+
+edgeCase('a snapshot keeps ID 0, an empty account name, and balances of 0 or less', () => {
+  const ledger = after([entry(0, '', 7), entry(2, 'bo', -50), entry(3, 'cy', 0)]);
+  expect(restored(takeSnapshot(ledger)), 'The restored ledger must equal the original').toEqual(
+    whole(ledger),
+  );
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { accepts, firstDifference, run, step, type Table } from '#exercise/state-machines/transition-table';
 
@@ -129,6 +129,17 @@ it('does not change the inputs', () => {
   const inputs = ['pay', 'ship'];
   run(order, inputs);
   expect({ inputs }).toEqual({ inputs: ['pay', 'ship'] });
+});
+
+edgeCase('an empty string is a valid state or input', () => {
+  const blank = {
+    states: ['a', ''],
+    inputs: [''],
+    start: 'a',
+    accepting: [],
+    rows: { a: { '': '' }, '': { '': 'a' } },
+  };
+  expect(run(blank, ['', '']).path, 'The table has an entry for both steps').toEqual(['a', '', 'a']);
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onRecord,
@@ -160,6 +160,36 @@ it('does not change the saved data that it was given', () => {
   const before: Saved = { offsets: { 0: 1 }, balances: { ana: 500 }, settled: ['p1'] };
   onRecord(before, payment(0, 1, 'p2', 30));
   expect(before).toEqual({ offsets: { 0: 1 }, balances: { ana: 500 }, settled: ['p1'] });
+});
+
+edgeCase('a retry is recognized after thousands of other payments', () => {
+  const settled = Array.from({ length: longHistory }, (_, nth) => `p${nth}`);
+  const busy: Saved = { offsets: { 0: longHistory }, balances: { ana: 500 }, settled };
+  // The list can be in any order, so a payment from each end is retried.
+  for (const id of [settled[0]!, settled.at(-1)!])
+    if (balanceIn(deliver([payment(0, 1_000_000, 'new', 30), payment(0, 1_000_001, id, 100)], busy)) !== 530)
+      expect.fail(
+        `Payment ${id}, one of ${longHistory} settled payments, was retried and took effect again. A retry can arrive at any time, so the consumer must remember every ID.`,
+      );
+});
+
+edgeCase('a retried payment still advances the offset', () => {
+  expect(
+    resumeAt(deliver([payment(0, 0, 'p1', 30), payment(0, 1, 'p1', 30)]), 0),
+    'The retry at offset 1 has been read',
+  ).toBe(2);
+});
+
+edgeCase('an empty account name or a payment of 0 cents is not treated as missing', () => {
+  const { balances, settled } = deliver([
+    payment(0, 0, 'p1', 30, ''),
+    payment(0, 1, 'p2', 30, ''),
+    payment(0, 2, 'p3', 0, ''),
+  ]);
+  expect(
+    { balances, settled: settled.toSorted() },
+    'All three payments go to the account with the empty name',
+  ).toEqual({ balances: { '': 60 }, settled: ['p1', 'p2', 'p3'] });
 });
 
 atFullSize();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   joinAt,
@@ -154,6 +154,14 @@ it('does not change the receiver that it was given', () => {
   const before: Receiver = { next: 2, highest: 4, waiting: [message(4)] };
   for (const input of [6, 2, 3, { last: 9 }, 'timer'] satisfies Input[]) after(before, [input]);
   expect(before).toEqual({ next: 2, highest: 4, waiting: [message(4)] });
+});
+
+edgeCase('a message with an empty command is delivered', () => {
+  const early = onMessage(started(), { sequence: 3, command: '' }).receiver;
+  expect(
+    deliveredIn(onMessage(early, { sequence: 2, command: '' }).effects),
+    'Both messages have an empty command',
+  ).toEqual([2, 3]);
 });
 
 atFullSize();

@@ -10,7 +10,8 @@
  *   each partition. If the partition already has that ID and sequence number,
  *   don't store the record, and return the original offset. Reject a record
  *   that skips a sequence number. Neither case changes the topic. Always store
- *   a record that has no `producer` field.
+ *   a record that has no `producer` field. Unlike Kafka, recognize a retry of
+ *   any record, however old.
  * - A fetch tells the leader what the follower has. A follower that fetches
  *   from offset 3 has all records below 3, so 3 is its log end offset: the
  *   offset of the next record that it will store. Track this for every

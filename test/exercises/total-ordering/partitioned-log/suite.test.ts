@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   append,
@@ -198,6 +198,30 @@ it('does not change the topic that it was given', () => {
   append(before, record('ana', 'b'));
   onFollowerFetch(before[0]!, 'b2', 1);
   expect(before).toEqual([partition(['a'], { followers: { b2: 0 } })]);
+});
+
+edgeCase('a retry is recognized after thousands of other records', () => {
+  const histories = {
+    'the same producer': (nth: number) => stamped(0, nth),
+    'other producers': (nth: number) => stamped(nth, 0),
+  };
+  for (const [senders, recordAt] of Object.entries(histories)) {
+    const records = Array.from({ length: longHistory }, (_, nth) => recordAt(nth));
+    const { outcome, offset } = appendAll([partition([], { records })], [recordAt(longHistory), recordAt(0)])
+      .results[1]!;
+    if (outcome !== 'duplicate' || offset !== 0)
+      expect.fail(
+        `The record at offset 0 was retried after ${longHistory} records from ${senders}, and wasn't recognized as a duplicate of it. Search the whole partition.`,
+      );
+  }
+});
+
+edgeCase('an empty key or value is not treated as missing', () => {
+  const { topic, partition: number } = append(two(), record('', ''));
+  expect(
+    { number, records: topic[number]?.records },
+    'The hash of the empty key selects partition 1',
+  ).toEqual({ number: 1, records: [record('', '')] });
 });
 
 atFullSize();

@@ -7,7 +7,8 @@
  *   skipped, and no two requests share one.
  * - A retried request keeps its sequence number. Two requests are the same if
  *   they have the same client and the same ID. Publish the original entry
- *   again, and don't persist it again.
+ *   again, and don't persist it again. A retry can arrive after any number of
+ *   other requests.
  * - Persist an entry before you publish it. The process can crash between any
  *   two effects, and a published entry can't be taken back.
  * - After a restart, continue after the last sequence number in the journal

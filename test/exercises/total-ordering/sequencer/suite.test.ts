@@ -10,7 +10,7 @@ import {
   type System,
   type Trace,
 } from '#course/sim';
-import { atFullSize } from '#suite';
+import { atFullSize, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onMissing,
@@ -232,6 +232,34 @@ it('does not change the sequencer that it was given', () => {
   onRequest(before, request('bo', 6));
   onRequest(before, request('ana', 1));
   expect(before).toEqual({ next: 2, entries: [entry(1, 'ana', 1)] });
+});
+
+edgeCase('a retry keeps its number after thousands of other requests', () => {
+  const journalOf = (entryAt: (sequence: number) => Entry) =>
+    Array.from({ length: longHistory }, (_, nth) => entryAt(nth + 1));
+  const histories: Readonly<Record<string, Sequencer>> = {
+    'the same client': {
+      next: longHistory + 1,
+      entries: journalOf((sequence) => entry(sequence, 'ana', sequence)),
+    },
+    'other clients, and a restart': restart(
+      journalOf((sequence) => entry(sequence, sequence === 1 ? 'ana' : `c${sequence}`, 1)),
+    ),
+  };
+  for (const [senders, busy] of Object.entries(histories)) {
+    const requests = [request('bo', 1), request('ana', longHistory + 1), request('ana', 1)];
+    if (published(requests, busy).at(-1)?.sequence !== 1)
+      expect.fail(
+        `Request 1 of ana was retried after ${longHistory} requests from ${senders}. It should be published with sequence number 1 again, so the sequencer must remember every entry.`,
+      );
+  }
+});
+
+edgeCase('an empty client name or command is not treated as missing', () => {
+  expect(
+    numbers(published([request('', 1, ''), request('', 1, '')])),
+    'The second request is a retry of the first',
+  ).toEqual([1, 1]);
 });
 
 atFullSize();
