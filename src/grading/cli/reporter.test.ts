@@ -48,6 +48,34 @@ it('shows every exercise with its state, what is to do, what is wrong, and what 
   expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/transition-table.ts');
 });
 
+it('summarizes an untouched chapter in one line, and lists a started one', () => {
+  const todo: TestVerdict[] = [{ name: 'runs', state: 'todo', todo: 'run' }];
+  const chapter = (title: string, ...exercises: ReturnType<typeof row>[]) => ({
+    title,
+    exercises,
+    collapsesIfUntouched: true,
+  });
+  const text = scoreboard(
+    [
+      chapter('First', row('a', todo), row('b', todo)),
+      chapter('Second', row('c', [{ name: 'runs', state: 'passed' }]), row('d', todo)),
+      chapter('Third', row('e', todo)),
+    ],
+    paint,
+  );
+  expect(text.replace(/ +/g, ' ').trim().split('\n')).toEqual([
+    'First 2 exercises, not started',
+    '',
+    'Second',
+    ' ● c solved 1 of 1',
+    ' ○ d not started 0 of 1',
+    '',
+    'Third 1 exercise, not started',
+    '',
+    '1 of 5 exercises solved. Next: exercises/state-machines/a.ts',
+  ]);
+});
+
 it('names a type error, with its place, before the results of the tests', () => {
   const problem = { line: 4, column: 7, endLine: 4, endColumn: 8, code: 2322, severity: 'error' } as const;
   const verdict = withTypeProblems(

@@ -20,6 +20,8 @@ import { wrap } from '../../lib/text/word-wrap.ts';
 
 export interface ScoreboardChapter {
   readonly title: string;
+  /** Whether the chapter takes a single line while none of its exercises is started. */
+  readonly collapsesIfUntouched?: boolean;
   /** What a scenario can say, and what it means. Present if the learner is at work on one. */
   readonly words?: readonly (readonly [line: string, meaning: string])[];
   readonly exercises: readonly {
@@ -77,6 +79,13 @@ export function scoreboard(
   const out: string[] = [''];
   const all = chapters.flatMap(({ exercises }) => exercises.map(({ verdict }) => verdict));
   for (const chapter of chapters) {
+    if (chapter.collapsesIfUntouched && chapter.exercises.every(isUntouched)) {
+      const count = chapter.exercises.length;
+      const summary = `${count} ${count === 1 ? 'exercise' : 'exercises'}, not started`;
+      out.push(`${paint.strong(chapter.title.padEnd(28))} ${paint.quiet(summary)}`);
+      continue;
+    }
+    if (out.at(-1) !== '') out.push('');
     out.push(paint.strong(chapter.title));
     if (chapter.words) out.push(...wordsInLines(chapter.words, paint));
     for (const exercise of chapter.exercises) {
@@ -96,6 +105,7 @@ export function scoreboard(
     }
     out.push('');
   }
+  if (out.at(-1) !== '') out.push('');
   const solved = all.filter(({ outcome }) => outcome === 'solved').length;
   const rows = chapters.flatMap(({ exercises }) => exercises);
   out.push(
@@ -105,6 +115,8 @@ export function scoreboard(
 }
 
 type Row = ScoreboardChapter['exercises'][number];
+
+const isUntouched = ({ verdict }: Row) => verdict.outcome === 'not-started';
 
 /** An exercise, and the path of its lesson. */
 export interface Next {

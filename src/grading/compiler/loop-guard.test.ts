@@ -49,6 +49,16 @@ describe('the guard', () => {
     expect(() => spin(guard, 7, 1)).toThrow(EndlessLoopError);
   });
 
+  it('ignores time at a breakpoint under a debugger, and still stops an endless loop', () => {
+    const guard = createGuard(20, { ignoresPauses: true });
+    for (let pause = 0; pause < 3; pause++) {
+      clock += 60_000;
+      spin(guard, 7, 1);
+    }
+    expect(guard.endlessLine).toBeUndefined();
+    expect(() => spin(guard, 7, 20)).toThrow(EndlessLoopError);
+  });
+
   it('leaves no timer after it was stopped', () => {
     const before = vi.getTimerCount();
     createGuard(20).stop();

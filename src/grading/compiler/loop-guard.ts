@@ -57,14 +57,33 @@ interface GuardOptions {
   readonly many?: number;
   /** How long the processor has worked for this run, in milliseconds. A browser does not report it, so the clock is used there. */
   readonly workedMs?: () => number;
+  /** Whether a debugger can pause the thread. Then a long gap between two iterations doesn't count as running time. */
+  readonly ignoresPauses?: boolean;
+}
+
+/** A longer gap, in milliseconds, is taken for a pause at a breakpoint. */
+const SHORTEST_PAUSE = 100;
+
+/** A clock that counts a pause as 1 ms, so that a loop with slow iterations still reaches the limit in the end. */
+function withoutPauses(clock: () => number): () => number {
+  let last = clock();
+  let elapsed = 0;
+  return () => {
+    const time = clock();
+    elapsed += time - last > SHORTEST_PAUSE ? 1 : time - last;
+    last = time;
+    return elapsed;
+  };
 }
 
 export function createGuard(
   limitMs: number,
-  { patienceMs = limitMs, many = 50_000_000, workedMs }: GuardOptions = {},
+  { patienceMs = limitMs, many = 50_000_000, workedMs, ignoresPauses = false }: GuardOptions = {},
 ): Guard {
   // Save the function now: a suite may install fake timers, but the guard must measure real time.
-  const now = performance.now.bind(performance);
+  const clock = performance.now.bind(performance);
+  const now = ignoresPauses ? withoutPauses(clock) : clock;
+  const checkEvery = ignoresPauses ? 1 : CHECK_EVERY;
   const worked = workedMs ?? now;
   let turns = 0;
   let turnStarted = now();
@@ -103,7 +122,7 @@ export function createGuard(
       // After the first time, every further loop throws as well: `while (true) try { for (;;) {} } catch {}` must
       // also end.
       if (endlessLine === undefined) {
-        if (++calls % CHECK_EVERY !== 0) return;
+        if (++calls % checkEvery !== 0) return;
         const ms = now() - turnStarted;
         if (ms <= limitMs || (ms <= patienceMs && calls - callsBefore < many)) return;
         // On a busy machine the clock runs on while the loop waits for its turn on the processor.

@@ -2,6 +2,7 @@ import { openCompiler, type Compiler } from './compiler.ts';
 import { createOutputLimiter } from './limit-output.ts';
 import type { Prepared } from './prepare.ts';
 import type {
+  DebuggerNotice,
   FrameCommand,
   FrameMessage,
   KillReason,
@@ -56,9 +57,18 @@ export function startFrame(parent: MessagePort, limits: Limits): void {
     const worker = spares[kind] ?? spawn(kind);
     delete spares[kind];
     const { port1, port2 } = new MessageChannel();
-    const watchdog = startWatchdog(limits, (why) => end(id, why));
+    // From outside, a worker at a breakpoint looks like a blocked one, so no time passes while a debugger is attached.
+    let isDebugging = false;
+    const watchdog = startWatchdog(
+      limits,
+      (why) => end(id, why),
+      () => (isDebugging ? 0 : undefined),
+    );
     runs.set(id, { kind, worker, port: port1, watchdog, limit: createOutputLimiter() });
-    port1.onmessage = ({ data }: MessageEvent<WorkerMessage>) => hear(id, data);
+    port1.onmessage = ({ data }: MessageEvent<WorkerMessage | DebuggerNotice>) => {
+      if (data.say === 'debugger') isDebugging = data.isAttached;
+      else hear(id, data);
+    };
     worker.onerror = (event) => {
       event.preventDefault();
       end(id, 'crashed');

@@ -11,16 +11,21 @@ export type Job =
   | ({ readonly do: 'grade' } & GradeRequest);
 
 /** The same request for a worker, compiled. */
-export type CompiledJob =
+export type CompiledJob = {
+  /** Whether a debugger is attached to the worker. The worker sets this itself. */
+  readonly isDebugging?: boolean;
+} &
   /** `files` are used to show the line that failed. */
-  | { readonly do: 'run'; readonly files: Files; readonly program: CompiledProgram }
-  | {
-      readonly do: 'grade';
-      readonly exercise: ExerciseId;
-      readonly program: CompiledProgram;
-      readonly right: number;
-      readonly seed?: number;
-    };
+  (
+    | { readonly do: 'run'; readonly files: Files; readonly program: CompiledProgram }
+    | {
+        readonly do: 'grade';
+        readonly exercise: ExerciseId;
+        readonly program: CompiledProgram;
+        readonly right: number;
+        readonly seed?: number;
+      }
+  );
 
 export type WorkerFailure = Failure & { readonly file?: string };
 
@@ -38,6 +43,12 @@ export type WorkerMessage =
   | { readonly say: 'refused'; readonly failure: Failure }
   | { readonly say: 'finished'; readonly ms: number }
   | { readonly say: 'failed'; readonly failure: WorkerFailure };
+
+/** Tells the frame whether silence can mean a breakpoint. A worker sends it only before it runs a learner's code. */
+export interface DebuggerNotice {
+  readonly say: 'debugger';
+  readonly isAttached: boolean;
+}
 
 /** `blocked`: no sign of progress. `overran`: the whole run took too long. `crashed`: the worker died. */
 export type KillReason = 'blocked' | 'overran' | 'crashed' | 'stopped';

@@ -78,7 +78,7 @@ function testVerdict(name: string, result: RawResult, answer: string): TestVerdi
   return { name, state: 'failed', failure: testFailure(error, result, answer) };
 }
 
-function testFailure(error: RawError, result: RawResult, answer: string): Failure {
+export function testFailure(error: RawError, result: RawResult, answer: string): Failure {
   const { blame, drawn, isUnsteady = false } = result;
   if (drawn)
     return nondeterministic(

@@ -41,7 +41,11 @@ export async function serve(
   const { clearInterval: stop } = globalThis;
   const alive = every(() => say({ say: 'alive' }), 200);
   confine(globalThis);
-  const guard = createGuard(limits.loop, { patienceMs: limits.slowLoop, workedMs });
+  const guard = createGuard(limits.loop, {
+    patienceMs: limits.slowLoop,
+    workedMs,
+    ignoresPauses: order.isDebugging,
+  });
   const output = installConsole({
     write: (entries, dropped) => say({ say: 'console', entries, dropped }),
     draw: (trace) => say({ say: 'trace', trace }),

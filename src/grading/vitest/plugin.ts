@@ -1,0 +1,153 @@
+import { existsSync } from 'node:fs';
+import { url as inspectorUrl } from 'node:inspector';
+import type { Plugin } from 'vitest/config';
+import { readText } from '../../lib/node/read-text.ts';
+import { root } from '../../lib/node/repo-root.ts';
+import { exerciseIds, filesOf, partsOf, readAbout, readSolution, readStub } from '../cli/catalogue.ts';
+import { readSuite } from '../cli/suite.ts';
+import { exportedNames } from '../compiler/ast.ts';
+import { compile, CompileError } from '../compiler/compile.ts';
+import { compileModule } from '../compiler/program.ts';
+import { answerFile, isScenario } from '../verdict/answer-file.ts';
+import { partOf } from '../verdict/dependencies.ts';
+import { lentInWords, troubleIn } from '../verdict/reference-fallback.ts';
+import type { ExerciseId } from '../verdict/verdict.ts';
+
+/**
+ * Lets plain Vitest run the exercises' suites against the learner's files, without the sandbox. It resolves
+ * `#exercise/*` as the grader does, and connects each solution to `runner.ts`.
+ *
+ * @param folder absolute path of the learner's files, with forward slashes
+ */
+export function exercisesPlugin(folder: string): Plugin {
+  const ids = exerciseIds(root);
+  const learnerFile = (exercise: ExerciseId) => `${folder}/${answerFile(exercise)}`;
+  const exerciseOf = (id: string) => ids.find((exercise) => learnerFile(exercise) === id.split('?')[0]);
+  const isStub = (exercise: ExerciseId) => readText(learnerFile(exercise)) === readStub(exercise, root);
+  let isDebugging = false;
+
+  /** Why the learner's file can't stand in for the reference solution; undefined if it solves its exercise. */
+  async function problemWith(exercise: ExerciseId): Promise<string | undefined> {
+    const path = learnerFile(exercise);
+    if (!existsSync(path) || isStub(exercise)) return 'is not finished';
+    if (readText(path) === readSolution(exercise, root)) return undefined;
+    const { gradeAnswers } = await import('../cli/grade.ts');
+    const [graded] = await gradeAnswers([{ exercise, path, partsIn: folder }]);
+    return troubleIn(graded!.verdict);
+  }
+
+  /** The module that a suite imports: the learner's exports, with every call recorded. */
+  function suiteEntry(exercise: ExerciseId): string {
+    const path = learnerFile(exercise);
+    if (!existsSync(path))
+      throw new Error(
+        `${path} does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
+      );
+    const loader = (id: string) => `() => import(${JSON.stringify(id)})`;
+    const { suite, right, play } = readSuite(exercise, root);
+    const own = [exercise, ...partsOf(exercise, root)].map(learnerFile).filter(existsSync).map(readText);
+    const code = {
+      learnerCode: own.join('\n'),
+      specificationCode: [suite, right[0]].join('\n'),
+      solutionsCode: [...right, own[0]].join('\n'),
+    };
+    const names = isScenario(exercise) ? ['default'] : [...exportedNames(compile(right[0]!, path).program)];
+    return `const watched = await globalThis.__lockstep_runner.loadSolution(${JSON.stringify(path)}, {
+  answer: ${loader(path)},
+  restartedAnswer: ${loader(isScenario(exercise) ? path : `${path}?restarted`)},
+  right: [${right.map((_, nth) => loader(referenceId(exercise, nth))).join()}],
+  play: ${play === undefined ? 'undefined' : loader(filesOf(exercise, root).play)},
+  ...${JSON.stringify(code)},
+});
+${names.map((name, nth) => `const _${nth} = watched.${name}; export { _${nth} as ${name} };`).join('\n')}`;
+  }
+
+  /**
+   * Uses the grader's compiler, which keeps every statement on its line. The result has no `import` or `export`
+   * statement, because Vite would move those to the top, and breakpoints would then depend on source maps.
+   */
+  function compileSolution(exercise: ExerciseId, source: string): string {
+    const path = learnerFile(exercise);
+    // Without the loop guard, stepping never leads into the course's code.
+    const options = isDebugging ? { guarded: false } : { stub: readStub(exercise, root) };
+    const { body, imports } = compileModule(source, path, (specifier) => specifier, options);
+    const modules = Object.keys(imports)
+      .map((specifier) => JSON.stringify(specifier))
+      .map((specifier) => `${specifier}:await import(${specifier})`);
+    const guard = `globalThis.__lockstep_runner.guardFor(${JSON.stringify(path)})`;
+    const evaluate = body.slice(0, body.lastIndexOf('\n//# sourceURL='));
+    return `const __lockstep_imports={${modules.join()}};await ${evaluate}((name)=>__lockstep_imports[name],__vite_ssr_exports__,${guard});`;
+  }
+
+  return {
+    name: 'lockstep:exercises',
+    enforce: 'pre',
+
+    config: () => ({ oxc: { exclude: [/\.js$/, `${folder.replace(/[^\w/:.-]/g, '\\$&')}/**`] } }),
+
+    configureVitest({ project, vitest }) {
+      isDebugging =
+        'LOCKSTEP_DEBUG' in process.env || vitest.config.inspector.enabled || inspectorUrl() !== undefined;
+      // Vitest matches a filter against the suite's path, but a learner is more likely to name their own file.
+      const glob = project.globTestFiles.bind(project);
+      project.globTestFiles = (filters = []) =>
+        glob(
+          filters.map((filter) => {
+            const name = `/${filter.replaceAll('\\', '/')}`;
+            const named = ids.find((exercise) => name.endsWith(`/${answerFile(exercise).split('/')[1]}`));
+            return named ? filesOf(named, root).suite : filter;
+          }),
+        );
+    },
+
+    async resolveId(specifier, importer = '') {
+      if (specifier.startsWith(entryPrefix)) return specifier;
+      const exercise = partOf(specifier);
+      if (exercise === undefined || !ids.includes(exercise)) return undefined;
+      if (importer === filesOf(exercise, root).suite) return `${entryPrefix}${exercise}`;
+      const importing = exerciseOf(importer);
+      if (importing !== undefined && !readAbout(importing, root).lends) return learnerFile(exercise);
+      const why = await problemWith(exercise);
+      if (why === undefined) return learnerFile(exercise);
+      if (importing !== undefined && !isStub(importing)) console.log(lentInWords({ part: exercise, why }));
+      return referenceId(exercise, 0);
+    },
+
+    load(id) {
+      if (id.startsWith(entryPrefix)) return suiteEntry(id.slice(entryPrefix.length));
+      const [, exercise, nth] = /\/test\/exercises\/(.+)\/solution\.ts\?right=(\d+)$/.exec(id) ?? [];
+      return exercise === undefined ? undefined : readSuite(exercise, root).right[Number(nth)];
+    },
+
+    transform(_, id) {
+      const exercise = exerciseOf(id);
+      if (exercise === undefined) return undefined;
+      const path = learnerFile(exercise);
+      const source = readText(path);
+      if (isScenario(exercise)) return { code: `export default ${JSON.stringify(source)};`, map: null };
+      // Which file an import resolves to depends on whether that exercise is solved.
+      for (const part of readAbout(exercise, root).parts ?? []) this.addWatchFile(learnerFile(part));
+      try {
+        return { code: compileSolution(exercise, source), map: lineMap(path, source), moduleType: 'js' };
+      } catch (error) {
+        if (!(error instanceof CompileError)) throw error;
+        const { message, frame, line = 1, column = 1 } = error;
+        return this.error({ message, frame, id: path, loc: { file: path, line, column } });
+      }
+    },
+  };
+}
+
+const entryPrefix = '\0lockstep-solution:';
+
+/** The reference solution (0) or one of its variants. Unlike the file on disk, it imports the learner's solutions. */
+const referenceId = (exercise: ExerciseId, nth: number) => `${filesOf(exercise, root).solution}?right=${nth}`;
+
+/** A source map that maps each line to the start of the same line, so that debuggers show the TypeScript. */
+const lineMap = (path: string, source: string) => ({
+  version: 3,
+  sources: [path],
+  sourcesContent: [source],
+  names: [],
+  mappings: `AAAA${';AACA'.repeat(source.split('\n').length - 1)}`,
+});

@@ -1,0 +1,129 @@
+import inspector from 'node:inspector';
+import { relative } from 'node:path';
+import type { Test } from '@vitest/runner';
+import { TestRunner } from 'vitest';
+import { readText } from '../../lib/node/read-text.ts';
+import { root } from '../../lib/node/repo-root.ts';
+import { createGuard, elsewhere, EndlessLoopError, type Guard } from '../compiler/loop-guard.ts';
+import { createRecorder } from '../differential/call-recorder.ts';
+import type { Exports } from '../differential/oracle.ts';
+import { StatefulTestFailure } from '../differential/stateful-test.ts';
+import { createSuiteContext, type ExerciseModules } from '../sandbox/worker/suite-context.ts';
+import { testFailure } from '../verdict/build-verdict.ts';
+import { explainFailure } from '../verdict/explain-failure.ts';
+import { comparePlainCopies } from '../verdict/matchers.ts';
+import { takeUnfinished } from '../verdict/unfinished.ts';
+
+comparePlainCopies();
+
+/** More than the grader allows, because code runs more slowly under Vitest. In milliseconds of CPU time. */
+const loopLimit = 5_000;
+
+function cpuTime(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+/**
+ * Runs an exercise's suite under plain Vitest. It provides what `#suite` gets from the grader, skips tests that reach
+ * `unfinished()`, and adds the learner's line to a failure.
+ */
+export default class ExerciseRunner extends TestRunner {
+  readonly #guard = createGuard(loopLimit, { workedMs: cpuTime });
+  #recorder = createRecorder(this.#guard);
+  #path = '';
+  #hasLooped = false;
+
+  override async importFile(...args: Parameters<TestRunner['importFile']>) {
+    // Suites with long simulations call `__lockstep.turn()`.
+    Object.assign(globalThis, { __lockstep_runner: this, __lockstep: this.#guard });
+    this.#hasLooped = false;
+    this.#guard.begin();
+    const debugPort = process.env['LOCKSTEP_DEBUG'];
+    if (debugPort) waitForDebugger(Number(debugPort));
+    await super.importFile(...args);
+    if (debugPort) pauseBeforeTests();
+  }
+
+  /** Called by the module that a suite imports. @returns the learner's exports, with every call recorded */
+  async loadSolution(path: string, modules: ExerciseModules): Promise<Exports> {
+    const { recorder, provided } = createSuiteContext(this.#guard, modules);
+    this.#path = path;
+    this.#recorder = recorder;
+    // `provide` in the configuration can't pass functions.
+    const { providedContext } = Reflect.get(globalThis, '__vitest_worker__') as { providedContext: object };
+    const seed = process.env['LOCKSTEP_SEED'];
+    Object.assign(providedContext, provided, { seed: seed ? Number(seed) : undefined });
+    return recorder.watch(await modules.answer());
+  }
+
+  /** Called by a learner's file. It may also run as a dependency of another exercise, whose lines are the ones to report. */
+  guardFor(path: string): Pick<Guard, 'loop' | 'enter' | 'at' | 'threw'> {
+    const guard = this.#guard;
+    const isUnderTest = () => path === this.#path;
+    return {
+      loop: (line) => guard.loop(isUnderTest() ? line : elsewhere),
+      enter: (line) => void (isUnderTest() && guard.enter(line)),
+      at: (line, name) => void (isUnderTest() && guard.at(line, name)),
+      threw: guard.threw,
+    };
+  }
+
+  async runTask(test: Test) {
+    if (this.#hasLooped) test.context.skip('An earlier test did not finish.');
+    takeUnfinished();
+    this.#guard.begin();
+    this.#recorder.begin();
+    try {
+      await TestRunner.getTestFn(test)();
+    } catch (error) {
+      this.#hasLooped = error instanceof EndlessLoopError;
+      if (error instanceof Error && error.name === 'AssertionError') this.#explain(error);
+      throw error;
+    }
+  }
+
+  /** Runs after the `afterEach` hooks, which need to see the error, and before Vitest reports the result. */
+  onAfterRetryTask({ result }: Test) {
+    const todo = takeUnfinished();
+    if (todo !== undefined && result) Object.assign(result, { state: 'skip', note: `To do: ${todo}` });
+  }
+
+  /** The stack of a failed assertion has no frame in the learner's file, so add what the grader knows. */
+  #explain(error: Error): void {
+    const blame = error instanceof StatefulTestFailure ? error.blame : undefined;
+    const { last, steps } = this.#recorder;
+    const failure =
+      blame &&
+      testFailure(
+        { name: error.name, message: '', stack: '' },
+        { state: 'fail', blame },
+        readText(this.#path),
+      );
+    const line = failure ? failure.line : this.#guard.suspectLine;
+    const lastCall = last && explainFailure({ kind: 'wrong', name: error.name, message: '', calls: [last] });
+    error.message = [
+      failure ? explainFailure(failure) : error.message,
+      steps.length > 0 && `Last steps: ${steps.slice(-8).join('. ')}.`,
+      !(error instanceof StatefulTestFailure) && lastCall && `Last call: ${lastCall.trim()}`,
+      `Your solution: ${relative(root, this.#path)}${line === undefined ? '' : `:${line}`}`,
+    ]
+      .filter(Boolean)
+      .join('\n');
+    // Otherwise Vitest would show the source of the fuzzer.
+    if (error instanceof StatefulTestFailure)
+      error.stack = line === undefined ? '' : `${error.name}\n    at ${this.#path}:${line}:1`;
+  }
+}
+
+/** Listens on a free port if this one is taken. Node prints the address. */
+function waitForDebugger(port: number): void {
+  if (inspector.url() === undefined) inspector.open(port, '127.0.0.1');
+  if (inspector.url() === undefined) inspector.open(0, '127.0.0.1');
+  inspector.waitForDebugger();
+}
+
+function pauseBeforeTests(): void {
+  // oxlint-disable-next-line no-debugger
+  debugger; // Your solution is loaded. Open it (Ctrl+P or Cmd+P), set your breakpoints, and resume.
+}

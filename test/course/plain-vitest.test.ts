@@ -1,0 +1,180 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { JsonTestResults } from 'vitest/reporters';
+import WebSocket from 'ws';
+import { exerciseIds, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { answerFile } from '../../src/grading/verdict/answer-file.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { cachedTest } from './cached.ts';
+
+const ids = exerciseIds(root);
+const solution = (id: string) => readSolution(id, root);
+const stub = (id: string) => readStub(id, root);
+const lineOf = (text: string, part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
+
+/** Writes a learner's files to a temporary folder. It's inside the repository, so that `#course/*` resolves. */
+function createExercises(textOf: (id: string) => string): string {
+  mkdirSync(`${root}/.lockstep`, { recursive: true });
+  const folder = mkdtempSync(`${root}/.lockstep/exercises-`);
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  for (const id of ids) {
+    const path = `${folder}/${answerFile(id)}`;
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, textOf(id));
+  }
+  return folder;
+}
+
+function startNode(folder: string, args: readonly string[]) {
+  const child = spawn(process.execPath, args, {
+    cwd: root,
+    env: { ...process.env, LOCKSTEP_EXERCISES: folder },
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  const exitCode = once(child, 'close').then(([code]) => code as number | null);
+  return { child, exitCode, output: () => stripVTControlCharacters(output) };
+}
+
+/** Runs `npx vitest run <filters>` on these files. */
+async function runVitest(textOf: (id: string) => string, ...filters: readonly string[]) {
+  const folder = createExercises(textOf);
+  const { exitCode, output } = startNode(folder, [
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    ...['--config', 'vitest.exercises.config.ts'],
+    ...filters,
+    ...['--maxWorkers=1', '--reporter=dot', '--reporter=json', `--outputFile=${folder}/report.json`],
+  ]);
+  const code = await exitCode;
+  const { testResults } = JSON.parse(readFileSync(`${folder}/report.json`, 'utf8')) as JsonTestResults;
+  const suites = new Map(
+    testResults.map(({ name, assertionResults }) => [
+      name.split('/').slice(-3, -1).join('/'),
+      assertionResults,
+    ]),
+  );
+  const statuses = (id: string) => [...new Set(suites.get(id)!.map(({ status }) => status))].sort();
+  const firstFailure = (id: string) =>
+    suites.get(id)!.flatMap(({ failureMessages }) => failureMessages ?? [])[0];
+  return { code, output: output(), ran: [...suites.keys()].sort(), statuses, firstFailure };
+}
+
+describe('npx vitest run', () => {
+  const sources = [
+    'vitest.exercises.config.ts',
+    'src/grading',
+    'src/lib',
+    'src/sim',
+    'src/systems',
+    'test/exercises',
+  ];
+
+  it('passes every test of every reference solution', () =>
+    cachedTest('references', sources, async () => {
+      const { code, output, ran, statuses } = await runVitest(solution);
+      expect(code, output).toBe(0);
+      expect(ran).toEqual(ids.toSorted());
+      for (const id of ids) expect(statuses(id), id).toEqual(['passed']);
+    }));
+
+  it('skips every test on a fresh clone, and runs none of the course’s own', () =>
+    cachedTest('stubs', sources, async () => {
+      const { code, output, ran, statuses } = await runVitest(stub);
+      expect(code, output).toBe(0);
+      expect(ran).toEqual(ids.toSorted());
+      for (const id of ids) expect(statuses(id), id).toEqual(['skipped']);
+    }));
+
+  it('reports wrong and partial solutions, and replaces unsolved dependencies as the grader does', async () => {
+    const [vote, hunt] = ['state-machines/majority-vote', 'hunts/ferry'];
+    const [dependency, dependent] = ['state-machines/bank-account', 'capstone/ledger'];
+    const wrongVote = stub(vote).replace(/unfinished\('return the smallest.*/, 'return replicas / 2;');
+    const files: Record<string, string> = {
+      [vote]: wrongVote,
+      [hunt]: stub(hunt).replace(/# To do.*/, 'this is not a command'),
+      [dependent]: solution(dependent),
+    };
+    const { code, output, ran, statuses, firstFailure } = await runVitest(
+      (id) => files[id] ?? stub(id),
+      ...[`exercises/${vote}.ts`, 'ferry', 'capstone/ledger'],
+    );
+    expect(code).toBe(1);
+    expect(ran).toEqual([dependent, hunt, vote]);
+    expect(statuses(vote)).toEqual(['failed', 'skipped']);
+    expect(firstFailure(vote)).toContain(`majority-vote.ts:${lineOf(wrongVote, 'return replicas / 2')}`);
+    expect(firstFailure(hunt)).toContain(`ferry.scenario:${lineOf(files[hunt]!, 'not a command')}`);
+    expect(statuses(dependent)).toEqual(['passed']);
+    expect(output).toContain(`Using the reference solution for ${dependency}`);
+  });
+});
+
+interface InspectorMessage {
+  readonly id?: number;
+  readonly method?: string;
+  readonly params?: {
+    readonly hitBreakpoints?: readonly string[];
+    readonly callFrames: readonly {
+      callFrameId: string;
+      functionName: string;
+      location: { lineNumber: number };
+    }[];
+  };
+  readonly result?: { readonly breakpointId?: string; readonly result?: { readonly value?: unknown } };
+}
+
+it('npm test -- <exercise> --debug stops at a breakpoint that is set by file and line', async () => {
+  const id = 'state-machines/majority-vote';
+  const folder = createExercises(solution);
+  const lineNumber = lineOf(solution(id), 'Math.floor(replicas / 2)') - 1;
+  const { child, exitCode, output } = startNode(folder, [
+    ...['--inspect-port=0', '--import', 'tsx'],
+    ...['scripts/test.ts', id, '--debug'],
+  ]);
+  const address = await new Promise<string>((resolve, reject) => {
+    child.stderr.on('data', () =>
+      /ws:\/\/127\.0\.0\.1\S+(?=\s)/.exec(output())?.forEach((url) => resolve(url)),
+    );
+    void exitCode.then(() => reject(new Error(output())));
+  });
+  const socket = new WebSocket(address);
+  onTestFinished(() => socket.terminate());
+  await once(socket, 'open');
+  const next = (isWanted: (message: InspectorMessage) => boolean) =>
+    new Promise<InspectorMessage>((resolve, reject) => {
+      socket.on('message', (data) => {
+        const message = JSON.parse(String(data)) as InspectorMessage;
+        if (isWanted(message)) resolve(message);
+      });
+      socket.once('close', () => reject(new Error(`The run ended too early:\n${output()}`)));
+    });
+  let lastId = 0;
+  const send = async (method: string, params = {}) => {
+    const id = ++lastId;
+    socket.send(JSON.stringify({ id, method, params }));
+    return (await next((message) => message.id === id)).result!;
+  };
+  const continueWith = async (method: string) =>
+    (await Promise.all([next((message) => message.method === 'Debugger.paused'), send(method)]))[0].params!;
+
+  await send('Debugger.enable');
+  const url = pathToFileURL(`${folder}/${id}.ts`).href;
+  const { breakpointId } = await send('Debugger.setBreakpointByUrl', { url, lineNumber });
+  const beforeTests = await continueWith('Runtime.runIfWaitingForDebugger');
+  expect(beforeTests.callFrames[0]!.functionName).toBe('pauseBeforeTests');
+
+  const { hitBreakpoints, callFrames } = await continueWith('Debugger.resume');
+  expect(hitBreakpoints).toEqual([breakpointId]);
+  expect(callFrames[0]).toMatchObject({ functionName: 'majority', location: { lineNumber } });
+  const { callFrameId } = callFrames[0]!;
+  const { result } = await send('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'replicas' });
+  expect(result!.value).toBe(1);
+
+  socket.close();
+  expect(await exitCode, output()).toBe(0);
+});
