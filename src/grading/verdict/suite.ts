@@ -50,6 +50,28 @@ export function ask({ todo, tests }: Questions): void {
 }
 
 /**
+ * The size of a history that exposes a bounded cache or window of up to 10,000 items. Build the state directly and make
+ * only a few calls: a correct solution can copy its whole state in each one.
+ */
+export const longHistory = 12_000;
+
+/** The same for one call that loops over the history, such as a replay. A correct solution can take quadratic time there. */
+export const longReplay = 1_200;
+
+/**
+ * Defines a test with extreme inputs: a long history, an empty string, zero or a negative number. It runs once all
+ * earlier tests pass. The randomized test doesn't reuse its calls, because they'd be slow, or invalid in other
+ * combinations.
+ */
+export function edgeCase(name: string, test: () => void): void {
+  const onceOthersPass = stepsBefore('This edge case runs once all earlier tests pass.');
+  it(name, (context) => {
+    onceOthersPass(context);
+    (inject('withoutExamples' as never) as (test: () => void) => void)(test);
+  });
+}
+
+/**
  * The last test of a suite: hundreds of calls, mixed from those that the suite has made, and the games of `play.ts`. The
  * reference solution answers each of them, too, so there is nothing to expect. Call this after all other tests.
  */
