@@ -1,0 +1,345 @@
+import type { Locator, Page } from '@playwright/test';
+import { packLink } from '../../src/features/cluster-lab/link.ts';
+import { readStub } from '../../src/grading/cli/catalogue.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';
+import {
+  loadEditor,
+  openExercise,
+  pauseClock,
+  pressKeys,
+  storeBeforeLoad,
+  submit,
+} from './support/actions.ts';
+import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
+import {
+  button,
+  checkButton,
+  clusterDiagram,
+  clusterLab,
+  invariant,
+  results,
+  testResult,
+  testResultHeading,
+  timeField,
+  timeSlider,
+  verdict,
+  workspace,
+} from './support/locators.ts';
+import { basePath } from './support/paths.ts';
+import { savedCode } from './support/saved-work.ts';
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+async function openLab(page: Page, url = 'lab/'): Promise<Locator> {
+  await page.goto(url);
+  await timeSlider(clusterLab(page)).waitFor();
+  return clusterLab(page);
+}
+
+const choosePreset = (page: Page, title: string) =>
+  page.getByRole('navigation', { name: 'Scenarios' }).getByRole('button', { name: title }).click();
+
+/** Moves the playhead, and takes the focus out of the field so that the lab's shortcuts work. */
+async function seek(lab: Locator, time: number) {
+  await timeField(lab).fill(String(time));
+  await lab.focus();
+}
+
+/** The slider's text has the current time and describes the latest step. */
+const expectStep = (lab: Locator, text: RegExp | string) =>
+  expect(timeSlider(lab)).toHaveAttribute('aria-valuetext', text);
+const expectTime = (lab: Locator, time: number) =>
+  expect(timeSlider(lab)).toHaveAttribute('aria-valuenow', String(time));
+const comparedRuns = (lab: Locator) => lab.getByRole('group', { name: 'Compared runs' });
+const selectedRun = (lab: Locator) => comparedRuns(lab).getByRole('button', { pressed: true });
+
+test('each preset opens its own run at the relevant moment, and the seed can be retyped', async ({
+  page,
+}) => {
+  const lab = await openLab(page);
+  await expectTime(lab, 555);
+  await seek(lab, 565);
+  await expectStep(lab, /n1 crashes/);
+  for (const [title, start, time, step] of [
+    ['A split vote', 105, 105, /votes for n2/],
+    ['An isolated leader serves a stale read', 643, 735, /c1/],
+    ['A follower that needs a snapshot', 800, 833, /snapshot/],
+    ['Adding a server and removing the leader', 600, 422, /n4/],
+  ] as const) {
+    await choosePreset(page, title);
+    await expectTime(lab, start);
+    await seek(lab, time);
+    await expectStep(lab, step);
+  }
+
+  await button(lab, 'More').click();
+  const seed = lab.getByRole('spinbutton', { name: 'Seed' });
+  await seed.fill('');
+  await expect(lab.getByRole('alert')).toHaveText(/^The seed must be a whole number, 0 or more/);
+  await seed.pressSequentially('12');
+  await expect(seed).toHaveValue('12');
+  await expect(lab.getByRole('alert')).toHaveCount(0);
+});
+
+test('Figure 8 violates Leader Completeness only without the commit rule', smoke, async ({ page }) => {
+  const lab = await openLab(page);
+  await choosePreset(page, 'Figure 8');
+  const completeness = invariant(lab, 'Leader Completeness');
+  const goToViolation = lab.getByRole('button', { name: 'Go to the violation' });
+  await expect(completeness).toContainText('holds');
+  await button(lab, 'More').click();
+  const rule = lab.getByRole('switch', { name: /^Commit rule/ });
+  await rule.uncheck();
+  await expect(completeness).toContainText('violated');
+  await goToViolation.first().click();
+  await expectStep(lab, /256 ms.*n5 .*leader of term 4/);
+  await rule.check();
+  await expect(completeness).toContainText('holds');
+  await expect(goToViolation).toHaveCount(0);
+});
+
+for (const width of widths)
+  test(`the cluster diagram follows the playhead and injects faults at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 900 });
+    const lab = await openLab(page);
+    const drawing = clusterDiagram(lab).locator('[data-layout]:visible');
+    const server = (name: string) => drawing.locator('[data-kind="service"]', { hasText: name });
+    await expect(server('n1')).toContainText('Leader, term 1');
+    await seek(lab, 565);
+    await expect(server('n1')).toContainText('Crashed');
+    await seek(lab, 187);
+    await expect(server('n1')).toContainText('Candidate, term 1');
+    await expect(drawing.locator('[data-kind="vote"]')).toHaveAttribute('d', /M/);
+
+    const faults = clusterDiagram(lab).getByRole('group', { name: 'Faults' });
+    const partitions = drawing.locator('[data-cuts]');
+    await expect(partitions).toHaveAttribute('d', '');
+    await faults.getByRole('combobox').selectOption('n2');
+    await faults.getByRole('button', { name: 'Isolate n2' }).click();
+    await expect(partitions).toHaveAttribute('d', /M/);
+    await drawing.getByRole('button', { name: 'Crash n3' }).click();
+    await expect(server('n3')).toContainText('Crashed');
+  });
+
+test('a fault at an earlier time forks the run, and every panel is accessible', async ({ page }) => {
+  const lab = await openLab(page);
+  await seek(lab, 900);
+  await seek(lab, 700);
+  await expect(lab.getByText('Acting at this earlier time starts a second run.')).toBeVisible();
+  await page.keyboard.press('5');
+  await button(lab, 'Crash').click();
+  await expect(selectedRun(lab)).toHaveText('Changed run');
+  await expectStep(lab, /n5 crashes/);
+  await expect(lab.getByText(/^Original run, \d+ ms: .+ Changed run, 700 ms: n5 crashes\./)).toBeVisible();
+  await seek(lab, 900);
+  await expect(timeSlider(lab).locator('svg')).toContainText('Original run: ');
+
+  await button(lab, 'More').click();
+  const tabs = ['Events', 'Selection', 'State', 'Script', 'My server', 'Shortcuts'];
+  for (const name of tabs) {
+    await lab.getByRole('tab', { name, exact: true }).click();
+    await expectAccessibleLayout(page, name === tabs[0] ? 'main' : 'main [role="tabpanel"]', name);
+  }
+  await page.setViewportSize(phone.viewport);
+  for (const name of tabs) {
+    await lab.getByRole('tab', { name, exact: true }).click();
+    expect(await horizontalOverflow(page), `overflow of ${name}`).toBe(0);
+  }
+  await expectAccessibleLayout(page, 'main', 'the lab');
+
+  await lab.getByRole('button', { name: 'Keep only this run' }).click();
+  await expect(comparedRuns(lab)).toHaveCount(0);
+});
+
+test('the URL restores a forked run at the same moment', async ({ page, newSession }) => {
+  const lab = await openLab(page);
+  await seek(lab, 500);
+  await seek(lab, 300);
+  await pressKeys(page, '2', 'z');
+  await expect(selectedRun(lab)).toHaveText('Changed run');
+  await page.waitForURL(/#lab=1\./);
+  // The URL is updated after a delay.
+  await pauseClock(page);
+  await seek(lab, 420);
+  const [step, oldUrl] = [(await timeSlider(lab).getAttribute('aria-valuetext'))!, page.url()];
+  await page.clock.runFor(1_000);
+  await expect(page).not.toHaveURL(oldUrl);
+
+  const restored = await openLab(await newSession(), page.url());
+  await expectStep(restored, step);
+  await expect(selectedRun(restored)).toHaveText('Changed run');
+  await seek(restored, 310);
+  await expect(button(restored, /^n2 paused/)).toHaveCount(1);
+});
+
+test('a damaged link shows an error and the default run', async ({ page }) => {
+  const lab = await openLab(page, 'lab/#lab=0.%7B%22scenario%22:%22explode%22%7D');
+  await expect(page.getByText(/^The run in this link was not opened: /)).toBeVisible();
+  await expectTime(lab, 555);
+});
+
+test('the lab works by keyboard', async ({ page }) => {
+  const lab = await openLab(page);
+  // The side panels load after the timeline.
+  await expect(lab.getByLabel('Run a scenario command')).toBeVisible();
+  await pressKeys(page, 'End', 'Home');
+  await expectStep(lab, /Nothing has happened yet\./);
+  await page.keyboard.press('ArrowRight');
+  await expectStep(lab, /n\d/);
+  await page.keyboard.press('End');
+  await expectStep(lab, /^\d{4} ms/);
+  await page.keyboard.press(':');
+  await page.keyboard.type('crahs n3\n');
+  await expect(lab.getByText('“crahs” is not a command.')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.type('crash n3\n');
+  await expect(button(lab, /^n3 down/)).toHaveCount(1);
+  await pressKeys(page, 'Shift+Tab', '3', 'r');
+  await expect(button(lab, /^n3 follower/)).toHaveCount(1);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(button(lab, /^n3 down/)).toHaveCount(1);
+  await page.keyboard.press('w');
+  await page.keyboard.type('get x\n');
+  await expectStep(lab, /requests “x\?”/);
+});
+
+test('on a phone, a server’s actions are in a bottom sheet until their panel is in view', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 900 });
+  const lab = await openLab(page);
+  await button(lab, /^n3 /).first().press('Enter');
+  const sheet = page.getByRole('complementary', { name: 'Actions for the selection' });
+  await button(sheet, 'Crash').click();
+  await expectStep(lab, /n3 crashes/);
+  await lab.getByText('Run a scenario command').scrollIntoViewIfNeeded();
+  await expect(sheet).toHaveCount(0);
+  await expect(button(lab, 'Restart')).toHaveCount(1);
+});
+
+test.describe('the learner’s own server', () => {
+  const notAServer = 'export const raftNode = 7;';
+  const loadError = (page: Page) => page.getByText(/doesn’t export a raftNode/);
+
+  async function runServer(page: Page, code: string, preset?: string): Promise<Locator> {
+    await storeBeforeLoad(page, savedCode('raft/raft-node', code));
+    const lab = await openLab(page);
+    if (preset) await choosePreset(page, preset);
+    await button(lab, 'More').click();
+    await lab.getByRole('tab', { name: 'My server' }).click();
+    await lab.getByRole('button', { name: 'Run with my code' }).click();
+    return lab;
+  }
+
+  test('violates Election Safety if it grants every vote', async ({ page }) => {
+    const code = `import { isRead, keyValues, raftServer } from '#course/raft';
+export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: { grantVote: () => true } });
+`;
+    const lab = await runServer(page, code, 'A split vote');
+    await expect(lab.getByText(/voted twice in term 1/)).toBeVisible();
+    await expect(invariant(lab, 'Election Safety')).toContainText('violated');
+    await lab.getByRole('button', { name: 'Go to the violation' }).first().click();
+    await expectStep(lab, /votes for n[12]/);
+  });
+
+  test('names the next step if it’s still the stub', async ({ page }) => {
+    const lab = await runServer(page, readStub('raft/raft-node', root));
+    await expect(lab.getByText(/To do: step 1, restore the persistent state/).first()).toBeVisible();
+  });
+
+  test('shows an error if it can’t run, and the course’s server still works', async ({ page }) => {
+    const lab = await runServer(page, notAServer);
+    await expect(
+      page.getByRole('alert').getByText(/^Your server: .*doesn’t export a raftNode/),
+    ).toBeVisible();
+    await lab.getByRole('button', { name: 'Run with the course’s code' }).click();
+    await expect(loadError(page)).toHaveCount(0);
+  });
+
+  test('doesn’t start from a link if its last run never finished', async ({ page }) => {
+    await storeBeforeLoad(page, {
+      ...savedCode('raft/raft-node', notAServer),
+      [`lockstep-running:${basePath}lab/`]: '',
+    });
+    await openLab(page, `lab/${await packLink({ scenario: 'system raft\nuntil 1s', own: true })}`);
+    const runAnyway = page.getByRole('button', { name: 'Run my server anyway' });
+    await expect(runAnyway).toBeVisible();
+    await expect(loadError(page)).toHaveCount(0);
+    await runAnyway.click();
+    await expect(loadError(page)).toBeVisible();
+  });
+
+  test('opens from a failed test, at the violation', async ({ page }) => {
+    await openExercise(page, 'raft/raft-node');
+    await submit(
+      page,
+      readMistakes('raft/raft-node', root).find(({ name }) => name === 'commits-older-terms-by-counting')!
+        .text,
+    );
+    await expect(verdict(page)).toHaveText(/of \d+ tests pass/);
+    await expect(testResult(page)).toContainText('With seed 1:', rendered);
+    const [, failure] = /With seed 1: (.+)/.exec(await testResult(page).innerText())!;
+    await testResult(page).getByRole('link', { name: 'Open in the cluster lab' }).click();
+
+    await expect(page).toHaveURL(/\/lab\//);
+    const lab = clusterLab(page);
+    await expect(lab).toContainText(failure!, rendered);
+    await expectTime(lab, Number(/is violated at (\d+) ms/.exec(await lab.innerText())![1]));
+  });
+});
+
+test('a bug hunt is solved in the lab, and the run becomes the solution', smoke, async ({ page }) => {
+  await openExercise(page, 'hunts/ticket-office');
+  await page.getByRole('button', { name: 'Run it in the lab' }).click();
+  const lab = clusterLab(page);
+  const send = async (command: string) => {
+    await lab.getByLabel(/^Send a command as client c\d$/).fill(command);
+    await button(lab, 'Send').click();
+  };
+  const hunt = lab.getByRole('group', { name: 'Bug hunt' });
+  await expect(hunt.getByText('Bug hunt: The ticket office')).toBeVisible();
+  await expect(lab.getByRole('switch'), 'rule switches would reveal the bug').toHaveCount(0);
+  await lab.press('1');
+  await button(lab, 'Isolate').click();
+  await send('set x 1');
+  await seek(lab, 350);
+  await lab.press('2');
+  await button(lab, 'Time out').click();
+  await seek(lab, 400);
+  await send('get x');
+  const linearizability = invariant(lab, 'Linearizability');
+  await expect(linearizability).toContainText('violated');
+  await button(hunt, 'Without the bug').click();
+  await expect(linearizability).toContainText('holds');
+  await hunt.getByRole('button', { name: 'With the bug' }).click();
+  await expect(linearizability).toContainText('violated');
+  await hunt.getByRole('button', { name: 'Use as my solution' }).click();
+
+  await expect(page.getByText('The scenario from the lab is now your solution.')).toBeVisible();
+  await expect(await loadEditor(workspace(page))).toContainText('client c1 sends set x 1 to n1');
+  await checkButton(page).click();
+  await expect(
+    results(page)
+      .getByRole('status')
+      .filter({ hasText: /^Solved/ }),
+  ).toBeVisible();
+  await expect(testResultHeading(page)).toContainText('set x 1');
+  await expect(results(page).getByText(/^Your scenario has \d actions/)).toBeVisible();
+  await results(page)
+    .getByRole('group', { name: 'Which line contains the bug?' })
+    .getByRole('radio')
+    .first()
+    .check();
+  await results(page).getByRole('button', { name: 'Submit' }).click();
+  await expect(results(page).getByText(/^(Correct\. The line|That line isn’t the bug\.)/)).toBeVisible();
+  await results(page).getByRole('button', { name: 'See the bug' }).click();
+  await expect(page.getByRole('region', { name: 'Solution' })).toContainText(
+    'Each of these servers acknowledges a write before it’s committed',
+  );
+  for (const width of widths) {
+    await page.setViewportSize({ width, height: 900 });
+    await expectAccessibleLayout(page, 'main', 'the solution');
+  }
+});

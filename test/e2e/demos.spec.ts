@@ -1,0 +1,106 @@
+import type { Page } from '@playwright/test';
+import { demos } from '../../src/demos/index.ts';
+import { placesOf } from '../../src/demos/seeds.ts';
+import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { expectAccessibleLayout, widths } from './support/accessibility.ts';
+import { open } from './support/actions.ts';
+import { expect, rendered, smoke, test } from './support/fixtures.ts';
+import { button } from './support/locators.ts';
+import { lessonPath } from './support/paths.ts';
+
+const embedded = lessonFiles(root).flatMap((file) =>
+  [...readText(`${root}/${file}`).matchAll(/<Demo name="([^"]+)"/g)].map(([, name]) => ({
+    name: name!,
+    path: lessonPath(file),
+  })),
+);
+
+/** The first demo with each kind of control: a prediction, a choice and a draggable handle. */
+const samples = new Set(
+  (['bet', 'fork', 'move'] as const).map((control) => embedded.find(({ name }) => demos[name]![control])!),
+);
+
+for (const { name, path } of samples)
+  for (const width of widths)
+    test(`the ${name} demo works at ${width} px`, smoke, ({ page }) => playDemo(page, name, path, width));
+
+// All demos share one component, and test/course/demos.test.ts checks each layout at both widths, so the others
+// alternate between the widths. One test per chapter lets its lessons share the browser's cache.
+const others = embedded.filter((demo) => !samples.has(demo));
+for (const chapter of new Set(others.map(({ path }) => path.split('/')[0])))
+  test(`the other demos in ${chapter} work`, async ({ page }) => {
+    for (const [index, { name, path }] of others.entries())
+      if (path.startsWith(`${chapter}/`))
+        await test.step(name, () => playDemo(page, name, path, widths[index % 2]!));
+  });
+
+/** Answers the prediction, moves the handle and applies the fix. The figure must stay in place throughout. */
+async function playDemo(page: Page, name: string, path: string, width: number): Promise<void> {
+  const demo = demos[name]!;
+  const { bet: prediction, fork: choice, move } = demo;
+  await page.setViewportSize({ width, height: 900 });
+  await open(page, path);
+  const region = page.getByRole('region', { name: demo.title ?? demo.story, exact: true });
+  // A demo loads when the reader scrolls near it.
+  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
+  const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
+  const expectText = (text: string) => expect(view).toContainText(text, rendered);
+  await expectText(demo.story);
+  if (demo.removed) await expectText(demo.removed);
+
+  if (prediction) {
+    // Pick a wrong answer on the wide page, and the right one on the narrow page.
+    const isRight = width !== widths[0];
+    const answer = prediction.answers.find((option) => (option.isRight ?? false) === isRight)!;
+    for (const option of prediction.answers) await expect(button(view, option.answer)).toBeVisible();
+    await button(view, answer.answer).press('Enter');
+    await expect(view.locator(':focus')).toContainText(isRight ? '✓ Correct' : '✗ Not quite', rendered);
+    await expectText(prediction.answers.find((option) => option.isRight)!.answer);
+    await expectText(answer.reason);
+  }
+  if (choice) await button(view, choice.deeds[0]).click();
+  await expectText(demo.play({ at: move?.start ?? 0, hasLine: false, night: 0 }).headline);
+
+  const figureOffset = () =>
+    view.evaluate((section) =>
+      Math.round(
+        section.querySelector('svg')!.getBoundingClientRect().top - section.getBoundingClientRect().top,
+      ),
+    );
+  const initialOffset = await figureOffset();
+  if (move) {
+    const handle = view.getByRole('slider', { name: move.label });
+    await handle.press('Home');
+    await handle.getByText(move.label).hover();
+    await page.mouse.down();
+    await page.mouse.move(width - 1, 400);
+    await page.mouse.up();
+    await expect(handle).not.toHaveAttribute('aria-valuenow', String(move.from));
+    await handle.press('Home');
+    // One call for all positions, because there are dozens.
+    const positions = await handle.evaluate(async (slider, count) => {
+      const section = slider.closest('section')!;
+      const seen: { value: number; offset: number }[] = [];
+      while (seen.length < count) {
+        const top = section.querySelector('svg')!.getBoundingClientRect().top;
+        seen.push({
+          value: Number(slider.getAttribute('aria-valuenow')),
+          offset: Math.round(top - section.getBoundingClientRect().top),
+        });
+        slider.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+        await new Promise((resolve) => setTimeout(resolve));
+      }
+      return seen;
+    }, placesOf(demo).length);
+    expect(positions).toEqual(placesOf(demo).map((value) => ({ value, offset: initialOffset })));
+  }
+  if (demo.made.code !== '') {
+    await button(view, 'Apply the fix').click();
+    await expectText(demo.play({ at: move ? placesOf(demo).at(-1)! : 0, hasLine: true, night: 0 }).headline);
+    if (demo.nights !== undefined) await expectText('All 100 other runs pass');
+    if (!choice) expect(await figureOffset()).toBe(initialOffset);
+  }
+  await expectAccessibleLayout(page, '[data-scene]', name);
+}

@@ -1,0 +1,245 @@
+/** Under `npm start`, an exercise's editor is synchronized with its file in exercises/. */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import type { Page } from '@playwright/test';
+import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
+import type { LabReport } from '../../src/labs/report.ts';
+import { traceOf } from '../../src/labs/to-trace.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
+import { freePort, loadEditor, replaceCode, storedText } from './support/actions.ts';
+import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
+import { codeEditor, timeSlider, workspace } from './support/locators.ts';
+import { exercisePath } from './support/paths.ts';
+import { editorFile, storedItem } from './support/saved-work.ts';
+
+// The tests share one dev server, so they run in one worker.
+test.describe.configure({ mode: 'default' });
+
+const id = exerciseIds(root).find((id) => id.startsWith('state-machines/'))!;
+const stub = readText(`${root}/exercises/${id}.ts`);
+const endpoint = '**/__lockstep/exercises/**';
+let folder: string;
+let file: string;
+let server: ChildProcess;
+let devSite: string;
+
+test.beforeAll(async () => {
+  folder = mkdtempSync(`${tmpdir()}/lockstep-`);
+  cpSync(`${root}/exercises`, `${folder}/exercises`, { recursive: true });
+  file = `${folder}/exercises/${id}.ts`;
+  const port = await freePort();
+  devSite = `http://localhost:${port}/lockstep/`;
+  server = spawn(
+    process.execPath,
+    [`${root}/node_modules/@docusaurus/core/bin/docusaurus.mjs`, 'start', '--no-open', '--port', `${port}`],
+    {
+      cwd: root,
+      env: {
+        ...process.env,
+        LOCKSTEP_EXERCISES: `${folder}/exercises`,
+        LOCKSTEP_LABS: `${folder}/labs`,
+        LOCKSTEP_BASE_URL: '/lockstep/',
+        NODE_ENV: 'development',
+      },
+      stdio: ['ignore', 'ignore', 'inherit'],
+    },
+  );
+  // The dev server responds once it has compiled the site. The hook's timeout limits the wait.
+  await expect(async () => expect((await fetch(devSite)).status).toBe(200)).toPass({
+    intervals: [250],
+    timeout: 0,
+  });
+});
+
+test.afterAll(() => {
+  server?.kill();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+test.beforeEach(() => writeFileSync(file, stub));
+
+async function openFromDevServer(page: Page) {
+  await page.goto(devSite + exercisePath(id));
+  const editor = await loadEditor(workspace(page));
+  await expect(workspace(page)).toContainText(`exercises/${id}.ts`, rendered);
+  return editor;
+}
+
+const expectOnDisk = (code: string) => expect.poll(() => readText(file)).toBe(code);
+
+/** Saves like many editors do, by renaming a new file over the old one. */
+function saveExternally(code: string) {
+  writeFileSync(`${file}~`, code);
+  renameSync(`${file}~`, file);
+}
+
+const setVisibility = (page: Page, state: DocumentVisibilityState) =>
+  page.evaluate((value) => {
+    Object.defineProperty(document, 'visibilityState', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, state);
+
+test('edits sync in both directions', smoke, async ({ page }) => {
+  const editor = await openFromDevServer(page);
+  await replaceCode(editor, '// typed in the page\n');
+  await expectOnDisk('// typed in the page\n');
+  await expect(workspace(page)).toContainText(`Saved to exercises/${id}.ts`, rendered);
+
+  saveExternally('// saved by renaming\n');
+  await expect(editor).toContainText('// saved by renaming');
+  await expect(workspace(page)).toContainText('changed on disk', rendered);
+  writeFileSync(file, '// saved in place\n');
+  await expect(editor).toContainText('// saved in place');
+});
+
+test('the file wins a conflict, and undo restores the page’s version', async ({ page }) => {
+  const editor = await openFromDevServer(page);
+  // Another editor saves while the page's request is in flight.
+  let hasSaved = false;
+  await page.route(endpoint, (route) => {
+    if (!hasSaved && route.request().postData()?.includes('// from the page')) {
+      hasSaved = true;
+      saveExternally('// from the file\n');
+    }
+    return route.continue();
+  });
+  await replaceCode(editor, '// from the page\n');
+  await expect(editor).toContainText('// from the file');
+  await expect(workspace(page)).toContainText('changed on disk', rendered);
+  expect(await axeViolations(page)).toEqual([]);
+  await editor.press('ControlOrMeta+z');
+  await expect(editor).toContainText('// from the page');
+  await expectOnDisk('// from the page\n');
+  expect(await storedText(page)).toContain('// from the file');
+});
+
+test('an edit made while the dev server is down is saved later', async ({ page }) => {
+  const editor = await openFromDevServer(page);
+  await page.route(endpoint, (route) => route.abort());
+  await replaceCode(editor, '// typed offline\n');
+  await expect(workspace(page)).toContainText('Your code is still saved in this browser', rendered);
+  // `page.route` doesn't intercept the last request of a page that unloads.
+  await page.evaluate(() => void (window.fetch = () => Promise.reject(new TypeError('down'))));
+  await page.goto('about:blank');
+  expect(readText(file)).toBe(stub);
+  await page.unroute(endpoint);
+  await openFromDevServer(page);
+  await expect(editor).toContainText('// typed offline');
+  await expectOnDisk('// typed offline\n');
+});
+
+test('two tabs stay in sync, and one takes over when the other closes', async ({ page, context }) => {
+  const first = await openFromDevServer(page);
+  const other = await context.newPage();
+  const second = await openFromDevServer(other);
+  await replaceCode(first, '// in the first tab\n');
+  await expectOnDisk('// in the first tab\n');
+  await expect(second).toContainText('// in the first tab');
+  await replaceCode(second, '// in the second tab\n');
+  await expectOnDisk('// in the second tab\n');
+  await expect(first).toContainText('// in the second tab');
+  await page.close();
+  saveExternally('// after the first tab closed\n');
+  await expect(second).toContainText('// after the first tab closed');
+
+  await setVisibility(other, 'hidden');
+  await expect.poll(() => other.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
+  saveExternally('// while hidden\n');
+  await setVisibility(other, 'visible');
+  await expect(codeEditor(other)).toContainText('// while hidden');
+});
+
+test('the last keystrokes are saved when the page navigates away or closes', async ({ page, baseURL }) => {
+  for (const [how, leave] of Object.entries({
+    navigating: () => page.goto(baseURL!),
+    closing: () => page.close({ runBeforeUnload: true }),
+  })) {
+    const editor = await openFromDevServer(page);
+    const saving = page.waitForRequest((request) => request.method() === 'PUT');
+    await replaceCode(editor, '// typed');
+    await saving;
+    await page.keyboard.insertText(` before ${how}`);
+    await leave();
+    await expectOnDisk(`// typed before ${how}`);
+  }
+});
+
+test('127.0.0.1 redirects to localhost, with the hash and the stored work', async ({ newSession }) => {
+  const origin = new URL(devSite).origin.replace('localhost', '127.0.0.1');
+  const items = storedItem(`exercise:${id}`, 1e12, {
+    what: 'solved',
+    files: { [editorFile(id)]: '// migrated' },
+  });
+  const localStorage = Object.entries(items).map(([name, value]) => ({ name, value }));
+  const page = await newSession({ storageState: { cookies: [], origins: [{ origin, localStorage }] } });
+  await page.goto(`${origin}/lockstep/progress/?x#keep`, { waitUntil: 'commit' });
+  await page.waitForURL(`${devSite}progress/?x#keep`);
+  expect(await storedText(page)).toContain('// migrated');
+});
+
+test('behind a proxy, the page explains why it can’t save to the file', async ({ newSession }) => {
+  const page = await newSession({ extraHTTPHeaders: { 'x-forwarded-host': 'workspace.example' } });
+  await openFromDevServer(page);
+  await expect(workspace(page)).toContainText(`Not saved to exercises/${id}.ts yet.`, rendered);
+  await expect(workspace(page)).toContainText(
+    /open http:\/\/localhost:\d+\..*Your code is still saved in this browser\./s,
+    rendered,
+  );
+  expect(await horizontalOverflow(page)).toBe(0);
+});
+
+test('another site can read neither the files nor the token', async ({ page, request, baseURL }) => {
+  const url = `${devSite}__lockstep/exercises/${id}`;
+  const headers = { 'x-lockstep-token': 'guessed' };
+  expect((await request.get(url, { headers })).status()).toBe(401);
+  await page.goto(baseURL!);
+  const outcomes = await page.evaluate(
+    async ({ url, headers, devSite }) =>
+      (await Promise.allSettled([fetch(url, { headers }), fetch(devSite)])).map(({ status }) => status),
+    { url, headers, devSite },
+  );
+  expect(outcomes).toEqual(['rejected', 'rejected']);
+});
+
+test('the lesson on engines shows the learner’s lab reports', async ({ page }) => {
+  mkdirSync(`${folder}/labs`, { recursive: true });
+  writeFileSync(`${folder}/labs/raft.json`, JSON.stringify(labReport()));
+  await page.setViewportSize(phone.viewport);
+  await page.goto(`${devSite}in-production/which-engine-to-take/#lab-raft`);
+  await expect(page.getByRole('table', { name: 'Your latest run of the lab on each engine' })).toContainText(
+    '2,345',
+  );
+  await expect(timeSlider(page.getByRole('region', { name: 'Run: The run on Raft' }))).toBeVisible();
+  expect(await horizontalOverflow(page)).toBe(0);
+  expect(await axeViolations(page, 'main')).toEqual([]);
+});
+
+/** A run of the lab with a single command. */
+function labReport(): LabReport {
+  const step = { id: 0, position: 1, at: 20, outcome: 'done', state: 'open' };
+  const histories = [1, 2, 3].map(() => ({ steps: [step], repeated: 0 }));
+  return {
+    version: 1,
+    engine: 'raft',
+    date: '2026-12-20T12:00:00.000Z',
+    machine: 'own',
+    kill: 'leader',
+    times: 1,
+    commands: 1,
+    acknowledged: 1,
+    lost: 0,
+    doubled: 0,
+    repeated: 0,
+    equal: true,
+    silence: 400,
+    perSecond: 2_345,
+    trace: traceOf({
+      acknowledged: [{ id: 0, command: 'add x 1', sent: 10, at: 30 }],
+      serverEvents: [{ kind: 'lead', server: 1, at: 0 }],
+      histories,
+    }),
+  };
+}

@@ -1,0 +1,191 @@
+/**
+ * Runs the site's sandbox and type checker in a browser, and expects the same verdicts as in Node. Chromium and Node
+ * both use V8, so the nightly run repeats this with LOCKSTEP_ENGINE=webkit.
+ */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { build } from 'esbuild';
+import { courseModules } from '../../src/grading/compiler/course-modules.ts';
+import {
+  exerciseIds,
+  filesOf,
+  importsOf,
+  partsOf,
+  readSolution,
+  readStub,
+} from '../../src/grading/cli/catalogue.ts';
+import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readSuite } from '../../src/grading/cli/suite.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import type { Parts } from '../../src/grading/verdict/dependencies.ts';
+import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
+import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
+import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
+import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
+import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
+import { buildCourseModule, buildRuntime } from '../../src/plugins/sandbox-bundles.ts';
+import { badInputs } from '../course/bad-input.ts';
+import { lending, lendingCases } from '../course/lending.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { test as base, expect, smoke } from './support/fixtures.ts';
+import { openWebKit, type ScriptablePage } from './support/webkit.ts';
+
+const test = base.extend<object, { gradingPage: ScriptablePage }>({
+  gradingPage: [
+    async ({ browser }, use) => {
+      const scripts = await bundleGrader();
+      const server = createServer((request, response) => {
+        const script = scripts[request.url!];
+        response.setHeader('content-type', `${script ? 'text/javascript' : 'text/html'}; charset=utf-8`);
+        response.end(
+          script ?? '<!doctype html><title>parity</title><body><script src="/client.js"></script>',
+        );
+      });
+      await once(server.listen(0, '127.0.0.1'), 'listening');
+      const page = process.env['LOCKSTEP_ENGINE'] === 'webkit' ? await openWebKit() : await browser.newPage();
+      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+      await use(page);
+      await page.close();
+      server.close();
+    },
+    { scope: 'worker' },
+  ],
+});
+
+/** Returns scripts by URL path. /client.js defines `window.gradeSubmission`. */
+async function bundleGrader(): Promise<Record<string, string>> {
+  const [worker, course, frame, compiler, core, full] = await Promise.all([
+    buildLanguageWorker(),
+    Promise.all(courseModules.map(async (name) => [name, await buildCourseModule(name)] as const)),
+    buildRuntime('frame'),
+    buildRuntime('compiler'),
+    buildRuntime('core'),
+    buildRuntime('full'),
+  ]);
+  const client = await build({
+    stdin: {
+      contents: `
+        import { editorPath, isScenario } from './src/grading/verdict/answer-file.ts';
+        import { joinTypes } from './src/grading/verdict/type-problems.ts';
+        import { partFiles } from './src/grading/verdict/dependencies.ts';
+        import { createLanguage } from './src/grading/typecheck/language.ts';
+        import { createRunner } from './src/grading/sandbox/create-runner.ts';
+        import { gradeWithParts } from './src/features/exercise/grade-with-parts.ts';
+        const parts = ${JSON.stringify({ frame, compiler, core, full })};
+        const course = ${JSON.stringify(Object.fromEntries(course))};
+        const runner = createRunner({
+          script: async (part) => parts[part],
+          courseModule: async (name) => course[name],
+        });
+        const language = createLanguage(() => new Worker('/language.js'));
+        const grade = (request) => {
+          const path = editorPath(request.exercise);
+          const files = { ...partFiles(request.parts), [path]: request.answer };
+          const types = isScenario(request.exercise)
+            ? Promise.resolve({ [path]: [] })
+            : language.ask('diagnose', { files });
+          const { verdict, stop } = runner.grade(request);
+          return { ...joinTypes(verdict, types.then((found) => found[path]), request.answer), stop };
+        };
+        const memory = { readPlain: () => null, writePlain() {} };
+        window.gradeSubmission = ({ files, parts, ...request }) => {
+          const grader = { grade, load: async (exercise) => files[exercise], memory };
+          return gradeWithParts(request, files[request.exercise], parts, grader).typed;
+        };`,
+      resolveDir: root,
+      loader: 'ts',
+    },
+    bundle: true,
+    write: false,
+    format: 'iife',
+  });
+  return { '/client.js': client.outputFiles[0]!.text, '/language.js': worker };
+}
+
+interface Submission {
+  readonly exercise: ExerciseId;
+  readonly answer: string;
+  /** Empty for an exercise without a stub. */
+  readonly stub: string;
+  /** The learner's solutions to the exercises that this one imports. */
+  readonly parts: Parts;
+  /** What the page loads for this exercise and for those that it imports. */
+  readonly files: Readonly<Record<ExerciseId, Partial<ExerciseFiles>>>;
+  readonly seed?: number;
+}
+
+const gradeIn = (page: ScriptablePage, submission: Submission): Promise<Verdict> =>
+  page.evaluate(
+    (submission) =>
+      (window as unknown as { gradeSubmission(submission: unknown): Promise<Verdict> }).gradeSubmission(
+        submission,
+      ),
+    submission,
+  );
+
+const filesFor = (exercise: ExerciseId, course: string) =>
+  Object.fromEntries(
+    [exercise, ...partsOf(exercise, course)].map((id) => [id, readExerciseFiles(id, course)]),
+  );
+
+const ids = exerciseIds(root);
+for (const exercise of ids) {
+  const isFirstOfChapter = ids.find((id) => id.split('/')[0] === exercise.split('/')[0]) === exercise;
+  test(
+    `${exercise}: the stub, the solution and a buggy solution get the same verdicts as in Node`,
+    isFirstOfChapter ? smoke : {},
+    async ({ gradingPage }) => {
+      const stub = readStub(exercise, root);
+      const files = filesFor(exercise, root);
+      const texts = [stub, readSolution(exercise, root), readMistakes(exercise, root)[0]!.text];
+      // determinism.spec.ts compares whole runs with many seeds.
+      const seed = /\bseeds\b/.test(readText(filesOf(exercise, root).suite)) ? 1 : undefined;
+      const inNode = await gradeAnswers(
+        texts.map((text) => ({ exercise, text, parts: {}, seed })),
+        root,
+        { reuse: true },
+      );
+      const verdicts = await Promise.all(
+        texts.map((answer) => gradeIn(gradingPage, { exercise, answer, stub, parts: {}, files, seed })),
+      );
+      expect(verdicts).toEqual(inNode.map(({ verdict }) => verdict));
+    },
+  );
+}
+
+const fixture = `${root}/test/course/fixture`;
+
+test('an exercise that imports other solutions gets the same verdict as in Node', async ({ gradingPage }) => {
+  const [stub, answer] = [readStub(lending, fixture), readSolution(lending, fixture)];
+  const files = filesFor(lending, fixture);
+  for (const { name, parts } of lendingCases) {
+    const [inNode] = await gradeAnswers([{ exercise: lending, text: answer, parts }], fixture);
+    expect(await gradeIn(gradingPage, { exercise: lending, answer, stub, parts, files }), name).toEqual(
+      inNode!.verdict,
+    );
+  }
+});
+
+test('invalid code gets the same verdict as in Node, and leaves the page working', async ({
+  gradingPage,
+}) => {
+  const exercise = 'fixture/calculator';
+  const suite = compileSuite(exercise, readSuite(exercise, fixture), importsOf(exercise, fixture));
+  const files = { [exercise]: { suite } };
+  const inNode = await gradeAnswers(
+    badInputs.map(({ answer }) => ({ exercise, text: answer })),
+    fixture,
+  );
+  const queue = badInputs.entries();
+  const gradeRemaining = async () => {
+    for (const [index, { name, answer }] of queue) {
+      const verdict = await gradeIn(gradingPage, { exercise, answer, stub: '', parts: {}, files });
+      expect(verdict, name).toEqual(inNode[index]!.verdict);
+      expect(await gradingPage.title(), name).toBe('parity');
+    }
+  };
+  // Two at a time, because many of them only wait for a timeout.
+  await Promise.all([gradeRemaining(), gradeRemaining()]);
+});

@@ -1,0 +1,259 @@
+import type { Locator, Page } from '@playwright/test';
+import { sentenceOf } from '../../src/figures/describe-event.ts';
+import { indexTrace } from '../../src/figures/trace-index.ts';
+import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import type { Trace } from '../../src/sim/trace/trace.ts';
+import { badWorlds } from '../course/bad-worlds.ts';
+import { readExamples } from '../course/examples.ts';
+import {
+  boxOf,
+  clickToolbar,
+  holdRequests,
+  loadEditor,
+  open,
+  replaceCode,
+  storedText,
+} from './support/actions.ts';
+import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
+import { button, codeEditor, consoleOutput, liveExample } from './support/locators.ts';
+import { lessonPath } from './support/paths.ts';
+
+const examples = readExamples();
+const firstLesson = lessonPath(examples[0]!.lesson);
+
+async function openExample(page: Page, path = firstLesson, title?: string): Promise<Locator> {
+  await page.goto(path);
+  const example = liveExample(page, title);
+  await loadEditor(example);
+  const skipPrediction = button(example, 'Skip it and run the code');
+  if (await skipPrediction.isVisible()) await skipPrediction.click();
+  // Otherwise, Run could turn into Stop right before a click.
+  await example.getByRole('checkbox', { name: 'Run as I type' }).uncheck();
+  return example;
+}
+
+async function run(example: Locator, code: string): Promise<void> {
+  await replaceCode(codeEditor(example), code);
+  await button(example, 'Run').click();
+}
+
+/** Each program must be reported with this message, and the next run must work. */
+async function expectRecovery(
+  example: Locator,
+  programs: readonly (readonly [code: string, message: RegExp])[],
+) {
+  for (const [index, [code, message]] of programs.entries())
+    await test.step(code.slice(0, 60) || 'an empty file', async () => {
+      await run(example, code);
+      await expect(example).toContainText(message, rendered);
+      await run(example, `console.log('recovered', ${index});`);
+      await expect(consoleOutput(example)).toContainText(`recovered ${index}`);
+    });
+}
+
+// test/course/bad-worlds.test.ts covers the errors that don't depend on the browser.
+test('an example recovers from programs that exhaust time or memory', async ({ page }) => {
+  await expectRecovery(await openExample(page), [
+    ['console.log("before");\nwhile (true) {}', /loop on line 2 ran for more than 1 second/],
+    ['const f = (): unknown => Promise.resolve().then(f);\nf();', /Your code blocked for 3 seconds/],
+    ['const f = (): number => f() + 1;\nf();', /kept calling itself/],
+    ['console.log(new Array(1e8).fill(0).length);', /100000000|memory|Your code blocked/],
+    ['for (let i = 0; i < 1e5; i++) console.log("line", i);', /98,000/],
+    ['console.log("x".repeat(1e7));', /9,990,000 more characters/],
+  ]);
+});
+
+test('an example explains errors and the APIs that the sandbox blocks', async ({ page }) => {
+  await expectRecovery(await openExample(page), [
+    ['const a = ;', /Unexpected token/],
+    ['throw "a " + "string";', /a string/],
+    ['Promise.reject(new Error("un" + "handled"));', /unhandled/],
+    ['await new Promise(() => {});', /will never settle/],
+    ['import { x } from "./nothing.ts";\nconsole.log(x);', /nothing\.ts[^]*nothing\.ts/],
+    ['await fetch("/");', /fetch is not defined.*no network access/],
+    ['localStorage.clear();', /localStorage is not defined.*no storage/],
+    ['parent.document.title = "gone";', /parent is not defined.*outside the page/],
+    ['process.exit(0);', /process is not defined.*also runs in the browser/],
+    ['postMessage({ say: "finished" });', /cannot post messages/],
+    ['', /Finished/],
+    [badWorlds[0]!.code, badWorlds[0]!.says],
+  ]);
+});
+
+test('an example can be stopped, run offline and reset', smoke, async ({ page, context }) => {
+  const example = await openExample(page);
+  await run(example, 'setInterval(() => console.log("tick"), 50);');
+  await expect(consoleOutput(example)).toContainText('tick');
+  await button(example, 'Stop').click();
+  await expect(example).toContainText(/stopped/i, rendered);
+
+  await context.setOffline(true);
+  await replaceCode(codeEditor(example), 'console.log("off", "line");');
+  // The shortcut works wherever the focus is in the example.
+  await button(example, 'More').press('ControlOrMeta+Enter');
+  await expect(consoleOutput(example)).toContainText('off line');
+  await clickToolbar(example, 'Reset');
+  await expect(codeEditor(example)).not.toContainText('"line"');
+});
+
+test('an edited example doesn’t run automatically after a run that never finished', async ({
+  page,
+  context,
+  newSession,
+}) => {
+  await page.goto(firstLesson);
+  await replaceCode(
+    await loadEditor(liveExample(page)),
+    'console.log("still", "running"); setInterval(() => {}, 100);',
+  );
+  await expect(consoleOutput(liveExample(page))).toContainText('still running');
+  await expect
+    .poll(() => storedText(page))
+    .toMatch(/^(?=.*lockstep-running)(?=.*setInterval\(\(\) => {}, 100)/);
+  // This is the storage that a killed tab would leave behind.
+  const next = await newSession({ storageState: await context.storageState() });
+  await page.close();
+  await next.goto(firstLesson);
+  const example = liveExample(next);
+  await loadEditor(example);
+  await expect(button(example, 'Run the code')).toBeVisible();
+  await expect(consoleOutput(example)).not.toContainText('still running');
+  await button(example, 'Run the code').click();
+  await expect(consoleOutput(example)).toContainText('still running');
+});
+
+test('the output is beside the code on a wide screen, and right below it otherwise', async ({ page }) => {
+  const example = await openExample(page);
+  const boxesAt = async (width: number) => {
+    await page.setViewportSize({ width, height: 800 });
+    return example.evaluate((example) => {
+      const run = [...example.querySelectorAll('button')].find(({ textContent }) =>
+        /^(Run|Stop)/.test(textContent),
+      )!;
+      return {
+        run: run.getBoundingClientRect(),
+        output: example.querySelector('[role="log"]')!.getBoundingClientRect(),
+      };
+    });
+  };
+  const wide = await boxesAt(1200);
+  expect(wide.output.left).toBeGreaterThan(wide.run.right);
+  expect(wide.output.top).toBeLessThan(wide.run.top);
+  const narrow = await boxesAt(1024);
+  expect(narrow.output.top).toBeGreaterThan(narrow.run.top);
+  // Only the output's label is between them.
+  expect(narrow.output.top - narrow.run.top).toBeLessThan(80);
+});
+
+test('a one-line task is marked as done when the run shows the change', async ({ page }) => {
+  const { lesson, title, files, entry, task } = examples.find(
+    ({ task, entry }) => task && entry === `/${task.file}`,
+  )!;
+  await page.goto(lessonPath(lesson));
+  const example = liveExample(page, title);
+  await expect(example.getByText(`Your turn: ${task!.goal}`)).toBeVisible();
+  await replaceCode(
+    await loadEditor(example),
+    files[entry]!.replace(task!.change, () => task!.answer),
+  );
+  await expect(example.getByText(`Done: ${task!.goal}`)).toBeVisible();
+});
+
+test.describe('an example that answers a prediction', () => {
+  const { lesson, title } = examples.find(({ lesson, title }) => {
+    const [, firstPrediction = ''] = readText(`${root}/${lesson}`).split('<Predict ');
+    return firstPrediction.includes(`</Predict>\n\n<LiveExample title="${title}"`);
+  })!;
+  const output = (page: Page) => consoleOutput(liveExample(page, title));
+
+  test('hides its output until the reader has chosen, and remembers the choice', smoke, async ({ page }) => {
+    await open(page, lessonPath(lesson));
+    await expect(output(page)).toHaveCount(0);
+    await page.getByRole('radio').first().check();
+    await expect(output(page)).toBeVisible();
+    await page.route('**/assets/js/**', (route) => route.abort());
+    await page.reload({ waitUntil: 'domcontentloaded' });
+    await expect(output(page), 'before hydration').toHaveCount(1);
+  });
+
+  test('shows its output if the reader chose before hydration', async ({ page }) => {
+    const release = await holdRequests(page, '**/assets/js/**');
+    await page.goto(lessonPath(lesson), { waitUntil: 'domcontentloaded' });
+    await page.getByRole('radio').first().check();
+    release();
+    await expect(output(page)).toBeVisible();
+  });
+
+  test('takes little space while it’s hidden, and can be shown without a choice', async ({ page }) => {
+    await page.setViewportSize(phone.viewport);
+    await open(page, lessonPath(lesson));
+    const placeholders = await page
+      .locator('[data-answer]:not(:has(> [inert]))')
+      .filter({ visible: true })
+      .all();
+    expect(placeholders).not.toEqual([]);
+    for (const placeholder of placeholders) expect((await boxOf(placeholder)).height).toBeLessThan(132);
+
+    await button(liveExample(page, title), 'Skip it and run the code').click();
+    await expect(output(page)).toBeVisible();
+    await expect(liveExample(page, title).and(page.locator(':focus-within'))).toBeVisible();
+  });
+});
+
+test('a printed trace is drawn below the console, and an invalid one is reported', async ({ page }) => {
+  // The text description shows up to 30 events at a time.
+  const { lesson, title, files, entry } = examples.find(({ expectation }) =>
+    /^A run of [12]?\d events .* drawn below\.$/m.test(readText(expectation)),
+  )!;
+  const messages = await (await openWorkers()).run(files, entry);
+  const { trace } = messages.find(({ say }) => say === 'trace') as { trace: Trace };
+  const frames = indexTrace(trace);
+  const eventsInNode = trace.events.map((_, event) => sentenceOf(frames, event));
+
+  const example = await openExample(page, lessonPath(lesson), title);
+  // Each run replaces the figure and closes its panels, so they're reopened on every attempt.
+  const describedEvents = async () => {
+    for (const control of [
+      example.getByRole('button', { name: 'Everything', expanded: false }),
+      example.getByRole('tab', { name: 'Text description' }),
+    ])
+      await control.evaluateAll((found: HTMLElement[]) => found[0]?.click());
+    return example.getByRole('tabpanel').getByRole('listitem').getByRole('button').allInnerTexts();
+  };
+  await expect(consoleOutput(example)).toContainText(`A run of ${eventsInNode.length} events`);
+  await expect.poll(describedEvents).toEqual(eventsInNode);
+
+  await run(
+    example,
+    `import { createWorld, send, type Program } from '#course/sim';
+const node: Program<null, string> = {
+  init: () => null,
+  step: (state, input) => ({ state, effects: input.kind === 'start' ? [send('n2', 'my own')] : [] }),
+};
+const world = createWorld({ seed: 1, nodes: { n1: node, n2: { ...node, step: (state) => ({ state, effects: [] }) } } });
+world.run();
+console.log(world.trace());`,
+  );
+  await expect
+    .poll(describedEvents)
+    .toEqual(['n1 starts.', 'n1 sends #1 “my own” to n2.', 'n2 starts.', 'n2 receives #1 “my own” from n1.']);
+
+  await run(example, 'console.log("no run");');
+  await expect(consoleOutput(example)).toContainText('no run');
+  await expect(example).toContainText('console.log(trace)', rendered);
+
+  const printTrace = (events: string) =>
+    `console.log({ version: 1, seed: 1, nodes: ['a'], clients: [], script: [], omitted: 0, events: ${events} } as unknown);`;
+  await expectRecovery(example, [
+    [printTrace(`[{ kind: 'bang', at: 0 }]`), /Event 0 of this trace is a “bang”, which is not a known kind/],
+    [
+      printTrace(`Array.from({ length: 5e4 }, (_, at) => ({ kind: 'note', node: 'a', at, text: 'tick' }))`),
+      /the first 20,000 are drawn below/,
+    ],
+  ]);
+
+  await clickToolbar(example, 'Reset');
+  await expect.poll(describedEvents).toEqual(eventsInNode);
+});

@@ -1,0 +1,92 @@
+import { coreLessons } from '../../src/features/course/core.ts';
+import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { widths } from './support/accessibility.ts';
+import { boxOf, open, openExercise, solve } from './support/actions.ts';
+import { expect, rendered, test } from './support/fixtures.ts';
+import { lessons, titleOf } from './support/lessons.ts';
+import { button, exerciseCard, workspace } from './support/locators.ts';
+import { exercisePath, lessonPath } from './support/paths.ts';
+
+const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
+const appendEntries = exercises.find(({ id }) => id === 'raft/append-entries')!;
+
+test('Next leads from a chapter’s last exercise to the next chapter', async ({ page }) => {
+  const lessonAfter = (lesson: string) => lessons[lessons.indexOf(lesson) + 1]!;
+  const exercise = exercises.find(
+    ({ lesson }, index) =>
+      lesson !== exercises[index + 1]?.lesson && lessonAfter(lesson!).split('/')[1] !== lesson!.split('/')[1],
+  )!;
+  const next = lessonAfter(exercise.lesson!);
+  await openExercise(page, exercise.id);
+  await solve(page, readSolution(exercise.id, root));
+  const continueReading = button(page, /^Continue reading: /);
+  const nextLink = workspace(page)
+    .getByRole('link', { name: `Next: ${titleOf(next)}` })
+    .first();
+  await expect(continueReading.or(nextLink).first()).toBeVisible();
+  if (await continueReading.isVisible()) await continueReading.click();
+  await nextLink.click();
+  await expect(page).toHaveURL(lessonPath(next));
+});
+
+test('a lesson has compact exercise cards, and its table of contents stays in reach', async ({ page }) => {
+  await open(page, lessonPath(appendEntries.lesson!));
+  const card = exerciseCard(page, appendEntries.title);
+  for (const text of [
+    appendEntries.summary,
+    /About \d+ minutes/,
+    `${Object.keys(appendEntries.hints).length} tests`,
+  ])
+    await expect(card).toContainText(text, rendered);
+  expect((await boxOf(card)).height).toBeLessThan(300);
+  await card.getByText('Full specification').click();
+  await expect(card.getByRole('listitem').first()).toBeVisible();
+
+  for (const width of widths) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.getByRole('heading', { name: /^Recap/ }).scrollIntoViewIfNeeded();
+    const toggle = page.locator('[popovertarget]', { hasText: 'On this page' });
+    await expect(toggle).toBeInViewport({ ratio: 1 });
+    await toggle.click();
+    const contents = page.getByRole('navigation', { name: 'On this page' });
+    const link = contents.getByRole('link').nth(widths.indexOf(width));
+    const heading = page.locator((await link.getAttribute('href'))!);
+    await link.click();
+    await expect(contents).toBeHidden();
+    await expect.poll(async () => Math.abs((await boxOf(heading)).y)).toBeLessThan(200);
+  }
+});
+
+test('an exercise page shows its lesson in a pane, and links back to the exercise’s card', async ({
+  page,
+}) => {
+  const { id, title } = exercises.find(({ id }) => id === 'raft/grant-vote')!;
+  await open(page, exercisePath(id));
+  await button(page, 'Lesson').click();
+  await expect(
+    page.frameLocator('iframe[title="Lesson"]').getByRole('heading', { name: title }),
+  ).toBeVisible();
+  await page.getByRole('link', { name: 'Leader election' }).click();
+  await expect(exerciseCard(page, title)).toBeInViewport();
+  await expect.poll(async () => (await boxOf(exerciseCard(page, title))).y).toBeLessThan(400);
+});
+
+test('Next follows the core module, even if Begin was clicked before hydration', async ({ page }) => {
+  const next = page.locator('.pagination-nav__link--next');
+  await page.goto('core-module/');
+  await page.getByRole('link', { name: /^Begin/ }).click();
+  await page.waitForURL(`${coreLessons[0]}/`);
+  await page.keyboard.press('Shift');
+  await expect(page.getByText(`lesson 1 of ${coreLessons.length}`)).toBeVisible();
+  await next.click();
+  await expect(page).toHaveURL(`${coreLessons[1]}/`);
+  await page.getByRole('button', { name: 'Follow the full course instead' }).click();
+  await expect(next).toBeFocused();
+  await expect(page.locator('.pagination-nav__link--prev')).toContainText('1.2 Idempotent');
+});
+
+test('the old URL of a renamed lesson redirects, with its hash', async ({ page }) => {
+  await page.goto('raft/clients/#recap', { waitUntil: 'commit' });
+  await expect(page).toHaveURL('raft/client-sessions/#recap');
+});

@@ -1,0 +1,139 @@
+import type { Locator, Page } from '@playwright/test';
+import { readCatalogue, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { expectAccessibleLayout } from './support/accessibility.ts';
+import { downloadFrom, open, openExercise, replaceCode, solve, storedText } from './support/actions.ts';
+import { expect, rendered, smoke, test } from './support/fixtures.ts';
+import { lessons, titleOf } from './support/lessons.ts';
+import { button } from './support/locators.ts';
+import { exercisePath, lessonPath } from './support/paths.ts';
+
+const chapters = readCatalogue(root);
+const chapter = chapters[0]!;
+const exercise = chapter.exercises[0]!;
+const total = chapter.exercises.length;
+
+/** The result of an export or import. The section about the team file has another, empty status. */
+const transferStatus = (page: Page) => page.getByRole('status').filter({ hasText: /\S/ });
+const progressBar = (page: Page) => page.getByRole('progressbar', { name: chapter.title, exact: true });
+const expectSolved = (page: Page, count: number) =>
+  expect(progressBar(page)).toHaveAttribute('aria-valuetext', `${count} of ${total} exercises solved`);
+
+/** Expands the list of exercises on the progress page, and returns one row. */
+async function rowOf(page: Page, title: string): Promise<Locator> {
+  await page.locator('main details').evaluate((details: HTMLDetailsElement) => void (details.open = true));
+  return page
+    .getByRole('listitem')
+    .filter({ has: page.getByRole('link', { name: title, exact: true }) })
+    .last();
+}
+
+test(
+  'a solved exercise shows in the sidebar and on the progress, home and chapter pages',
+  smoke,
+  async ({ page }) => {
+    const startedAt = Date.now();
+    await openExercise(page, exercise.id);
+    await solve(page, readSolution(exercise.id, root));
+    await open(page, lessonPath(exercise.lesson!));
+    const sidebar = page.getByRole('navigation', { name: 'Docs sidebar' });
+    await expect(sidebar.getByRole('link', { name: titleOf(exercise.lesson!) })).toHaveAttribute(
+      'title',
+      'Exercise: solved',
+    );
+    await expect(sidebar.getByRole('link', { name: `1. ${chapter.title}`, exact: true })).toHaveAttribute(
+      'title',
+      `1 of ${total} exercises solved`,
+    );
+
+    await open(page, 'progress/');
+    await expectSolved(page, 1);
+    const row = await rowOf(page, exercise.title);
+    await expect(row).toContainText(/solved\s+(moments|\d+ \w+) ago/, rendered);
+    expect(Date.parse((await row.locator('time').getAttribute('datetime'))!)).toBeGreaterThanOrEqual(
+      startedAt,
+    );
+    await expect(await rowOf(page, chapter.exercises[1]!.title)).toContainText('not started');
+    await expect(page.getByRole('link', { name: /^(Resume|Next): / })).toHaveCount(1);
+
+    for (const path of ['', `${chapter.id}/`]) {
+      await open(page, path);
+      await expectSolved(page, 1);
+    }
+  },
+);
+
+test('Resume leads to the last lesson or the exercise in progress', async ({ page }) => {
+  const lesson = lessons[2]!;
+  await open(page, lessonPath(lesson));
+  await expect.poll(() => storedText(page)).toContain(titleOf(lesson));
+  await open(page, '');
+  await page.getByRole('link', { name: `Resume: 1.3 ${titleOf(lesson)}` }).click();
+  await expect(page).toHaveURL(lessonPath(lesson));
+
+  await replaceCode(await openExercise(page, exercise.id), `${readStub(exercise.id, root)}// mine\n`);
+  await expect.poll(() => storedText(page)).toContain('// mine');
+  await open(page, 'progress/');
+  await expect(await rowOf(page, exercise.title)).toContainText(
+    `in progress, 0 of ${Object.keys(exercise.hints).length}`,
+    rendered,
+  );
+  await page.getByRole('link', { name: `Resume: ${exercise.title}` }).click();
+  await expect(page).toHaveURL(exercisePath(exercise.id));
+});
+
+test('without JavaScript, the progress page lists every exercise', async ({ newSession }) => {
+  const page = await newSession({ javaScriptEnabled: false });
+  await page.goto('progress/');
+  const text = await page.locator('main').innerText();
+  for (const { title } of chapters.flatMap(({ exercises }) => exercises)) expect(text).toContain(title);
+  expect(text).toContain('You haven’t solved an exercise yet');
+  expect(text).toContain('Showing your progress requires JavaScript');
+  await expect(page.getByRole('link', { name: `Begin: ${chapter.title}` })).toHaveCount(1);
+});
+
+test('an exported file restores progress and code in another browser', async ({ page, newSession }) => {
+  const solution = readSolution(exercise.id, root);
+  await openExercise(page, exercise.id);
+  await solve(page, solution);
+  await open(page, 'progress/');
+  await expectSolved(page, 1);
+  const download = await downloadFrom(page, () => button(page, 'Export progress').click());
+  expect(download.suggestedFilename()).toMatch(/^lockstep-progress-\d{4}-\d\d-\d\d\.json$/);
+  await expect(transferStatus(page)).toContainText(download.suggestedFilename());
+
+  const other = await newSession();
+  await open(other, 'progress/');
+  const [chooser] = await Promise.all([
+    other.waitForEvent('filechooser'),
+    button(other, 'Import progress').click(),
+  ]);
+  await chooser.setFiles(await download.path());
+  const confirmation = other.getByRole('alertdialog');
+  await expect(confirmation).toContainText(exercise.title);
+  await expectSolved(other, 0);
+  await expectAccessibleLayout(other, 'main', 'the confirmation');
+  await button(confirmation, 'Import the code').click();
+  await expectSolved(other, 1);
+  await expect(transferStatus(other)).toContainText('Imported.');
+  await expect(await openExercise(other, exercise.id)).toContainText(
+    solution.split('\n').findLast((line) => line.startsWith('export function'))!,
+  );
+});
+
+test('dropping an invalid file shows an error and changes nothing', async ({ page }) => {
+  await open(page, 'progress/');
+  await expect(button(page, 'Import progress')).toBeVisible();
+  const before = await storedText(page);
+  const dataTransfer = await page.evaluateHandle(() => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File(['{"format":'], 'progress.json', { type: 'application/json' }));
+    return transfer;
+  });
+  await page
+    .getByRole('region', { name: 'Back up or transfer your progress' })
+    .dispatchEvent('drop', { dataTransfer });
+  await expect(transferStatus(page)).toContainText(/not valid JSON.*Nothing was changed/s);
+  expect(await storedText(page)).toBe(before);
+  await expectAccessibleLayout(page, 'main', 'the error');
+});

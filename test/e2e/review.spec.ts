@@ -1,0 +1,37 @@
+import { hashOf } from '../../src/features/review/card.ts';
+import { readDecks } from '../../src/features/review/read-cards.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
+import { expect, phone, test } from './support/fixtures.ts';
+
+const cardId = 'raft/grant-vote#compares-nothing-but-the-last-terms';
+const cardUrl = `review/${hashOf(cardId)}`;
+
+test('a linked review card is answered by keyboard, and shows the failing run', async ({ page }) => {
+  const card = readDecks(root)
+    .flatMap(({ cards }) => cards)
+    .find(({ id }) => id === cardId)!;
+  await page.goto(cardUrl);
+  await expect(page.getByRole('button', { name: 'Request changes' })).toBeVisible();
+  await page.keyboard.press('r');
+  const options = page.getByRole('group', { name: 'Which guarantee does it violate?' }).getByRole('button');
+  await expect(options.first()).toBeVisible();
+  const guarantee = card.breaks!.promise.toLowerCase();
+  const index = (await options.allInnerTexts()).findIndex((text) => text.toLowerCase().includes(guarantee));
+  await page.keyboard.press(String(index + 1));
+  await expect(page.getByRole('status').filter({ hasText: /Correct\./ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Finish' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'What this code does' })).toBeVisible();
+  expect(await axeViolations(page)).toEqual([]);
+  await page.keyboard.press('n');
+  await expect(page.getByText('You answered 1 of 1 correctly.')).toBeVisible();
+});
+
+test('a review card fits a phone, in the dark theme', async ({ newSession }) => {
+  const page = await newSession({ ...phone, colorScheme: 'dark' });
+  await page.goto(cardUrl);
+  await page.getByRole('button', { name: 'Approve' }).tap();
+  await expect(page.getByText('Not quite.')).toBeVisible();
+  expect(await horizontalOverflow(page)).toBe(0);
+  expect(await axeViolations(page)).toEqual([]);
+});

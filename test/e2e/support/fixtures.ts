@@ -1,0 +1,63 @@
+import {
+  test as base,
+  expect,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Page,
+} from '@playwright/test';
+
+export { expect };
+
+/** Marks a test that `.ci/run` runs. */
+export const smoke = { tag: '@smoke' };
+
+/** Makes a text assertion use the rendered text. By default, it includes hidden elements. */
+export const rendered = { useInnerText: true };
+
+export const phone = {
+  viewport: { width: 390, height: 844 },
+  deviceScaleFactor: 2,
+  isMobile: true,
+  hasTouch: true,
+} as const;
+
+/** The site that has the type checker (see server.ts). */
+export const withTypeChecker = { baseURL: process.env['LOCKSTEP_SITE_WITH_TYPES'] };
+
+interface SiteFixtures {
+  /** Uncaught exceptions in the test's pages. The test fails if there are any at its end. */
+  pageErrors: string[];
+  /** Opens a page in a new browser context, which shares no storage with `page`. */
+  newSession: (options?: BrowserContextOptions) => Promise<Page>;
+}
+
+export const test = base.extend<SiteFixtures>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright requires a destructuring pattern here.
+  pageErrors: async ({}, use) => {
+    const errors: string[] = [];
+    await use(errors);
+    expect(errors, 'uncaught exceptions').toEqual([]);
+  },
+  context: async ({ context, pageErrors }, use) => {
+    recordErrors(context, pageErrors);
+    await use(context);
+  },
+  newSession: async ({ browser, pageErrors }, use) => {
+    const contexts: BrowserContext[] = [];
+    await use(async (options) => {
+      const context = await browser.newContext(options);
+      contexts.push(context);
+      recordErrors(context, pageErrors);
+      return context.newPage();
+    });
+    await Promise.all(contexts.map((context) => context.close()));
+  },
+});
+
+export function recordErrors(context: BrowserContext, errors: string[]): void {
+  context.on('weberror', (event) => {
+    const { message } = event.error();
+    // Playwright runs init scripts in the sandboxed frame too, where storage and service workers are forbidden.
+    if (!/sandboxed and lacks/.test(message)) errors.push(message);
+  });
+}

@@ -1,0 +1,20 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import * as catalogue from '../../../src/features/course/catalogue.ts';
+import { root } from '../../../src/lib/node/repo-root.ts';
+
+export const buildFolder = `${root}/build`;
+export const basePath = process.env['LOCKSTEP_BASE_URL'] ?? '/';
+
+/** The URL of a lesson, relative to the base path. @param file the lesson's MDX file, relative to the repository */
+export const lessonPath = (file: string) => catalogue.lessonPath(file).slice(1);
+/** The URL of an exercise, relative to the base path. */
+export const exercisePath = (id: string) => catalogue.exercisePath(id).slice(1);
+
+/** The sorted relative paths of all files under a folder, with forward slashes. Empty if the folder doesn't exist. */
+export function filesIn(folder: string): string[] {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => statSync(`${folder}/${path}`).isFile())
+    .map((path) => path.replaceAll('\\', '/'))
+    .sort();
+}

@@ -1,0 +1,28 @@
+/** Builds the localStorage items of a learner who has worked on the course before. */
+import { createProgress } from '../../../src/features/progress/progress.ts';
+import { memoryStorage } from '../../../src/features/progress/storage.ts';
+import { createVersionedStore } from '../../../src/features/progress/versioned-store.ts';
+
+/** The name of an exercise's file in the editor. */
+export const editorFile = (id: string) => `/${id.split('/')[1]}.ts`;
+
+/** The items that the site stores when a learner edits an exercise. */
+export function savedCode(id: string, code: string): Record<string, string> {
+  const storage = memoryStorage();
+  createProgress(createVersionedStore(storage)).save(
+    `exercise:${id}`,
+    { [editorFile(id)]: '' },
+    { [editorFile(id)]: code },
+    { what: 'edited' },
+  );
+  return Object.fromEntries(storage.keys().map((key) => [key, storage.getItem(key)!]));
+}
+
+/**
+ * One item in the stored format, written out here so that a change to the format fails the tests.
+ *
+ * @param at milliseconds since the epoch
+ */
+export const storedItem = (name: string, at: number, value: object): Record<string, string> => ({
+  [`lockstep:v2:${name}@${at.toString(36)}-test`]: JSON.stringify({ ...value, at }),
+});

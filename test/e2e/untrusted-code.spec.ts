@@ -1,0 +1,144 @@
+/** A link can contain hostile code. Whatever it sends to the page, the learner can read it, dismiss it and keep their work. */
+import { stageHash } from '../../src/features/exercise/run-link.ts';
+import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import {
+  clickToolbar,
+  downloadFrom,
+  loadEditor,
+  open,
+  openExercise,
+  replaceCode,
+  setHash,
+} from './support/actions.ts';
+import { expect, rendered, test } from './support/fixtures.ts';
+import { button, testResult, timeSlider, workspace } from './support/locators.ts';
+import { exercisePath } from './support/paths.ts';
+
+const id = 'total-ordering/quorum-commit';
+const linkTo = (code: string) => stageHash({ answers: { [id]: code } });
+
+/**
+ * A solution that prints a trace with a getter. The field is valid when the worker checks it, and has the forged value
+ * when it's copied to the page, so only the page can reject it.
+ */
+const forgeTrace = (field: string, forged: string) => `${readSolution(id, root)}
+{
+  let reads = 0;
+  const trace = { version: 1, seed: 1, nodes: ['a'], clients: [], script: [], events: [], omitted: 0 };
+  const get = () => (reads++ ? ${forged} : (({ nodes: ['a'], seed: 1 }) as any)['${field}'] ?? []);
+  console.log(Object.defineProperty(trace, '${field}', { enumerable: true, get }));
+}`;
+const forgedTraces = [
+  ['no script', forgeTrace('script', 'null')],
+  ['300,000 nodes', forgeTrace('nodes', 'Array.from({ length: 3e5 }, (_, n) => `n${n}`)')],
+  ['an object as a name', forgeTrace('nodes', "['a', { x: 1 }]")],
+  ['a number in place of clients', forgeTrace('clients', '7')],
+  ['NaN as the seed', forgeTrace('seed', 'NaN')],
+  ['a Map in an unexpected field', forgeTrace('judgement', 'new Map()')],
+] as const;
+
+test('a forged trace is rejected, and the learner’s code is untouched', async ({ page }) => {
+  const editor = await openExercise(page, id);
+  await replaceCode(editor, '// my own work');
+  const error = 'The program interfered with the code runner';
+  for (const [name, code] of forgedTraces)
+    await test.step(name, async () => {
+      await setHash(page, await linkTo(code));
+      await expect(testResult(page)).toContainText(error, rendered);
+      await expect(editor).toContainText('my own work');
+      await button(page, 'Back to my code').click();
+      await expect(testResult(page)).not.toContainText(error, rendered);
+    });
+});
+
+test('hostile code that the learner has kept doesn’t break later visits', async ({ page }) => {
+  const editor = await openExercise(page, id);
+  await replaceCode(editor, '// my own work');
+  await setHash(page, await linkTo(forgedTraces[0][1]));
+  const preview = page.getByRole('region', { name: 'The code in this link' });
+  await expect(preview.getByText('let reads = 0;')).toBeVisible();
+  await expect(preview).toContainText('You can restore your version from History.');
+  await button(preview, 'Replace my code and fix this').click();
+  await expect(editor).toContainText('reads');
+  // Leaving during the run would trigger the crash protection that the last test covers.
+  await expect(testResult(page)).toContainText('There’s no run to show.', rendered);
+
+  await open(page, 'progress/');
+  const download = await downloadFrom(page, () => button(page, 'Export progress').click());
+  expect(download.suggestedFilename()).toMatch(/^lockstep-progress/);
+  await page.goBack();
+  await expect(testResult(page)).toContainText('There’s no run to show.', rendered);
+  await expect(await loadEditor(workspace(page))).toContainText('reads');
+  await clickToolbar(workspace(page), 'History');
+  await expect(
+    page.getByRole('list', { name: 'Versions, newest first' }).getByRole('button').first(),
+  ).toBeVisible();
+  await button(workspace(page), 'Close').click();
+  await clickToolbar(workspace(page), 'Reset');
+  await expect(editor).toContainText('unfinished');
+  await expect(timeSlider(testResult(page))).toBeVisible();
+});
+
+/** A solution that posts a forged result with these fields. */
+const forgeResult = (fields: string) => `${readSolution(id, root)}
+import { tell } from '#course/page';
+const numbers = (length: number, first: number) => Array.from({ length }, (_, index) => first + index);
+const trace = { version: 1, seed: 1, nodes: ['a'], clients: [], script: [], omitted: 0, events: [] };
+const send = () => tell({ judgement: { kind: 'broken', sentence: 'Forged.' }, lent: [], trace, ${fields} });
+send();`;
+
+const floods = [
+  [
+    'two long arrays',
+    forgeResult("wrong: { name: 'f', result: numbers(6e4, 0), expected: numbers(6e4, 1e6) }"),
+    'too large',
+  ],
+  [
+    'two arrays within the limit',
+    `${forgeResult("wrong: { name: 'f', result: numbers(2e4, 0), expected: numbers(2e4, 1e6) }")} throw 1;`,
+    'Forged.',
+  ],
+  [
+    'a long sentence',
+    `${forgeResult("judgement: { kind: 'broken', sentence: 'a`'.repeat(2e6) }")} throw 1;`,
+    'aaaa',
+  ],
+  ['a flood of results', `${forgeResult('')} for (;;) send();`, 'Forged.'],
+  ['a flood of console.clear()', "(0, eval)('for (;;) console.clear()');", 'There’s no run to show.'],
+] as const;
+
+test('the page stays responsive when a link’s code floods it', async ({ page }) => {
+  await open(page, exercisePath(id));
+  for (const [name, code, shown] of floods)
+    await test.step(name, async () => {
+      await setHash(page, await linkTo(code));
+      await expect(testResult(page)).toContainText(shown, rendered);
+      await button(page, 'Back to my code').click();
+      await expect(testResult(page)).not.toContainText(shown, rendered);
+    });
+});
+
+test('code doesn’t run automatically after a visit whose run never finished', async ({
+  page,
+  context,
+  newSession,
+}) => {
+  await open(page, exercisePath(id) + (await linkTo('setInterval(() => {}, 100);')));
+  await expect(page.getByRole('region', { name: 'The code in this link' })).toBeVisible();
+  // This is the storage that a killed tab would leave behind.
+  let storageState = await context.storageState();
+  await expect
+    .poll(async () => JSON.stringify((storageState = await context.storageState())))
+    .toContain('lockstep-running');
+  await page.close();
+
+  const next = await newSession({ storageState });
+  await next.goto(exercisePath(id));
+  await next.reload();
+  await expect(button(next, 'Run the code')).toBeVisible();
+  await loadEditor(workspace(next));
+  await expect(timeSlider(testResult(next))).toHaveCount(0);
+  await button(next, 'Run the code').click();
+  await expect(timeSlider(testResult(next))).toBeVisible();
+});
