@@ -1,49 +1,23 @@
+import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer } from 'vitest/node';
-import { LastLines } from './test/summary-reporter.ts';
+import { exercisesPlugin } from './src/grading/vitest/plugin.ts';
 
-const fixture = 'test/course/fixture/**';
-/** They start real processes, which takes seconds. */
-const labs = 'src/labs/**/*.test.ts';
+/** The learner's files. The course's tests point this at a copy. */
+const folder = resolve(import.meta.dirname, process.env['LOCKSTEP_EXERCISES'] ?? 'exercises');
 
 /**
- * Runs the longest file first, so that no core waits for it at the end: it takes half as long as all others together.
+ * Runs the exercises' suites against your files. Unlike `npm test`, this has no sandbox
+ * and records no progress.
  */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: Parameters<BaseSequencer['sort']>[0]) {
-    const isLong = ({ moduleId }: (typeof files)[number]) => moduleId.endsWith('/exercises.test.ts');
-    return (await super.sort(files)).toSorted((a, b) => Number(isLong(b)) - Number(isLong(a)));
-  }
-}
-
-/** The course's own tests. scripts/grade.ts grades the learner's exercises, and needs its own projects. */
 export default defineConfig({
-  resolve: {
-    alias: [{ find: /^fast-check$/, replacement: `${import.meta.dirname}/test/seeded-fast-check.ts` }],
-  },
+  plugins: [exercisesPlugin(folder.replaceAll('\\', '/'))],
   test: {
-    projects: [
-      // Tests of pure code do not affect each other. A separate process for each file would double their time.
-      {
-        extends: true,
-        test: { name: 'code', include: ['src/**/*.test.ts'], exclude: [labs], isolate: false },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'course',
-          include: ['test/course/**/*.test.ts', labs],
-          exclude: [fixture, '**/node_modules/**'],
-        },
-      },
-    ],
-    // By default, Vitest would leave one of two cores idle.
-    maxWorkers: 2,
-    sequence: { sequencer: LongestFirst },
-    reporters: ['dot', new LastLines()],
-    // Limits that only a hang reaches: thousands of storms on a busy machine take minutes.
-    testTimeout: 3_600_000,
-    hookTimeout: 3_600_000,
-    passWithNoTests: false,
+    include: ['test/exercises/*/*/suite.test.ts'],
+    runner: './src/grading/vitest/runner.ts',
+    // The suites share the simulator and the models. Loading those once per suite would take most of the time.
+    isolate: false,
+    // The simulations take long on a busy machine. The runner stops endless loops much sooner.
+    testTimeout: 120_000,
+    hookTimeout: 120_000,
   },
 });

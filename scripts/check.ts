@@ -44,10 +44,14 @@ async function runStaticChecks(): Promise<CheckFailure[]> {
 }
 
 async function runTests(): Promise<CheckFailure> {
-  const { code } = await run('vitest/vitest.mjs', ['run', '--project', 'course'], 'inherit');
+  const { code } = await run(
+    'vitest/vitest.mjs',
+    ['run', '--config', 'vitest.course.config.ts', '--project', 'course'],
+    'inherit',
+  );
   return code === 0
     ? undefined
-    : 'Some of the course’s tests failed. See the details above. To run one file: npx vitest run test/course/exercises';
+    : 'Some of the course’s tests failed. See the details above. To run one file: npm run maintain -- test test/course/exercises';
 }
 
 async function tool(

@@ -27,7 +27,6 @@ export async function debugExercise(exercise: ExerciseId, seed?: number): Promis
       `${root}/node_modules/vitest/vitest.mjs`,
       'run',
       filesOf(exercise, root).suite,
-      ...['--config', 'vitest.exercises.config.ts'],
       '--testTimeout=0',
       '--hookTimeout=0',
       '--disableConsoleIntercept',

@@ -10,6 +10,11 @@ export interface MaintainerTask {
 /** The tasks of `npm run maintain`, by the words that select them. */
 export const maintainerTasks: Readonly<Record<string, MaintainerTask>> = {
   check: { script: 'scripts/check.ts', about: 'checks format, lint, imports and types, and runs the tests' },
+  test: {
+    script: 'node_modules/vitest/vitest.mjs',
+    args: ['run', '--config', 'vitest.course.config.ts'],
+    about: 'runs the course’s test files that match the arguments',
+  },
   e2e: { script: 'scripts/e2e.ts', about: 'tests the built site in Chromium' },
   fuzz: { script: 'scripts/fuzz.ts', about: 'tests Raft or the bank under random faults' },
   conformance: {

@@ -24,7 +24,7 @@ const sources = [
   'scripts/unit-tests.ts',
   'package.json',
   'tsconfig.json',
-  'vitest.config.ts',
+  'vitest.course.config.ts',
 ];
 
 interface UnitTestOptions {
@@ -102,6 +102,7 @@ async function runVitest(
     [
       `${root}/node_modules/vitest/vitest.mjs`,
       'run',
+      ...['--config', 'vitest.course.config.ts'],
       '--project',
       'code',
       '--reporter',

@@ -74,7 +74,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      - run: npx vitest run test/course/determinism test/course/exercises
+      - run: npm run maintain -- test test/course/determinism test/course/exercises
 
   # What depends on the operating system: the paths of files, and what it tells of connections.
   system:
@@ -92,7 +92,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      - run: npx vitest run src/labs/service-tester
+      - run: npm run maintain -- test src/labs/service-tester
       - run: npm run build
 
   publish:

@@ -1,4 +1,4 @@
-import { observe, type Observed } from '../systems/raft/server-view.ts';
+import { observe, type RaftServerView } from '../systems/raft/server-view.ts';
 import type { LogIndex } from '../systems/raft/types.ts';
 import type { NodeId } from '../sim/index.ts';
 
@@ -25,7 +25,7 @@ export function nodeRole(state: unknown): NodeRole | null {
 const fieldOf = (data: unknown, key: string): unknown => (isRecord(data) ? data[key] : undefined);
 
 /** The fields of a Raft server, read from its state. */
-export interface ServerFrame extends Observed {
+export interface ServerFrame extends RaftServerView {
   readonly leader: NodeId | null;
   /** The nodes that voted for it; empty except for candidates. */
   readonly votes: readonly NodeId[];

@@ -1,4 +1,4 @@
-import { raftSystem, type ClusterOptions } from '../systems/raft/index.ts';
+import { raftSystem, type RaftClusterOptions } from '../systems/raft/index.ts';
 import {
   note,
   parseScenario,
@@ -13,13 +13,13 @@ import {
 import { indexTrace, type IndexedTrace } from './trace-index.ts';
 
 /** Runs a cluster with this many servers. Every message takes 10 ms, unless the lines say otherwise. */
-export function run(count: number, lines: string, options: ClusterOptions = {}): Trace {
+export function run(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
   const system = raftSystem({ servers: serversOf(count), preVote: false, ...options });
   const text = `seed 1\nlatency 10ms\n${lines}`;
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 
-export const film = (count: number, lines: string, options?: ClusterOptions): IndexedTrace =>
+export const film = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
   indexTrace(run(count, lines, options));
 
 export const serversOf = (count: number): NodeId[] => Array.from({ length: count }, (_, at) => `n${at + 1}`);

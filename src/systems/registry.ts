@@ -15,7 +15,7 @@ import { system as nonGating } from './ordering/scenarios/non-gating.ts';
 import { system as quorum } from './ordering/scenarios/quorum.ts';
 import { system as sequencer } from './ordering/scenarios/sequencer.ts';
 import { huntSystem } from './raft/hunts/hunts.ts';
-import { readSystemName } from './raft/setup.ts';
+import { readSystemName } from './raft/variant.ts';
 import { systemFor } from './raft/systems.ts';
 import type { Scenario, System } from '../sim/index.ts';
 import { runScenarioText, type Run } from './run-scenario-text.ts';

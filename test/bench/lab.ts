@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import { labAddress, labHash, uncompressedPrefix } from '../../src/systems/raft/lab-link.ts';
+import { labPath, labHash, uncompressedPrefix } from '../../src/systems/raft/lab-link.ts';
 import { runHashPrefix } from '../../src/grading/verdict/run-link.ts';
 import { exercisePath } from '../../src/features/course/catalogue.ts';
 import { framesIn, median } from './frames.ts';
@@ -17,7 +17,7 @@ const crowd = [
 /** Frames of the whole lab while it plays. */
 export async function labFrames(browser: Browser, origin: string, width: number): Promise<string> {
   const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
-  await page.goto(origin + labAddress + labHash({ scenario: crowd, event: 3_500 }));
+  await page.goto(origin + labPath + labHash({ scenario: crowd, event: 3_500 }));
   const lab = page.getByRole('region', { name: 'Cluster lab' });
   // The lab's default run has fewer servers.
   await lab.getByRole('button', { name: /^n7\b/ }).first().waitFor();

@@ -6,7 +6,7 @@
  * best round of each counts. The required values are for the reference machine when it is idle. As shares of the
  * maximum in the same run, they also apply to a busy one.
  */
-import { watch } from '../../src/systems/raft/invariants/checker.ts';
+import { watchInvariants } from '../../src/systems/raft/invariants/checker.ts';
 import type { World } from '../../src/sim/index.ts';
 import { allTrials, holdUnderSeeds, mitList, seedsOfEach } from '../course/raft/mit.ts';
 import { bare } from './raft/bare.ts';
@@ -30,7 +30,7 @@ type Loops = Readonly<Record<string, readonly [commits: number, run: () => numbe
 /** It is several times as fast as the others, so it gets more work: its rounds should be as long as theirs. */
 const top: Loops = { ceiling: [4 * commits, () => ceiling(4 * commits, outstanding)] };
 const watched = (world: World) => {
-  const look = watch(world);
+  const look = watchInvariants(world);
   return () => look()?.sentence;
 };
 /** V8 gives a frozen state another shape, and code that has seen both shapes remains slower. So checks come last. */

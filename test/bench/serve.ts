@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { serveFolder, type Served } from '../../scripts/serve-folder.ts';
+import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
 
-export interface Counted extends Served {
+export interface Counted extends StaticServer {
   /** Files served since the last call, each with its compressed size; `ahead` marks a prefetch for another page. */
   takeRequests(): { path: string; gzip: number; ahead: boolean }[];
 }

@@ -5,7 +5,7 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { Answers } from '../../src/features/exercise/answers.ts';
 import { bankExercise, startStorm } from '../../src/features/exercise/bank-run.ts';
-import { openRunner } from '../../src/features/cli/runner.ts';
+import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 const run = await openRunner();
 

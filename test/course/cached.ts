@@ -13,7 +13,7 @@ declare module 'vitest' {
 }
 
 /** What every test depends on without importing it. */
-const configuration = ['package.json', 'tsconfig.json', 'vitest.config.ts', 'test/seeded-fast-check.ts'];
+const configuration = ['package.json', 'tsconfig.json', 'vitest.course.config.ts', 'test/seeded-fast-check.ts'];
 
 /**
  * Runs the slow part of a test, unless it has already passed with the same sources. In that case the test is reported

@@ -10,7 +10,7 @@ import { readStageHash } from '../../src/features/exercise/run-link.ts';
 import { exportsOf } from './own.ts';
 import { pathsIn, replaceable, spoil, type Path } from './own-results.ts';
 import { cachedTest } from './cached.ts';
-import { openRunner } from '../../src/features/cli/runner.ts';
+import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 const misbehaviours: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
   'throws a text': [

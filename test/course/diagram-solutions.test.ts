@@ -8,7 +8,7 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { runInDiagram } from '../../src/systems/harness/index.ts';
 import type { RunProgram } from '../../src/features/exercise/answers.ts';
 import { runSolution, type SolutionResult } from '../../src/features/exercise/diagram.ts';
-import { openRunner } from '../../src/features/cli/runner.ts';
+import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 /** "Run with my solution", in the same sandbox as in a page. */
 let sandbox: RunProgram;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
-import { fewestServers, serversOf } from '../../src/systems/raft/setup.ts';
+import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
 import { bugOf } from '../../src/plugins/exercise-sources.ts';
 import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
@@ -30,7 +30,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
 
   it('is solved by its story while forty clients wait, each with another command for the same key', () => {
     const waiting = Array.from({ length: 40 }, (_, nth) => `w${nth}`);
-    const servers = hunt.cluster.servers ?? serversOf(fewestServers);
+    const servers = hunt.cluster.servers ?? serversOf(minServers);
     const story = [
       `partition ${servers.join(' ')} | ${waiting.join(' ')}`,
       ...waiting.map((client, nth) => `client ${client} sends add x ${1_000 + nth} to n1`),
@@ -51,7 +51,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
       expect(timesInServers(code), code).toBeGreaterThan(0);
 
     const repaired = async (servers: typeof decisions) => {
-      const { huntNamed, judge } = await huntsWith(servers);
+      const { huntNamed, runHunt: judge } = await huntsWith(servers);
       const judged = judge(huntNamed(hunt.name), solutionOf(hunt));
       return 'repaired' in judged && judged.repaired.judgement.kind;
     };

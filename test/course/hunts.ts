@@ -1,5 +1,5 @@
-import { hunts, isSolved, judge, type Hunt } from '../../src/systems/raft/hunts/index.ts';
-import { fewestServers, serversOf } from '../../src/systems/raft/setup.ts';
+import { hunts, isSolved, runHunt, type Hunt } from '../../src/systems/raft/hunts/index.ts';
+import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
 import { readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, seededRandom, type Random } from '../../src/sim/index.ts';
@@ -8,7 +8,7 @@ export const solutionOf = ({ name }: Hunt): string => readSolution(`hunts/${name
 
 /** Whether a scenario solves a hunt: only the cluster with the bug breaks a promise. */
 export function solves(hunt: Hunt, text: string): boolean {
-  const result = judge(hunt, text);
+  const result = runHunt(hunt, text);
   return 'hunted' in result && isSolved(result);
 }
 
@@ -29,7 +29,7 @@ export function solvedByChance(hunt: Hunt, tries: number): number {
  */
 function drawScenario({ cluster }: Hunt, length: number, seed: number): string {
   const random = seededRandom(seed);
-  const servers = cluster.servers ?? serversOf(fewestServers);
+  const servers = cluster.servers ?? serversOf(minServers);
   const commands = Array.from({ length: length - 1 }, (_, nth) => {
     const wait = nth === 0 ? 50 : random.pick([0, 5, 10, 20, 50]);
     return `after ${wait}ms ${random.pick(vocabulary)(random, servers, cluster.members !== undefined)}`;

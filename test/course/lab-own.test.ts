@@ -8,7 +8,7 @@ import type { RunProgram } from '../../src/features/exercise/answers.ts';
 import { violationsIn } from '../../src/features/cluster-lab/invariant-monitor.ts';
 import { nodeExercise } from '../../src/features/exercise/stored.ts';
 import { createAnswerEngine } from '../../src/features/cluster-lab/answer-engine.ts';
-import { openRunner } from '../../src/features/cli/runner.ts';
+import { openRunner } from '../../src/features/cli/program-runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
 
 /** The cluster lab runs a learner’s node in the page’s own worker. */

@@ -10,7 +10,7 @@ import { stateOf } from '../../src/sim/trace/states.ts';
 import { startOrders, type OrdersResult } from '../../src/features/exercise/model-check.ts';
 import { exportsOf } from './own.ts';
 import { cachedTest, sampleOf } from './cached.ts';
-import { openRunner } from '../../src/features/cli/runner.ts';
+import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 /** How many planted mistakes some order breaks, and how many situations a right answer has. The other mistakes do no harm within the limits. */
 const figures: Readonly<Record<string, readonly [broken: number, mistakes: number, situations: number]>> = {

@@ -47,7 +47,6 @@ async function runVitest(textOf: (id: string) => string, ...filters: readonly st
   const { exitCode, output } = startNode(folder, [
     'node_modules/vitest/vitest.mjs',
     'run',
-    ...['--config', 'vitest.exercises.config.ts'],
     ...filters,
     ...['--maxWorkers=1', '--reporter=dot', '--reporter=json', `--outputFile=${folder}/report.json`],
   ]);
@@ -67,7 +66,7 @@ async function runVitest(textOf: (id: string) => string, ...filters: readonly st
 
 describe('npx vitest run', () => {
   const sources = [
-    'vitest.exercises.config.ts',
+    'vitest.config.ts',
     'src/grading',
     'src/lib',
     'src/sim',

@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { serveFolder, type Served } from '../../scripts/serve-folder.ts';
+import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { keepOneAddress } from '../../src/plugins/canonical-origin.ts';
 
@@ -37,7 +37,7 @@ symlinkSync(home, join(build, 'link'), 'junction');
 afterAll(() => rmSync(home, { recursive: true }));
 
 describe.each(['/', '/lockstep/'])('the static server under %s', (base) => {
-  let served: Served;
+  let served: StaticServer;
   beforeAll(async () => {
     served = await serveFolder(build, { base, without: ['sw.js'], first: keepOneAddress });
   });

@@ -12,7 +12,7 @@ import { nameOfText } from '../../src/features/progress/graded.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
-import { helpFor } from '../../src/features/cli/asked-hints.ts';
+import { loadHints } from '../../src/features/cli/revealed-hints.ts';
 import { importToDisk, recordVerdicts } from '../../src/features/cli/disk-progress.ts';
 
 /** The reference solutions at 29142c4c are in `earlier-solutions`, and never change. Each now fails one test. */
@@ -83,7 +83,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
     const same = (words: string) => words;
     const paint = { good: same, bad: same, doing: same, quiet: same, strong: same };
     const shown = staysSolved(verdict);
-    const help = helpFor(disk, shown, readAbout(id, root).hints!, true);
+    const help = loadHints(disk, shown, readAbout(id, root).hints!, true);
     const row = { verdict: shown, total: verdict.total, help };
     const output = scoreboard([{ title: 'Chapter', exercises: [row] }], paint, 1_000);
     for (const part of ['stays solved', `! ${failed[0]}`, 'hint: ', '1 of 1 exercise solved'])

@@ -333,7 +333,7 @@ function labReport(): LabReport {
     perSecond: 2_345,
     trace: traceOf({
       acknowledged: [{ id: 0, command: 'add x 1', sent: 10, at: 30 }],
-      happenings: [{ kind: 'lead', server: 1, at: 0 }],
+      serverEvents: [{ kind: 'lead', server: 1, at: 0 }],
       histories,
     }),
   };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { serveFolder, type Served } from '../../scripts/serve-folder.ts';
+import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
 import { isScenario } from '../../src/grading/verdict/answer-file.ts';
 import { filesUnder, readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
@@ -226,7 +226,7 @@ async function solve(page: Page): Promise<void> {
 describe('a site of its own', () => {
   const base = process.env['LOCKSTEP_BASE_URL'] ?? '/';
   let folder: string;
-  let served: Served;
+  let served: StaticServer;
   let context: BrowserContext;
   let page: Page;
   let home: string;

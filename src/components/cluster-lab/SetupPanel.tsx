@@ -1,13 +1,13 @@
 import { useId } from 'react';
 import {
-  asInThePaper,
-  fewestServers,
-  mostServers,
+  standardVariant,
+  minServers,
+  maxServers,
   readSystemName,
-  withSetup,
-  type Reads,
-  type Setup,
-} from '../../systems/raft/setup.ts';
+  withVariant,
+  type ReadMode,
+  type RaftVariant,
+} from '../../systems/raft/variant.ts';
 import type { Scenario } from '../../sim/index.ts';
 import { SeedField } from './SeedField.tsx';
 import type { LabController } from './useLab.ts';
@@ -24,7 +24,7 @@ interface SetupPanelProps {
 }
 
 const switches: readonly (readonly [
-  keyof Setup & ('commitRule' | 'preVote' | 'disk' | 'oneByOne'),
+  keyof RaftVariant & ('commitRule' | 'preVote' | 'disk' | 'oneByOne'),
   string,
   string,
 ])[] = [
@@ -34,23 +34,23 @@ const switches: readonly (readonly [
   ['oneByOne', 'One entry per message', 'Lets you inject a fault between two entries.'],
 ];
 
-const reads: readonly (readonly [Reads, string])[] = [
+const reads: readonly (readonly [ReadMode, string])[] = [
   ['read-index', 'confirm with a majority (ReadIndex)'],
   ['log', 'go through the log'],
   ['leader-alone', 'use the leader’s local state'],
 ];
 
-const counts = Array.from({ length: mostServers - fewestServers + 1 }, (_, index) => fewestServers + index);
+const counts = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
 /** The seed, the servers, and the rules that apply. Each change runs the same script again. */
 export function SetupPanel({ scenario, retry, own }: SetupPanelProps) {
-  const setup = readSystemName(scenario.system) ?? asInThePaper;
-  const servers = scenario.nodes.length || fewestServers;
+  const setup = readSystemName(scenario.system) ?? standardVariant;
+  const servers = scenario.nodes.length || minServers;
   const [size, members, read] = [useId(), useId(), useId()];
-  const change = (to: Partial<Setup>, count = servers) => {
+  const change = (to: Partial<RaftVariant>, count = servers) => {
     const next = { ...setup, ...to };
     const some = next.members !== null && next.members < count ? next.members : null;
-    retry(withSetup({ ...next, members: some }, count));
+    retry(withVariant({ ...next, members: some }, count));
   };
   return (
     <Panel className={styles.bench} role="group" aria-label="Cluster">
@@ -83,7 +83,7 @@ export function SetupPanel({ scenario, retry, own }: SetupPanelProps) {
           id={read}
           disabled={own}
           value={setup.reads}
-          onChange={({ currentTarget }) => change({ reads: currentTarget.value as Reads })}
+          onChange={({ currentTarget }) => change({ reads: currentTarget.value as ReadMode })}
         >
           {reads.map(([value, words]) => (
             <option key={value} value={value}>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { huntNamed } from '../../systems/raft/hunts/hunts.ts';
-import { movesNeeded, tellMoves } from '../../systems/raft/hunts/minimize.ts';
+import { minimizeSolution, describeMinimization } from '../../systems/raft/hunts/minimize.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import styles from './FewerMoves.module.css';
 
@@ -14,12 +14,12 @@ interface FewerMovesProps {
 export function FewerMoves({ exercise, text }: FewerMovesProps) {
   const [told, setTold] = useState<string>();
   useEffect(() => {
-    const steps = movesNeeded(huntNamed(exercise.split('/')[1]!), text);
+    const steps = minimizeSolution(huntNamed(exercise.split('/')[1]!), text);
     let timer: ReturnType<typeof setTimeout>;
     const goOn = () => {
       const step = steps.next();
       if (!step.done) timer = setTimeout(goOn);
-      else setTold(step.value ? tellMoves(step.value) : undefined);
+      else setTold(step.value ? describeMinimization(step.value) : undefined);
     };
     timer = setTimeout(goOn);
     return () => clearTimeout(timer);

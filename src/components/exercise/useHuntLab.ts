@@ -1,7 +1,7 @@
 import { useCallback, useEffect } from 'react';
 import { useHistory, useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { labAddress } from '../../systems/raft/lab-link.ts';
+import { labPath } from '../../systems/raft/lab-link.ts';
 import type { Answer } from './useAnswer.ts';
 
 /** What the cluster lab hands over when the reader uses a run as the answer. */
@@ -33,7 +33,7 @@ export function useHuntLab(
     history.replace({ ...location, state: undefined });
   }, [name, location, history, adopt, code, show]);
 
-  const lab = useBaseUrl(labAddress);
+  const lab = useBaseUrl(labPath);
   const open = useCallback(async () => {
     save();
     try {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { huntNamed, hunts, judge } from '../../systems/raft/hunts/index.ts';
+import { huntNamed, hunts, runHunt } from '../../systems/raft/hunts/index.ts';
 import { parseScenario } from '../../sim/index.ts';
 import { answerOf, hashOf, huntIn, problemsIn, quietDay } from './hunt.ts';
 import { openLink } from './from-link.ts';
@@ -18,13 +18,13 @@ const story = [
 ].join('\n');
 
 const breaks = (text: string) => {
-  const judged = judge(lighthouse, text);
+  const judged = runHunt(lighthouse, text);
   return 'hunted' in judged && judged.hunted.judgement.kind === 'broken';
 };
 
 describe('a quiet day', () => {
   it.each(hunts)('does no harm to $name', (hunt) => {
-    const judged = judge(hunt, quietDay(hunt));
+    const judged = runHunt(hunt, quietDay(hunt));
     const judgement = { kind: 'kept' };
     expect(judged).toMatchObject({ hunted: { judgement }, repaired: { judgement } });
   });

@@ -3,11 +3,11 @@ import {
   hunts,
   huntSystemName,
   isSolved,
-  judge,
+  runHunt,
   type Hunt,
 } from '../../systems/raft/hunts/index.ts';
 import { labHash } from '../../systems/raft/lab-link.ts';
-import { readAnswer } from '../../systems/raft/hunts/read.ts';
+import { parseHuntScenario } from '../../systems/raft/hunts/parse-scenario.ts';
 import { systemFor } from '../../systems/raft/systems.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import {
@@ -62,7 +62,7 @@ export function answerOf(hunt: Hunt, scenario: Scenario, brokenAt: Time | undefi
 }
 
 function isSolvedBy(hunt: Hunt, text: string): boolean {
-  const judged = judge(hunt, text);
+  const judged = runHunt(hunt, text);
   return 'hunted' in judged && isSolved(judged);
 }
 
@@ -86,6 +86,6 @@ export function problemsIn(name: string, text: string): readonly Problem[] {
     if (error instanceof ScenarioError) return error.problems;
     throw error;
   }
-  const read = readAnswer(hunt, text);
+  const read = parseHuntScenario(hunt, text);
   return 'sentence' in read ? [{ line: read.line ?? text.trimEnd().split('\n').length, ...read }] : [];
 }

@@ -1,4 +1,4 @@
-import { createChecker, lookAt, checkLinearizability } from '../../systems/raft/index.ts';
+import { createChecker, checkEvent, checkLinearizability } from '../../systems/raft/index.ts';
 import { kept, type CheckResult, type Trace } from '../../sim/index.ts';
 
 /** An invariant that a run broke. */
@@ -72,7 +72,7 @@ export function createInvariantMonitor(): InvariantMonitor {
   function lookAtEvent({ events }: Trace, index: number): void {
     const event = events[index]!;
     reading(index + 1, () => {
-      const broken = lookAt(events, index, checker);
+      const broken = checkEvent(events, index, checker);
       if (broken) note(broken.invariant, broken.sentence, index + 1);
     });
     if (event.kind === 'broke') note(rulesOfTheWorld, event.sentence, index + 1);

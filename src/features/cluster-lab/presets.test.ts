@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readPreset } from '../../plugins/cluster-lab-presets.ts';
 import { lastIndex, observe } from '../../systems/raft/index.ts';
-import { readSystemName, systemName, type Setup } from '../../systems/raft/setup.ts';
+import { readSystemName, systemName, type RaftVariant } from '../../systems/raft/variant.ts';
 import { systemFor } from '../../systems/raft/systems.ts';
 import { stateOf, type Trace } from '../../sim/index.ts';
 import { createInvariantMonitor, linearizability, violationsIn } from './invariant-monitor.ts';
@@ -9,7 +9,7 @@ import { presetIds, presetOf, type PresetId } from './presets.ts';
 import { readScenario } from './read-scenario.ts';
 import { record } from './testing.ts';
 
-function play(id: PresetId, change: Partial<Setup> = {}) {
+function play(id: PresetId, change: Partial<RaftVariant> = {}) {
   const scenario = readScenario(readPreset(id).text);
   const setup = { ...readSystemName(scenario.system)!, ...change };
   const changed = { ...scenario, system: systemName(setup) };

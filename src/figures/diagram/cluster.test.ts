@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/cluster.ts';
-import { fewestServers, mostServers } from '../../systems/raft/setup.ts';
+import { minServers, maxServers } from '../../systems/raft/variant.ts';
 import { momentAt } from '../playhead.ts';
 import { indexTrace } from '../trace-index.ts';
 import { clusterFrame, clusterLayout, trafficAt } from './cluster.ts';
@@ -9,7 +9,7 @@ import { layouts, widths } from './diagram.ts';
 import { around, contains, grow, overlap } from './geometry.ts';
 import { layOut } from './layout.ts';
 
-const sizes = Array.from({ length: mostServers - fewestServers + 1 }, (_, index) => fewestServers + index);
+const sizes = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
 describe.each(sizes)('a cluster of %s', (size) => {
   const system = raftSystem({

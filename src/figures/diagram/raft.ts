@@ -1,7 +1,7 @@
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
-import { wordsOf } from '../../systems/raft/server-view.ts';
+import { formatEntry } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
 import { serverOf, type ServerFrame } from '../raft-state.ts';
 import type { Content, Label } from './diagram.ts';
@@ -35,7 +35,7 @@ export function showServer(state: unknown): Content {
           return {
             index,
             term: entry.term,
-            text: abbreviateCommand(wordsOf(entry)),
+            text: abbreviateCommand(formatEntry(entry)),
             isPending: index > commitIndex,
           };
         }),
@@ -132,7 +132,7 @@ function* changesOf(old: ServerFrame, now: RunningServer): Generator<string> {
     else if (isRetry)
       yield `append(s) the client’s retry as ${added}. It has the same request ID, so the command is applied only once.`;
     else if (last.kind === 'no-op') yield `append(s) an empty entry (no-op) for the new term.`;
-    else yield `append(s) \`${abbreviateCommand(wordsOf(last))}\` as ${added}.`;
+    else yield `append(s) \`${abbreviateCommand(formatEntry(last))}\` as ${added}.`;
   }
   if (commitIndex > old.commitIndex)
     yield role === 'leader'

@@ -2,7 +2,7 @@ import type { StateMachine } from '../voting/index.ts';
 import {
   retryingClients,
   raftServer,
-  type Administration,
+  type AdminCommand,
   type Message,
   type Reply,
   type Server,
@@ -47,7 +47,7 @@ const servers = ['n1', 'n2', 'n3'];
 const paymentEvery = 100;
 /** The times of etcd: a heartbeat every 100 ms, an election after one to two seconds without any. */
 const etcd = { electionTimeout: [1000, 2000], heartbeatEvery: 100, snapshotAfter: 200 } as const;
-const system: System<Server<number, number>, Message<number, number>, number | Administration, Reply> = {
+const system: System<Server<number, number>, Message<number, number>, number | AdminCommand, Reply> = {
   nodes: servers,
   program: () => raftServer(store, etcd),
   clients: { ...retryingClients, retryAfter: 1000 },

@@ -1,5 +1,5 @@
 import { sameState } from '../voting/index.ts';
-import type { Committed } from '../raft/invariants/committed.ts';
+import type { CommitHistory } from '../raft/invariants/commit-history.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { applyCarefully } from './guarded-apply.ts';
 import { feeRules, inMoney, readLine, type Line } from './line.ts';
@@ -44,7 +44,7 @@ export interface Applied extends Said {
 /** The learner’s bank alone, without a cluster: it goes through the committed log, one entry after another. */
 export interface Audit {
   /** Continues to the last committed entry. Returns the first flaw. @throws WorldError if the bank breaks a rule of state machines */
-  follow(committed: Committed): BankViolation | undefined;
+  follow(committed: CommitHistory): BankViolation | undefined;
   apply(said: Said): BankViolation | undefined;
   /** The bank after so many entries of the log. */
   after(index: number): Bank | undefined;

@@ -1,5 +1,5 @@
 import { sameState } from '../voting/index.ts';
-import { createChecker, observe, watch, type Observed } from '../raft/index.ts';
+import { createChecker, observe, watchInvariants, type RaftServerView } from '../raft/index.ts';
 import type { NodeId, World } from '../../sim/index.ts';
 import { createAudit, type Audit, type BankViolation } from './audit.ts';
 import { explained } from './guarded-apply.ts';
@@ -17,7 +17,7 @@ export interface Watch {
 
 export function createWatch(parts: BankParts, world: World): Watch {
   const checker = createChecker({ machines: false });
-  const lookAtRaft = watch(world, checker);
+  const lookAtRaft = watchInvariants(world, checker);
   const audit = createAudit(machineOf(parts, feeRules));
   const lookAtStatement = watchStatement(parts, world, audit);
   const members = world.nodes
@@ -44,7 +44,7 @@ export function createWatch(parts: BankParts, world: World): Watch {
 /** Every member must hold the bank that its entries make. Whole banks are compared at the end. */
 function flawOfMember(
   node: NodeId,
-  { machine, lastApplied }: Observed,
+  { machine, lastApplied }: RaftServerView,
   { after }: Audit,
 ): BankViolation | undefined {
   const [own, alone] = [machine as Bank, after(lastApplied)];

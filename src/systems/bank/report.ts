@@ -1,7 +1,7 @@
 import { cash } from '#solution/capstone/audit-trail';
-import { createChecker, lookAt, observe, type Observed } from '../raft/index.ts';
-import { changeOf } from '../raft/invariants/change.ts';
-import type { Committed } from '../raft/invariants/committed.ts';
+import { createChecker, checkEvent, observe, type RaftServerView } from '../raft/index.ts';
+import { changeOf } from '../raft/invariants/state-change.ts';
+import type { CommitHistory } from '../raft/invariants/commit-history.ts';
 import { lastIndex, termAt } from '../raft/log.ts';
 import { quorumValue } from '../raft/majority.ts';
 import type { Candidacy, Leader } from '../raft/types.ts';
@@ -202,7 +202,7 @@ function createFollower(events: readonly TraceEvent[], counts: Counts): (index: 
         }
     }
     if ('state' in event) states.set(event.node, event.state);
-    lookAt(events, index, checker);
+    checkEvent(events, index, checker);
     countLog(index, event.at);
   };
 }
@@ -213,7 +213,7 @@ type Add = (rule: PreventedBy, more?: number) => void;
 function countVote(
   candidate: NodeId,
   request: Candidacy,
-  { currentTerm, votedFor, log }: Observed,
+  { currentTerm, votedFor, log }: RaftServerView,
   add: Add,
 ): void {
   if (request.term < currentTerm || votedFor === candidate) return;
@@ -226,7 +226,7 @@ function countVote(
 }
 
 /** The entries of older terms that a majority has, and that the leader does not commit yet. */
-function heldBackBy(state: unknown, { role, log, commitIndex, currentTerm }: Observed): readonly string[] {
+function heldBackBy(state: unknown, { role, log, commitIndex, currentTerm }: RaftServerView): readonly string[] {
   if (role !== 'leader') return [];
   const { members, role: leader } = state as { readonly members: readonly NodeId[]; readonly role: Leader };
   const reached = quorumValue(members.map((member) => leader.matchIndex[member] ?? lastIndex(log)));
@@ -244,7 +244,7 @@ function countEntries({ view }: StatementState, message: TrailMessage, add: Add)
 }
 
 /** Requests that were committed again, and orders that came in another request. */
-function countCommitted(committed: Committed, counts: Counts): (event: number, at: Time) => void {
+function countCommitted(committed: CommitHistory, counts: Counts): (event: number, at: Time) => void {
   const latest = new Map<NodeId, number>();
   let bank = reference.initial;
   let seen = 0;

@@ -1,7 +1,7 @@
 import { randomStream } from '../../sim/random-streams.ts';
 import type { Intervention, NodeId, Random, Scenario, ScriptLine, Time } from '../../sim/index.ts';
-import { between, line, over, times } from '../raft/fuzz/random.ts';
-import { crashesWithinSteps, lateMessages, settings, randomFaults } from '../raft/fuzz/faults.ts';
+import { randomBetween, scriptLine, faultsEndMs, randomTimes } from '../raft/fuzz/schedule.ts';
+import { crashesWithinSteps, delayedMessages, environmentFaults, randomFaults } from '../raft/fuzz/faults.ts';
 import { healAll } from '../raft/fuzz/storm.ts';
 import { feesAccount } from './reference.ts';
 import { inMoney } from './line.ts';
@@ -9,7 +9,7 @@ import { statementNode } from './statement.ts';
 
 /** Until then, the weather is fine: the cluster elects its first leader, and the customers open their accounts. */
 const begins: Time = 700;
-const ends: Time = begins + over;
+const ends: Time = begins + faultsEndMs;
 /** When the storm is over, all customers come to the counter, and ask for all their orders again. */
 const counter: Time = ends + 700;
 
@@ -24,10 +24,10 @@ export function drawBankStorm(seed: number): Scenario {
   const letter = seed % 2 === 0 ? 's' : 'n';
   const members = Array.from({ length: random.pick([3, 3, 5]) }, (_, at) => `${letter}${at + 1}`);
   const trouble = [
-    ...settings(random, members),
+    ...environmentFaults(random, members),
     ...randomFaults(random, members),
     ...crashesWithinSteps(random, [...members, statementNode]),
-    ...lateMessages(random, [...members, statementNode]),
+    ...delayedMessages(random, [...members, statementNode]),
     ...candidates(random, members),
   ];
   const nodes = [...members, statementNode];
@@ -50,8 +50,8 @@ function later({ at, do: what }: ScriptLine): ScriptLine {
 /** In some storms, servers stand for election although they hear a leader. */
 const candidates = (random: Random, members: readonly NodeId[]): ScriptLine[] =>
   random.chance(0.5)
-    ? times(random, 150).map((at) =>
-        line(at, { kind: 'fire', node: random.pick(members), timer: 'election' }),
+    ? randomTimes(random, 150).map((at) =>
+        scriptLine(at, { kind: 'fire', node: random.pick(members), timer: 'election' }),
       )
     : [];
 
@@ -60,7 +60,7 @@ type Ask = (at: Time, client: NodeId, command: string) => ScriptLine;
 const askAny =
   (random: Random, members: readonly NodeId[]): Ask =>
   (at, client, command) =>
-    line(at, { kind: 'request', client, to: random.pick(members), command });
+    scriptLine(at, { kind: 'request', client, to: random.pick(members), command });
 
 /** All orders of one customer: a1, a2 … are those of Ana. */
 function ordersOf(
@@ -79,14 +79,14 @@ function ordersOf(
     ask(550, phone, `${letter}2 on day 1: ${orders[1]}`),
   ];
   const given = lines.map(({ do: what }) => (what as { readonly command: string }).command);
-  for (const at of times(random, random.pick([200, 350]))) {
+  for (const at of randomTimes(random, random.pick([200, 350]))) {
     const command = `${letter}${given.length + 1} on day ${dayAt(begins + at)}: ${wish(random, name)}`;
     const [first, other] = random.chance(0.5) ? [phone, laptop] : [laptop, phone];
     given.push(command);
     lines.push(ask(begins + at, first, command));
     // After a while without an answer, the customer tries another device.
     for (let again = at; random.chance(0.5);)
-      lines.push(ask(begins + (again += between(random, 60, 500)), other, command));
+      lines.push(ask(begins + (again += randomBetween(random, 60, 500)), other, command));
   }
   return [...lines, ...given.map((command, nth) => ask(counter + nth * 60, `${name}-counter`, command))];
 }
@@ -107,7 +107,7 @@ function wish(random: Random, name: string): string {
 
 /** The times at which a day ends. */
 const nightsOf = (random: Random): readonly Time[] =>
-  Array.from({ length: random.pick([1, 2, 2, 5]) }, () => between(random, begins, ends)).sort(
+  Array.from({ length: random.pick([1, 2, 2, 5]) }, () => randomBetween(random, begins, ends)).sort(
     (one, other) => one - other,
   );
 
@@ -117,8 +117,8 @@ function office(random: Random, members: readonly NodeId[], nights: readonly Tim
   return [
     ...nights.flatMap((at, nth) => [
       ask(at, 'clock', `day ${nth + 2}`),
-      ask(at + between(random, 0, 300), 'clock-2', `day ${nth + 2}`),
+      ask(at + randomBetween(random, 0, 300), 'clock-2', `day ${nth + 2}`),
     ]),
-    ask(between(random, begins, ends), 'office', 'fee rule 2'),
+    ask(randomBetween(random, begins, ends), 'office', 'fee rule 2'),
   ];
 }

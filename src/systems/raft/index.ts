@@ -75,8 +75,6 @@ export type {
   Server,
   RaftClientSession,
   /** @deprecated Use `RaftClientSession`. */
-  RaftClientSession as ClientSession,
-  /** @deprecated Use `RaftClientSession`. */
   RaftClientSession as Session,
   Sessions,
   RaftSnapshot,

@@ -1,14 +1,14 @@
 import { createWorld, type World, type WorldOptions } from '../../../src/sim/index.ts';
 import {
   raftServer,
-  type Administration,
+  type AdminCommand,
   type Message,
   type Reply,
   type Server,
 } from '../../../src/systems/raft/index.ts';
 import { sum, type Add } from './bare.ts';
 
-type Options = WorldOptions<Server<number, Add>, Message<number, Add>, Add | Administration, Reply>;
+type Options = WorldOptions<Server<number, Add>, Message<number, Add>, Add | AdminCommand, Reply>;
 
 /** With 5 to 15 ms for each message and four messages to a commit, about 80 requests are open at a time. */
 const requestsPerMs = 2;
@@ -25,7 +25,7 @@ export function inWorld(
 ): number {
   const names = ['n1', 'n2', 'n3'];
   const program = raftServer(sum, { snapshotAfter });
-  const world = createWorld<Server<number, Add>, Message<number, Add>, Add | Administration, Reply>({
+  const world = createWorld<Server<number, Add>, Message<number, Add>, Add | AdminCommand, Reply>({
     seed: 1,
     nodes: Object.fromEntries(names.map((name) => [name, program])),
     script: [{ at: 1, do: { kind: 'fire', node: 'n1', timer: 'election' } }],

@@ -30,7 +30,7 @@ export function holdUnderSeeds(trial: ClusterTestCase): void {
       ...how,
       seed,
       checks: seed % 8 === 0,
-      again: 'To run the whole list: npx vitest run test/course/raft/mit',
+      again: 'To run the whole list: npm run maintain -- test test/course/raft/mit',
     };
     checkCluster(program, setup, (cluster) => drive(cluster, clusterTestRandom(seed)));
   }

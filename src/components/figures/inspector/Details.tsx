@@ -16,7 +16,7 @@ import { eventAt, type Moment } from '../../../figures/playhead.ts';
 import { sentenceOf } from '../../../figures/describe-event.ts';
 import type { ServerFrame } from '../../../figures/raft-state.ts';
 import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
-import { wordsOf } from '../../../systems/raft/server-view.ts';
+import { formatEntry } from '../../../systems/raft/server-view.ts';
 import { describe } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -302,7 +302,7 @@ function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: S
           .reverse()
           .map(({ entry, index }) => (
             <li key={index}>
-              <b>{index}</b> term {entry.term}: {wordsOf(entry)} <i>{how(index)}</i>
+              <b>{index}</b> term {entry.term}: {formatEntry(entry)} <i>{how(index)}</i>
             </li>
           ))}
       </ol>

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { runHash } from '../../../labs/link.ts';
+import { labRunHashPrefix } from '../../../labs/run-link.ts';
 import type { LabReport } from '../../../labs/report.ts';
 import { findDevServer } from '../../../features/progress/dev-server.ts';
 import type { LabRun, LabRuns as RunsOnDisk } from '../../../features/progress/file-sync-client.ts';
@@ -30,7 +30,7 @@ export function LabRuns() {
     [open],
   );
   useEffect(() => {
-    if (hash.startsWith(runHash)) void show(hash.slice(runHash.length));
+    if (hash.startsWith(labRunHashPrefix)) void show(hash.slice(labRunHashPrefix.length));
   }, [hash, show]);
   useEffect(() => picture.current?.scrollIntoView({ block: 'nearest' }), [shown]);
 

@@ -8,8 +8,8 @@ import {
   raftServer,
   readCommand,
   writes,
-  type Administration,
-  type Ballot,
+  type AdminCommand,
+  type TermAndVote,
   type Effects,
   type KeyValueCommand,
   type KeyValues,
@@ -27,7 +27,7 @@ import {
   type NodeId,
   type System,
 } from '../../../sim/index.ts';
-import type { Timing } from '../../raft/slow-timing.ts';
+import type { RaftTiming } from '../../raft/slow-timing.ts';
 import type { FaultSwitch } from '../exercise-system.ts';
 import { unanswered } from '../liveness.ts';
 
@@ -40,7 +40,7 @@ export type Server = AnyServer<KeyValues, KeyValueCommand>;
 export type Message = AnyMessage<KeyValues, KeyValueCommand>;
 export type Program = RaftServer<KeyValues, KeyValueCommand>;
 export type Entries = Server['log']['entries'];
-type Happening = Input<Message, KeyValueCommand | Administration>;
+type Happening = Input<Message, KeyValueCommand | AdminCommand>;
 
 /** Functions of an exercise. Its entries hold texts, and here they hold commands of the key-value machine. */
 export type WithCommands<Type> = Type extends (...inputs: infer Inputs) => infer Result
@@ -58,7 +58,7 @@ export type WithCommands<Type> = Type extends (...inputs: infer Inputs) => infer
 export const serverWith = (
   rules: Partial<Rules> = {},
   entriesPerMessage?: number,
-  timing?: Timing,
+  timing?: RaftTiming,
 ): Program =>
   raftServer(keyValues, {
     ...timing,
@@ -77,7 +77,7 @@ export interface Beginning {
   readonly terms: readonly number[];
   readonly commitIndex?: number;
   /** For whom it has voted in a term. */
-  readonly vote?: Ballot;
+  readonly vote?: TermAndVote;
   /** It was elected in the last of these terms, and knows that these members have its log up to an index. */
   readonly leads?: Readonly<Record<NodeId, number>>;
 }
@@ -142,7 +142,7 @@ export function decidedStep(
   rules: Partial<Rules>,
   correct: (state: Server) => Server,
   reply: (message: Message, to: NodeId, after: Server) => Message,
-  timing?: Timing,
+  timing?: RaftTiming,
 ): ReturnType<Program['step']> {
   const { state, effects } = serverWith(
     { ...rules, persistFirst: (_before, _after, all) => all },

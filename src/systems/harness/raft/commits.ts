@@ -2,9 +2,9 @@ import {
   entryAt,
   lastIndex,
   observe,
-  wordsOf,
+  formatEntry,
   type Log,
-  type Observed,
+  type RaftServerView,
   type Server as AnyServer,
 } from '../../raft/index.ts';
 import type { ModelSpec, GlobalState } from '../../../sim/model-check/global-state.ts';
@@ -56,7 +56,7 @@ function see(before: Committed, name: NodeId, state: unknown): Committed {
 
 const wordsAt = (log: Log<unknown>, index: number): string => {
   const entry = entryAt(log, index);
-  return entry ? `“${wordsOf(entry)}” of term ${entry.term}` : 'nothing';
+  return entry ? `“${formatEntry(entry)}” of term ${entry.term}` : 'nothing';
 };
 
 /** The first committed entry that was lost or replaced, in a sentence. */
@@ -65,8 +65,8 @@ export const wrongCommit = ({ past }: Pick<GlobalState, 'past'>): string | null 
 /** The first entry of a leader that its follower does not have, and up to where the leader believes that it does. */
 function compared({ nodes }: GlobalState, leader: NodeId, follower: NodeId) {
   const [original, copy] = [leader, follower].map((name) => observe(nodes[name]!.state)) as [
-    Observed,
-    Observed,
+    RaftServerView,
+    RaftServerView,
   ];
   const { role } = nodes[leader]!.state as Server;
   if (role.kind !== 'leader' || copy.currentTerm > original.currentTerm) return null;

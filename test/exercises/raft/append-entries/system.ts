@@ -1,7 +1,7 @@
 import { handleAppendEntries } from '#solution/raft/append-entries';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
-import type { Timing } from '#systems/raft/slow-timing';
+import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   clusterOf,
   crashes,
@@ -55,7 +55,7 @@ at 700ms heal everything`,
 };
 
 /** A Raft server that handles AppendEntries with the learner's code. A live diagram runs it, too. */
-export function followerWith(own: Exports, lent: (name: string) => void, timing?: Timing): Program {
+export function followerWith(own: Exports, lent: (name: string) => void, timing?: RaftTiming): Program {
   const storing = withReference(own, reference, lent);
   const server = serverWith({}, undefined, timing);
   return {

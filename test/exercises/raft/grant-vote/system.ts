@@ -1,7 +1,7 @@
 import { handleRequestVote } from '#solution/raft/grant-vote';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
-import type { Timing } from '#systems/raft/slow-timing';
+import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   clusterOf,
   crashes,
@@ -56,7 +56,7 @@ fire election of n1`,
 };
 
 /** A Raft server that handles RequestVote with the learner's code. A live diagram runs it, too. */
-export function voterWith(own: Exports, lent: (name: string) => void, timing?: Timing): Program {
+export function voterWith(own: Exports, lent: (name: string) => void, timing?: RaftTiming): Program {
   const voting = withReference(own, reference, lent);
   const server = serverWith({}, undefined, timing);
   return {
