@@ -92,6 +92,14 @@ export default {
       to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown'] },
     },
     {
+      name: 'dev-dependency',
+      comment:
+        'The site must work after `npm install --omit=dev`. Import only types from this package, or move it to "dependencies".',
+      severity: 'error',
+      from: { path: '^src/' },
+      to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
+    },
+    {
       name: 'impure',
       comment:
         'The simulated world, its machines and the pictures of runs may import only each other, and the solutions, systems and orders of exercises: no host, and no package but one that compares texts. Let the caller pass in what is needed.',

@@ -1,6 +1,7 @@
 /**
  * `npm run check`: runs everything that a change must pass. Failures are printed last, each with its fix.
  * `npm run check -- --fresh` ignores the results cached in `.lockstep`.
+ * `npm run check -- --skip-unit-tests` leaves out the tests that `npm test` runs, for a CI job that has run it already.
  */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
@@ -36,10 +37,12 @@ async function runStaticChecks(): Promise<CheckFailure[]> {
     ),
     // TypeScript 7 is ten times as fast as the one that the page uses, which is still written in JavaScript.
     await tool('Types', 'typescript-7/bin/tsc', ['-p', '.'], 'npx tsc -p . after each fix.'),
-    await proveCourse({ fresh }).then(({ holds, sentence }) => {
-      if (holds) printLine(sentence);
-      return holds ? undefined : sentence;
-    }),
+    process.argv.includes('--skip-unit-tests')
+      ? undefined
+      : await proveCourse({ fresh }).then(({ holds, sentence }) => {
+          if (holds) printLine(sentence);
+          return holds ? undefined : sentence;
+        }),
   ];
 }
 

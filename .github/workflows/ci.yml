@@ -30,7 +30,7 @@ jobs:
       - run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - run: npm test
-      - run: npm run check
+      - run: npm run check -- --skip-unit-tests
 
   browse:
     runs-on: ubuntu-latest
