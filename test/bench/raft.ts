@@ -6,6 +6,7 @@
  * best round of each counts. The required values are for the reference machine when it is idle. As shares of the
  * maximum in the same run, they also apply to a busy one.
  */
+import { missedTargetExitCode } from './exit-code.ts';
 import { watchInvariants } from '../../src/systems/raft/invariants/checker.ts';
 import type { World } from '../../src/sim/index.ts';
 import { allTrials, holdUnderSeeds, mitList, seedsOfEach } from '../course/raft/mit.ts';
@@ -92,7 +93,7 @@ for (const { name, perSecond, share } of bars) {
   const measured = best.get(name)!.perSecond;
   if (measured >= perSecond || measured >= highest * share) continue;
   console.log(`\n${name}: ${Math.round(measured)} commits a second, but ${perSecond} are required.`);
-  process.exitCode = 1;
+  process.exitCode = missedTargetExitCode;
 }
 
 /**
@@ -119,7 +120,7 @@ console.log(
 );
 if (seconds > mostSeconds && worth > mostCommits) {
   console.log(`The limit is ${mostSeconds} s, or ${mostCommits / 1e6} M entries on a slower machine.`);
-  process.exitCode = 1;
+  process.exitCode = missedTargetExitCode;
 }
 // The nodes of liferaft would keep the process alive.
 process.exit();

@@ -5,6 +5,7 @@
  * required values are for the reference machine when it is idle (1,000,000 messages per second bare, 500,000 with a
  * trace). As shares of the maximum in the same run, they also apply to a busy one.
  */
+import { missedTargetExitCode } from './exit-code.ts';
 import { createWorld, send, type Program, type WorldOptions } from '../../src/sim/index.ts';
 import { fifoCeiling, heapCeiling, replicationCeiling } from './sim-ceiling.ts';
 
@@ -111,5 +112,5 @@ for (const { name, perSecond, share } of bars) {
   const measured = best.get(name)!;
   if (measured >= perSecond || measured >= ceiling * share) continue;
   console.log(`\n${name}: ${Math.round(measured)} messages a second, but ${perSecond} are required.`);
-  process.exitCode = 1;
+  process.exitCode = missedTargetExitCode;
 }
