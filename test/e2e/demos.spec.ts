@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { demos } from '../../src/demos/index.ts';
-import { placesOf } from '../../src/demos/seeds.ts';
+import { handlePositions } from '../../src/demos/seeds.ts';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
@@ -19,7 +19,9 @@ const embedded = lessonFiles(root).flatMap((file) =>
 
 /** The first demo with each kind of control: a prediction, a choice and a draggable handle. */
 const samples = new Set(
-  (['bet', 'fork', 'move'] as const).map((control) => embedded.find(({ name }) => demos[name]![control])!),
+  (['prediction', 'choice', 'fault'] as const).map((control) =>
+    embedded.find(({ name }) => demos[name]![control])!,
+  ),
 );
 
 for (const { name, path } of samples)
@@ -39,16 +41,16 @@ for (const chapter of new Set(others.map(({ path }) => path.split('/')[0])))
 /** Answers the prediction, moves the handle and applies the fix. The figure must stay in place throughout. */
 async function playDemo(page: Page, name: string, path: string, width: number): Promise<void> {
   const demo = demos[name]!;
-  const { bet: prediction, fork: choice, move } = demo;
+  const { prediction, choice, fault } = demo;
   await page.setViewportSize({ width, height: 900 });
   await open(page, path);
-  const region = page.getByRole('region', { name: demo.title ?? demo.story, exact: true });
+  const region = page.getByRole('region', { name: demo.title ?? demo.description, exact: true });
   // A demo loads when the reader scrolls near it.
   await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
   const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
   const expectText = (text: string) => expect(view).toContainText(text, rendered);
-  await expectText(demo.story);
-  if (demo.removed) await expectText(demo.removed);
+  await expectText(demo.description);
+  if (demo.simplification) await expectText(demo.simplification);
 
   if (prediction) {
     // Pick a wrong answer on the wide page, and the right one on the narrow page.
@@ -60,8 +62,8 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
     await expectText(prediction.answers.find((option) => option.isRight)!.answer);
     await expectText(answer.reason);
   }
-  if (choice) await button(view, choice.deeds[0]).click();
-  await expectText(demo.play({ at: move?.start ?? 0, hasLine: false, night: 0 }).headline);
+  if (choice) await button(view, choice.actions[0]).click();
+  await expectText(demo.play({ at: fault?.start ?? 0, isFixed: false, seed: 0 }).headline);
 
   const figureOffset = () =>
     view.evaluate((section) =>
@@ -70,14 +72,14 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
       ),
     );
   const initialOffset = await figureOffset();
-  if (move) {
-    const handle = view.getByRole('slider', { name: move.label });
+  if (fault) {
+    const handle = view.getByRole('slider', { name: fault.label });
     await handle.press('Home');
-    await handle.getByText(move.label).hover();
+    await handle.getByText(fault.label).hover();
     await page.mouse.down();
     await page.mouse.move(width - 1, 400);
     await page.mouse.up();
-    await expect(handle).not.toHaveAttribute('aria-valuenow', String(move.from));
+    await expect(handle).not.toHaveAttribute('aria-valuenow', String(fault.from));
     await handle.press('Home');
     // One call for all positions, because there are dozens.
     const positions = await handle.evaluate(async (slider, count) => {
@@ -93,13 +95,15 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
         await new Promise((resolve) => setTimeout(resolve));
       }
       return seen;
-    }, placesOf(demo).length);
-    expect(positions).toEqual(placesOf(demo).map((value) => ({ value, offset: initialOffset })));
+    }, handlePositions(demo).length);
+    expect(positions).toEqual(handlePositions(demo).map((value) => ({ value, offset: initialOffset })));
   }
-  if (demo.made.code !== '') {
+  if (demo.precomputed.code !== '') {
     await button(view, 'Apply the fix').click();
-    await expectText(demo.play({ at: move ? placesOf(demo).at(-1)! : 0, hasLine: true, night: 0 }).headline);
-    if (demo.nights !== undefined) await expectText('All 100 other runs pass');
+    await expectText(
+      demo.play({ at: fault ? handlePositions(demo).at(-1)! : 0, isFixed: true, seed: 0 }).headline,
+    );
+    if (demo.seedVariation !== undefined) await expectText('All 100 other runs pass');
     if (!choice) expect(await figureOffset()).toBe(initialOffset);
   }
   await expectAccessibleLayout(page, '[data-scene]', name);

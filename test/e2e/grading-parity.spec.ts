@@ -19,7 +19,7 @@ import { gradeAnswers } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readSuite } from '../../src/grading/cli/suite.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { Parts } from '../../src/grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
 import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
 import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
 import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
@@ -72,7 +72,7 @@ async function bundleGrader(): Promise<Record<string, string>> {
         import { partFiles } from './src/grading/verdict/dependencies.ts';
         import { createLanguage } from './src/grading/typecheck/language.ts';
         import { createRunner } from './src/grading/sandbox/create-runner.ts';
-        import { gradeWithParts } from './src/features/exercise/grade-with-parts.ts';
+        import { gradeWithParts } from './src/features/exercise/grade-with-dependencies.ts';
         const parts = ${JSON.stringify({ frame, compiler, core, full })};
         const course = ${JSON.stringify(Object.fromEntries(course))};
         const runner = createRunner({
@@ -110,7 +110,7 @@ interface Submission {
   /** Empty for an exercise without a stub. */
   readonly stub: string;
   /** The learner's solutions to the exercises that this one imports. */
-  readonly parts: Parts;
+  readonly parts: DependencySources;
   /** What the page loads for this exercise and for those that it imports. */
   readonly files: Readonly<Record<ExerciseId, Partial<ExerciseFiles>>>;
   readonly seed?: number;

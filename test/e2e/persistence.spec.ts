@@ -201,6 +201,40 @@ test('two tabs show the later edit, and the other can be restored', async ({ pag
   for (const editor of [first, second]) await expect(editor).toHaveText('// from the first tab');
 });
 
+test('simultaneous edits in two tabs are both kept', async ({ page, context }) => {
+  // Holds back `storage` events while `heldEvents` exists, so that neither tab is told of the other's edit.
+  await context.addInitScript(() =>
+    addEventListener('storage', (event) => {
+      const { heldEvents } = window as { heldEvents?: StorageEvent[] };
+      if (!heldEvents) return;
+      event.stopImmediatePropagation();
+      heldEvents.push(event);
+    }),
+  );
+  const first = await openExercise(page, id);
+  await replaceCode(first, '// shared');
+  const other = await context.newPage();
+  const second = await openExercise(other, id);
+  await expect(second).toHaveText('// shared');
+  for (const tab of [page, other]) await tab.evaluate('window.heldEvents = []');
+  await replaceCode(first, '// earlier');
+  await expectStored(page, '// earlier');
+  await expect(second).toHaveText('// shared');
+  await replaceCode(second, '// later');
+  await expectStored(page, '// later');
+  await expect(first).toHaveText('// earlier');
+
+  for (const tab of [page, other])
+    await tab.evaluate(() => {
+      const { heldEvents } = window as { heldEvents?: StorageEvent[] };
+      Object.assign(window, { heldEvents: undefined });
+      for (const event of heldEvents!) dispatchEvent(new StorageEvent('storage', event));
+    });
+  for (const editor of [first, second]) await expect(editor).toHaveText('// later');
+  await button(workspace(page), 'Restore').click();
+  for (const editor of [first, second]) await expect(editor).toHaveText('// earlier');
+});
+
 test('a full storage is reported, offers a file, and recovers when there is space', async ({ page }) => {
   const editor = await openExercise(page, id);
   await fillStorage(page);

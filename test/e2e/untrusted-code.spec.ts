@@ -1,5 +1,5 @@
 /** A link can contain hostile code. Whatever it sends to the page, the learner can read it, dismiss it and keep their work. */
-import { stageHash } from '../../src/features/exercise/run-link.ts';
+import { writeRunHash } from '../../src/features/exercise/run-link.ts';
 import { readSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import {
@@ -16,7 +16,7 @@ import { button, testResult, timeSlider, workspace } from './support/locators.ts
 import { exercisePath } from './support/paths.ts';
 
 const id = 'total-ordering/quorum-commit';
-const linkTo = (code: string) => stageHash({ answers: { [id]: code } });
+const linkTo = (code: string) => writeRunHash({ answers: { [id]: code } });
 
 /**
  * A solution that prints a trace with a getter. The field is valid when the worker checks it, and has the forged value

@@ -1,0 +1,175 @@
+import type { Locator, Page } from '@playwright/test';
+import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { readExamples } from '../course/examples.ts';
+import { horizontalOverflow } from './support/accessibility.ts';
+import { boxOf, hydrate, loadEditor, open, openExercise, replaceCode, submit } from './support/actions.ts';
+import { expect, test } from './support/fixtures.ts';
+import {
+  checkButton,
+  failingLine,
+  taskPane,
+  testResult,
+  testResultHeading,
+  timeSlider,
+  workspace,
+} from './support/locators.ts';
+import { exercisePath, lessonPath } from './support/paths.ts';
+
+const bottomOf = async (element: Locator) => boxOf(element).then(({ y, height }) => y + height);
+
+test.describe('at 1280 × 720', () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
+
+  const withTimeline = ['raft/append-entries', 'raft/repair-log', 'aeron-cluster/auction-service'];
+  const withFailure = ['state-machines/bank-account', 'total-ordering/sequencer', 'raft/append-entries'];
+
+  async function expectWholeTimeline(page: Page) {
+    await expect(timeSlider(testResult(page))).toBeVisible();
+    const details = testResult(page).getByRole('group', { name: 'Result details' });
+    const cutOff = async () =>
+      (await bottomOf(testResult(page).locator('[data-low]'))) - (await bottomOf(details));
+    await expect.poll(cutOff, 'pixels of the timeline that are cut off').toBeLessThanOrEqual(0);
+    for (const pane of [taskPane(page), page.locator('.cm-scroller')])
+      await expect.poll(async () => (await boxOf(pane)).height).toBeGreaterThan(200);
+  }
+
+  async function expectFailureInView(page: Page, id: string) {
+    await submit(page, readMistakes(id, root)[0]!.text);
+    await expect(failingLine(page)).toBeVisible();
+    await expect(async () => {
+      const [requirement, pane] = [await boxOf(page.locator('[data-told]')), await boxOf(taskPane(page))];
+      expect(requirement.y).toBeGreaterThanOrEqual(pane.y - 1);
+      expect(requirement.y + 20).toBeLessThanOrEqual(pane.y + pane.height);
+      for (const part of [testResultHeading(page), failingLine(page)])
+        expect(await bottomOf(part)).toBeLessThan(672);
+    }).toPass();
+  }
+
+  /** Runs in the page. Returns the requirements that are truncated, and the first blank if it's out of view. */
+  function hiddenParts(): string[] {
+    const isTruncated = (element: HTMLElement) =>
+      element.innerText.replace(/\s/g, '') !== element.textContent.replace(/\s/g, '') ||
+      [element, ...element.querySelectorAll('*')].some((each) => getComputedStyle(each).fontSize === '0px');
+    const requirements = document.querySelectorAll<HTMLElement>(
+      '[data-scrolls-apart] li[aria-labelledby] > div',
+    );
+    const blank = [...document.querySelectorAll('.cm-line')]
+      .find((line) => line.textContent.includes('unfinished('))
+      ?.getBoundingClientRect();
+    const editor = document.querySelector('.cm-scroller')!.getBoundingClientRect();
+    const isBlankInView = blank && blank.top >= editor.top - 1 && blank.bottom <= editor.bottom + 1;
+    return [
+      ...[...requirements].filter(isTruncated).map(({ textContent }) => textContent),
+      ...(isBlankInView ? [] : ['the first blank']),
+    ];
+  }
+
+  // raft-node specifies a whole server, and a bug hunt has no blank.
+  const ids = readCatalogue(root)
+    .flatMap(({ exercises }) => exercises.map(({ id }) => id))
+    .filter((id) => id !== 'raft/raft-node' && !id.startsWith('hunts/'));
+  for (const chapter of new Set(ids.map((id) => id.split('/')[0]!)))
+    test(`the exercises in ${chapter} show their requirements, first blank and result`, async ({ page }) => {
+      for (const id of ids.filter((id) => id.startsWith(`${chapter}/`)))
+        await test.step(id, async () => {
+          await openExercise(page, id);
+          await expect.poll(() => page.evaluate(hiddenParts)).toEqual([]);
+          if (withTimeline.includes(id)) await expectWholeTimeline(page);
+          if (withFailure.includes(id)) await expectFailureInView(page, id);
+        });
+    });
+
+  test('a bug hunt shows its whole timeline', async ({ page }) => {
+    await open(page, exercisePath('hunts/ferry'));
+    await expectWholeTimeline(page);
+  });
+
+  for (const { name, key, dx, dy, dimension } of [
+    { name: 'Editor width', key: 'ArrowLeft', dx: -100, dy: 0, dimension: 'width' },
+    { name: 'Result height', key: 'ArrowUp', dx: 0, dy: -100, dimension: 'height' },
+  ] as const)
+    test(`${name} is changed by pointer and keyboard, and remembered`, async ({ page }) => {
+      await openExercise(page, 'state-machines/bank-account');
+      const handle = page.getByRole('separator', { name });
+      const size = async () =>
+        (await boxOf(page.locator(`[id="${await handle.getAttribute('aria-controls')}"]`)))[dimension];
+      // The result pane grows to fit this table.
+      await expect(testResult(page).getByRole('table')).toBeVisible();
+      await expect(workspace(page)).toHaveAttribute('style', /--result-needed/);
+      const initial = await size();
+
+      const { x, y, width, height } = await boxOf(handle);
+      await page.mouse.move(x + width / 2, y + height / 2);
+      await page.mouse.down();
+      await page.mouse.move(x + width / 2 + dx, y + height / 2 + dy, { steps: 4 });
+      await page.mouse.up();
+      await page.mouse.move(5, 5);
+      await expect.poll(async () => Math.abs((await size()) - initial - 100)).toBeLessThan(2);
+
+      await handle.press(key);
+      await expect.poll(size).toBeGreaterThan(initial + 120);
+      const resized = await size();
+      await page.reload();
+      await hydrate(page);
+      await expect.poll(size).toBe(resized);
+
+      await handle.press('End');
+      await handle.press(key);
+      await expect(handle).toHaveAttribute('aria-valuenow', '80');
+      await handle.press('Enter');
+      await expect.poll(size).toBe(initial);
+    });
+});
+
+/** Whether the element's center is in the window, with nothing on top of it. */
+const isUncovered = (element: Locator) =>
+  element.evaluate((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
+
+for (const [name, width, height] of [
+  ['at 400% zoom', 320, 256],
+  ['at 200% zoom', 720, 450],
+  ['on a phone in landscape', 844, 390],
+  ['on a large phone in landscape', 932, 430],
+  ['in a short, wide window', 1280, 400],
+] as const)
+  test(`${name}, the task scrolls with the page, and the cursor and the result stay reachable`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, exercisePath('payments/holds'));
+    expect(await taskPane(page).evaluate((task) => task.scrollHeight - task.clientHeight)).toBeLessThan(2);
+    await page.mouse.move(100, 200);
+    await page.mouse.wheel(0, 100);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+    expect(await horizontalOverflow(page)).toBe(0);
+
+    const editor = await loadEditor(workspace(page));
+    await replaceCode(editor, '// line\n'.repeat(27));
+    for (let line = 0; line < 3; line++) await page.keyboard.insertText('\n// last');
+    await expect.poll(() => isUncovered(editor.locator('.cm-line').last())).toBe(true);
+    await checkButton(page).click();
+    for (const part of ['[role="group"]', 'footer'])
+      await expect(async () => {
+        const element = page.locator(`[data-column-start] > ${part}`);
+        await element.scrollIntoViewIfNeeded();
+        expect(await isUncovered(element), part).toBe(true);
+      }).toPass();
+  });
+
+test('at 400% zoom, no element keeps the wheel from scrolling the page', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 256 });
+  for (const path of [lessonPath(readExamples()[0]!.lesson), 'lab/', exercisePath('payments/holds')]) {
+    await open(page, path);
+    const scrollTraps = await page.evaluate(() =>
+      [...document.querySelectorAll('main *')]
+        .filter((element) => getComputedStyle(element).overscrollBehaviorY !== 'auto')
+        .map(({ className }) => className),
+    );
+    expect(scrollTraps, path).toEqual([]);
+  }
+});

@@ -1,0 +1,222 @@
+import type { Page } from '@playwright/test';
+import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { expectAccessibleLayout } from './support/accessibility.ts';
+import {
+  clickToolbar,
+  loadEditor,
+  open,
+  openExercise,
+  pressKeys,
+  recordRequests,
+  replaceCode,
+  setHash,
+  solve,
+  store,
+  storedText,
+  submit,
+} from './support/actions.ts';
+import { expect, rendered, smoke, test } from './support/fixtures.ts';
+import {
+  button,
+  checkButton,
+  exerciseCard,
+  failingLine,
+  results,
+  testResult,
+  testResultHeading,
+  verdict,
+  workspace,
+} from './support/locators.ts';
+import { exercisePath, lessonPath } from './support/paths.ts';
+import { editorFile, storedItem } from './support/saved-work.ts';
+
+const id = 'raft/grant-vote';
+const exercise = readCatalogue(root)
+  .flatMap(({ exercises }) => exercises)
+  .find((each) => each.id === id)!;
+const testCount = Object.keys(exercise.hints).length;
+const solution = readSolution(id, root);
+const mistake = readMistakes(id, root).find(({ name }) => name === 'forgets-for-whom-it-voted')!.text;
+const throwStatement = "throw new Error('not yet');";
+const throwingCode = solution.replace('// BEGIN SOLUTION', `${throwStatement}\n  // BEGIN SOLUTION`);
+const stubHeading = 'Start with isUpToDate.';
+
+const verticalOverflow = (page: Page) =>
+  page.evaluate(() => Math.max(scrollY, document.documentElement.scrollHeight - innerHeight));
+
+test('an exercise is solved by keyboard, from its lesson to Next', smoke, async ({ page }) => {
+  await open(page, lessonPath(exercise.lesson!));
+  await pressKeys(page, 'e');
+  const start = exerciseCard(page, exercise.title).getByRole('link', { name: 'Start the exercise' });
+  for (let tabs = 0; tabs < 5 && !(await start.evaluate((link) => link.matches(':focus'))); tabs++)
+    await pressKeys(page, 'Tab');
+  await expect(start).toBeFocused();
+  await pressKeys(page, 'Enter');
+  await expect(checkButton(page)).toBeVisible();
+  const editor = await loadEditor(workspace(page));
+
+  await pressKeys(page, 'e');
+  await expect(editor).toBeFocused();
+  await pressKeys(page, 'ControlOrMeta+Enter');
+  await expect(verdict(page)).toContainText(`All ${testCount} tests are still to do`);
+  const check = async (code: string) => {
+    await pressKeys(page, 'ControlOrMeta+a');
+    await page.keyboard.insertText(code);
+    await pressKeys(page, 'ControlOrMeta+Enter');
+  };
+  await check(readMistakes(id, root)[0]!.text);
+  await expect(verdict(page)).toContainText(/\d failed/);
+  await pressKeys(page, 'F6');
+  // Letters in quick succession count as dictated text, not as shortcuts.
+  await page.keyboard.press('j', { delay: 50 });
+  await pressKeys(page, 'h');
+  await expect(results(page)).toContainText('Hint.', rendered);
+  await pressKeys(page, 'F6');
+  await check(solution);
+  await expect(verdict(page)).toHaveText(/^Solved/);
+  expect(await verticalOverflow(page)).toBe(0);
+  await pressKeys(page, 'F6', 'n');
+  await expect(page).not.toHaveURL(exercisePath(id));
+});
+
+test('the built site has no file sync endpoint, and doesn’t request one', async ({ page, request }) => {
+  for (const method of ['GET', 'PUT'])
+    expect((await request.fetch(`__lockstep/exercises/${id}`, { method })).status(), method).toBe(404);
+  const requests = recordRequests(page, /__lockstep|lockstep-disk/);
+  const editor = await openExercise(page, id);
+  await submit(page, '// unfinished\n');
+  await expect(verdict(page)).toContainText('does not compile');
+  await expect(editor).toHaveText('// unfinished');
+  await expect.poll(() => storedText(page)).toContain('// unfinished');
+  await expect(workspace(page)).not.toContainText(`exercises/${id}.ts`, rendered);
+  await page.reload();
+  expect(requests).toEqual([]);
+});
+
+test('the failing line is marked until the next edit, and found again after it has moved', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    const persist = async () => Boolean(Object.assign(window, { persistRequested: true }));
+    if (window === top) Object.assign(navigator.storage, { persist });
+  });
+  const persistRequested = () => page.evaluate(() => 'persistRequested' in window);
+  const editor = await openExercise(page, id);
+  await submit(page, throwingCode);
+  await expect(failingLine(page)).toContainText(throwStatement);
+  await expect(testResultHeading(page)).toContainText('not yet');
+  await editor.press('ControlOrMeta+Home');
+  // A lone slash doesn't compile, so no later run can mark a line.
+  await page.keyboard.insertText('/');
+  await expect(failingLine(page)).toHaveCount(0);
+  await expect(testResult(page)).toHaveAttribute('data-old');
+  await page.keyboard.insertText('/ one\n// two\n');
+  await expect(failingLine(page)).toContainText(throwStatement);
+
+  await clickToolbar(workspace(page), 'History');
+  await clickToolbar(workspace(page), 'Solution');
+  await expect(page.getByRole('alertdialog', { name: 'Show the solution?' })).toBeFocused();
+
+  expect(await persistRequested()).toBe(false);
+  await solve(page, solution);
+  await expect.poll(persistRequested, 'the first solution requests persistent storage').toBe(true);
+  await clickToolbar(workspace(page), 'Reset');
+  await expect(editor).toContainText('unfinished');
+  await expect(testResultHeading(page)).toHaveText(stubHeading);
+  await page.reload();
+  await expect(testResultHeading(page)).toHaveText(stubHeading);
+});
+
+test('an exercise stays solved if its tests have changed, and a backup reminder can be dismissed', async ({
+  page,
+}) => {
+  await page.goto('404.html');
+  for (const exercise of [id, 'an/earlier-one', 'another/earlier-one']) {
+    const verdict = { exercise, outcome: 'solved', passed: 1, total: 1, tests: [] };
+    await store(page, storedItem(`verdict:${exercise}`, 1_000, { verdict }));
+  }
+  await store(
+    page,
+    storedItem(`exercise:${id}`, 1_000, { what: 'solved', files: { [editorFile(id)]: throwingCode } }),
+  );
+  await openExercise(page, id);
+  await expect(results(page)).toContainText('The failing test is a new requirement.');
+  await expect(results(page)).toContainText(/\d failed/);
+
+  await solve(page, solution);
+  const reminder = page.getByRole('complementary', { name: 'Back up your progress' });
+  await expect(reminder).toContainText('Safari deletes them after seven days');
+  await button(reminder, 'Don’t remind me').click();
+  await page.reload();
+  await expect(verdict(page)).toHaveText(/^Solved/);
+  await expect(reminder).toHaveCount(0);
+  await page.goto('progress/');
+  await expect(page.getByRole('listitem').filter({ hasText: exercise.title }).last()).toContainText('solved');
+});
+
+test(
+  'a bug is shown in a failing run, which reruns on each edit until the code is correct',
+  smoke,
+  async ({ page }) => {
+    const editor = await openExercise(page, id);
+    const heading = testResultHeading(page);
+    await expect(heading).toHaveText(stubHeading);
+    await replaceCode(editor, mistake);
+    await expect(heading).toHaveText("Expected votedFor to change to 'n2', but it’s still null.");
+    await expect(
+      results(page)
+        .getByRole('listitem')
+        .and(page.getByLabel(/^passed/))
+        .nth(2),
+    ).toBeVisible();
+
+    await checkButton(page).click();
+    await expect(heading).toHaveText(/both leaders of term/);
+    await expect(failingLine(page)).toHaveText(/voter: current.*expected 'n1'/);
+    await expect(page.locator('main > svg path')).toHaveAttribute('d', /^M/);
+    for (const width of [390, 1024, 1440]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expectAccessibleLayout(page, 'main', 'a failing run');
+    }
+    await replaceCode(editor, solution);
+    await expect(heading).toHaveText(/^All \d+ tests pass\.$/);
+
+    await checkButton(page).click();
+    await expect(verdict(page)).toHaveText(/^Solved/);
+    await expect(heading).toHaveText('Your code passes in every order of events.');
+    await results(page).getByText('Inject more faults').click();
+    await results(page)
+      .getByRole('checkbox', { name: /^Crash each/ })
+      .check();
+    await expect(heading).toHaveText('Your code tolerates these faults.');
+    await results(page)
+      .getByText(/other correct solutions/)
+      .click();
+    await expect(
+      results(page)
+        .getByText(/This is correct because/)
+        .first(),
+    ).toBeVisible();
+  },
+);
+
+test('the link to a failing run asks its reader to fix the code', async ({ page, context, newSession }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openExercise(page, id);
+  await submit(page, mistake);
+  await expect(testResultHeading(page)).toHaveText(/both leaders of term/);
+  await button(testResult(page), 'Copy link').click();
+  await expect(testResult(page)).toContainText('Link copied.');
+
+  const other = await newSession();
+  await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(testResultHeading(other)).toHaveText('This code violates a guarantee. Can you fix it?');
+  await expect(testResult(other)).toContainText(/both leaders of term/);
+  await button(results(other), 'Replace my code and fix this').click();
+  await expect(await loadEditor(workspace(other))).toContainText('voter: current,');
+  await expect(testResultHeading(other)).toHaveText(/both leaders of term/);
+  await setHash(other, '#stage=1.abc');
+  await expect(other.getByText(/The run in this link was not opened/)).toBeVisible();
+});

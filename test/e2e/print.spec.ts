@@ -1,0 +1,43 @@
+import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { open, openExercise, replaceCode } from './support/actions.ts';
+import { expect, rendered, test } from './support/fixtures.ts';
+import { checkButton, workspace } from './support/locators.ts';
+import { lessonPath } from './support/paths.ts';
+
+const { id, lesson } = readCatalogue(root)[0]!.exercises[0]!;
+
+test('an exercise prints every line of the learner’s code', async ({ page }) => {
+  const lines = Array.from({ length: 90 }, (_, index) => `// my line ${index + 1}`);
+  const editor = await openExercise(page, id);
+  await replaceCode(editor, lines.join('\n'));
+  await page.emulateMedia({ media: 'print' });
+  await expect
+    .poll(async () => (await workspace(page).innerText()).match(/\/\/ my line \d+/g))
+    .toEqual(lines);
+  await page.emulateMedia({ media: 'screen' });
+  await expect(checkButton(page)).toBeVisible();
+  await expect(editor).toContainText('// my line');
+});
+
+test('a lesson prints every file of its examples, in dark text and without controls', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await open(page, lessonPath(lesson!));
+  await page.emulateMedia({ media: 'print' });
+  for (const example of await page.getByRole('region', { name: /^Live example: / }).all())
+    for (const file of await example.getByRole('tab', { includeHidden: true }).allTextContents())
+      await expect(example).toContainText(file, rendered);
+  const controls = page.locator('button, input:not([type="radio"]), select, nav, footer');
+  const visibleControls = () =>
+    controls.evaluateAll((all) =>
+      all.filter((each) => each.checkVisibility()).map(({ outerHTML }) => outerHTML),
+    );
+  await expect.poll(visibleControls).toEqual([]);
+  await expect(page.locator('body')).toHaveCSS('color', 'rgb(33, 31, 27)');
+});
+
+test('the incident runbook fits on two A4 pages', async ({ page }) => {
+  await open(page, 'the-bad-night/');
+  const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(2);
+});
