@@ -14,7 +14,7 @@ updates:
       react:
         patterns: [react, react-dom, '@types/react', '@types/react-dom']
       playwright:
-        patterns: ['@playwright/*', playwright-core]
+        patterns: ['@playwright/*']
       workbox:
         patterns: ['workbox-*']
       others:

@@ -9,7 +9,7 @@ import type { Mermaid } from 'mermaid';
 import { root } from '../src/lib/node/repo-root.ts';
 import { filesUnder } from '../src/grading/cli/catalogue.ts';
 import { readDiagrams, readDrawing, widest } from '../src/plugins/diagrams.ts';
-import { launch } from '../test/e2e/browser.ts';
+import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const all = readDiagrams();
 const outdated = all.filter(({ file, hash }) => readDrawing(file, hash) === undefined);
@@ -25,7 +25,7 @@ async function render() {
   const font = readFileSync(
     require.resolve('@fontsource-variable/inter/files/inter-latin-wght-normal.woff2'),
   );
-  const browser = await launch();
+  const browser = await launchChromium();
   const page = await browser.newPage();
   await page.setContent(
     `<style>@font-face{font-family:Inter;src:url(data:font/woff2;base64,${font.toString('base64')});font-weight:100 900}</style><p style="font-family:Inter">x</p>`,

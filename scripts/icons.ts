@@ -3,7 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { root } from '../src/lib/node/repo-root.ts';
-import { launch } from '../test/e2e/browser.ts';
+import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const icons = [
   { file: 'icon-192.png', size: 192, corner: 0.2, mark: 0.72 },
@@ -13,7 +13,7 @@ const icons = [
 ];
 
 const mark = readFileSync(`${root}/static/img/mark.svg`).toString('base64');
-const browser = await launch();
+const browser = await launchChromium();
 for (const { file, size, corner, mark: logoScale } of icons) {
   const page = await browser.newPage({ viewport: { width: size, height: size }, colorScheme: 'light' });
   await page.setContent(

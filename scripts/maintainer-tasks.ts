@@ -15,7 +15,11 @@ export const maintainerTasks: Readonly<Record<string, MaintainerTask>> = {
     args: ['run', '--config', 'vitest.course.config.ts'],
     about: 'runs the course’s test files that match the arguments',
   },
-  e2e: { script: 'scripts/e2e.ts', about: 'tests the built site in Chromium' },
+  e2e: {
+    script: 'node_modules/@playwright/test/cli.js',
+    args: ['test'],
+    about: 'tests the built site in Chromium, with Playwright',
+  },
   fuzz: { script: 'scripts/fuzz.ts', about: 'tests Raft or the bank under random faults' },
   conformance: {
     script: 'test/conformance/main.ts',

@@ -46,6 +46,12 @@ jobs:
       - run: npm ci
       - run: npm run build
       - run: npm run maintain -- e2e
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: playwright-traces
+          path: .lockstep/e2e
+          include-hidden-files: true
 
   labs:
     runs-on: ubuntu-latest

@@ -1,7 +1,8 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page } from '@playwright/test';
 import { labPath, labHash, uncompressedPrefix } from '../../src/systems/raft/lab-link.ts';
 import { runHashPrefix } from '../../src/grading/verdict/run-link.ts';
 import { exercisePath } from '../../src/features/course/catalogue.ts';
+import { clusterDiagram, clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
 import { framesIn, median } from './frames.ts';
 
 /** Seven servers, and a client with many requests: about two hundred messages on their way at a time. */
@@ -18,12 +19,12 @@ const crowd = [
 export async function labFrames(browser: Browser, origin: string, width: number): Promise<string> {
   const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
   await page.goto(origin + labPath + labHash({ scenario: crowd, event: 3_500 }));
-  const lab = page.getByRole('region', { name: 'Cluster lab' });
+  const lab = clusterLab(page);
   // The lab's default run has fewer servers.
   await lab.getByRole('button', { name: /^n7\b/ }).first().waitFor();
-  await lab.getByRole('region', { name: 'Cluster diagram' }).waitFor();
+  await clusterDiagram(lab).waitFor();
   const count = await lab.locator('svg *').count();
-  await lab.locator('[data-play]').first().click();
+  await playButton(lab).click();
   const told = `${count} elements: ${await framesIn(page)}`;
   await page.close();
   return told;
@@ -33,8 +34,7 @@ export async function labFrames(browser: Browser, origin: string, width: number)
 export async function ownRunFrames(browser: Browser, origin: string, width: number): Promise<string> {
   const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
   await page.goto(`${origin}${exercisePath('raft/grant-vote')}${runHashPrefix}${uncompressedPrefix}{}`);
-  const stage = page.locator('[data-column-start]');
-  await stage.locator('[data-play]').first().click();
+  await playButton(page.locator('[data-column-start]')).click();
   const told = await framesIn(page);
   await page.close();
   return told;
@@ -68,7 +68,7 @@ async function longestTask(page: Page, url: string): Promise<number> {
     });
     document.querySelector('[data-lab]')!.scrollIntoView();
   });
-  await page.getByRole('slider', { name: 'Time' }).first().waitFor({ state: 'attached' });
+  await timeSlider(page).first().waitFor({ state: 'attached' });
   await page.waitForTimeout(1_500);
   return page.evaluate(() => Math.max(...(window as unknown as { tasks: number[] }).tasks));
 }

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { launch } from '../e2e/browser.ts';
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { launchChromium } from '../e2e/support/chromium.ts';
+import { lessons } from '../e2e/support/lessons.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { lessonPath } from '../e2e/paths.ts';
+import { lessonPath } from '../e2e/support/paths.ts';
 import { serveCounted } from './serve.ts';
 
 /** Folders of two built sites, each for the base path /. */
@@ -42,13 +42,11 @@ export function buildSites(): Sites {
   return { ours: `${root}/.lockstep/site`, bare: `${site}/build` };
 }
 
-const lessons = (): string[] => lessonFiles(root).filter((file) => file.split('/').length === 4);
-
-export const lessonPaths = (): string[] => lessons().map((file) => `/${lessonPath(file)}`);
+export const lessonPaths = (): string[] => lessons.map((file) => `/${lessonPath(file)}`);
 
 /** The path of the first lesson with this markup. Unlike a slug, an exercise's ID or a component survives a rewrite. */
 export function lessonWith(markup: string): string {
-  const file = lessons().find((file) => readText(`${root}/${file}`).includes(markup));
+  const file = lessons.find((file) => readText(`${root}/${file}`).includes(markup));
   if (!file) throw new Error(`No lesson contains ${markup}. Choose another lesson for this benchmark.`);
   return `/${lessonPath(file)}`;
 }
@@ -60,7 +58,7 @@ export function lessonWith(markup: string): string {
 export async function lessonScripts({ ours, bare }: Sites) {
   const scripts = async (folder: string, path: string) => (await loadedBy(folder, path)).js ?? 0;
   const chapters: Record<string, number> = {};
-  for (const file of lessons()) {
+  for (const file of lessons) {
     const chapter = file.split('/')[1]!;
     chapters[chapter] = Math.max(chapters[chapter] ?? 0, await scripts(ours, `/${lessonPath(file)}`));
   }
@@ -75,7 +73,7 @@ export async function lessonScripts({ ours, bare }: Sites) {
  */
 export async function loadedBy(folder: string, path: string): Promise<Readonly<Record<string, number>>> {
   const server = await serveCounted(folder);
-  const browser = await launch();
+  const browser = await launchChromium();
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   const answer = await page.goto(server.origin + path, { waitUntil: 'networkidle' });
   // On a busy machine, the network can be idle before a lesson starts to prefetch its bundles.

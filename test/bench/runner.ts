@@ -3,8 +3,9 @@
  * Same program, same machine, same run, headless Chromium, medians. The results are ratios: our time divided by the
  * reference's.
  */
-import type { Browser, Page } from 'playwright-core';
-import { launch } from '../e2e/browser.ts';
+import type { Browser, Page } from '@playwright/test';
+import { launchChromium } from '../e2e/support/chromium.ts';
+import { codeEditor } from '../e2e/support/locators.ts';
 import { openAnchor } from './anchor.ts';
 import { median } from './frames.ts';
 import { buildSites, lessonScripts } from './lesson-scripts.ts';
@@ -34,7 +35,7 @@ const output = 'first output"?\\s*"?END';
 const passed = '20 passed|all 20 tests pass';
 
 async function fresh<Result>(use: (page: Page, browser: Browser) => Promise<Result>): Promise<Result> {
-  const browser = await launch();
+  const browser = await launchChromium();
   try {
     return await use(await browser.newPage({ viewport: { width: 1280, height: 6_000 } }), browser);
   } finally {
@@ -69,7 +70,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
       fresh(async (page) => {
         await page.goto(side.url(''));
         await appears(page, output);
-        const editor = page.locator('.cm-content[contenteditable="true"]').first();
+        const editor = codeEditor(page).first();
         await editor.waitFor();
         await editor.click();
         // The type checker loads.
@@ -127,7 +128,7 @@ for (let run = 0; run < RUNS; run++)
     await fresh(async (page) => {
       await page.goto(sides.ours.url('tests'));
       await appears(page, passed);
-      const editor = page.locator('.cm-content[contenteditable="true"]').first();
+      const editor = codeEditor(page).first();
       await editor.click();
       // The type checker loads.
       await page.waitForTimeout(4_000);

@@ -5,8 +5,10 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import type { Page } from 'playwright-core';
-import { launch, launchOptions, touchEachPage } from '../e2e/browser.ts';
+import type { Page } from '@playwright/test';
+import { hydrate } from '../e2e/support/actions.ts';
+import { findChromium, launchChromium } from '../e2e/support/chromium.ts';
+import { searchBox, searchResults } from '../e2e/support/locators.ts';
 import { readEdition } from '../../src/plugins/offline.ts';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { median } from './frames.ts';
@@ -24,7 +26,7 @@ const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
 const say = (name: string, value: string, bound = '', met = true) =>
   console.log(`${name.padEnd(44)} ${value.padStart(12)}  ${bound && `${bound}  ${met ? 'met' : 'MISSED'}`}`);
 
-const chromium = launchOptions().executablePath!;
+const chromium = findChromium();
 const once = () => lighthouse(served.origin + lesson, chromium);
 const slowdown = median([await once(), await once(), await once()].map(slowdownTo));
 console.log(`Lighthouse mobile, median of ${RUNS}, ${lesson}, a phone ${slowdown.toFixed(1)} times slower`);
@@ -85,12 +87,13 @@ say('index', kilobytes(gzip('search-index.json')));
 
 /** From the last keystroke to the frame that shows a result, in milliseconds, measured in the page. */
 async function firstResult(isWarm: boolean): Promise<number> {
-  const browser = await launch();
+  const browser = await launchChromium();
   try {
     const page: Page = await browser.newPage({ serviceWorkers: 'block' });
-    await touchEachPage(page.context());
-    await page.goto(served.origin + lesson, { waitUntil: 'networkidle' });
-    const box = page.getByRole('combobox', { name: 'Search' });
+    await page.goto(served.origin + lesson);
+    await hydrate(page);
+    await page.waitForLoadState('networkidle');
+    const box = searchBox(page);
     await page.evaluate(() => {
       document.addEventListener('input', () => Object.assign(window, { typed: performance.now() }), {
         capture: true,
@@ -108,7 +111,7 @@ async function firstResult(isWarm: boolean): Promise<number> {
     if (isWarm) {
       await ask('snapshot');
       await box.fill('');
-      await page.getByRole('option').first().waitFor({ state: 'detached' });
+      await searchResults(page).first().waitFor({ state: 'detached' });
     }
     return await ask('determinism');
   } finally {
@@ -126,7 +129,7 @@ say('first result after typing', `${warm.toFixed(0)} ms`, 'at most 100 ms', warm
 say('the same, in a search box that was never used before', `${(await times(false)).toFixed(0)} ms`);
 
 console.log('\nThe cluster lab');
-const browser = await launch();
+const browser = await launchChromium();
 const inLesson = lessonWith('<ClusterLab');
 const longest = await longestWhileTheLabComes(browser, served.origin + inLesson, RUNS);
 say('longest task while it loads, at a quarter of the speed', `${longest.toFixed(0)} ms`);

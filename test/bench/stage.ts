@@ -11,13 +11,14 @@ import { momentAfter } from '../../src/figures/playhead.ts';
 import { lastSentence } from '../../src/figures/describe-event.ts';
 import { run } from '../../src/figures/testing.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
-import { launch } from '../e2e/browser.ts';
-import { bundleStage, crowd, openStage } from '../e2e/stage-browser.ts';
+import { launchChromium } from '../e2e/support/chromium.ts';
+import { playButton } from '../e2e/support/locators.ts';
+import { basePath, buildFolder } from '../e2e/support/paths.ts';
+import { busyRun, showTimeline } from '../e2e/support/timeline-page.ts';
 import { framesIn, median } from './frames.ts';
 import { labFrames, ownRunFrames } from './lab.ts';
 
-if (!existsSync(`${root}/build/index.html`)) throw new Error('There is no build yet. Run: npm run build');
+if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
 
 const timed = (work: () => unknown) => {
   const start = performance.now();
@@ -44,19 +45,18 @@ const rows: readonly (readonly [string, number])[] = [
 ];
 for (const [what, ms] of rows) console.log(`  ${what.padEnd(14)}${ms.toFixed(2)} ms`);
 
-const browser = await launch();
-const bundle = await bundleStage();
+const browser = await launchChromium();
 for (const width of [800, 390]) {
-  const { page } = await openStage(browser, bundle, crowd(), { width, motion: 'no-preference' });
+  const page = await browser.newPage({ viewport: { width, height: 1000 } });
+  await showTimeline(page, busyRun());
   const parts = await page.locator('svg *').count();
-  await page.getByRole('button', { name: 'Play' }).click();
+  await playButton(page).click();
   console.log(`${width} px, ${parts} elements: ${await framesIn(page)}`);
-  await page.context().close();
+  await page.close();
 }
 
-const base = process.env['LOCKSTEP_BASE_URL'] ?? '/';
-const served = await serveFolder(`${root}/build`, { base });
-const site = served.origin + base.slice(0, -1);
+const served = await serveFolder(buildFolder, { base: basePath });
+const site = served.origin + basePath.slice(0, -1);
 for (const width of [1_440, 390]) {
   console.log(`${width} px, cluster lab, ${await labFrames(browser, site, width)}`);
   console.log(`${width} px, the learner's own run: ${await ownRunFrames(browser, site, width)}`);

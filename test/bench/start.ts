@@ -2,7 +2,7 @@
  * Measures `npm start` against a one-page Docusaurus site with the same packages, on a fresh start (no caches) and on a
  * second start. Linux only.
  *
- *     tsx test/bench/start.ts [checkout] [--runs 3] [--reading 30] [--skip-reference]
+ *     npm run maintain -- bench start [checkout] [--runs 3] [--reading 30] [--skip-reference]
  *
  * `checkout` is the installed copy of the course to measure, by default this one. Its bundler caches are deleted. Its
  * exercise files aren't changed.
@@ -19,14 +19,15 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import type { Page } from 'playwright-core';
+import type { Page } from '@playwright/test';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { launch } from '../e2e/browser.ts';
+import { freePort } from '../e2e/support/actions.ts';
+import { launchChromium } from '../e2e/support/chromium.ts';
+import { codeEditor } from '../e2e/support/locators.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -49,7 +50,7 @@ type Timings = Record<string, number>;
 const scratch = mkdtempSync(`${tmpdir()}/lockstep-start-`);
 const exercises = `${scratch}/exercises`;
 const reference = createReferenceSite();
-const browser = await launch();
+const browser = await launchChromium();
 const samples: Record<'fresh' | 'second', Timings[]> = { fresh: [], second: [] };
 try {
   for (let run = 0; run < Number(options.runs); run++) {
@@ -88,7 +89,7 @@ function measureCourse(): Promise<Timings> {
       await exerciseLink.waitFor();
     });
     await setTimeout(Number(options.reading) * 1000);
-    const editor = page.locator('.cm-content[contenteditable="true"]').first();
+    const editor = codeEditor(page).first();
     const editorWait = await secondsOf(async () => {
       await exerciseLink.click();
       await page.waitForURL((url) => url.pathname.includes(firstExercise));
@@ -249,12 +250,4 @@ async function waitUntil(isDone: () => boolean | Promise<boolean>): Promise<void
     if (performance.now() > deadline) throw new Error(`Timed out waiting for ${isDone}`);
     await setTimeout(50, undefined, { ref: false });
   }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
 }

@@ -3,32 +3,30 @@
  * LOCKSTEP_BASE_URL), in headless Chromium, medians. Cold means a new browser, with nothing cached or compiled.
  */
 import { existsSync } from 'node:fs';
-import type { Page } from 'playwright-core';
-import { root } from '../../src/lib/node/repo-root.ts';
-import { launch } from '../e2e/browser.ts';
+import type { Page } from '@playwright/test';
+import { launchChromium } from '../e2e/support/chromium.ts';
 import { readExamples } from '../course/examples.ts';
-import { lessonPath } from '../e2e/paths.ts';
+import { loadEditor } from '../e2e/support/actions.ts';
+import { liveExample, typeErrorSelector } from '../e2e/support/locators.ts';
+import { basePath, buildFolder, lessonPath } from '../e2e/support/paths.ts';
+import { median } from './frames.ts';
 import { serveCounted } from './serve.ts';
 
 const RUNS = Number(process.argv[2] ?? 5);
 const EDITS = 9;
 
-if (!existsSync(`${root}/build/index.html`)) throw new Error('There is no build yet. Run: npm run build');
-const base = process.env['LOCKSTEP_BASE_URL'] ?? '/';
-const server = await serveCounted(`${root}/build`, base);
-const url = server.origin + base + lessonPath(readExamples()[0]!.lesson);
+if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
+const server = await serveCounted(buildFolder, basePath);
+const url = server.origin + basePath + lessonPath(readExamples()[0]!.lesson);
 
 /** Times in milliseconds, sizes in bytes after gzip. */
 async function once() {
-  const browser = await launch();
+  const browser = await launchChromium();
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.addInitScript(watch);
     await page.goto(url, { waitUntil: 'networkidle' });
-    const region = page.getByRole('region', { name: /^Live example: / }).first();
-    await region.scrollIntoViewIfNeeded();
-    const editor = region.locator('.cm-content[contenteditable="true"]');
-    await editor.waitFor();
+    const editor = await loadEditor(liveExample(page));
     await page.waitForTimeout(1_500);
     server.takeRequests();
 
@@ -80,13 +78,13 @@ function watch() {
 /** Resolves with the milliseconds since then, once this many errors are underlined. */
 async function underlined(page: Page, count: number, since: 'focusedAt' | 'typedAt'): Promise<number> {
   const handle = await page.waitForFunction(
-    ([count, since]) => {
-      const lines = document.querySelectorAll('.cm-lintRange-error').length;
+    ([count, since, selector]) => {
+      const lines = document.querySelectorAll(selector).length;
       return lines >= (count as number)
         ? performance.now() - (window as unknown as Watched)[since as 'typedAt']
         : 0;
     },
-    [count, since] as const,
+    [count, since, typeErrorSelector] as const,
     { polling: 'raf', timeout: 60_000 },
   );
   return (await handle.jsonValue()) as number;
@@ -95,10 +93,6 @@ async function underlined(page: Page, count: number, since: 'focusedAt' | 'typed
 const all: Awaited<ReturnType<typeof once>>[] = [];
 for (let run = 0; run < RUNS; run++) all.push(await once());
 server.close();
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1]!;
-}
 
 function show(name: string, figure: keyof (typeof all)[number], unit: string, bound?: number) {
   const value = median(all.map((each) => each[figure]));

@@ -26,7 +26,7 @@ console.log(trace);`;
 const printed = (trace: string) => `console.log(${trace});`;
 
 /**
- * test/e2e/live-examples.e2e.ts runs the same programs in Chromium, followed by another one, to show that the page
+ * test/e2e/live-examples.spec.ts runs the same programs in Chromium, followed by another one, to show that the page
  * still works.
  */
 describe.each(badWorlds)('a live example with $name', ({ code, says, line }) => {

@@ -3,7 +3,7 @@ import { hashesInNode, seedsOfEach } from './hash-cache.ts';
 import { hashRuns } from './hash-runs.ts';
 import { loadSystem, readScenarios } from './scenarios.ts';
 
-/** test/e2e/determinism.e2e.ts compares Chromium with the same hashes, for all seeds. */
+/** test/e2e/determinism.spec.ts compares Chromium with the same hashes, for all seeds. */
 const files = readScenarios();
 const seedsAgain = 2;
 

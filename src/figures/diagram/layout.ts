@@ -88,7 +88,7 @@ type Align = 'start' | 'middle' | 'end';
 export type Font = keyof typeof fontSizes;
 export const fontSizes = { name: 14, label: 12, small: 11, code: 12 } as const;
 
-/** An upper bound for Inter and JetBrains Mono. test/e2e/live-diagrams.e2e.ts compares it with the browser. */
+/** An upper bound for Inter and JetBrains Mono. test/e2e/live-diagrams.spec.ts compares it with the browser. */
 function textWidth(text: string, font: Font): number {
   if (font === 'code') return text.length * 0.6 * fontSizes.code;
   const em = (char: string) =>
