@@ -91,12 +91,12 @@ const exercise: ExerciseSource = {
 
 const app = `
   import { LiveExample } from './src/components/lessons/LiveExample/LiveExample.tsx';
-  import { Workbench } from './src/components/exercise/ExerciseWorkspace.tsx';
+  import { ExerciseWorkspace } from './src/components/exercise/ExerciseWorkspace.tsx';
   const example = JSON.stringify(${JSON.stringify(example)});
   const exercise = ${JSON.stringify(exercise)};
   function App({ query }) {
     return query.has('tests')
-      ? <Workbench exercise={exercise} />
+      ? <ExerciseWorkspace exercise={exercise} />
       : Array.from({ length: Number(query.get('n') ?? 1) }, (_, i) => <LiveExample key={i} title={'Example ' + i} source={example} />);
   }
 `;
@@ -145,7 +145,7 @@ async function generated(): Promise<Plugin> {
     ),
   );
   const files: ExerciseFiles = {
-    suite: compileSuite('bench/machine', { suite: vitestSuite, right: [], parts: {} }, {}),
+    suite: compileSuite('bench/machine', { suite: vitestSuite, references: [], parts: {} }, {}),
     solution: [],
     others: [],
     parts: {},

@@ -2,38 +2,42 @@ import { useEffect, useState } from 'react';
 import { run } from '../../grading/sandbox/client.ts';
 import type { DrawnCall } from '../../figures/failed-call.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
-import { answersNow, startWith } from '../../features/exercise/current-solutions.ts';
+import { currentSolutions, startWhenReady } from '../../features/exercise/current-solutions.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { tryCall } from '../../features/exercise/evaluate-call.ts';
+import { evaluateCall } from '../../features/exercise/evaluate-call.ts';
 import { Field } from '../ui/Field.tsx';
-import { CallPicture } from './CallPicture.tsx';
+import { CallComparison } from './CallComparison.tsx';
 import styles from './FeedbackPanel.module.css';
 
-interface TryProps {
+interface CallPlaygroundProps {
   readonly exercise: ExerciseSource;
-  /** The learner's text when the typing paused last. */
+  /** The learner's code as of the last pause in typing. */
   readonly text: string;
 }
 
-/** A question to the learner's code, and what it answers now. */
-export function Try({ exercise: { id, example = '' }, text }: TryProps) {
-  const [question, setQuestion] = useState(example);
-  const [drawn, setDrawn] = useState<DrawnCall | string>();
+/** Lets the learner type a function call, and compares their solution's result with the reference's. */
+export function CallPlayground({ exercise: { id, example = '' }, text }: CallPlaygroundProps) {
+  const [call, setCall] = useState(example);
+  const [result, setResult] = useState<DrawnCall | string>();
   useEffect(() => {
-    const all = Promise.all([answersNow(id, [], text), loadExercise(id)]);
-    return startWith(all, ([answers, { reference = '' }]) =>
-      tryCall(id, answers, reference, question, run, setDrawn),
+    const all = Promise.all([currentSolutions(id, [], text), loadExercise(id)]);
+    return startWhenReady(all, ([solutions, { reference = '' }]) =>
+      evaluateCall(id, solutions, reference, call, run, setResult),
     );
-  }, [id, text, question]);
+  }, [id, text, call]);
   return (
     <>
-      {typeof drawn === 'object' ? <CallPicture drawn={drawn} /> : <p className={styles.whole}>{drawn}</p>}
+      {typeof result === 'object' ? (
+        <CallComparison drawn={result} />
+      ) : (
+        <p className={styles.whole}>{result}</p>
+      )}
       <p className={styles.try}>
         <span aria-hidden="true">Try</span>
         <Field
           aria-label="Function call to try"
-          value={question}
-          onChange={({ target }) => setQuestion(target.value)}
+          value={call}
+          onChange={({ target }) => setCall(target.value)}
         />
       </p>
     </>

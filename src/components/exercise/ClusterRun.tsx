@@ -4,56 +4,59 @@ import type { Time, Trace } from '../../sim/index.ts';
 import { readLink } from '../../features/cluster-lab/link.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { engineFor } from '../../features/cluster-lab/engine-for.ts';
-import { storedNode } from '../../features/exercise/stored.ts';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
 import { Run } from '../figures/Timeline/Timeline.tsx';
 import { usePausedRuns } from '../ui/PausedRuns.tsx';
 import styles from './FeedbackPanel.module.css';
 
-interface Seen {
+interface Replay {
   readonly trace: Trace;
-  /** What the link is about. */
+  /** The simulated time that the link points to. */
   readonly at: Time;
 }
 
-/** A cluster, run again up to the moment that a link into the lab names. */
+/** Replays the cluster run of a failed test. `to` is its link to the cluster lab. */
 export function ClusterRun({ to }: { readonly to: string }) {
-  const [seen, setSeen] = useState<Seen | string>();
+  const [replay, setReplay] = useState<Replay | string>();
   const isPaused = usePausedRuns();
   useEffect(() => {
-    if (isPaused) return setSeen('Click Check to rerun this cluster.');
-    setSeen(undefined);
-    return runTo(to.slice(to.indexOf(labHashPrefix)), setSeen);
+    if (isPaused) return setReplay('Click Check to rerun this cluster.');
+    setReplay(undefined);
+    return replayLink(to.slice(to.indexOf(labHashPrefix)), setReplay);
   }, [to, isPaused]);
-  if (seen === undefined || typeof seen === 'string')
-    return <p className={styles.whole}>{seen ?? 'Rerunning this cluster…'}</p>;
-  return <Run isQuiet isLow title="The cluster in this test" {...seen} />;
+  if (replay === undefined || typeof replay === 'string')
+    return <p className={styles.whole}>{replay ?? 'Rerunning this cluster…'}</p>;
+  return <Run isQuiet isLow title="The cluster in this test" {...replay} />;
 }
 
-/** @returns a function that stops the run */
-function runTo(hash: string, tell: (seen: Seen | string) => void): () => void {
+/**
+ * @param onResult receives the run, or a message that says why there is none
+ * @returns a function that stops the run
+ */
+function replayLink(hash: string, onResult: (replay: Replay | string) => void): () => void {
   let close = () => {};
-  let isLeft = false;
+  let isCanceled = false;
   const begin = async () => {
     const link = await readLink(hash);
-    const own = link.own ? storedNode() : null;
-    if (isLeft) return;
-    if (own === undefined)
-      return tell(
+    const solutions = link.own ? savedRaftNode() : null;
+    if (isCanceled) return;
+    if (solutions === undefined)
+      return onResult(
         'This run needs your Raft server, but this browser has no saved solution for that exercise.',
       );
     const scenario = readScenario(link.scenario);
-    // A run in which nothing broke is shown at its end.
+    // A link without a time shows the end of the run.
     const { time = scenario.until ?? 0 } = link;
-    const engine = engineFor(own)((run) => {
-      if ('sentence' in run) return tell(run.sentence);
-      tell({ trace: run.recording.trace, at: time });
+    const engine = engineFor(solutions)((run) => {
+      if ('sentence' in run) return onResult(run.sentence);
+      onResult({ trace: run.recording.trace, at: time });
     });
     close = engine.close;
     engine.want(scenario, time);
   };
-  begin().catch((error: unknown) => tell((error as Error).message));
+  begin().catch((error: unknown) => onResult((error as Error).message));
   return () => {
-    isLeft = true;
+    isCanceled = true;
     close();
   };
 }

@@ -1,39 +1,39 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import styles from './ErrorLineConnector.module.css';
 
-interface WireProps {
-  /** What contains both columns. */
+interface ErrorLineConnectorProps {
+  /** The element that contains both columns. */
   readonly columns: RefObject<HTMLElement | null>;
-  /** The line to blame. */
+  /** The 1-based line that caused the failure. */
   readonly line: number | undefined;
 }
 
-/** A line from the headline to the line of code that it is about, while both are in view. */
-export function Wire({ columns, line }: WireProps) {
+/** Draws a connector from the failure's headline to its line in the editor, while both are visible. */
+export function ErrorLineConnector({ columns, line }: ErrorLineConnectorProps) {
   const path = useRef<SVGPathElement>(null);
   useEffect(() => {
     const area = columns.current;
     if (!area || line === undefined) return;
     let frame = 0;
-    const draw = () => path.current?.setAttribute('d', wireIn(area));
-    const soon = () => {
+    const draw = () => path.current?.setAttribute('d', connectorPath(area));
+    const scheduleDraw = () => {
       cancelAnimationFrame(frame);
       frame = requestAnimationFrame(draw);
     };
-    soon();
-    const watcher = new MutationObserver(soon);
+    scheduleDraw();
+    const watcher = new MutationObserver(scheduleDraw);
     watcher.observe(area, { subtree: true, childList: true, attributeFilter: ['class'] });
-    addEventListener('scroll', soon, { capture: true, passive: true });
+    addEventListener('scroll', scheduleDraw, { capture: true, passive: true });
     // The result pane changes size with the window and with either splitter.
-    const resized = new ResizeObserver(soon);
+    const resized = new ResizeObserver(scheduleDraw);
     resized.observe(area.querySelector('[data-column-start]') ?? area);
-    addEventListener('resize', soon);
+    addEventListener('resize', scheduleDraw);
     return () => {
       cancelAnimationFrame(frame);
       watcher.disconnect();
       resized.disconnect();
-      removeEventListener('scroll', soon, { capture: true });
-      removeEventListener('resize', soon);
+      removeEventListener('scroll', scheduleDraw, { capture: true });
+      removeEventListener('resize', scheduleDraw);
     };
   }, [columns, line]);
   return (
@@ -43,17 +43,17 @@ export function Wire({ columns, line }: WireProps) {
   );
 }
 
-/** The path, or an empty one unless both ends are in view. */
-function wireIn(area: HTMLElement): string {
+/** Returns the SVG path data, or an empty string unless both ends are visible. */
+function connectorPath(area: HTMLElement): string {
   const [title, line] = ['[data-headline]', '.cm-blamedLine'].map((each) => area.querySelector(each));
   const code = line?.closest('.cm-scroller')?.getBoundingClientRect();
   if (!title || !line || !code) return '';
   const { top, left } = area.getBoundingClientRect();
   const [from, to] = [title, line].map((each) => each.getBoundingClientRect());
   const end = to!.top + Math.min(to!.height, 22) / 2;
-  const stage = title.closest('section')!.getBoundingClientRect();
-  if (end < code.top || end > code.bottom || stage.right > code.left + 2) return '';
-  const [begin, turn, last] = [from!.right + 10, stage.right - 12, code.left + 2].map((x) =>
+  const panel = title.closest('section')!.getBoundingClientRect();
+  if (end < code.top || end > code.bottom || panel.right > code.left + 2) return '';
+  const [begin, turn, last] = [from!.right + 10, panel.right - 12, code.left + 2].map((x) =>
     Math.round(x - left),
   );
   const [high, low] = [from!.top + 12, end].map((y) => Math.round(y - top));

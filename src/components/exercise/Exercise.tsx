@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import Link from '@docusaurus/Link';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
-import { answerFile, isScenario } from '../../grading/verdict/answer-file.ts';
+import { learnerFile, isScenario } from '../../grading/verdict/answer-file.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { anchorOf, exercisePath } from '../../features/course/catalogue.ts';
 import type { ExerciseCardSource } from '../../features/exercise/page-data.ts';
@@ -45,7 +45,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
         <summary>{isHunt ? 'Briefing' : 'Full specification'}</summary>
         <div className={styles.task} dangerouslySetInnerHTML={{ __html: task }} />
         <p className={styles.file}>
-          To work in your own editor, open <code>exercises/{answerFile(id)}</code>.
+          To work in your own editor, open <code>exercises/{learnerFile(id)}</code>.
         </p>
       </details>
     </section>

@@ -1,4 +1,14 @@
-import { Suspense, useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  Suspense,
+  useCallback,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
@@ -8,55 +18,65 @@ import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import { verdictSentence } from '../../grading/verdict/messages.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import {
+  initialWorkspaceState,
+  selectResultKind,
+  selectResults,
+  workspaceReducer,
+  type WorkspaceColumn,
+} from '../../features/exercise/workspace-state.ts';
 import { anchorOf } from '../../features/course/catalogue.ts';
 import { callOf, lineOf, linesAbove } from '../../features/course/blanks.ts';
 import { CodeArea } from '../editor/code/CodeArea.tsx';
 import { linesOfTask } from '../editor/code/scenarioWords.ts';
 import { useEditorTurn } from '../editor/code/useEditorTurn.ts';
-import type { EditorProps } from '../editor/Editor.tsx';
 import { SavedNotices, SavedVersions } from '../progress/History/CodeHistory.tsx';
 import { late } from '../ui/lazy.ts';
 import { Boundary } from '../ui/ErrorBoundary.tsx';
 import { PausedRuns, resumeRuns, usePausedRuns } from '../ui/PausedRuns.tsx';
 import { ShortcutsItem } from '../ui/Shortcuts/ShortcutsItem.tsx';
-import { Controls } from './Controls.tsx';
+import { WorkspaceToolbar } from './WorkspaceToolbar.tsx';
 import { HuntSolution } from './HuntSolution.tsx';
 import { LessonFrame } from './LessonFrame.tsx';
-import { Results } from './Results.tsx';
-import { Solution } from './Solution.tsx';
+import { TaskPanel } from './TaskPanel.tsx';
+import { ReferenceSolution } from './ReferenceSolution.tsx';
 import { Splitter } from './Splitter.tsx';
-import { Stage } from './FeedbackPanel.tsx';
-import { useAnswer } from './useAnswer.ts';
-import { useCheck, type Check } from './useCheck.ts';
+import { FeedbackPanel } from './FeedbackPanel.tsx';
+import { useSolution } from './useSolution.ts';
+import { useCheck, type SolutionCheck } from './useCheck.ts';
 import { columns, useColumns } from './useColumns.ts';
-import { useFiles } from './useFiles.ts';
+import { useExerciseFiles } from './useExerciseFiles.ts';
 import { useHelp } from './useHelp.ts';
 import { useHuntLab } from './useHuntLab.ts';
-import { useImportable } from './useParts.ts';
-import { useLive } from './useLiveVerdict.ts';
-import { useTold } from './useFeedback.ts';
-import { Wire } from './ErrorLineConnector.tsx';
+import { useImportableFiles } from './useImportableFiles.ts';
+import { useLiveVerdict } from './useLiveVerdict.ts';
+import { useFeedback } from './useFeedback.ts';
+import { ErrorLineConnector } from './ErrorLineConnector.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
-const AnswerRun = late(() =>
-  import(/* webpackChunkName: "lockstep-stage" */ './AnswerRun.tsx').then(({ AnswerRun }) => AnswerRun),
+const SolutionSimulation = late(() =>
+  import(/* webpackChunkName: "lockstep-stage" */ './SolutionSimulation.tsx').then(
+    ({ SolutionSimulation }) => SolutionSimulation,
+  ),
 );
 
-const Try = late(() =>
-  import(/* webpackChunkName: "lockstep-stage" */ './CallPlayground.tsx').then(({ Try }) => Try),
+const CallPlayground = late(() =>
+  import(/* webpackChunkName: "lockstep-stage" */ './CallPlayground.tsx').then(
+    ({ CallPlayground }) => CallPlayground,
+  ),
 );
 
 const HuntRun = late(() =>
   import(/* webpackChunkName: "lockstep-systems" */ './HuntRun.tsx').then(({ HuntRun }) => HuntRun),
 );
 
-/** A build has no files to write to, so the bundler leaves this code out. */
-const DiskLine =
+/** A production build has no files to sync with, so the bundler leaves this code out. */
+const FileSyncStatus =
   process.env.NODE_ENV === 'production'
     ? undefined
     : late(() =>
         import(/* webpackChunkName: "lockstep-disk" */ './FileSyncStatus.tsx').then(
-          ({ DiskLine }) => DiskLine,
+          ({ FileSyncStatus }) => FileSyncStatus,
         ),
       );
 
@@ -64,91 +84,100 @@ const DiskLine =
  * The exercise page: the task and the result on the left, the editor on the right. A bug hunt's scenario is short, so
  * its result is below the editor. A narrow window shows one column at a time.
  */
-export function Workbench({ exercise }: { exercise: ExerciseSource }) {
+export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const { id, title, blanks, lesson, place, next, parts } = exercise;
-  const card = `${lesson.to}#${anchorOf(id)}`;
+  const lessonLink = `${lesson.to}#${anchorOf(id)}`;
   const isHunt = isScenario(id);
-  const [here, setHere] = useState(false);
+  const [isHydrated, setIsHydrated] = useState(false);
   useLayoutEffect(() => {
-    setHere(true);
+    setIsHydrated(true);
     client.warmUp();
   }, []);
 
-  const [notice, say] = useState<string>();
-  const [beside, setBeside] = useState<'results' | 'history' | 'solution'>('results');
-  const answer = useAnswer(exercise, here);
-  const { file, saved, code, text } = answer;
-  const { files, load } = useFiles(id, say);
+  const [state, dispatch] = useReducer(workspaceReducer, initialWorkspaceState);
+  const { column, leftColumn, panel, notice, faultScenario, hasContinuedReading, jump } = state;
+  const show = useCallback((column: WorkspaceColumn) => dispatch({ type: 'columnSelected', column }), []);
+  const setNotice = useCallback((notice?: string) => dispatch({ type: 'noticeChanged', notice }), []);
+  const onRunFeedback = useCallback(
+    (feedback?: Feedback) => dispatch({ type: 'runFeedbackChanged', feedback }),
+    [],
+  );
+
+  const solution = useSolution(exercise, isHydrated);
+  const { file, saved, code, text } = solution;
+  const { files, load } = useExerciseFiles(id, setNotice);
   const isPaused = usePausedRuns();
-  const mayRun = here && !isPaused;
-  const work = useCheck(exercise, answer, mayRun, load, say);
-  const { verdict, isChecking, isJudged, last } = work;
+  const canRun = isHydrated && !isPaused;
+  const checker = useCheck(exercise, solution, canRun, load, setNotice);
+  const { verdict, isChecking, isVerdictCurrent, last } = checker;
   const isSolved = verdict?.outcome === 'solved';
-  const isWritten = mayRun && !isHunt && text !== exercise.stub;
-  const live = useLive(exercise, text, isWritten && !isChecking && !isJudged);
-  const known = isJudged ? verdict : live?.text === text ? live.verdict : undefined;
-  const tests = [known, live?.verdict, verdict].find((each) => each && each.tests.length > 0)?.tests ?? none;
-  // What one sees after solving is needed after a reload, too.
-  useEffect(() => void (here && isSolved && load()), [here, isSolved, load]);
-  const help = useHelp(verdict, tests, files, load, say, () => setBeside('solution'));
-  const [ofRun, setOfRun] = useState<Feedback>();
-  const [chosen, setChosen] = useState<string>();
-  useEffect(() => setChosen(undefined), [known]);
-  const told = useTold({
+  const runsLive = canRun && !isHunt && text !== exercise.stub;
+  const live = useLiveVerdict(exercise, text, runsLive && !isChecking && !isVerdictCurrent);
+  const {
+    verdict: currentVerdict,
+    tests,
+    failed,
+    isStale,
+  } = selectResults({
+    text,
+    isTyping: solution.isTyping,
+    runsLive,
+    live,
+    checked: verdict,
+    isCheckCurrent: isVerdictCurrent,
+    isChecking,
+  });
+  // A solved exercise shows its alternative solutions, also after a reload.
+  useEffect(() => void (isHydrated && isSolved && load()), [isHydrated, isSolved, load]);
+  const help = useHelp(verdict, tests, files, load, setNotice, () => dispatch({ type: 'solutionLoaded' }));
+  useEffect(() => dispatch({ type: 'verdictChanged' }), [currentVerdict]);
+  const feedback = useFeedback({
     exercise,
     text,
-    verdict: known,
+    verdict: currentVerdict,
     tests,
     isChecking,
-    isChecked: isJudged,
-    hasTyped: answer.hasTyped,
-    chosen,
-    ofRun,
+    isChecked: isVerdictCurrent,
+    hasTyped: solution.hasTyped,
+    selectedTest: state.selectedTest,
+    runFeedback: state.runFeedback,
   });
-  const isOld = answer.isTyping || (isWritten && !known && !isChecking);
-  const failed = tests.filter(({ failure }) => failure).map(({ name }) => name);
-  const goToNext = (step = 1) =>
-    setChosen(failed.at((failed.indexOf(told.test ?? '') + step) % Math.max(1, failed.length)));
+  const stepFailure = (step: 1 | -1 = 1) =>
+    dispatch({ type: 'failureStepped', step, failed, shown: feedback.test });
   const hint = () => {
-    // A search may find something else meanwhile, and the hint is for this test.
-    if (told.failure) setChosen(told.test);
-    void help.hint(told.test);
+    dispatch({ type: 'hintRequested', feedback: feedback });
+    void help.hint(feedback.test);
   };
-  const layout = useColumns({
+  const layout = useColumns(show, {
     onHistory: () => toggleHistory(),
     onHint: hint,
-    onFailure: goToNext,
+    onFailure: stepFailure,
     next: next?.to,
-    lesson: card,
+    lesson: lessonLink,
   });
-  const { show, left } = layout;
 
-  const [goTo, setGoTo] = useState<EditorProps['goTo']>();
-  const goToLine = (line: number, selects?: string) => {
-    show('code');
-    setGoTo({ path: file, line, ...(selects !== undefined && { selects }) });
-  };
+  const goTo = useMemo(() => jump && { path: file, ...jump }, [file, jump]);
+  const goToLine = (line: number, selects?: string) => dispatch({ type: 'lineRequested', line, selects });
 
-  const more = useRef<HTMLDivElement>(null);
+  const menuRef = useRef<HTMLDivElement>(null);
   function close() {
-    setBeside('results');
-    more.current?.querySelector('button')?.focus();
+    dispatch({ type: 'panelClosed' });
+    menuRef.current?.querySelector('button')?.focus();
   }
   function toggleHistory() {
-    if (beside === 'history') return close();
+    if (panel === 'history') return close();
     void saved.open().then((draft) => draft.flush());
-    setBeside('history');
-    show('task');
+    dispatch({ type: 'historyOpened' });
   }
-  const { check } = work;
-  const checkIt = useCallback(() => {
-    setBeside('results');
+  const { check } = checker;
+  const startCheck = useCallback(() => {
+    dispatch({ type: 'checkStarted' });
     resumeRuns();
     void check();
   }, [check]);
-  const openLab = useHuntLab(isHunt ? id.split('/')[1] : undefined, answer, say, show);
+  const openLab = useHuntLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
 
-  const editing = useEditorTurn(here && saved.draft !== undefined, isChecking);
+  const editing = useEditorTurn(isHydrated && saved.draft !== undefined, isChecking);
   const folds = useCallback(
     (text: string) => {
       const to = isHunt ? linesOfTask(text) : linesAbove(text, blanks);
@@ -156,33 +185,28 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
     },
     [isHunt, blanks],
   );
-  const importable = useImportable(id, here && parts.length > 0, verdict?.lent);
-  const { line, note, title: says } = told;
+  const importable = useImportableFiles(id, isHydrated && parts.length > 0, verdict?.lent);
+  const { line, note, title: message } = feedback;
   const found = useMemo(
-    () => (line === undefined || isOld ? undefined : { text, places: [{ line, message: says, note }] }),
-    [line, note, says, text, isOld],
+    () => (line === undefined || isStale ? undefined : { text, places: [{ line, message, note }] }),
+    [line, note, says, text, isStale],
   );
-  // Only a check scrolls the code: a reader who types looks at another line.
+  // Only an explicit check scrolls the editor, because a learner who is typing is looking at another line.
   useEffect(() => {
-    if (isJudged && line !== undefined) setGoTo({ path: file, line, isSeen: true });
-  }, [isJudged, line, file]);
-  const [harder, setHarder] = useState<string>();
-  const [linked, setLinked] = useState<HTMLDivElement | null>(null);
-  // Some exercises show the failing call, until a link or the reader asks for a run.
-  const isAsked = useLocation().hash.startsWith(runHashPrefix) || harder !== undefined;
-  const runs = isHunt || ((exercise.hasSystem || exercise.hasOrders) && (isAsked || !exercise.runsOnRequest));
+    if (isVerdictCurrent && line !== undefined) dispatch({ type: 'checkFailedAt', line });
+  }, [isVerdictCurrent, line]);
+  const [sharedCodeSlot, setSharedCodeSlot] = useState<HTMLDivElement | null>(null);
+  const hasRunLink = useLocation().hash.startsWith(runHashPrefix);
+  const resultKind = selectResultKind(state, exercise, { isHunt, hasRunLink });
+  const showsRun = resultKind !== 'text';
   const lessonUrl = useBaseUrl(lesson.to);
-  const [isReadOn, setIsReadOn] = useState(false);
-  const [isLessonWanted, setIsLessonWanted] = useState(false);
-  if (layout.side === 'lesson' && !isLessonWanted) setIsLessonWanted(true);
-  const aboutSolution = { code, onGoTo: goToLine, onClose: close };
+  const solutionProps = { code, onGoTo: goToLine, onClose: close };
   const [editorId, resultId] = [useId(), useId()];
-  const resultKind = isHunt ? 'hunt' : runs ? 'timeline' : 'text';
 
   return (
     <div className={styles.page} data-will="grade" {...layout.keys}>
       <header className={styles.bar}>
-        <Link to={card} className={styles.back}>
+        <Link to={lessonLink} className={styles.back}>
           <span aria-hidden="true">← </span>
           <span className={styles.lesson}>
             {lesson.title === title ? 'Back to the lesson' : lesson.title}
@@ -195,8 +219,8 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
               key={id}
               type="button"
               data-column={id}
-              aria-current={layout.shown === id || undefined}
-              data-beside-code={layout.side === id}
+              aria-current={column === id || undefined}
+              data-beside-code={leftColumn === id}
               onClick={() => show(id)}
             >
               {name}
@@ -213,77 +237,81 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
       <main
         ref={layout.area}
         className={styles.columns}
-        data-shown={layout.shown}
-        data-result={layout.side === 'lesson' ? undefined : resultKind}
+        data-shown={column}
+        data-result={leftColumn === 'lesson' ? undefined : resultKind}
       >
-        {isLessonWanted && (
+        {state.isLessonMounted && (
           <LessonFrame
-            hidden={layout.side !== 'lesson'}
+            hidden={leftColumn !== 'lesson'}
             url={lessonUrl}
-            {...(isReadOn ? { anchor: exercise.readOn!.anchor, isRead: true } : { anchor: anchorOf(id) })}
+            {...(hasContinuedReading
+              ? { anchor: exercise.readOn!.anchor, alignsTop: true }
+              : { anchor: anchorOf(id) })}
           />
         )}
-        <section className={styles.results} aria-label="Results" hidden={layout.side === 'lesson'}>
-          <div className={styles.side} ref={left} data-scrolls-apart>
+        <section className={styles.results} aria-label="Results" hidden={leftColumn === 'lesson'}>
+          <div className={styles.side} ref={layout.left} data-scrolls-apart>
             {isPaused && <PausedRuns />}
-            {beside === 'history' && <SavedVersions of="exercise" saved={saved} onClose={close} />}
-            {beside === 'solution' &&
+            {panel === 'history' && <SavedVersions of="exercise" saved={saved} onClose={close} />}
+            {panel === 'solution' &&
               files &&
               (files.bug ? (
-                <HuntSolution {...aboutSolution} solution={files.solution} bug={files.bug} />
+                <HuntSolution {...solutionProps} solution={files.solution} bug={files.bug} />
               ) : (
-                <Solution {...aboutSolution} functions={files.solution} />
+                <ReferenceSolution {...solutionProps} functions={files.solution} />
               ))}
-            <div hidden={beside !== 'results'}>
-              <Results
-                {...{ exercise, answer, work, help, files, tests, isHunt }}
-                told={isOld ? undefined : told.test}
-                onHarder={setHarder}
+            <div hidden={panel !== 'results'}>
+              <TaskPanel
+                {...{ exercise, solution, check: checker, help, files, tests, isHunt }}
+                shownTest={isStale ? undefined : feedback.test}
+                onFaultScenario={(scenario) => dispatch({ type: 'faultsChanged', scenario })}
                 onGoTo={goToLine}
               >
-                <div ref={setLinked} />
-              </Results>
+                <div ref={setSharedCodeSlot} />
+              </TaskPanel>
             </div>
           </div>
           <Boundary
-            of={known}
+            of={currentVerdict}
             sentence="The last results can’t be displayed. Click Check to run the tests again."
           >
-            <Stage
+            <FeedbackPanel
               id={resultId}
-              told={notice === undefined ? told : { ...told, why: notice }}
-              isOld={isOld}
-              sentence={isChecking ? 'Checking…' : known && verdictSentence(known, exercise.tests)}
-              since={isChecking ? undefined : sinceThen(last)}
-              hint={help.hintNow(told.test)}
-              printed={known?.printed ?? tests.find(({ name }) => name === told.test)?.printed}
-              others={told.test === undefined ? 0 : failed.length - 1}
+              feedback={notice === undefined ? feedback : { ...feedback, detail: notice }}
+              isStale={isStale}
+              summary={
+                isChecking ? 'Checking…' : currentVerdict && verdictSentence(currentVerdict, exercise.tests)
+              }
+              suiteNotice={isChecking ? undefined : describeSuiteChange(last)}
+              hint={help.hintNow(feedback.test)}
+              printed={currentVerdict?.printed ?? tests.find(({ name }) => name === feedback.test)?.printed}
+              otherFailures={feedback.test === undefined ? 0 : failed.length - 1}
               onHint={hint}
-              onNext={goToNext}
-              onStop={isChecking ? work.stop : undefined}
-              onWrite={(blank) => goToLine(lineOf(code(), blank.name) ?? 1, callOf(blank))}
+              onNext={stepFailure}
+              onStop={isChecking ? checker.stop : undefined}
+              onGoToBlank={(blank) => goToLine(lineOf(code(), blank.name) ?? 1, callOf(blank))}
             >
-              {mayRun && exercise.example !== undefined && !runs && (
+              {canRun && exercise.example !== undefined && !showsRun && (
                 <Suspense fallback={null}>
-                  <Try exercise={exercise} text={text} />
+                  <CallPlayground exercise={exercise} text={text} />
                 </Suspense>
               )}
-              {mayRun && runs && (
+              {canRun && showsRun && (
                 <Suspense fallback={null}>
                   {isHunt ? (
-                    <HuntRun text={text} onTold={setOfRun} />
+                    <HuntRun text={text} onFeedback={onRunFeedback} />
                   ) : (
-                    <AnswerRun
-                      {...{ exercise, text, tests, harder }}
-                      place={linked}
-                      verdict={isJudged ? verdict : undefined}
-                      onAdopt={(text) => answer.adopt(text, 'link')}
-                      onTold={setOfRun}
+                    <SolutionSimulation
+                      {...{ exercise, text, tests, faultScenario }}
+                      sharedCodeSlot={sharedCodeSlot}
+                      verdict={isVerdictCurrent ? verdict : undefined}
+                      onAdopt={(text) => solution.adopt(text, 'link')}
+                      onFeedback={onRunFeedback}
                     />
                   )}
                 </Suspense>
               )}
-            </Stage>
+            </FeedbackPanel>
           </Boundary>
         </section>
         <div id={editorId} className={styles.code} ref={layout.code}>
@@ -297,30 +325,26 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
               wraps
               found={found}
               beside={importable}
-              onChange={(_path, text) => answer.type(text)}
-              onRun={checkIt}
+              onChange={(_path, text) => solution.type(text)}
+              onRun={startCheck}
               onSave={saved.save}
               goTo={goTo}
             />
           </div>
           <SavedNotices of="exercise" saved={saved} />
         </div>
-        <Controls
-          answer={answer}
-          readOn={isSolved && !isReadOn ? exercise.readOn?.title : undefined}
-          onReadOn={() => {
-            setIsReadOn(true);
-            show('lesson');
-          }}
+        <WorkspaceToolbar
+          solution={solution}
+          readOn={isSolved && !hasContinuedReading ? exercise.readOn?.title : undefined}
+          onReadOn={() => dispatch({ type: 'readingContinued' })}
           next={isSolved ? next : undefined}
-          more={more}
+          menuRef={menuRef}
           onLab={openLab}
-          onCheck={checkIt}
+          onCheck={startCheck}
           onHistory={toggleHistory}
-          disk={DiskLine && <DiskLine exercise={exercise} />}
+          fileStatus={FileSyncStatus && <FileSyncStatus exercise={exercise} />}
           onSolution={() => {
-            setBeside('results');
-            show('task');
+            dispatch({ type: 'solutionRequested' });
             help.reveal();
           }}
         />
@@ -332,7 +356,7 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
           setting="editor"
           className={styles.columnSplitter}
         />
-        {layout.side !== 'lesson' && (
+        {leftColumn !== 'lesson' && (
           <Splitter
             label="Result height"
             orientation="horizontal"
@@ -342,16 +366,14 @@ export function Workbench({ exercise }: { exercise: ExerciseSource }) {
             className={styles.rowSplitter}
           />
         )}
-        <Wire columns={layout.area} line={isOld ? undefined : line} />
+        <ErrorLineConnector columns={layout.area} line={isStale ? undefined : line} />
       </main>
     </div>
   );
 }
 
-const none: readonly never[] = [];
-
-/** What has changed since the verdict was given. */
-function sinceThen({ graded, isOfEarlierSuite }: Check['last']): string | undefined {
+/** Explains a verdict that's affected by a change to the tests. */
+function describeSuiteChange({ graded, isOfEarlierSuite }: SolutionCheck['last']): string | undefined {
   if (isOfEarlierSuite) return 'This result is from an earlier version of the tests.';
   if (graded?.solvedBefore === 'an earlier suite')
     return 'This solution passed an earlier version of the tests, so the exercise stays solved. The failing test is a new requirement.';

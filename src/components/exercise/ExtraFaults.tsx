@@ -1,23 +1,23 @@
 import { useState } from 'react';
-import { answerSystemOf, scenarioOf } from '../../systems/harness/index.ts';
+import { exerciseSystemOf, scenarioOf } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { Button } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
-import styles from './AnswerRun.module.css';
+import styles from './SolutionSimulation.module.css';
 import { withSeed } from './useSharedRun.ts';
 
-interface HarderProps {
+interface ExtraFaultsProps {
   readonly exercise: ExerciseId;
   readonly onChange: (scenario: string) => void;
 }
 
-/** The faults of a system, for code that has survived the usual ones. */
-export function Harder({ exercise, onChange }: HarderProps) {
-  const system = answerSystemOf(exercise);
-  const [on, setOn] = useState(() => system.faults.map(({ on }) => on === true));
+/** Lets the learner turn on more faults, or change the seed, after solving an exercise. */
+export function ExtraFaults({ exercise, onChange }: ExtraFaultsProps) {
+  const system = exerciseSystemOf(exercise);
+  const [on, setEnabled] = useState(() => system.faults.map(({ on }) => on === true));
   const [seed, setSeed] = useState(0);
   const change = (on: readonly boolean[], seed: number) => {
-    setOn([...on]);
+    setEnabled([...on]);
     setSeed(seed);
     onChange(withSeed(scenarioOf(system, on), seed));
   };
@@ -26,8 +26,12 @@ export function Harder({ exercise, onChange }: HarderProps) {
       <summary>Inject more faults</summary>
       <fieldset>
         <legend>Faults</legend>
-        {system.faults.map(({ name }, nth) => (
-          <Checkbox key={name} checked={on[nth]!} onChange={(checked) => change(on.with(nth, checked), seed)}>
+        {system.faults.map(({ name }, index) => (
+          <Checkbox
+            key={name}
+            checked={on[index]!}
+            onChange={(checked) => change(on.with(index, checked), seed)}
+          >
             {name}
           </Checkbox>
         ))}

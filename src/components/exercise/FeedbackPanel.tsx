@@ -9,52 +9,64 @@ import type { Blank } from '../../features/course/blanks.ts';
 import { Button } from '../ui/Button.tsx';
 import { late } from '../ui/lazy.ts';
 import { WithCode } from '../ui/WithCode.tsx';
-import { CallPicture } from './CallPicture.tsx';
+import { CallComparison } from './CallComparison.tsx';
 import { useRoomForFigure } from './useRoomForFigure.ts';
 import styles from './FeedbackPanel.module.css';
 
-/** A whole cluster runs again for its picture. Its code is loaded together with the lab's. */
+/** Lazy, because replaying a cluster needs the cluster lab's code. */
 const ClusterRun = late(() =>
   import(/* webpackChunkName: "lockstep-cluster-run" */ './ClusterRun.tsx').then(
     ({ ClusterRun }) => ClusterRun,
   ),
 );
 
-interface StageProps {
+interface FeedbackPanelProps {
   readonly id: string;
-  readonly told: Feedback;
-  /** Whether the code has changed since. Then all of it is grey. */
-  readonly isOld: boolean;
-  /** The verdict in a sentence. */
-  readonly sentence: string | undefined;
-  /** What has changed since the verdict was given. */
-  readonly since: string | undefined;
-  /** Takes the place of the reason. */
+  readonly feedback: Feedback;
+  /** Whether the code has changed since this feedback. The panel is then grayed out. */
+  readonly isStale: boolean;
+  /** A one-sentence summary of the verdict. */
+  readonly summary: string | undefined;
+  /** Explains that the tests have changed since the verdict. It replaces the feedback's detail. */
+  readonly suiteNotice: string | undefined;
+  /** Replaces the feedback's detail. */
   readonly hint: string | undefined;
   readonly printed: readonly string[] | undefined;
-  /** How many other points have failed. */
-  readonly others: number;
+  /** How many other tests failed. */
+  readonly otherFailures: number;
   readonly onHint: () => void;
   readonly onNext: () => void;
-  /** While a check runs. */
+  /** Defined only while a check runs. */
   readonly onStop: (() => void) | undefined;
-  readonly onWrite: (blank: Blank) => void;
-  /** The run of the code, if it takes part in a system. */
+  readonly onGoToBlank: (blank: Blank) => void;
+  /** The simulation or the call playground, if the exercise has one. */
   readonly children: ReactNode;
 }
 
 /** The result pane. It shows one failure, or the next step, at a time. */
-export function Stage(props: StageProps) {
-  const { told, isOld, sentence, since, hint, printed, others, onHint, onNext, onStop, onWrite, children } =
-    props;
-  const { mood, title, why, failure, blank } = told;
+export function FeedbackPanel(props: FeedbackPanelProps) {
+  const {
+    feedback,
+    isStale,
+    summary,
+    suiteNotice,
+    hint,
+    printed,
+    otherFailures,
+    onHint,
+    onNext,
+    onStop,
+    onGoToBlank,
+    children,
+  } = props;
+  const { status, title, detail, failure, blank } = feedback;
   const content = useRoomForFigure();
   return (
     <section
       id={props.id}
       className={styles.stage}
-      data-mood={mood}
-      data-old={isOld || undefined}
+      data-mood={status}
+      data-old={isStale || undefined}
       aria-label="Test result"
       data-column-start
       tabIndex={-1}
@@ -62,7 +74,7 @@ export function Stage(props: StageProps) {
       <header aria-live="polite">
         <h2 data-headline>
           {blank ? (
-            <Button look="link" onClick={() => onWrite(blank)}>
+            <Button look="link" onClick={() => onGoToBlank(blank)}>
               <WithCode text={title} />
             </Button>
           ) : (
@@ -70,19 +82,19 @@ export function Stage(props: StageProps) {
           )}
         </h2>
         {hint === undefined ? (
-          <p>{(since ?? why) !== undefined && <WithCode text={since ?? why!} />}</p>
+          <p>{(suiteNotice ?? detail) !== undefined && <WithCode text={suiteNotice ?? detail!} />}</p>
         ) : (
           <p>
             <strong>Hint.</strong> <WithCode text={hint} />
           </p>
         )}
       </header>
-      {/* It scrolls by itself, so the keyboard must be able to reach it. */}
+      {/* It scrolls separately, so it must be reachable by keyboard. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.picture} role="group" aria-label="Result details" tabIndex={0}>
         <div ref={content}>
-          {failure && <Told failure={failure} />}
-          {/* The run goes on looking for something worse. */}
+          {failure && <FailureDetails failure={failure} />}
+          {/* Hidden rather than unmounted, so that the counterexample search continues. */}
           <div hidden={failure !== undefined}>{children}</div>
           {printed && printed.length > 0 && (
             <figure className={styles.printed}>
@@ -94,39 +106,39 @@ export function Stage(props: StageProps) {
       </div>
       <footer>
         {onStop && <Button onClick={onStop}>Stop</Button>}
-        {mood !== 'holds' && !onStop && (
+        {status !== 'holds' && !onStop && (
           <Button look="link" onClick={onHint}>
             Hint
           </Button>
         )}
-        {others > 0 && (
+        {otherFailures > 0 && (
           <Button look="link" onClick={() => onNext()}>
-            Next failure ({others} more)
+            Next failure ({otherFailures} more)
           </Button>
         )}
-        <p role="status">{sentence}</p>
+        <p role="status">{summary}</p>
       </footer>
     </section>
   );
 }
 
-/** The picture of a failure and, for those who scroll, all that is known of it. */
-function Told({ failure }: { readonly failure: Failure }) {
+/** A figure of the failure, followed by its full explanation. */
+function FailureDetails({ failure }: { readonly failure: Failure }) {
   const { kind, frame } = failure;
-  const { way } = extractLink(failure);
+  const { way: link } = extractLink(failure);
   const drawn = drawFailure(failure);
   if (kind === 'does-not-compile') return frame !== undefined && <pre className={styles.frame}>{frame}</pre>;
   return (
     <>
-      {way?.to.startsWith('/lab/') ? (
+      {link?.to.startsWith('/lab/') ? (
         <Suspense fallback={null}>
-          <ClusterRun to={way.to} />
+          <ClusterRun to={link.to} />
         </Suspense>
       ) : (
-        drawn && <CallPicture drawn={drawn} />
+        drawn && <CallComparison drawn={drawn} />
       )}
       <p className={styles.whole}>
-        <WithCode text={explainFailure(failure)} /> {way && <Link to={way.to}>{way.label}</Link>}
+        <WithCode text={explainFailure(failure)} /> {link && <Link to={link.to}>{link.label}</Link>}
       </p>
     </>
   );

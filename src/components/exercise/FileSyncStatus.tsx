@@ -1,22 +1,22 @@
 import { useEffect, useState } from 'react';
-import { answerFile } from '../../grading/verdict/answer-file.ts';
+import { learnerFile } from '../../grading/verdict/answer-file.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { findDevServer } from '../../features/progress/dev-server.ts';
 import { openDisk } from '../../features/progress/file-sync-session.ts';
 import type { DiskState } from '../../features/progress/file-sync.ts';
 
-/** Under `npm start`: stores the code in its file, and says so. */
-export function DiskLine({ exercise: { id, stub } }: { readonly exercise: ExerciseSource }) {
+/** Under `npm start`, syncs the editor with the exercise's file and shows the status. */
+export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: ExerciseSource }) {
   const [state, setState] = useState<DiskState>();
   useEffect(() => {
-    const door = findDevServer();
+    const server = findDevServer();
     const closed = new AbortController();
-    if (door) void openDisk(door, { id, stub }, setState, closed.signal);
+    if (server) void openDisk(server, { id, stub }, setState, closed.signal);
     else setState({ kind: 'lost', why: 'To save to disk, open this page at http://localhost.' });
     return () => closed.abort();
   }, [id, stub]);
 
-  const sentence = sentenceOn(`exercises/${answerFile(id)}`, state);
+  const sentence = describeStatus(`exercises/${learnerFile(id)}`, state);
   // Every pause in typing saves; announcing each save would interrupt the learner.
   const isQuiet = !state || state.kind === 'saving' || state.kind === 'saved';
   return (
@@ -29,7 +29,7 @@ export function DiskLine({ exercise: { id, stub } }: { readonly exercise: Exerci
   );
 }
 
-function sentenceOn(file: string, state: DiskState | undefined): string {
+function describeStatus(file: string, state: DiskState | undefined): string {
   switch (state?.kind) {
     case undefined:
       return file;

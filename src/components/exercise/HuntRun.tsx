@@ -1,25 +1,28 @@
 import { Suspense, useEffect, useMemo, useRef } from 'react';
-import type { Run as ScenarioRun } from '../../systems/run-scenario-text.ts';
+import type { ScenarioTextRun as ScenarioRun } from '../../systems/run-scenario-text.ts';
 import { runText } from '../../systems/registry.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
 import { Run } from '../figures/Timeline/Timeline.tsx';
 
 interface HuntRunProps {
   readonly text: string;
-  readonly onTold: (told: Feedback) => void;
+  readonly onFeedback: (feedback: Feedback) => void;
 }
 
-/** The day that the learner writes, as it goes in the cluster with the bug. While a line has a mistake, the last day remains. */
-export function HuntRun({ text, onTold }: HuntRunProps) {
+/**
+ * Runs the learner's scenario on the buggy cluster. While the scenario doesn't parse, the previous run stays
+ * visible.
+ */
+export function HuntRun({ text, onFeedback }: HuntRunProps) {
   const last = useRef<ScenarioRun>(undefined);
   const run = useMemo(() => (last.current = tryRun(text) ?? last.current), [text]);
   const judgement = run?.judgement;
   useEffect(() => {
-    // Here a broken promise is what one looks for.
+    // In a bug hunt a violation is the goal, so it isn't shown as a failure.
     const title =
       judgement?.kind === 'broken' ? judgement.sentence : 'No guarantee is violated in this run yet.';
-    if (judgement) onTold({ mood: 'open', title });
-  }, [judgement, onTold]);
+    if (judgement) onFeedback({ status: 'open', title });
+  }, [judgement, onFeedback]);
   if (!run) return null;
   const { scenario, trace } = run;
   return (

@@ -1,19 +1,19 @@
 import { useEffect, useRef } from 'react';
-import type { Bug, ExerciseFiles } from '../../features/exercise/load-exercise.ts';
+import type { HuntBug, ExerciseFiles } from '../../features/exercise/load-exercise.ts';
 import { countCommands } from '../editor/code/scenarioWords.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
-export interface HuntAnswerProps {
+export interface BugExplanationProps {
   readonly solution: ExerciseFiles['solution'];
-  readonly bug: Bug;
-  /** The learner's current text. */
+  readonly bug: HuntBug;
+  /** Returns the learner's current scenario. */
   readonly code: () => string;
   readonly onGoTo: (line: number) => void;
 }
 
-export function HuntSolution({ onClose, ...answer }: HuntAnswerProps & { readonly onClose: () => void }) {
+export function HuntSolution({ onClose, ...props }: BugExplanationProps & { readonly onClose: () => void }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
@@ -24,31 +24,31 @@ export function HuntSolution({ onClose, ...answer }: HuntAnswerProps & { readonl
         </h2>
         <Button onClick={onClose}>Close</Button>
       </header>
-      <HuntAnswer {...answer} />
+      <BugExplanation {...props} />
     </section>
   );
 }
 
-/** The bug of a hunt, and the shortest known story that shows it, beside the learner's own. */
-export function HuntAnswer({ solution, bug, code, onGoTo }: HuntAnswerProps) {
-  const [story] = solution;
-  const mine = countCommands(code());
+/** Shows a bug hunt's bug and the shortest known scenario that exposes it. */
+export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationProps) {
+  const [shortest] = solution;
+  const learnerCommands = countCommands(code());
   return (
     <>
       <p>Each of these servers {bug.does}. The bug is in these lines:</p>
       <StaticCode code={bug.code} label="The buggy lines" wraps />
-      {story && (
+      {shortest && (
         <>
           <h2>The shortest known scenario</h2>
           <p>
-            It has {commands(countCommands(story.code))}.{' '}
-            {mine > 0 && (
+            It has {commands(countCommands(shortest.code))}.{' '}
+            {learnerCommands > 0 && (
               <Button look="link" onClick={() => onGoTo(1)}>
-                Yours has {commands(mine)}.
+                Yours has {commands(learnerCommands)}.
               </Button>
             )}
           </p>
-          <StaticCode code={story.code} label={`Reference: ${story.name}`} wraps />
+          <StaticCode code={shortest.code} label={`Reference: ${shortest.name}`} wraps />
         </>
       )}
     </>

@@ -5,21 +5,24 @@ import styles from './ExerciseWorkspace.module.css';
 interface LessonFrameProps {
   readonly url: string;
   /**
-   * The id of the element to show at the lower edge at first. It is not part of the address, because a browser would
-   * then scroll the surrounding page, too.
+   * The ID of the element to scroll to. It isn't part of the URL, because the browser would then scroll the
+   * outer page too.
    */
   readonly anchor: string;
-  /** Whether it begins there. Otherwise it ends there: what comes before an exercise has the rules that it needs. */
-  readonly isRead?: boolean;
+  /**
+   * Whether the anchor goes at the top. By default it's near the bottom, because the text before an exercise
+   * has the rules that it needs.
+   */
+  readonly alignsTop?: boolean;
   readonly hidden: boolean;
 }
 
 /**
- * The lesson beside the code: text, code and still pictures, scrolled to the place of the exercise. No script runs in
- * it, so it loads no more than its text, and its live parts become links. Under a dev server, pages are empty without
- * scripts, so scripts run there.
+ * Shows the lesson next to the editor, in an iframe scrolled to the exercise. Scripts are disabled so that it
+ * loads quickly, and live examples become links. The dev server's pages are empty without scripts, so there
+ * they're enabled.
  */
-export function LessonFrame({ url, anchor, isRead = false, hidden }: LessonFrameProps) {
+export function LessonFrame({ url, anchor, alignsTop = false, hidden }: LessonFrameProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [ready, setReady] = useState(false);
   const { colorMode } = useColorMode();
@@ -28,13 +31,13 @@ export function LessonFrame({ url, anchor, isRead = false, hidden }: LessonFrame
     if (!lesson) return;
     lesson.documentElement.dataset['theme'] = colorMode;
     lesson.documentElement.dataset['beside'] = '';
-    for (const instead of lesson.querySelectorAll('[data-will] noscript')) {
+    for (const fallback of lesson.querySelectorAll('[data-will] noscript')) {
       const link = lesson.createElement('a');
       link.href = url;
       link.textContent = 'Run it in the lesson';
-      instead.replaceWith(link);
+      fallback.replaceWith(link);
     }
-    // A link within the lesson opens inside the frame.
+    // Only links within the lesson open inside the frame.
     for (const link of lesson.querySelectorAll('a')) {
       if (!link.getAttribute('href')?.startsWith('#')) link.target = '_top';
     }
@@ -46,12 +49,11 @@ export function LessonFrame({ url, anchor, isRead = false, hidden }: LessonFrame
     const wait = requestAnimationFrame(() => {
       const { innerHeight, scrollTo } = lesson.defaultView!;
       const { top } = lesson.getElementById(anchor)?.getBoundingClientRect() ?? { top: 0 };
-      const from = isRead ? 24 : 0.8 * innerHeight;
+      const from = alignsTop ? 24 : 0.8 * innerHeight;
       scrollTo({ top: lesson.documentElement.scrollTop + top - from, behavior: 'instant' });
     });
     return () => cancelAnimationFrame(wait);
-    // It keeps its place when the reader comes back to it.
-    // oxlint-disable-next-line react-hooks/exhaustive-deps
+    // `hidden` isn't a dependency, so the frame keeps its scroll position when the learner returns.
   }, [ready, anchor]);
   return (
     <iframe

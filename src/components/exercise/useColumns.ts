@@ -1,37 +1,28 @@
-import { useCallback, useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { useCallback, useEffect, useRef, type KeyboardEvent } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { flushSync } from 'react-dom';
 import { offerActions } from '../ui/Shortcuts/offered.ts';
+import type { WorkspaceColumn } from '../../features/exercise/workspace-state.ts';
 
-/** The lesson takes the place of the task. A narrow window has room for one of the three. */
-export type Column = 'task' | 'lesson' | 'code';
-
-export const columns: readonly { readonly id: Column; readonly name: string }[] = [
+export const columns: readonly { readonly id: WorkspaceColumn; readonly name: string }[] = [
   { id: 'task', name: 'Task' },
   { id: 'lesson', name: 'Lesson' },
   { id: 'code', name: 'Code' },
 ];
 
-interface Ways {
+interface ShortcutTargets {
   readonly onHistory: () => void;
   readonly onHint: () => void;
-  /** Tells the next failure, or the one before. */
+  /** Shows the next or the previous failure. */
   readonly onFailure: (step: 1 | -1) => void;
-  /** Below the base path. */
+  /** A path relative to the site's base URL. */
   readonly lesson: string;
   readonly next?: string;
 }
 
-/** What the columns show, and the keys that move between them. */
-export function useColumns(ways: Ways) {
-  const [shown, setShown] = useState<Column>('task');
-  /** What is beside the code. It stays when a narrow window shows the code. */
-  const [side, setSide] = useState<Exclude<Column, 'code'>>('task');
-  const show = useCallback((column: Column) => {
-    setShown(column);
-    if (column !== 'code') setSide(column);
-  }, []);
+/** Provides refs for the workspace's columns, and registers the keyboard shortcuts that move between them. */
+export function useColumns(show: (column: WorkspaceColumn) => void, targets: ShortcutTargets) {
   const area = useRef<HTMLElement>(null);
   const left = useRef<HTMLDivElement>(null);
   const code = useRef<HTMLDivElement>(null);
@@ -39,15 +30,15 @@ export function useColumns(ways: Ways) {
   const home = useBaseUrl('/');
 
   const focus = useCallback(
-    (column: 'task' | 'code', where: string) => {
+    (column: 'task' | 'code', selector: string) => {
       flushSync(() => show(column));
-      (column === 'code' ? code : area).current?.querySelector<HTMLElement>(where)?.focus();
+      (column === 'code' ? code : area).current?.querySelector<HTMLElement>(selector)?.focus();
     },
     [show],
   );
 
-  const latest = useRef(ways);
-  useEffect(() => void (latest.current = ways));
+  const latest = useRef(targets);
+  useEffect(() => void (latest.current = targets));
   useEffect(() => {
     const go = (to: string | undefined) => to !== undefined && history.push(home + to.slice(1));
     return offerActions({
@@ -63,14 +54,14 @@ export function useColumns(ways: Ways) {
     });
   }, [focus, show, history, home]);
 
-  /** F6 goes to the other column, also from within the editor. */
+  /** F6 moves the focus to the other column, even from inside the editor. */
   function onKeyDown(event: KeyboardEvent) {
     if (event.key !== 'F6') return;
     event.preventDefault();
     if (code.current?.contains(event.target as Node)) focus('task', results);
     else focus('code', editor);
   }
-  return { shown, side, show, area, left, code, keys: { onKeyDown } };
+  return { area, left, code, keys: { onKeyDown } };
 }
 
 const editor = '[role="textbox"]';

@@ -4,55 +4,61 @@ import { failureFeedback, nextStepFeedback, type Feedback } from '../../features
 import { callOf } from '../../features/course/blanks.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 
-/** How long the hands rest before a new failure is told, and before a line that is not complete is, in milliseconds. */
-const rest = { test: 900, file: 3_000 } as const;
+/** How long typing must pause before a new test failure, or an error in the whole file, is shown. */
+const delayMs = { test: 900, file: 3_000 } as const;
 
-interface Known {
+interface FeedbackInputs {
   readonly exercise: ExerciseSource;
-  /** The text when the typing paused last. */
+  /** The code as of the last pause in typing. */
   readonly text: string;
-  /** The verdict on this text, if it is known. */
+  /** The verdict for `text`, if it's known. */
   readonly verdict: Verdict | undefined;
   readonly tests: readonly TestVerdict[];
   readonly isChecking: boolean;
-  /** Whether the reader has typed since the page was opened. */
+  /** Whether the learner has typed since the page opened. */
   readonly hasTyped: boolean;
-  /** Whether the verdict comes from a check, and not from a pause in the typing. */
+  /** Whether the verdict comes from an explicit check, rather than a live run. */
   readonly isChecked: boolean;
-  /** The failed test that the reader wants to see. */
-  readonly chosen: string | undefined;
-  /** What the run of the code tells. */
-  readonly ofRun: Feedback | undefined;
+  /** The failed test that the learner selected. */
+  readonly selectedTest: string | undefined;
+  /** The feedback from the simulation. */
+  readonly runFeedback: Feedback | undefined;
 }
 
-/** The one thing that the page tells now. Dots change at once, and words come when the hands rest. */
-export function useTold(known: Known): Feedback {
-  const { exercise, text, verdict, tests, isChecking, isChecked, hasTyped, chosen, ofRun } = known;
+/**
+ * The feedback to show now. A new failure is delayed until typing pauses, although the test circles update
+ * immediately.
+ */
+export function useFeedback(inputs: FeedbackInputs): Feedback {
+  const { exercise, text, verdict, tests, isChecking, isChecked, hasTyped, selectedTest, runFeedback } =
+    inputs;
   const next = ((): Feedback => {
     if (isChecking)
       return {
-        mood: 'open',
+        status: 'open',
         title: 'Checking…',
-        ...(exercise.hasOrders && { why: 'After the tests, the model checker tries every order of events.' }),
+        ...(exercise.hasOrders && {
+          detail: 'After the tests, the model checker tries every order of events.',
+        }),
       };
-    if (ofRun && chosen === undefined) return ofRun;
-    const failed = verdict && failureFeedback(verdict, chosen);
+    if (runFeedback && selectedTest === undefined) return runFeedback;
+    const failed = verdict && failureFeedback(verdict, selectedTest);
     if (failed) return failed;
     if (isChecked && verdict?.outcome === 'solved')
-      return { mood: 'holds', title: 'Solved.', why: `All ${verdict.total} tests pass.` };
-    const left = exercise.blanks.filter((blank) => text.includes(callOf(blank)));
-    return nextStepFeedback(left, exercise.blanks, tests, !hasTyped);
+      return { status: 'holds', title: 'Solved.', detail: `All ${verdict.total} tests pass.` };
+    const remaining = exercise.blanks.filter((blank) => text.includes(callOf(blank)));
+    return nextStepFeedback(remaining, exercise.blanks, tests, !hasTyped);
   })();
-  const [told, setTold] = useState(next);
-  const name = JSON.stringify([next.title, next.why, next.test, next.line, next.note]);
-  const isAtOnce = isChecked || isChecking || next.mood !== 'broken' || told.mood === 'broken';
-  // The text has changed, and what comes of it is not known yet: what was told turns grey, and stays until it is.
-  const isUnknown = verdict === undefined && text !== exercise.stub && !isChecking;
+  const [feedback, setFeedback] = useState(next);
+  const name = JSON.stringify([next.title, next.detail, next.test, next.line, next.note]);
+  const isImmediate = isChecked || isChecking || next.status !== 'broken' || feedback.status === 'broken';
+  // The code has changed and its verdict is pending, so the previous feedback stays, grayed out.
+  const isPending = verdict === undefined && text !== exercise.stub && !isChecking;
   useEffect(() => {
-    if (isUnknown) return;
-    if (isAtOnce) return setTold(next);
-    const timer = setTimeout(() => setTold(next), next.test === undefined ? rest.file : rest.test);
+    if (isPending) return;
+    if (isImmediate) return setFeedback(next);
+    const timer = setTimeout(() => setFeedback(next), next.test === undefined ? delayMs.file : delayMs.test);
     return () => clearTimeout(timer);
-  }, [name, isAtOnce, isUnknown]); // oxlint-disable-line react-hooks/exhaustive-deps -- `name` says all of it
-  return told;
+  }, [name, isImmediate, isPending]); // oxlint-disable-line react-hooks/exhaustive-deps -- `name` says all of it
+  return feedback;
 }

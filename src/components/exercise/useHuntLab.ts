@@ -2,34 +2,35 @@ import { useCallback, useEffect } from 'react';
 import { useHistory, useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { labPath } from '../../systems/raft/lab-link.ts';
-import type { Answer } from './useAnswer.ts';
+import type { EditableSolution } from './useSolution.ts';
 
-/** What the cluster lab hands over when the reader uses a run as the answer. */
-export interface FromLab {
+/** The router state that the cluster lab passes when the learner uses a run as their solution. */
+export interface LabHandoff {
   readonly answer: string;
 }
 
 /**
- * The way of a hunt to the cluster lab and back. @returns a function that opens the answer in the lab
+ * Moves a bug hunt's scenario between the editor and the cluster lab.
  *
- * @param name of the hunt; undefined for other exercises
- * @param say hears why the lab cannot run it
+ * @param name the hunt's name; undefined for other exercises
+ * @param setNotice called if the lab can't run the scenario
+ * @returns a function that opens the scenario in the lab
  */
 export function useHuntLab(
   name: string | undefined,
-  { adopt, code, saved: { save } }: Answer,
-  say: (notice: string) => void,
+  { adopt, code, saved: { save } }: EditableSolution,
+  setNotice: (notice: string) => void,
   show: (column: 'code' | 'task') => void,
 ): (() => void) | undefined {
   const history = useHistory();
-  const location = useLocation<FromLab | undefined>();
+  const location = useLocation<LabHandoff | undefined>();
   useEffect(() => {
     if (name === undefined || !location.state?.answer) return;
-    // The lab knows nothing of the task, which is the comment at the beginning.
+    // The lab's scenario lacks the task, which is the file's leading comment.
     const [task] = /^(?:#.*\n)*/.exec(code())!;
     adopt(task + location.state.answer, 'lab');
     show('code');
-    // A reload must not take it again.
+    // Clear the state, so that a reload doesn't replace the code again.
     history.replace({ ...location, state: undefined });
   }, [name, location, history, adopt, code, show]);
 
@@ -42,9 +43,9 @@ export function useHuntLab(
       );
       history.push(lab + hashOf(name!, code()));
     } catch (error) {
-      say(`The lab can’t run this scenario. ${(error as Error).message.split('\n')[0]}`);
+      setNotice(`The lab can’t run this scenario. ${(error as Error).message.split('\n')[0]}`);
       show('task');
     }
-  }, [name, save, code, say, show, history, lab]);
+  }, [name, save, code, setNotice, show, history, lab]);
   return name === undefined ? undefined : () => void open();
 }

@@ -1,65 +1,61 @@
 import { useEffect, useState } from 'react';
 import * as client from '../../grading/sandbox/client.ts';
-import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { GradeRequest } from '../../grading/sandbox/runner.ts';
-import { gradeWithParts } from '../../features/exercise/grade-with-parts.ts';
+import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { pageGrader } from '../../features/exercise/grade-with-types.ts';
-import { storedParts } from '../../features/exercise/stored.ts';
+import { createBrowserGrader } from '../../features/exercise/grade-with-types.ts';
+import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
+import type { LiveVerdict } from '../../features/exercise/workspace-state.ts';
 
-/** Whole clusters take longer, in milliseconds, and wait for a check. */
-const longest = 8_000;
-
-export interface LiveVerdict {
-  readonly text: string;
-  readonly verdict: Verdict;
-}
+/** A live run is stopped after this long. Slower suites, such as whole clusters, need an explicit check. */
+const timeoutMs = 8_000;
 
 /**
- * The tests answer by themselves whenever the typing pauses. Nothing is stored.
+ * Runs the tests whenever `text` changes. The verdict isn't saved.
  *
- * @param isWanted false while there is nothing to find out, or while a check runs
+ * @param isEnabled false while the verdict is already known, or while a check runs
  */
-export function useLive(
+export function useLiveVerdict(
   { id, stub }: ExerciseSource,
   text: string,
-  isWanted: boolean,
+  isEnabled: boolean,
 ): LiveVerdict | undefined {
   const [live, setLive] = useState<LiveVerdict>();
   useEffect(() => {
-    if (!isWanted) return;
+    if (!isEnabled) return;
     let end = () => {};
-    let isOver = false;
+    let isCanceled = false;
     const run = async () => {
       const files = await loadExercise(id);
-      if (isOver) return;
-      const { verdict, stop } = gradeWithParts(
+      if (isCanceled) return;
+      const { verdict, stop } = gradeWithDependencies(
         { exercise: id, answer: text, stub },
         files,
-        storedParts(files.parts),
-        pageGrader(withoutTypes),
+        savedDependencies(files.parts),
+        createBrowserGrader(withoutTypes),
       );
-      const timer = setTimeout(stop, longest);
+      // Under a debugger, the run may be paused at a breakpoint, so the timeout doesn't apply.
+      const timer = setInterval(() => client.isDebugging() || stop(), timeoutMs);
       end = () => {
-        clearTimeout(timer);
+        clearInterval(timer);
         stop();
       };
       const found = await verdict;
-      clearTimeout(timer);
-      if (!isOver) setLive({ text, verdict: found });
+      clearInterval(timer);
+      if (!isCanceled) setLive({ text, verdict: found });
     };
-    // A check will say what could not be loaded.
+    // An explicit check reports load errors.
     run().catch(() => {});
     return () => {
-      isOver = true;
+      isCanceled = true;
       end();
     };
-  }, [id, stub, text, isWanted]);
+  }, [id, stub, text, isEnabled]);
   return live;
 }
 
-/** The editor underlines type errors already. */
+/** Skips the type check, because the editor already underlines type errors. */
 function withoutTypes(request: GradeRequest) {
   const grading = client.grade(request);
   return { ...grading, typed: grading.verdict };

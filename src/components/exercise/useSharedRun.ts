@@ -1,58 +1,62 @@
 import { useEffect, useRef, useState } from 'react';
-import { scenarioOf, type AnswerSystem } from '../../systems/harness/index.ts';
+import { scenarioOf, type RegisteredSystem } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
-import type { Answers } from '../../features/exercise/answers.ts';
-import { readStageHash, type SharedStage } from '../../features/exercise/run-link.ts';
+import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
+import { readRunHash, type SharedRun } from '../../features/exercise/run-link.ts';
 
-/** A run that a link has brought, perhaps with somebody else's code. @param onArrival gets the scenario, or nothing if every order is tried */
+/**
+ * Opens the run in the URL's hash, which can include someone else's code.
+ *
+ * @param onOpen receives the scenario, or undefined for a model checker run
+ */
 export function useSharedRun(
   exercise: ExerciseId,
-  system: AnswerSystem | undefined,
-  onArrival: (scenario: string | undefined) => void,
+  system: RegisteredSystem | undefined,
+  onOpen: (scenario: string | undefined) => void,
 ) {
-  const [theirs, setTheirs] = useState<Answers>();
-  const [trouble, setTrouble] = useState<string>();
-  const arrive = useRef(onArrival);
+  const [sharedSolutions, setSharedSolutions] = useState<SolutionSources>();
+  const [linkError, setLinkError] = useState<string>();
+  const onOpenRef = useRef(onOpen);
   useEffect(() => {
-    let isOver = false;
+    let isCanceled = false;
     const open = () => {
       if (!location.hash.startsWith(runHashPrefix)) return;
-      readStageHash(location.hash).then(
+      readRunHash(location.hash).then(
         (link) => {
-          if (isOver) return;
+          if (isCanceled) return;
           if (link.answers && !Object.hasOwn(link.answers, exercise))
-            return setTrouble('The run in this link was not opened: its code is for a different exercise.');
-          arrive.current(system && !link.orders ? scenarioIn(link, system) : undefined);
-          setTheirs(link.answers);
-          setTrouble(undefined);
+            return setLinkError('The run in this link was not opened: its code is for a different exercise.');
+          onOpenRef.current(system && !link.orders ? scenarioIn(link, system) : undefined);
+          setSharedSolutions(link.answers);
+          setLinkError(undefined);
         },
-        (error: Error) => isOver || setTrouble(error.message),
+        (error: Error) => isCanceled || setLinkError(error.message),
       );
     };
     open();
     addEventListener('hashchange', open);
     return () => {
-      isOver = true;
+      isCanceled = true;
       removeEventListener('hashchange', open);
     };
   }, [exercise, system]);
   return {
-    theirs,
-    trouble,
-    /** Shows the reader's own code again. A reload must not open the link again. */
+    sharedSolutions,
+    linkError,
+    /** Returns to the learner's own code, and clears the hash so that a reload doesn't reopen the link. */
     leave() {
-      setTheirs(undefined);
+      setSharedSolutions(undefined);
       history.replaceState(history.state, '', location.pathname);
     },
   };
 }
 
-function scenarioIn({ scenario, on = [], seed = 0 }: SharedStage, system: AnswerSystem): string {
-  const switches = system.faults.map((fault, nth) => on[nth] ?? fault.on === true);
+function scenarioIn({ scenario, on = [], seed = 0 }: SharedRun, system: RegisteredSystem): string {
+  const switches = system.faults.map((fault, index) => on[index] ?? fault.on === true);
   return withSeed(scenario ?? scenarioOf(system, switches), seed);
 }
 
-/** @param seed 0 keeps that of the scenario */
+/** Replaces a scenario's seed. A seed of 0 leaves it unchanged. */
 export const withSeed = (scenario: string, seed: number): string =>
   seed === 0 ? scenario : scenario.replace(/^seed \d+/m, `seed ${seed}`);

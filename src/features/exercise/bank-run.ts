@@ -4,12 +4,18 @@ import type { StormRecord } from '../../systems/bank/index.ts';
 import type { PreventedBy } from '../../systems/bank/report.ts';
 import { count, listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { endedWithoutRun, runAnswers, type Answers, type RunProgram, type Told } from './answers.ts';
+import {
+  exitedEarlyMessage,
+  runInSandbox,
+  type SolutionSources,
+  type RunProgram,
+  type SandboxResult,
+} from './run-in-sandbox.ts';
 
 export const bankExercise: ExerciseId = 'capstone/under-the-storm';
 
-/** The main file of the worker. */
-const main = (isOwn: boolean, seed: number): string => `
+/** Generates the sandbox's entry file. */
+const entrySource = (isOwn: boolean, seed: number): string => `
 import { tell } from '#course/page';
 import { recordStorm, reference } from '#course/bank';
 ${
@@ -22,35 +28,41 @@ tell(recordStorm(whole, ${seed}));
 `;
 
 /**
- * Runs a storm over a bank in a worker.
+ * Runs the capstone bank under fault injection in the sandbox.
  *
- * @param answers the whole bank in the learner's words; without them, the course's bank runs
- * @param tell gets the record, or a sentence that says why there is none
+ * @param solutions the learner's bank; if undefined, the reference bank runs
+ * @param onResult receives the record, or a message that says why there is none
  * @returns a function that stops the run
  */
-export function startStorm(
-  answers: Answers | undefined,
+export function startBankStorm(
+  solutions: SolutionSources | undefined,
   seed: number,
   run: RunProgram,
-  tell: (record: StormRecord | string) => void,
+  onResult: (record: StormRecord | string) => void,
 ): () => void {
-  let isTold = false;
-  const onTold = (told: Told) => {
-    const { success, output } = v.safeParse(storm, told);
+  let hasResult = false;
+  const onValue = (value: SandboxResult) => {
+    const { success, output } = v.safeParse(stormRecordSchema, value);
     if (!success) return;
-    isTold = true;
-    tell(output);
+    hasResult = true;
+    onResult(output);
   };
-  return runAnswers(answers ?? {}, main(answers !== undefined, seed), run, onTold, (sentence) => {
-    if (!isTold) tell(sentence ?? endedWithoutRun);
-  });
+  return runInSandbox(
+    solutions ?? {},
+    entrySource(solutions !== undefined, seed),
+    run,
+    onValue,
+    (message) => {
+      if (!hasResult) onResult(message ?? exitedEarlyMessage);
+    },
+  );
 }
 
 const texts = listOf(text, 100);
 const amount = v.pipe(v.number(), v.safeInteger());
 
-/** The learner's code runs in the same worker, and can change what the course tells. */
-const storm = v.object({
+/** The learner's code runs in the same worker, so the result is untrusted. */
+const stormRecordSchema = v.object({
   report: v.object({
     seed: count,
     members: texts,

@@ -1,34 +1,36 @@
-import { answerSystemOf, usualOf } from '../../systems/harness/index.ts';
+import { exerciseSystemOf, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { runLink } from '../../grading/verdict/run-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { Answers, RunProgram } from './answers.ts';
-import { startAnswer, type AnswerRuns } from './run.ts';
+import type { SolutionSources, RunProgram } from './run-in-sandbox.ts';
+import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts';
 
 /**
- * Tells the shortest run in which an answer breaks the promise of its system. The last line leads to the picture of the
- * run, as in the message of a failure. Undefined if the usual run breaks nothing, or if there is none.
+ * Describes the shortest simulated run in which a solution violates an invariant. The last line is a link to
+ * its timeline.
+ *
+ * @returns undefined if the default scenario violates nothing, or can't run
  */
-export async function brokenRun(
+export async function describeCounterexample(
   exercise: ExerciseId,
-  answers: Answers,
+  solutions: SolutionSources,
   run: RunProgram,
 ): Promise<string | undefined> {
-  const usual = usualOf(answerSystemOf(exercise));
-  const runs = await new Promise<AnswerRuns | string>((resolve) =>
-    startAnswer(
+  const defaultScenario = defaultScenarioOf(exerciseSystemOf(exercise));
+  const runs = await new Promise<ScenarioRunResult | string>((resolve) =>
+    runScenarioInSandbox(
       exercise,
-      answers,
-      usual,
+      solutions,
+      defaultScenario,
       run,
       (runs) => {
         if (typeof runs === 'string' || !runs.isSearching) resolve(runs);
       },
-      { shortens: true },
+      { minimize: true },
     ),
   );
   if (typeof runs === 'string' || runs.run.judgement.kind !== 'broken') return undefined;
   const { sentence } = runs.run.judgement;
-  if (!runs.shortest) return `In the simulation: ${sentence}\n${runLink(exercise, usual)}`;
+  if (!runs.shortest) return `In the simulation: ${sentence}\n${runLink(exercise, defaultScenario)}`;
   const { judgement, causes, scenario } = runs.shortest;
   return [
     `In the simulation: ${judgement.kind === 'broken' ? judgement.sentence : sentence}`,

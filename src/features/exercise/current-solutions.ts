@@ -1,39 +1,58 @@
 import type { ResolvedDependencies } from '../../grading/verdict/reference-fallback.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { Answers } from './answers.ts';
-import { lendInPage } from './grade-with-parts.ts';
-import { pageGrader } from './grade-with-types.ts';
+import type { SolutionSources } from './run-in-sandbox.ts';
+import { resolveInBrowser } from './grade-with-dependencies.ts';
+import { createBrowserGrader } from './grade-with-types.ts';
 import { loadExercise } from './load-exercise.ts';
-import { storedAnswer, storedParts } from './stored.ts';
+import { savedSolutions, savedDependencies } from './saved-solutions.ts';
 
-/** The parts with which a check would grade this answer now. @throws Error if they cannot be loaded */
-export async function lendNow(exercise: ExerciseId, answer: string): Promise<ResolvedDependencies> {
+/**
+ * Resolves the dependencies that a check of this solution would use now.
+ *
+ * @throws Error if the exercise files fail to load
+ */
+export async function currentDependencies(
+  exercise: ExerciseId,
+  solution: string,
+): Promise<ResolvedDependencies> {
   const files = await loadExercise(exercise);
-  return lendInPage(answer, files, storedParts(files.parts), pageGrader());
+  return resolveInBrowser(solution, files, savedDependencies(files.parts), createBrowserGrader());
 }
 
-/** The learner's answers that take part in the run. The course lends those that this one imports, and that are not right yet. */
-export async function answersNow(
+/**
+ * The solutions that a simulation needs. An import that doesn't pass its own tests is replaced by the
+ * reference solution.
+ *
+ * @param also other exercises whose saved solutions run in the same system
+ */
+export async function currentSolutions(
   exercise: ExerciseId,
   also: readonly ExerciseId[] = [],
   text: string,
-): Promise<Answers> {
-  const parts = text.includes('#exercise/') ? (await lendNow(exercise, text)).parts : {};
-  return { ...Object.assign({}, ...also.map((each) => storedAnswer(each))), ...parts, [exercise]: text };
+): Promise<SolutionSources> {
+  const parts = text.includes('#exercise/') ? (await currentDependencies(exercise, text)).parts : {};
+  return { ...Object.assign({}, ...also.map((each) => savedSolutions(each))), ...parts, [exercise]: text };
 }
 
-/** Starts something with the answers as soon as they are known. @returns a function that stops it */
-export function startWith<Given>(answers: Promise<Given>, start: (answers: Given) => () => void): () => void {
-  let isOver = false;
+/**
+ * Calls `start` when the promise resolves, unless it's canceled first.
+ *
+ * @returns a function that cancels the wait, or stops what was started
+ */
+export function startWhenReady<Value>(
+  input: Promise<Value>,
+  start: (input: Value) => () => void,
+): () => void {
+  let isCanceled = false;
   let stop = () => {};
-  answers.then(
-    (answers) => {
-      if (!isOver) stop = start(answers);
+  input.then(
+    (input) => {
+      if (!isCanceled) stop = start(input);
     },
-    () => {}, // a check will say what could not be loaded
+    () => {}, // An explicit check reports load errors.
   );
   return () => {
-    isOver = true;
+    isCanceled = true;
     stop();
   };
 }

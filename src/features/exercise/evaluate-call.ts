@@ -1,79 +1,90 @@
 import { changesBetween } from '../../lib/data/diff.ts';
 import { drawCall, type DrawnCall } from '../../figures/failed-call.ts';
-import { showBriefly } from '../../grading/compiler/print.ts';
-import { createCopier } from '../../grading/verdict/serialize-value.ts';
+import { inspectBriefly } from '../../grading/compiler/print.ts';
+import { createSerializer } from '../../grading/verdict/serialize-value.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { importAnswers, runAnswers, type Answers, type RunProgram, type Told } from './answers.ts';
+import {
+  generateImports,
+  runInSandbox,
+  type SolutionSources,
+  type RunProgram,
+  type SandboxResult,
+} from './run-in-sandbox.ts';
 
-/** The reference, as an answer beside the learner's. */
+/** A made-up exercise ID, under which the reference solution is loaded next to the learner's. */
 const reference: ExerciseId = 'reference/right';
 
-const main = (exercise: ExerciseId, name: string, given: string): string => `
+const entrySource = (exercise: ExerciseId, name: string, args: string): string => `
 import { tell } from '#course/page';
-${importAnswers(exercise, { [exercise]: '' })}
+${generateImports(exercise, { [exercise]: '' })}
 import * as right from './right.ts';
 const ask = (answer) => {
   try {
-    return { gave: answer.${name}(${given}) };
+    return { gave: answer.${name}(${args}) };
   } catch (error) {
     return { threw: String(error?.message ?? error) };
   }
 };
-tell({ given: [${given}], yours: ask(own), right: ask(right) });
+tell({ given: [${args}], yours: ask(own), right: ask(right) });
 `;
 
-type Outcome = { readonly gave: unknown } | { readonly threw: string };
+type CallResult = { readonly gave: unknown } | { readonly threw: string };
 
 /**
- * Asks an answer and the reference the same question.
+ * Evaluates one function call with both the learner's solution and the reference, in the sandbox.
  *
- * @param question a call as one writes it in code, such as `apply({ status: 'new' }, { kind: 'open' })`
- * @param tell gets the picture, or a sentence that says why there is none
- * @returns a function that stops it
+ * @param call source code, such as `apply({ status: 'new' }, { kind: 'open' })`
+ * @param onResult receives the comparison, or a message that says why there is none
+ * @returns a function that stops the evaluation
  */
-export function tryCall(
+export function evaluateCall(
   exercise: ExerciseId,
-  answers: Answers,
+  solutions: SolutionSources,
   right: string,
-  question: string,
+  call: string,
   run: RunProgram,
-  tell: (drawn: DrawnCall | string) => void,
+  onResult: (drawn: DrawnCall | string) => void,
 ): () => void {
-  const [, name, given] = /^\s*([\w$]+)\((.*)\)[\s;]*$/s.exec(question) ?? [];
-  if (name === undefined || given === undefined) {
-    tell('Enter a call to one of your functions, with its arguments in parentheses.');
+  const [, name, args] = /^\s*([\w$]+)\((.*)\)[\s;]*$/s.exec(call) ?? [];
+  if (name === undefined || args === undefined) {
+    onResult('Enter a call to one of your functions, with its arguments in parentheses.');
     return () => {};
   }
-  const onTold = ({ given, yours, right }: Told) =>
-    tell(draw(name, given as unknown[], yours as Outcome, right as Outcome));
-  return runAnswers(
-    { ...answers, [reference]: right },
-    main(exercise, name, given),
+  const onValue = ({ given: args, yours, right }: SandboxResult) =>
+    onResult(compareResults(name, args as unknown[], yours as CallResult, right as CallResult));
+  return runInSandbox(
+    { ...solutions, [reference]: right },
+    entrySource(exercise, name, args),
     run,
-    onTold,
-    (sentence) => {
-      if (sentence !== undefined) tell(sentence);
+    onValue,
+    (message) => {
+      if (message !== undefined) onResult(message);
     },
   );
 }
 
-function draw(name: string, given: readonly unknown[], yours: Outcome, right: Outcome): DrawnCall | string {
-  const copy = (value: unknown) => createCopier().copy(value);
-  const asked = { name, given: given.map((value) => ({ value: copy(value) })) };
+function compareResults(
+  name: string,
+  args: readonly unknown[],
+  yours: CallResult,
+  right: CallResult,
+): DrawnCall | string {
+  const copy = (value: unknown) => createSerializer().copy(value);
+  const invocation = { name, given: args.map((value) => ({ value: copy(value) })) };
   if ('threw' in right) return `This call isn’t valid. The reference solution throws: ${right.threw}`;
-  const should = drawCall({ ...asked, result: copy(right.gave) }, []);
+  const expectedCall = drawCall({ ...invocation, result: copy(right.gave) }, []);
   if ('threw' in yours) {
     const text = yours.threw.startsWith('To do') ? '?' : yours.threw;
     return {
-      ...should,
+      ...expectedCall,
       yours: { answer: [], after: [{ name: '', text, isWrong: text !== '?' }] },
-      right: should.yours,
+      right: expectedCall.yours,
     };
   }
   const differences = changesBetween(right.gave, yours.gave).map(({ path, ...each }) => ({
     at: path,
-    ...('before' in each && { expected: showBriefly(each.before) }),
-    ...('after' in each && { received: showBriefly(each.after) }),
+    ...('before' in each && { expected: inspectBriefly(each.before) }),
+    ...('after' in each && { received: inspectBriefly(each.after) }),
   }));
-  return drawCall({ ...asked, result: copy(yours.gave) }, differences);
+  return drawCall({ ...invocation, result: copy(yours.gave) }, differences);
 }

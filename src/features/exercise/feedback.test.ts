@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
 import type { Trace } from '../../sim/index.ts';
-import { caseOfProof, caseOfRun } from './run-feedback.ts';
+import { modelCheckFeedback, simulationFeedback } from './simulation-feedback.ts';
 import { failureFeedback, nextStepFeedback } from './feedback.ts';
-import type { Shown } from './simulate.ts';
+import type { ShownSimulation } from './simulate.ts';
 
 const failure: Failure = {
   kind: 'wrong',
@@ -22,19 +22,19 @@ const failure: Failure = {
 const failed: TestVerdict = { name: 'a server › remembers its vote', state: 'failed', failure };
 const passed: TestVerdict = { name: 'a server › votes', state: 'passed' };
 
-describe('what the page tells', () => {
-  it('is one failure: its wrong value, the rule that it breaks, and its line', () => {
+describe('feedback for a verdict', () => {
+  it('gives the wrong value, requirement and line of a failure', () => {
     expect(failureFeedback({ tests: [passed, failed] })).toMatchObject({
-      mood: 'broken',
+      status: 'broken',
       title: "Expected `votedFor` to be `'n2'`, but received `null`.",
-      why: 'A server remembers its vote.',
+      detail: 'A server remembers its vote.',
       test: failed.name,
       line: 83,
       note: "votedFor: expected 'n2', received null",
     });
   });
 
-  it('is the file, if no test could run', () => {
+  it('blames the file if no test could run', () => {
     const failure: Failure = {
       kind: 'does-not-compile',
       name: 'SyntaxError',
@@ -43,12 +43,12 @@ describe('what the page tells', () => {
     };
     expect(failureFeedback({ tests: [], failure })).toMatchObject({
       title: 'Line 7 does not compile.',
-      why: 'Unexpected token }.',
+      detail: 'Unexpected token }.',
       line: 7,
     });
   });
 
-  it('is the next gap while nothing is wrong, and never praise', () => {
+  it('points to the next blank while nothing fails', () => {
     const blanks = ['vote', 'count'].map((name) => ({ name, todo: `write ${name}` }));
     const titles = [blanks, blanks.slice(1), []].map(
       (left) => nextStepFeedback(left, blanks, [passed]).title,
@@ -58,10 +58,15 @@ describe('what the page tells', () => {
   });
 });
 
-describe('a run that breaks a promise', () => {
-  const wrong = { of: 'handleRequestVote', at: 'voter.votedFor', expected: "'n1'", received: 'null' };
-  const shown = (run: object, more: object = {}): Shown => ({
-    is: 'crime',
+describe('feedback for a simulated run', () => {
+  const wrong = {
+    functionName: 'handleRequestVote',
+    at: 'voter.votedFor',
+    expected: "'n1'",
+    received: 'null',
+  };
+  const shown = (run: object, more: object = {}): ShownSimulation => ({
+    kind: 'counterexample',
     run: {
       trace: {} as Trace,
       lent: [],
@@ -71,28 +76,30 @@ describe('a run that breaks a promise', () => {
     ...more,
   });
 
-  it('is told with the point and the line of a test that fails at the same place, and with its own values', () => {
-    expect(caseOfRun(shown({ wrong }, { causes: ['n1 crashes'] }), [passed, failed], false)).toEqual({
-      mood: 'broken',
-      title: 'Two servers lead.',
-      why: 'Minimal reproduction: n1 crashes.',
-      test: failed.name,
-      line: 83,
-      note: "votedFor: expected 'n1', received null",
-    });
+  it('takes the line from a test that fails in the same place, and the values from the run', () => {
+    expect(simulationFeedback(shown({ wrong }, { causes: ['n1 crashes'] }), [passed, failed], false)).toEqual(
+      {
+        status: 'broken',
+        title: 'Two servers lead.',
+        detail: 'Minimal reproduction: n1 crashes.',
+        test: failed.name,
+        line: 83,
+        note: "votedFor: expected 'n1', received null",
+      },
+    );
   });
 
-  it('is not told if the tests fail elsewhere, or if it holds by now', () => {
-    expect(caseOfRun(shown({ wrong: { ...wrong, at: 'reply' } }), [failed], false)).toBeUndefined();
-    expect(caseOfRun(shown({}), [failed], false)).toBeUndefined();
-    expect(caseOfRun(shown({ judgement: { kind: 'kept' } }), [failed], false)).toBeUndefined();
+  it('is absent if the tests fail elsewhere, or if the run now passes', () => {
+    expect(simulationFeedback(shown({ wrong: { ...wrong, at: 'reply' } }), [failed], false)).toBeUndefined();
+    expect(simulationFeedback(shown({}), [failed], false)).toBeUndefined();
+    expect(simulationFeedback(shown({ judgement: { kind: 'kept' } }), [failed], false)).toBeUndefined();
   });
 
-  it('proves something only when every order was tried', () => {
+  it('reports how many states the model checker explored', () => {
     const tried = { of: 'two elections', within: 'one crash', situations: 10_201 };
-    expect(caseOfProof(tried)).toMatchObject({
-      mood: 'holds',
-      why: expect.stringContaining('10,201 states'),
+    expect(modelCheckFeedback(tried)).toMatchObject({
+      status: 'holds',
+      detail: expect.stringContaining('10,201 states'),
     });
   });
 });

@@ -1,55 +1,58 @@
 import { headlineOf } from '../../grading/verdict/explain-failure.ts';
 import { isTypeError } from '../../grading/verdict/type-problems.ts';
 import type { Failure, TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { differenceInNote } from '../../grading/verdict/messages.ts';
+import { formatInlineDifference } from '../../grading/verdict/messages.ts';
 import type { Blank } from '../course/blanks.ts';
 
 /**
- * The one thing that the page of an exercise tells at a time. Headline, reason, red point, marked line and picture are all made from it, so they
- * cannot speak of different cases.
+ * The one message that the exercise page shows at a time. The headline, the highlighted requirement, the
+ * marked line and the figure all derive from it, so they always describe the same failure.
  */
 export interface Feedback {
-  /** Only what was proved is `holds`. */
-  readonly mood: 'open' | 'broken' | 'holds';
+  /**
+   * `holds` only after a passing check. `open` means that there is neither a failure nor a pass to report.
+   */
+  readonly status: 'open' | 'broken' | 'holds';
   readonly title: string;
-  readonly why?: string;
-  /** The name of the test that shows it. Its point of the task is red. */
+  readonly detail?: string;
+  /** The name of the failing test. Its requirement is highlighted. */
   readonly test?: string;
-  /** The line to blame, from 1, and a few words to stand beside it. */
+  /** The 1-based line that caused the failure, and a short annotation for it. */
   readonly line?: number | undefined;
   readonly note?: string | undefined;
-  /** What the picture shows, if no run does. */
+  /** The failure to draw, unless a simulation is shown instead. */
   readonly failure?: Failure;
   /** The function to write next. */
   readonly blank?: Blank;
 }
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-const asSentence = (text: string): string => (/[.!?…]$/.test(text) ? capital(text) : `${capital(text)}.`);
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const asSentence = (text: string): string =>
+  /[.!?…]$/.test(text) ? capitalize(text) : `${capitalize(text)}.`;
 
-/** A failed test: what its last call did, and the rule that it breaks. */
-const caseOfTest = ({ name, failure }: TestVerdict & { readonly failure: Failure }): Feedback => ({
-  mood: 'broken',
+/** Feedback for a failed test: what its last call returned, and the requirement that it violates. */
+const testFeedback = ({ name, failure }: TestVerdict & { readonly failure: Failure }): Feedback => ({
+  status: 'broken',
   title: headlineOf(failure),
-  why: asSentence(name.replaceAll(' › ', ' ')),
+  detail: asSentence(name.replaceAll(' › ', ' ')),
   test: name,
   line: failure.line,
-  note: differenceInNote(failure),
+  note: formatInlineDifference(failure),
   failure,
 });
 
-/** A file that cannot be judged as a whole. */
-const caseOfFile = (failure: Failure): Feedback => ({
-  mood: 'broken',
+/** Feedback for a failure of the whole file, such as a syntax error. */
+const fileFeedback = (failure: Failure): Feedback => ({
+  status: 'broken',
   title: `${failure.line === undefined ? 'The file' : `Line ${failure.line}`} ${
-    isTypeError(failure) ? 'has a type error' : wholeFile[failure.kind]
+    isTypeError(failure) ? 'has a type error' : fileFailurePhrases[failure.kind]
   }.`,
-  why: asSentence(failure.message),
+  detail: asSentence(failure.message),
   line: failure.line,
   failure,
 });
 
-const wholeFile: Readonly<Record<Failure['kind'], string>> = {
+const fileFailurePhrases: Readonly<Record<Failure['kind'], string>> = {
   wrong: 'is wrong',
   threw: 'throws while the file is loading',
   'does-not-compile': 'does not compile',
@@ -59,46 +62,55 @@ const wholeFile: Readonly<Record<Failure['kind'], string>> = {
   nondeterministic: 'gives a different result on each run',
 };
 
-/** The first failure of a verdict. @param chosen the test that the reader wants to see */
+/**
+ * Feedback for a verdict's first failure, or undefined if there is none.
+ *
+ * @param selectedTest the failed test to show instead of the first
+ */
 export function failureFeedback(
   { tests, failure }: Pick<Verdict, 'tests' | 'failure'>,
-  chosen?: string,
+  selectedTest?: string,
 ): Feedback | undefined {
   const failed = tests.filter((test): test is TestVerdict & { readonly failure: Failure } => !!test.failure);
-  const test = failed.find(({ name }) => name === chosen) ?? failed[0];
-  // With a type error the tests have run, and a wrong answer says more.
-  if (failure && !(isTypeError(failure) && test)) return caseOfFile(failure);
-  return test && caseOfTest(test);
+  const test = failed.find(({ name }) => name === selectedTest) ?? failed[0];
+  // Tests still run despite a type error, and a failed test is more informative.
+  if (failure && !(isTypeError(failure) && test)) return fileFeedback(failure);
+  return test && testFeedback(test);
 }
 
-/** What there is to write, or to press. @param isBack whether the reader has come back to it, and not typed yet */
+/**
+ * Feedback while nothing fails: the next function to write, or a prompt to click Check.
+ *
+ * @param remaining the blanks that haven't been filled in
+ * @param isReturning whether the learner hasn't typed since opening the page
+ */
 export function nextStepFeedback(
-  left: readonly Blank[],
+  remaining: readonly Blank[],
   all: readonly Blank[],
   tests: readonly TestVerdict[],
-  isBack = false,
+  isReturning = false,
 ): Feedback {
-  const [blank] = left;
+  const [blank] = remaining;
   if (blank)
     return {
-      mood: 'open',
-      title: `${left.length === all.length ? 'Start with' : isBack ? 'Continue with' : 'Next:'} \`${blank.name}\`.`,
-      why: asSentence(blank.todo),
+      status: 'open',
+      title: `${remaining.length === all.length ? 'Start with' : isReturning ? 'Continue with' : 'Next:'} \`${blank.name}\`.`,
+      detail: asSentence(blank.todo),
       blank,
     };
   const open = tests.find(({ todo }) => todo !== undefined)?.todo;
   if (open !== undefined)
     return {
-      mood: 'open',
+      status: 'open',
       title: 'Part of the code isn’t implemented yet.',
-      why: `To do: ${/[.!?]$/.test(open) ? open : `${open}.`}`,
+      detail: `To do: ${/[.!?]$/.test(open) ? open : `${open}.`}`,
     };
-  const isRight = tests.length > 0 && tests.every(({ state }) => state === 'passed');
-  return isRight
+  const allPass = tests.length > 0 && tests.every(({ state }) => state === 'passed');
+  return allPass
     ? {
-        mood: 'open',
+        status: 'open',
         title: tests.length === 1 ? 'The test passes.' : `All ${tests.length} tests pass.`,
-        why: 'Click Check to record the result.',
+        detail: 'Click Check to record the result.',
       }
-    : { mood: 'open', title: 'Ready to test.', why: 'Click Check to run the tests.' };
+    : { status: 'open', title: 'Ready to test.', detail: 'Click Check to run the tests.' };
 }

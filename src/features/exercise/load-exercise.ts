@@ -1,62 +1,62 @@
 import type { Hint } from '../../grading/verdict/hint.ts';
-import type { Parts } from '../../grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { CompiledSuite } from '../../grading/sandbox/runner.ts';
 import { loaders } from '@generated/lockstep-exercises/default/loaders';
 
-/** The parts of an exercise that load only when they are needed. They are hidden, not secret. */
+/** The parts of an exercise that load on demand. They're hidden, but not secret. */
 export interface ExerciseFiles {
   readonly suite: CompiledSuite;
-  /** The functions to write, as the reference solution has them. */
-  readonly solution: readonly WrittenFunction[];
-  /** Right answers that differ from it, each with its reason. */
-  readonly others: readonly OtherAnswer[];
-  /** What was wrong with the cluster of a hunt. */
-  readonly bug?: Bug;
-  /** Exercises whose answers this one can import, directly or indirectly → their stubs. */
-  readonly parts: Parts;
-  /** Their reference solutions, if the exercise lends them: see `lendParts`. */
-  readonly references?: Parts;
-  /** Full test name → hint. */
-  /** The whole reference solution, for an exercise with a call to try. */
+  /** The reference solution's version of each function that the learner writes. */
+  readonly solution: readonly SolutionFunction[];
+  /** Correct solutions that differ from the reference. */
+  readonly others: readonly AlternativeSolution[];
+  /** The bug in a bug hunt's cluster. */
+  readonly bug?: HuntBug;
+  /** The stubs of the exercises that this one can import, directly or indirectly, by ID. */
+  readonly parts: DependencySources;
+  /** Their reference solutions, if the exercise falls back to them: see `resolveDependencies`. */
+  readonly references?: DependencySources;
+  /** The whole reference solution, for an exercise with a call playground. */
   readonly reference?: string;
+  /** Hints by full test name. */
   readonly hints: Readonly<Record<string, Hint>>;
 }
 
-export interface WrittenFunction {
+export interface SolutionFunction {
   readonly name: string;
   readonly code: string;
 }
 
-export interface OtherAnswer {
-  /** The end of a sentence about the answer: `counts the ids`. */
+export interface AlternativeSolution {
+  /** Completes "It …", for example `counts the ids`. */
   readonly does: string;
-  /** The end of a sentence that begins with “Right because”. It can be followed by another sentence. */
+  /** Completes "This is correct because …". More sentences can follow. */
   readonly because: string;
   /** The functions that differ from the reference. */
   readonly functions: readonly ChangedFunction[];
 }
 
-export interface ChangedFunction extends WrittenFunction {
-  /** The lines that the reference does not have, counted from 1. */
+export interface ChangedFunction extends SolutionFunction {
+  /** The 1-based lines that aren't in the reference. */
   readonly changed: readonly number[];
 }
 
-export interface Bug {
-  /** The end of a sentence about a server: `wins with half of the votes`. */
+export interface HuntBug {
+  /** Completes "Each of these servers …", for example `wins with half of the votes`. */
   readonly does: string;
-  /** The wrong lines. */
+  /** The buggy lines. */
   readonly code: string;
-  /** Lines of the servers that took part. One of them is wrong. */
-  readonly decisions: readonly Decision[];
+  /** The options of the "Which line contains the bug?" quiz. Exactly one is buggy. */
+  readonly decisions: readonly SuspectLine[];
 }
 
-/** A line of a hunt's servers. */
-export interface Decision {
+/** A line of server code that the bug hunt's quiz offers. */
+export interface SuspectLine {
   readonly code: string;
-  /** Why it is right. Undefined for the wrong one. */
+  /** Why the line is correct. Undefined for the buggy line. */
   readonly because?: string;
-  /** The line in its place in a correct server, if that has another. */
+  /** The fixed version of the buggy line. */
   readonly correct?: string;
 }
 

@@ -2,35 +2,35 @@ import { expect, it } from 'vitest';
 import { causesIn } from '../../figures/causes.ts';
 import { modelCheck } from '../../systems/harness/index.ts';
 import type { RunEvent } from '../../grading/sandbox/runner.ts';
-import { startOrders, type OrdersResult } from './model-check.ts';
+import { startModelCheck, type ModelCheckReport } from './model-check.ts';
 
 const exercise = 'in-production/fencing';
 const finished: RunEvent = { kind: 'ended', end: { how: 'finished', ms: 1 } };
 
-function told(...events: RunEvent[]): (OrdersResult | string)[] {
-  const heard: (OrdersResult | string)[] = [];
-  startOrders(
+function resultsOf(...events: RunEvent[]): (ModelCheckReport | string)[] {
+  const results: (ModelCheckReport | string)[] = [];
+  startModelCheck(
     exercise,
     { [exercise]: '' },
     (_, onEvent) => {
       events.forEach(onEvent);
       return { stop: () => {} };
     },
-    (tried) => heard.push(tried),
+    (result) => results.push(result),
   );
-  return heard;
+  return results;
 }
 
-it('gives the shortest run that breaks an answer, and ignores what the answer tells', () => {
-  const tried = modelCheck(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
-  const broken = tried.broken!;
-  expect(told({ kind: 'told', value: broken }, { kind: 'told', value: tried }, finished)).toEqual([
-    { ...tried, broken: { ...broken, causes: causesIn(broken.trace) } },
+it('returns the shortest counterexample, and ignores malformed results', () => {
+  const result = modelCheck(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
+  const broken = result.broken!;
+  expect(resultsOf({ kind: 'told', value: broken }, { kind: 'told', value: result }, finished)).toEqual([
+    { ...result, broken: { ...broken, causes: causesIn(broken.trace) } },
   ]);
 });
 
-it('says why there is no result', () => {
-  expect(told(finished)).toEqual([
+it('reports an exit without a result', () => {
+  expect(resultsOf(finished)).toEqual([
     'Your code exited before the model checker finished. Click Check to try again.',
   ]);
 });

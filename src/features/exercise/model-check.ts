@@ -5,26 +5,33 @@ import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 import {
-  importAnswers,
-  readRun,
-  readWrong,
-  runAnswers,
-  type Answers,
+  generateImports,
+  parseTrace,
+  parseMismatch,
+  runInSandbox,
+  type SolutionSources,
   type RunProgram,
-  type Told,
-  type WrongPlace,
-} from './answers.ts';
+  type SandboxResult,
+  type CallMismatch,
+} from './run-in-sandbox.ts';
 
-/** The main file of the worker. It pauses after each step, so that a long search is not mistaken for an endless loop. */
-const main = (exercise: ExerciseId, answers: Answers, again: CounterexamplePath | undefined): string => `
+/**
+ * Generates the sandbox's entry file. It yields after each step, so that a long search isn't mistaken for an
+ * infinite loop.
+ */
+const entrySource = (
+  exercise: ExerciseId,
+  solutions: SolutionSources,
+  previous: CounterexamplePath | undefined,
+): string => `
 import { tell } from '#course/page';
 import { firstWrongCall, ordersInSteps, repeatOrder } from '#course/answers';
-${importAnswers(exercise, answers)}
+${generateImports(exercise, solutions)}
 const steps = ordersInSteps(${JSON.stringify(exercise)}, own);
 for (let step = steps.next(); ; step = steps.next()) {
   if (step.done) {
     const { broken } = step.value;
-    const again = ${JSON.stringify(again ?? null)};
+    const again = ${JSON.stringify(previous ?? null)};
     tell({
       ...step.value,
       should: broken && repeatOrder(${JSON.stringify(exercise)}, {}, broken.again),
@@ -37,23 +44,23 @@ for (let step = steps.next(); ; step = steps.next()) {
 }
 `;
 
-/** The result for the page. */
-export interface OrdersResult extends Omit<ModelCheckResult, 'broken'> {
+/** A model checker result, with the details that the page shows. */
+export interface ModelCheckReport extends Omit<ModelCheckResult, 'broken'> {
   readonly broken?: Counterexample & {
-    /** What happened in the shortest run, a sentence for each move. */
+    /** One sentence for each step of the shortest counterexample. */
     readonly causes: readonly string[];
-    /** What happens then with the reference. */
+    /** The same interleaving with the reference solution. */
     readonly should?: Trace;
-    readonly wrong?: WrongPlace;
+    readonly wrong?: CallMismatch;
   };
-  /** What broke an earlier answer, with this one. */
+  /** An earlier counterexample, replayed with this solution, which passes it. */
   readonly survived?: Trace;
 }
 
 const count = v.pipe(v.number(), v.safeInteger());
 
-/** The learner's program runs in the same worker, and may have changed it. */
-const result = v.object({
+/** The learner's code runs in the same worker, so the result is untrusted. */
+const resultSchema = v.object({
   of: v.string(),
   within: v.string(),
   situations: count,
@@ -70,42 +77,49 @@ const result = v.object({
 }) satisfies v.GenericSchema<unknown, ModelCheckResult>;
 
 /**
- * Tries every order with the learner's answers in a worker.
+ * Runs the explicit-state model checker on the learner's solution in the sandbox.
  *
- * @param tell gets the result, or a sentence that says why there is none, with the failure of the program if it has failed
- * @param again what has broken the answer before
+ * @param onResult receives the result, or a message that says why there is none and the program's failure, if
+ * any
+ * @param previous an earlier counterexample, replayed if the search finds none
  * @returns a function that stops the search
  */
-export function startOrders(
+export function startModelCheck(
   exercise: ExerciseId,
-  answers: Answers,
+  solutions: SolutionSources,
   run: RunProgram,
-  tell: (tried: OrdersResult | string, failure?: Failure) => void,
-  again?: CounterexamplePath,
+  onResult: (report: ModelCheckReport | string, failure?: Failure) => void,
+  previous?: CounterexamplePath,
 ): () => void {
-  let isTold = false;
-  const onTold = (told: Told) => {
-    const tried = readTried(told);
-    if (!tried || isTold) return;
-    isTold = true;
-    tell(tried);
+  let hasResult = false;
+  const onValue = (value: SandboxResult) => {
+    const report = parseReport(value);
+    if (!report || hasResult) return;
+    hasResult = true;
+    onResult(report);
   };
-  return runAnswers(answers, main(exercise, answers, again), run, onTold, (sentence, failure) => {
-    if (!isTold)
-      tell(
-        sentence ?? 'Your code exited before the model checker finished. Click Check to try again.',
-        failure,
-      );
-  });
+  return runInSandbox(
+    solutions,
+    entrySource(exercise, solutions, previous),
+    run,
+    onValue,
+    (message, failure) => {
+      if (!hasResult)
+        onResult(
+          message ?? 'Your code exited before the model checker finished. Click Check to try again.',
+          failure,
+        );
+    },
+  );
 }
 
-function readTried(told: Told): OrdersResult | undefined {
-  const read = v.safeParse(result, told);
+function parseReport(value: SandboxResult): ModelCheckReport | undefined {
+  const read = v.safeParse(resultSchema, value);
   if (!read.success) return undefined;
-  const { broken, ...tried } = read.output;
-  const survived = readRun(told['survived']);
-  if (!broken) return { ...tried, ...(survived && { survived }) };
-  const [should, wrong] = [readRun(told['should']), readWrong(told['wrong'])];
+  const { broken, ...report } = read.output;
+  const survived = parseTrace(value['survived']);
+  if (!broken) return { ...report, ...(survived && { survived }) };
+  const [should, wrong] = [parseTrace(value['should']), parseMismatch(value['wrong'])];
   const causes = causesIn(broken.trace);
-  return { ...tried, broken: { ...broken, causes, ...(should && { should }), ...(wrong && { wrong }) } };
+  return { ...report, broken: { ...broken, causes, ...(should && { should }), ...(wrong && { wrong }) } };
 }

@@ -31,33 +31,33 @@ export interface ExerciseCardSource {
 /** What the page of an exercise contains from the start (src/plugins/exercises.ts). */
 export interface ExerciseSource extends ExerciseCardSource {
   readonly id: ExerciseId;
-  /** For each point of the task, the tests that prove it, by their numbers in the suite. */
+  /** For each requirement in the task, the 0-based indexes of the tests that cover it. */
   readonly rules: readonly (readonly number[])[];
-  /** Changes with the tests, and with all that judges an answer beside them. */
+  /** A fingerprint of the tests and of everything else that affects the verdict. */
   readonly suite: string;
   readonly stub: string;
   readonly blanks: readonly Blank[];
-  /** Whether the answer can run in a system of the simulated world: see src/systems/harness. */
+  /** Whether the solution can run in a simulated system: see src/systems/harness. */
   readonly hasSystem: boolean;
-  /** Whether every order of what can happen is tried with it. */
+  /** Whether the model checker runs on the solution. */
   readonly hasOrders: boolean;
   /** Whether the page shows the simulation only after the learner asks for it. */
   readonly runsOnRequest?: boolean;
-  /** A call to try. */
+  /** The initial call in the call playground. */
   readonly example?: string;
-  /** Exercises whose answers this one may import. */
+  /** The exercises whose solutions this one can import. */
   readonly parts: readonly ExerciseId[];
-  readonly lesson: Way;
+  readonly lesson: PageLink;
   /** The exercise's number within the lesson, from 1, and how many there are. */
   readonly place: readonly [nth: number, of: number];
-  /** Where the lesson goes on after it; absent if nothing comes. */
+  /** The lesson's section after the exercise, if there is one. */
   readonly readOn?: { readonly title: string; readonly anchor: string };
   /** The lesson's next exercise, or the next lesson; absent at the end of the course. */
-  readonly next?: Way;
+  readonly next?: PageLink;
 }
 
-export interface Way {
+export interface PageLink {
   readonly title: string;
-  /** Below the base path, beginning with a slash. */
+  /** A path relative to the site's base URL, with a leading slash. */
   readonly to: string;
 }

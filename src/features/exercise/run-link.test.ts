@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { runLink, runHashPrefix } from '../../grading/verdict/run-link.ts';
-import { readStageHash } from './run-link.ts';
+import { readRunHash } from './run-link.ts';
 
-it('a link that a test prints opens its run with the reader’s own answer', async () => {
+it('a link that a test prints opens its run with the learner’s own solution', async () => {
   const scenario = 'seed 7\n\nat 400ms client Ana sends a1 on day 1: open Ana to n1\n';
   const line = runLink('capstone/under-the-storm', scenario);
   const [, label, path, hash] = /^(.+): (\/\S*\/)(#\S+)$/.exec(line)!;
   expect(label).toBe('See this run on a timeline');
   expect(path).toBe('/exercises/capstone/under-the-storm/');
   expect(hash!.startsWith(runHashPrefix)).toBe(true);
-  expect(await readStageHash(hash!)).toEqual({ scenario });
+  expect(await readRunHash(hash!)).toEqual({ scenario });
 });

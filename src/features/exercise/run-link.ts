@@ -1,23 +1,23 @@
 import * as v from 'valibot';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
-import type { Answers } from './answers.ts';
+import type { SolutionSources } from './run-in-sandbox.ts';
 import { recordOf } from '../progress/record-of.ts';
 import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
 
-/** An answer in its system, in the hash of a link. */
-export interface SharedStage {
-  /** The answer, and those that take part in its run. Without them, the reader's own answer runs. */
-  readonly answers?: Answers;
-  /** Which faults are switched on, in the order of the system. */
+/** A simulated run, as encoded in a link's hash. The field names are part of the link format. */
+export interface SharedRun {
+  /** The solution, and the others in its run. If absent, the learner's own solution runs. */
+  readonly answers?: SolutionSources;
+  /** Which of the system's faults are enabled, by index. */
   readonly on?: readonly boolean[];
   readonly seed?: number;
-  /** The text of a whole scenario, which runs instead of the system's own. */
+  /** A complete scenario, which replaces the system's default. */
   readonly scenario?: string;
-  /** Whether every order is tried, instead of a scenario. */
+  /** Whether to run the model checker instead of a scenario. */
   readonly orders?: true;
 }
 
-const format: HashFormat<SharedStage> = {
+const format: HashFormat<SharedRun> = {
   name: runHashPrefix,
   noun: 'run',
   schema: v.object({
@@ -30,11 +30,17 @@ const format: HashFormat<SharedStage> = {
   instead: 'Save the code as a file, and send the file instead.',
 };
 
-/** @throws Error with a sentence as its message, when the code is too long for a link */
-export const stageHash = (shared: SharedStage) => writeHash(shared, format);
+/**
+ * Encodes a run as a URL hash.
+ *
+ * @throws Error with a message for the learner if the code is too long for a link
+ */
+export const writeRunHash = (shared: SharedRun) => writeHash(shared, format);
 
 /**
- * @throws Error with a sentence as its message, when the link is malformed, cut short, damaged, too long, or of
- * another version
+ * Decodes a URL hash.
+ *
+ * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
+ * version
  */
-export const readStageHash = (hash: string) => readHash(hash, format);
+export const readRunHash = (hash: string) => readHash(hash, format);

@@ -1,120 +1,136 @@
 import { run as runProgram } from '../../grading/sandbox/client.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
-import type { CounterexamplePath, AnswerRun } from '../../systems/harness/index.ts';
+import type { CounterexamplePath, SolutionRun } from '../../systems/harness/index.ts';
 import { kept, type CheckResult } from '../../sim/check-result.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import { collectAnswers, type Answers, type WrongPlace } from './answers.ts';
-import { startOrders, type OrdersResult } from './model-check.ts';
-import { startAnswer } from './run.ts';
+import { collectSolutions, type SolutionSources, type CallMismatch } from './run-in-sandbox.ts';
+import { startModelCheck, type ModelCheckReport } from './model-check.ts';
+import { runScenarioInSandbox } from './run-scenario.ts';
 
-/** What the picture shows, and why. */
+/** Which run the exercise page's timeline shows, and why. */
 export interface SimulationRequest {
-  /** `crime`: it has broken this learner's code. `rehearsal`: a run without faults, as far as the code has come. */
-  readonly is: 'rehearsal' | 'checked' | 'crime' | 'shared' | 'harder';
-  /** Absent if every order is tried. */
+  /**
+   * `rehearsal`: no faults, up to the first unimplemented function. `checked`: the default faults.
+   * `counterexample`: a run that this learner's code failed. `shared`: from a link. `harder`: with faults
+   * that the learner added.
+   */
+  readonly kind: 'rehearsal' | 'checked' | 'counterexample' | 'shared' | 'harder';
+  /** Absent for a model checker run. */
   readonly scenario?: string | undefined;
-  /** The order that has broken the code before. */
+  /** The interleaving that the code failed earlier. */
   readonly again?: CounterexamplePath;
-  /** What it takes to break the promise, a sentence for each move. */
+  /** The minimal reproduction, with one sentence per step. */
   readonly causes?: readonly string[];
-  /** How many orders there are, and how many of them break the code. */
+  /** How many interleavings there are, and how many of them fail. */
   readonly ways?: { readonly all: number; readonly broken: number } | undefined;
-  /** The code that broke it. A link leads there, so that it never gives a right answer away. */
-  readonly answers?: Answers;
-  readonly orders?: true;
+  /**
+   * The code that failed. A shared link contains this version, so that it never gives away a correct
+   * solution.
+   */
+  readonly solutions?: SolutionSources;
+  readonly isModelCheck?: true;
 }
 
-export interface SimulationResult extends Pick<AnswerRun, 'trace' | 'lent'> {
+export interface SimulationResult extends Pick<SolutionRun, 'trace' | 'lent'> {
   readonly judgement: CheckResult;
   readonly again?: CounterexamplePath;
-  /** The same run with the reference, if this one breaks a promise. */
+  /** The same run with the reference solution, if this one violates an invariant. */
   readonly should?: Trace;
-  readonly wrong?: WrongPlace;
+  readonly wrong?: CallMismatch;
 }
 
-export type Shown = SimulationRequest & { readonly run: SimulationResult };
+export type ShownSimulation = SimulationRequest & { readonly run: SimulationResult };
 
-/** All orders, none of which has broken the code. */
-export type Tried = Pick<OrdersResult, 'of' | 'within' | 'situations'>;
+/** What a model check covered without finding a counterexample. */
+export type ModelCheckCoverage = Pick<ModelCheckReport, 'of' | 'within' | 'situations'>;
 
-/** Runs the answers. @param fail hears why there is no run @returns a function that stops it */
+/**
+ * Runs the requested simulation in the sandbox.
+ *
+ * @param onError receives a message that says why there is no run
+ * @returns a function that stops the run
+ */
 export function simulateSolution(
   exercise: ExerciseId,
-  answers: Answers,
-  { is, scenario, again }: SimulationRequest,
-  take: (run: SimulationResult) => void,
-  fail: (sentence: string, failure?: Failure) => void = () => {},
+  solutions: SolutionSources,
+  { kind, scenario, again }: SimulationRequest,
+  onResult: (run: SimulationResult) => void,
+  onError: (message: string, failure?: Failure) => void = () => {},
 ): () => void {
   if (scenario !== undefined)
-    return startAnswer(
+    return runScenarioInSandbox(
       exercise,
-      answers,
+      solutions,
       scenario,
       runProgram,
-      (runs, failure) => (typeof runs === 'string' ? fail(runs, failure) : take(runs.run)),
-      { rehearses: is === 'rehearsal' },
+      (runs, failure) => (typeof runs === 'string' ? onError(runs, failure) : onResult(runs.run)),
+      { stopAtTodo: kind === 'rehearsal' },
     );
-  return startOrders(
+  return startModelCheck(
     exercise,
-    alone(exercise, answers),
+    withImportsOnly(exercise, solutions),
     runProgram,
-    (tried, failure) => {
-      if (typeof tried === 'string') return fail(tried, failure);
-      const { broken, survived, lent } = tried;
-      if (broken) take({ ...broken, lent, judgement: { kind: 'broken', sentence: broken.sentence } });
-      else if (survived) take({ trace: survived, lent, judgement: kept });
+    (report, failure) => {
+      if (typeof report === 'string') return onError(report, failure);
+      const { broken, survived, lent } = report;
+      if (broken) onResult({ ...broken, lent, judgement: { kind: 'broken', sentence: broken.sentence } });
+      else if (survived) onResult({ trace: survived, lent, judgement: kept });
     },
     again,
   );
 }
 
-/** Without the answers that are only in the same system: a mistake in one of those would be blamed on this one. */
-const alone = (exercise: ExerciseId, answers: Answers): Answers =>
-  collectAnswers(exercise, (each) => answers[each])!;
+/** Drops the solutions that this one doesn't import, so that their bugs aren't blamed on it. */
+const withImportsOnly = (exercise: ExerciseId, solutions: SolutionSources): SolutionSources =>
+  collectSolutions(exercise, (each) => solutions[each])!;
 
-interface Hears {
-  readonly onCrime: (act: SimulationRequest) => void;
-  /** @param tried all orders, if the exercise has some */
-  readonly onHeld: (tried: Tried | undefined) => void;
+interface SearchCallbacks {
+  readonly onCounterexample: (request: SimulationRequest) => void;
+  /** @param coverage defined if the exercise has a model check and it completed */
+  readonly onPass: (report: ModelCheckCoverage | undefined) => void;
 }
 
-/** Looks for the shortest run that breaks the answers: first with the usual faults, and then in every order. @returns a function that stops the search */
+/**
+ * Searches for the shortest failing run: first with the default faults, and then with the model checker.
+ *
+ * @returns a function that stops the search
+ */
 export function searchForCounterexample(
   exercise: ExerciseId,
-  answers: Answers,
-  usual: string | undefined,
-  hasOrders: boolean,
-  { onCrime, onHeld }: Hears,
+  solutions: SolutionSources,
+  defaultScenario: string | undefined,
+  hasModelCheck: boolean,
+  { onCounterexample, onPass }: SearchCallbacks,
 ): () => void {
   let stop = () => {};
-  const tryOrders = () => {
-    if (!hasOrders) return onHeld(undefined);
-    stop = startOrders(exercise, alone(exercise, answers), runProgram, (tried) => {
-      const broken = typeof tried === 'object' && tried.broken;
-      if (!broken) return onHeld(typeof tried === 'object' && tried.isComplete ? tried : undefined);
+  const runModelCheck = () => {
+    if (!hasModelCheck) return onPass(undefined);
+    stop = startModelCheck(exercise, withImportsOnly(exercise, solutions), runProgram, (report) => {
+      const broken = typeof report === 'object' && report.broken;
+      if (!broken) return onPass(typeof report === 'object' && report.isComplete ? report : undefined);
       const { again, causes, ways } = broken;
-      onCrime({ is: 'crime', orders: true, again, causes, ways, answers });
+      onCounterexample({ kind: 'counterexample', isModelCheck: true, again, causes, ways, solutions });
     });
   };
-  if (usual === undefined) tryOrders();
+  if (defaultScenario === undefined) runModelCheck();
   else
-    stop = startAnswer(
+    stop = runScenarioInSandbox(
       exercise,
-      answers,
-      usual,
+      solutions,
+      defaultScenario,
       runProgram,
       (runs) => {
         const { run, shortest, isSearching = false } = typeof runs === 'string' ? {} : runs;
         if (!run || isSearching) return;
-        if (run.judgement.kind !== 'broken') return tryOrders();
-        onCrime({
-          is: 'crime',
-          scenario: shortest?.scenario ?? usual,
-          answers,
+        if (run.judgement.kind !== 'broken') return runModelCheck();
+        onCounterexample({
+          kind: 'counterexample',
+          scenario: shortest?.scenario ?? defaultScenario,
+          solutions,
           ...(shortest && { causes: shortest.causes }),
         });
       },
-      { shortens: true },
+      { minimize: true },
     );
   return () => stop();
 }

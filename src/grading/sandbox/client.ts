@@ -4,10 +4,10 @@ import { markRunning } from './unfinished-runs.ts';
 import type { ProgramModule } from '../compiler/program.ts';
 
 /**
- * The page runs and grades code through this module. src/plugins/sandbox-bundles.ts builds the scripts, which load when they
- * are first needed; the names of their chunks keep them out of every page (src/plugins/bundling.ts).
+ * The page's API for running and grading code. src/plugins/sandbox-bundles.ts builds the scripts, which load
+ * lazily. Their chunk names keep them out of the pages' initial bundles (src/plugins/bundling.ts).
  */
-const parts = {
+const scriptLoaders = {
   frame: async () => ({ default: frame }),
   compiler: () =>
     import(
@@ -20,7 +20,7 @@ const parts = {
 };
 
 const runner = createRunner({
-  script: async (part) => ((await parts[part]()) as { default: string }).default,
+  script: async (part) => ((await scriptLoaders[part]()) as { default: string }).default,
   courseModule: async (name) => {
     const file = name.slice('#course/'.length);
     const { default: module } = (await import(
@@ -30,7 +30,7 @@ const runner = createRunner({
   },
 });
 
-export const { warmUp } = runner;
+export const { warmUp, isDebugging } = runner;
 
 export const run: typeof runner.run = (request, onEvent) => {
   // A precompiled program is one of the course's own examples, unchanged.

@@ -1,44 +1,61 @@
 import { courseModules, courseModulesIn, type CourseModule } from '../compiler/course-modules.ts';
-import { buildVerdict, killed } from '../verdict/build-verdict.ts';
-import { printedEntry, type Ending, type TestEvent } from '../verdict/test-events.ts';
+import { buildVerdict, killedRunFailure } from '../verdict/build-verdict.ts';
+import { toPrintedEvent, type RunEnding, type TestEvent } from '../verdict/test-events.ts';
 import { limits } from '../verdict/limits.ts';
 import { concludeVerdict, type Verdict } from '../verdict/verdict.ts';
 import type { ProgramModule } from '../compiler/program.ts';
-import type { FrameCommand, FrameMessage, Job, CompiledJob, RuntimeKind, RuntimePart } from './protocol.ts';
+import type {
+  FrameCommand,
+  FrameMessage,
+  SandboxJob,
+  CompiledJob,
+  RuntimeKind,
+  RuntimePart,
+} from './protocol.ts';
 import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner.ts';
 import { createFrame, findFrame, frameLoaded } from './frame-element.ts';
 import { loadFailure } from './load-failure.ts';
-import { readMessage, tampered } from './read-message.ts';
+import { readMessage, malformedMessageFailure } from './read-message.ts';
 
-/** What the page gives to the frame. Built by src/plugins/sandbox-bundles.ts, and loaded when it is first needed. */
-export interface Loader {
+/**
+ * Lazily loads the scripts that the page sends to the sandbox frame. src/plugins/sandbox-bundles.ts builds
+ * them.
+ */
+export interface SandboxLoader {
   /** Loads the text of a script: `frame` for the hidden frame, the others for its workers. */
   script(part: 'frame' | RuntimePart): Promise<string>;
   courseModule(name: CourseModule): Promise<ProgramModule>;
 }
 
-export function createRunner(load: Loader) {
+/** Creates the page's side of the sandbox, which sends jobs to a hidden iframe and validates its messages. */
+export function createRunner(load: SandboxLoader) {
   const listeners = new Map<number, (data: unknown) => void>();
   const provided = new Map<RuntimePart | CourseModule, Promise<void>>();
-  const there = new Set<RuntimePart | CourseModule>();
+  const loaded = new Set<RuntimePart | CourseModule>();
   const course: Record<string, ProgramModule> = {};
   let connecting: Promise<MessagePort> | undefined;
   let port: MessagePort | undefined;
   let lastId = 0;
+  /** The runs for which the frame has reported an attached debugger. */
+  const debugged = new Set<number>();
 
   const connect = () =>
-    (connecting ??= openFrame(load, ({ id, message }) => listeners.get(id)?.(message)).then(
-      (opened) => (port = opened),
-    ));
-  // Send at once if possible: the run of a keystroke then starts while the editor still draws the character.
+    (connecting ??= openFrame(load, ({ id, message, isDebugging }) => {
+      if (isDebugging === undefined) listeners.get(id)?.(message);
+      else if (isDebugging) debugged.add(id);
+      else debugged.delete(id);
+    }).then((opened) => (port = opened)));
+  // Send synchronously if possible, so that a run starts while the editor is still rendering the keystroke.
   const command = (message: FrameCommand) =>
     port ? port.postMessage(message) : void connect().then((port) => port.postMessage(message));
 
   function provide(part: RuntimePart | CourseModule): Promise<void> {
     let ready = provided.get(part);
     if (!ready) {
-      ready = (isOfCourse(part) ? provideModule(part) : provideScript(part)).then(() => void there.add(part));
-      ready.catch(() => provided.delete(part)); // offline before the first visit: the next attempt may succeed
+      ready = (isCourseModule(part) ? provideModule(part) : provideScript(part)).then(
+        () => void loaded.add(part),
+      );
+      ready.catch(() => provided.delete(part)); // Allow a retry, for example after the browser was offline.
       provided.set(part, ready);
     }
     return ready;
@@ -54,21 +71,21 @@ export function createRunner(load: Loader) {
   /** Provides a module and those that it imports. */
   async function provideModule(name: CourseModule) {
     const module = await load.courseModule(name);
-    await provideAll(...Object.keys(module.imports).filter(isOfCourse));
+    await provideAll(...Object.keys(module.imports).filter(isCourseModule));
     course[name] = module;
   }
 
   function start(
     kind: RuntimeKind,
-    job: Job | CompiledJob,
+    job: SandboxJob | CompiledJob,
     listener: (message: FrameMessage) => void,
   ): () => void {
     const id = ++lastId;
-    let over = false;
-    const hear = (message: FrameMessage) => {
-      if (over) return;
-      over = ['finished', 'failed', 'refused', 'killed'].includes(message.say);
-      if (over) listeners.delete(id);
+    let isEnded = false;
+    const onMessage = (message: FrameMessage) => {
+      if (isEnded) return;
+      isEnded = ['finished', 'failed', 'refused', 'killed'].includes(message.say);
+      if (isEnded) listeners.delete(id);
       listener(message);
     };
     listeners.set(id, (data) => {
@@ -77,41 +94,46 @@ export function createRunner(load: Loader) {
         message = readMessage(data);
       } catch (error) {
         command({ command: 'stop', id });
-        message = { say: 'failed', failure: tampered(error as Error) };
+        message = { say: 'failed', failure: malformedMessageFailure(error as Error) };
       }
-      hear(message);
+      onMessage(message);
     });
     const parts = [
       kind,
       ...('program' in job ? [] : ['compiler' as const]),
       ...courseModulesIn(JSON.stringify(job)),
     ];
-    const go = () => (over ? undefined : command({ command: 'start', id, kind, job, course }));
-    if (parts.every((part) => there.has(part))) go();
+    const sendStart = () => (isEnded ? undefined : command({ command: 'start', id, kind, job, course }));
+    if (parts.every((part) => loaded.has(part))) sendStart();
     else {
-      provideAll(...parts).then(go, (error: unknown) => hear({ say: 'failed', failure: loadFailure(error) }));
+      provideAll(...parts).then(sendStart, (error: unknown) =>
+        onMessage({ say: 'failed', failure: loadFailure(error) }),
+      );
     }
     return () => {
-      if (!over) command({ command: 'stop', id });
-      hear({ say: 'killed', why: 'stopped' });
+      if (!isEnded) command({ command: 'stop', id });
+      onMessage({ say: 'killed', why: 'stopped' });
     };
   }
 
   return {
     /**
-     * Loads what grading needs and keeps a worker ready, so that the next verdict comes at once.
+     * Loads what grading needs and starts a worker, so that the next verdict is fast.
      *
-     * @param code that will run, as far as it is known
+     * @param code the code that will run, if known, to preload the course modules that it imports
      */
     warmUp(code = ''): void {
       provideAll('full', 'compiler', ...courseModulesIn(code)).catch(() => {});
     },
 
+    /** Whether a run in progress has a debugger attached, and so may be paused at a breakpoint. */
+    isDebugging: (): boolean => [...listeners.keys()].some((id) => debugged.has(id)),
+
     run({ files, entry, program }: RunRequest, onEvent: (event: RunEvent) => void): RunHandle {
       const kind = Object.values(files).some((code) => /from\s*['"]vitest['"]/.test(code)) ? 'full' : 'core';
       const ended = (end: RunEnd) => {
         onEvent({ kind: 'ended', end });
-        provide('compiler').catch(() => {}); // a reader who has seen it run may change it next
+        provide('compiler').catch(() => {}); // Preload the compiler, because the reader is likely to edit the code next.
       };
       const job = program ? { do: 'run' as const, files, program } : { do: 'run' as const, files, entry };
       const stop = start(kind, job, (message) => {
@@ -132,7 +154,7 @@ export function createRunner(load: Loader) {
             return ended(
               message.why === 'stopped'
                 ? { how: 'stopped' }
-                : { how: 'failed', failure: killed(message.why) },
+                : { how: 'failed', failure: killedRunFailure(message.why) },
             );
         }
       });
@@ -141,16 +163,16 @@ export function createRunner(load: Loader) {
 
     grade(request: GradeRequest): GradeHandle {
       const { exercise, answer } = request;
-      const journal: TestEvent[] = [];
+      const events: TestEvent[] = [];
       let stop = () => {};
       const verdict = new Promise<Verdict>((resolve) => {
-        const close = (ending: Ending) => resolve(buildVerdict(exercise, answer, journal, ending));
+        const close = (ending: RunEnding) => resolve(buildVerdict(exercise, answer, events, ending));
         stop = start('full', { do: 'grade', ...request }, (message) => {
           switch (message.say) {
             case 'journal':
-              return void journal.push(message.entry);
+              return void events.push(message.entry);
             case 'console':
-              return void journal.push(printedEntry(message));
+              return void events.push(toPrintedEvent(message));
             case 'refused':
             case 'failed':
               return resolve(concludeVerdict(exercise, [], message.failure));
@@ -166,12 +188,12 @@ export function createRunner(load: Loader) {
   };
 }
 
-const isOfCourse = (name: string): name is CourseModule =>
+const isCourseModule = (name: string): name is CourseModule =>
   (courseModules as readonly string[]).includes(name);
 
 async function openFrame(
-  load: Loader,
-  onMessage: (envelope: { id: number; message: unknown }) => void,
+  load: SandboxLoader,
+  onMessage: (envelope: { id: number; message?: unknown; isDebugging?: boolean }) => void,
 ): Promise<MessagePort> {
   const frame = findFrame() ?? createFrame(await load.script('frame'));
   await frameLoaded(frame);

@@ -1,12 +1,12 @@
-import { openCompiler, type Compiler } from './compiler.ts';
+import { openCompiler, type CompileQueue } from './compiler.ts';
 import { createOutputLimiter } from './limit-output.ts';
-import type { Prepared } from './prepare.ts';
+import type { PreparedJob } from './prepare.ts';
 import type {
   DebuggerNotice,
   FrameCommand,
   FrameMessage,
   KillReason,
-  Limits,
+  SandboxLimits,
   CompiledJob,
   RuntimeKind,
   WorkerMessage,
@@ -22,12 +22,12 @@ interface Run {
 }
 
 /**
- * Runs inside `<iframe sandbox="allow-scripts">`: an opaque origin without storage, with a policy that forbids the
- * network. It starts one worker for compiling and a new one for every run, keeps one ready, and stops those that show no sign of
- * progress.
+ * Runs inside `<iframe sandbox="allow-scripts">`, which has an opaque origin, no storage and no network
+ * access. It starts one worker for compiling and a new one for every run, keeps a spare ready, and terminates
+ * workers that stop making progress.
  */
-export function startFrame(parent: MessagePort, limits: Limits): void {
-  let compiler: Compiler | undefined;
+export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
+  let compiler: CompileQueue | undefined;
   const sources: Partial<Record<RuntimeKind, string>> = {};
   const spares: Partial<Record<RuntimeKind, Worker>> = {};
   const runs = new Map<number, Run>();
@@ -42,18 +42,18 @@ export function startFrame(parent: MessagePort, limits: Limits): void {
   }
 
   function start({ id, kind, job, course }: Extract<FrameCommand, { command: 'start' }>) {
-    function onPrepared(prepared: Prepared) {
+    function onPrepared(prepared: PreparedJob) {
       // A compile error quotes the source, so it can be as long as the source.
-      if ('answer' in prepared) return post(id, createOutputLimiter()(prepared.answer)[0]!);
-      const { order } = prepared;
-      const { entry, modules } = order.program;
-      give(id, kind, { ...order, program: { entry, modules: { ...course, ...modules } } });
+      if ('answer' in prepared) return post(id, createOutputLimiter()(prepared.response)[0]!);
+      const { order: compiledJob } = prepared;
+      const { entry, modules } = compiledJob.program;
+      dispatch(id, kind, { ...compiledJob, program: { entry, modules: { ...course, ...modules } } });
     }
     if ('program' in job) onPrepared({ order: job });
     else compiler!.compile(id, job, onPrepared);
   }
 
-  function give(id: number, kind: RuntimeKind, order: CompiledJob) {
+  function dispatch(id: number, kind: RuntimeKind, compiledJob: CompiledJob) {
     const worker = spares[kind] ?? spawn(kind);
     delete spares[kind];
     const { port1, port2 } = new MessageChannel();
@@ -66,22 +66,23 @@ export function startFrame(parent: MessagePort, limits: Limits): void {
     );
     runs.set(id, { kind, worker, port: port1, watchdog, limit: createOutputLimiter() });
     port1.onmessage = ({ data }: MessageEvent<WorkerMessage | DebuggerNotice>) => {
-      if (data.say === 'debugger') isDebugging = data.isAttached;
-      else hear(id, data);
+      if (data.say !== 'debugger') return onWorkerMessage(id, data);
+      isDebugging = data.isAttached;
+      parent.postMessage({ id, isDebugging });
     };
     worker.onerror = (event) => {
       event.preventDefault();
       end(id, 'crashed');
     };
-    worker.postMessage({ port: port2, order }, [port2]);
-    // Wait a moment: starting the next worker would take the processor from the run that somebody is waiting for.
+    worker.postMessage({ port: port2, order: compiledJob }, [port2]);
+    // Delay the spare worker, so that starting it doesn't compete with this run for the CPU.
     setTimeout(keepSpare, 300, kind);
   }
 
-  function hear(id: number, message: WorkerMessage) {
+  function onWorkerMessage(id: number, message: WorkerMessage) {
     const run = runs.get(id);
     if (!run) return;
-    run.watchdog.heard();
+    run.watchdog.heartbeat();
     if (message.say === 'alive') return;
     for (const allowed of run.limit(message)) {
       post(id, allowed);

@@ -2,102 +2,105 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
 import type { StormRecord } from '../../../systems/bank/index.ts';
 import { run } from '../../../grading/sandbox/client.ts';
-import { bankExercise, startStorm } from '../../../features/exercise/bank-run.ts';
+import { bankExercise, startBankStorm } from '../../../features/exercise/bank-run.ts';
 import { exercisePath } from '../../../features/course/catalogue.ts';
 import { Boundary } from '../../ui/ErrorBoundary.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { PausedRuns, usePausedRuns } from '../../ui/PausedRuns.tsx';
-import { openBank, type OpenedBank } from './openBank.ts';
-import { savePage } from './savePage.ts';
-import { Statement } from './Statement.tsx';
+import { loadBank, type LoadedBank } from './loadBank.ts';
+import { saveAsHtml } from './saveAsHtml.ts';
+import { StormReport } from './StormReport.tsx';
 import styles from './BankRun.module.css';
 
-/** Servers of even storms are the course’s, which take snapshots. So the first one is odd. */
-const firstStorm = 17;
-const mostStorms = 999_999;
-const hashOf = (storm: number) => `#storm-${storm}`;
-const stormIn = (hash: string) => Number(/^#storm-(\d{1,6})$/.exec(hash)?.[1] ?? firstStorm);
+/** Odd, because even seeds run the course's own servers (which take snapshots) instead of the learner's. */
+const defaultSeed = 17;
+const maxSeed = 999_999;
+const hashOf = (seed: number) => `#storm-${seed}`;
+const parseSeed = (hash: string) => Number(/^#storm-(\d{1,6})$/.exec(hash)?.[1] ?? defaultSeed);
 
-/** The page of the learner’s own run: one storm over their bank, told as a bank statement. */
+/**
+ * The /your-run/ page: runs the learner's capstone bank under fault injection with one seed, and shows the
+ * report.
+ */
 export function BankRun() {
-  const [storm, setStorm] = useState<number>();
-  const [bank, setBank] = useState<OpenedBank>();
+  const [seed, setSeed] = useState<number>();
+  const [bank, setBank] = useState<LoadedBank>();
   const [record, setRecord] = useState<StormRecord>();
-  const [trouble, setTrouble] = useState<string>();
+  const [error, setError] = useState<string>();
   const article = useRef<HTMLElement>(null);
   const isPaused = usePausedRuns();
 
-  useEffect(() => setStorm(stormIn(location.hash)), []);
+  useEffect(() => setSeed(parseSeed(location.hash)), []);
   useEffect(() => {
-    openBank().then(setBank, () =>
-      setTrouble(
+    loadBank().then(setBank, () =>
+      setError(
         'Your solutions couldn’t be opened because part of this page failed to load. Reload the page.',
       ),
     );
   }, []);
   useEffect(() => {
-    if (storm === undefined || !bank || isPaused) return;
-    setTrouble(undefined);
-    return startStorm(bank.answers, storm, run, (told) => {
-      if (typeof told === 'string') setTrouble(told);
-      else setRecord(told);
+    if (seed === undefined || !bank || isPaused) return;
+    setError(undefined);
+    return startBankStorm(bank.solutions, seed, run, (result) => {
+      if (typeof result === 'string') setError(result);
+      else setRecord(result);
     });
-  }, [bank, storm, isPaused]);
+  }, [bank, seed, isPaused]);
 
-  const choose = (storm: number) => {
-    history.replaceState(history.state, '', hashOf(storm));
-    setStorm(storm);
+  const choose = (seed: number) => {
+    history.replaceState(history.state, '', hashOf(seed));
+    setSeed(seed);
   };
-  const isShown = record !== undefined && record.report.seed === storm && trouble === undefined;
-  const whose = bank?.answers ? 'your' : 'the reference';
+  const isShown = record !== undefined && record.report.seed === seed && error === undefined;
+  const whose = bank?.solutions ? 'your' : 'the reference';
   return (
     <main className={styles.page}>
-      <Choice storm={storm ?? firstStorm} onChoose={choose}>
+      <SeedForm seed={seed ?? defaultSeed} onChoose={choose}>
         <Button disabled={!isShown} onClick={() => print()}>
           Print
         </Button>
         <Button
           disabled={!isShown}
           onClick={() =>
-            void savePage(
+            void saveAsHtml(
               article.current!,
-              `Fault injection report for ${whose} bank, seed ${storm}`,
-              `bank-report-seed-${storm}.html`,
+              `Fault injection report for ${whose} bank, seed ${seed}`,
+              `bank-report-seed-${seed}.html`,
             )
           }
         >
           Save
         </Button>
-      </Choice>
+      </SeedForm>
       <p role="status" className={styles.status}>
-        {trouble ?? (isShown || isPaused ? '' : 'Running the simulation…')}
+        {error ?? (isShown || isPaused ? '' : 'Running the simulation…')}
       </p>
       {isPaused && <PausedRuns />}
-      {bank && !bank.answers && (
+      {bank && !bank.solutions && (
         <p className={styles.notYours}>
           This report is for the reference solution. To see it for your own bank, solve{' '}
           <Link to={exercisePath(bankExercise)}>{bankExercise}</Link>.
         </p>
       )}
-      {bank && record && trouble === undefined && (
+      {bank && record && error === undefined && (
         <Boundary of={record} sentence="The report for this run can’t be displayed.">
-          <Statement ref={article} record={record} bank={bank} />
+          <StormReport ref={article} record={record} bank={bank} />
         </Boundary>
       )}
     </main>
   );
 }
 
-interface ChoiceProps {
-  readonly storm: number;
-  readonly onChoose: (storm: number) => void;
+interface SeedFormProps {
+  readonly seed: number;
+  readonly onChoose: (seed: number) => void;
   readonly children: ReactNode;
 }
 
-function Choice({ storm, onChoose, children }: ChoiceProps) {
-  const [text, setText] = useState(String(storm));
-  useEffect(() => setText(String(storm)), [storm]);
+function SeedForm({ seed, onChoose, children }: SeedFormProps) {
+  const [text, setText] = useState(String(seed));
+  useEffect(() => setText(String(seed)), [seed]);
   const chosen = /^\d{1,6}$/.test(text.trim()) ? Number(text) : undefined;
   return (
     <form
@@ -122,7 +125,7 @@ function Choice({ storm, onChoose, children }: ChoiceProps) {
         <Button type="submit" look="primary">
           Run
         </Button>
-        <Button onClick={() => onChoose((storm + 2) % mostStorms)}>Next seed</Button>
+        <Button onClick={() => onChoose((seed + 2) % maxSeed)}>Next seed</Button>
         {children}
       </ButtonRow>
       <span id="storm-help" className={styles.help}>

@@ -1,0 +1,55 @@
+import { useId, useState } from 'react';
+import type { SuspectLine } from '../../features/exercise/load-exercise.ts';
+import { Button } from '../ui/Button.tsx';
+import { BugExplanation, type BugExplanationProps } from './HuntSolution.tsx';
+import styles from './BugLineQuiz.module.css';
+
+/**
+ * After a bug hunt is solved, asks which line contains the bug. The correct choice reveals the explanation.
+ */
+export function BugLineQuiz(hunt: BugExplanationProps) {
+  const group = useId();
+  const [chosen, setChosen] = useState<SuspectLine>();
+  // Arrow keys change a radio selection, so a choice counts only when it's submitted.
+  const [answered, setAnswered] = useState<SuspectLine>();
+  const isFound = answered !== undefined && answered.because === undefined;
+  return (
+    <form
+      className={styles.question}
+      onSubmit={(event) => {
+        event.preventDefault();
+        setAnswered(chosen);
+      }}
+    >
+      <fieldset>
+        <legend>Which line contains the bug?</legend>
+        {hunt.bug.decisions.map((decision) => (
+          <label key={decision.code} data-answered={markOf(decision, answered)}>
+            <input
+              type="radio"
+              name={group}
+              required
+              checked={decision === chosen}
+              onChange={() => setChosen(decision)}
+            />
+            <code>{decision.code}</code>
+          </label>
+        ))}
+      </fieldset>
+      <Button type="submit">Submit</Button>
+      <p role="status">
+        {isFound ? (
+          <>
+            Correct. The line should be: <code>{answered.correct}</code>
+          </>
+        ) : (
+          answered && `That line isn’t the bug. ${answered.because}`
+        )}
+      </p>
+      {isFound && <BugExplanation {...hunt} />}
+    </form>
+  );
+}
+
+const markOf = (decision: SuspectLine, answered: SuspectLine | undefined) =>
+  decision === answered ? (decision.because === undefined ? 'found' : 'right line') : undefined;

@@ -1,0 +1,23 @@
+import { useState } from 'react';
+import { writeRunHash, type SharedRun } from '../../features/exercise/run-link.ts';
+import { Button } from '../ui/Button.tsx';
+import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
+
+/** A button that copies a link to a failing run, with the code that failed. */
+export function CopyRunLink({ run }: { readonly run: SharedRun }) {
+  const [copied, setCopied] = useState<Copied>();
+  const copy = () =>
+    copyLink(
+      async () => location.pathname + (await writeRunHash(run)),
+      'how this code fails and can try to fix it',
+    );
+  return (
+    <div>
+      <Button look="link" onClick={() => void copy().then(setCopied)}>
+        Copy link
+      </Button>
+      {/* Not `role="status"`: the verdict is the page's only status. */}
+      <div aria-live="polite">{copied && <CopiedLink copied={copied} label="Link to this run" />}</div>
+    </div>
+  );
+}

@@ -1,0 +1,168 @@
+import { Suspense, useEffect, useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { modelCheckSpecs, scenarioOf, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
+import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
+import type { Feedback } from '../../features/exercise/feedback.ts';
+import { modelCheckFeedback, simulationFeedback } from '../../features/exercise/simulation-feedback.ts';
+import { currentSolutions, startWhenReady } from '../../features/exercise/current-solutions.ts';
+import {
+  simulateSolution,
+  searchForCounterexample,
+  type SimulationRequest,
+  type ShownSimulation,
+  type ModelCheckCoverage,
+} from '../../features/exercise/simulate.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { Boundary } from '../ui/ErrorBoundary.tsx';
+import { Run } from '../figures/Timeline/Timeline.tsx';
+import { CopyRunLink } from './CopyRunLink.tsx';
+import { SharedCode } from './SharedCode.tsx';
+import { useSharedRun } from './useSharedRun.ts';
+
+interface SolutionSimulationProps {
+  readonly exercise: ExerciseSource;
+  /** The learner's code as of the last pause in typing, and the latest known test results. */
+  readonly text: string;
+  readonly tests: readonly TestVerdict[];
+  /**
+   * The verdict of an explicit check of `text`. Each check produces a new object, which starts a new search.
+   */
+  readonly verdict: Verdict | undefined;
+  /** A scenario with extra faults that the learner selected. */
+  readonly faultScenario: string | undefined;
+  /** The portal target for code that arrived in a shared link. */
+  readonly sharedCodeSlot: Element | null;
+  /** Replaces the learner's code. The previous version is kept in the history. */
+  readonly onAdopt: (text: string) => void;
+  /** Called with the feedback for the run, or undefined if it has none. */
+  readonly onFeedback: (feedback: Feedback | undefined) => void;
+}
+
+/**
+ * Simulates the learner's solution at each pause in typing, and shows the run on a timeline. A check searches
+ * for the shortest run that violates an invariant. That counterexample is then replayed after every edit.
+ */
+export function SolutionSimulation(props: SolutionSimulationProps) {
+  const { exercise, text, tests, verdict, faultScenario, sharedCodeSlot, onAdopt, onFeedback } = props;
+  const { id, stub } = exercise;
+  const system = useMemo(() => systems.find((system) => system.exercise === id), [id]);
+  const hasModelCheck = useMemo(() => modelCheckSpecs.some((model) => model.exercise === id), [id]);
+  const [request, setRequest] = useState<SimulationRequest | undefined>(
+    () => system && { kind: 'rehearsal', scenario: scenarioOf(system, []) },
+  );
+  const [shown, setShown] = useState<ShownSimulation>();
+  const [runError, setRunError] = useState<string>();
+  const [coverage, setCoverage] = useState<ModelCheckCoverage>();
+  const { sharedSolutions, linkError, leave } = useSharedRun(id, system, (scenario) =>
+    setRequest({ kind: 'shared', scenario }),
+  );
+  const solutions = useMemo(
+    () => (sharedSolutions ? Promise.resolve(sharedSolutions) : currentSolutions(id, system?.also, text)),
+    [sharedSolutions, id, system, text],
+  );
+
+  useEffect(() => {
+    if (!request) return;
+    return startWhenReady(solutions, (solutions) =>
+      simulateSolution(
+        id,
+        solutions,
+        request,
+        (run) => {
+          setRunError(undefined);
+          setShown({ ...request, run });
+        },
+        (message, failure) => {
+          // Code that fails to run is usually half-typed, so the error isn't reported.
+          const isReported = sharedSolutions !== undefined || failure?.kind === 'tampered';
+          setRunError(isReported ? message : undefined);
+          if (isReported) setShown(undefined);
+        },
+      ),
+    );
+  }, [id, solutions, request, sharedSolutions]);
+
+  useEffect(() => {
+    setCoverage(undefined);
+    if (!verdict || verdict.tests.length === 0 || sharedSolutions) return;
+    const defaultScenario = system && defaultScenarioOf(system);
+    return startWhenReady(solutions, (solutions) =>
+      searchForCounterexample(id, solutions, defaultScenario, hasModelCheck, {
+        onCounterexample: setRequest,
+        onPass(coverage) {
+          setCoverage(coverage);
+          // Keep an earlier counterexample, or the learner's own scenario: it's more informative than a run
+          // that never failed.
+          setRequest((request) =>
+            defaultScenario && request?.kind === 'rehearsal'
+              ? { kind: 'checked', scenario: defaultScenario }
+              : request,
+          );
+        },
+      }),
+    );
+  }, [verdict]); // oxlint-disable-line react-hooks/exhaustive-deps -- once for each check
+
+  useEffect(
+    () => void (faultScenario !== undefined && setRequest({ kind: 'harder', scenario: faultScenario })),
+    [faultScenario],
+  );
+
+  const isSolved = verdict?.outcome === 'solved';
+  const feedback = useMemo((): Feedback | undefined => {
+    const error = runError === undefined ? undefined : `There’s no run to show. ${runError}`;
+    if (error) return { status: 'open', title: 'This code doesn’t run.', detail: error };
+    const fromRun = shown && simulationFeedback(shown, tests, sharedSolutions !== undefined);
+    return fromRun ?? (isSolved && coverage ? modelCheckFeedback(coverage) : undefined);
+  }, [runError, shown, tests, sharedSolutions, isSolved, coverage]);
+  useEffect(() => onFeedback(feedback), [onFeedback, feedback]);
+  useEffect(() => () => onFeedback(undefined), [onFeedback]);
+
+  const referenceTrace = shown?.run.judgement.kind === 'broken' ? shown.run.should : undefined;
+  return (
+    <>
+      {shown && (
+        <Boundary of={shown} sentence="The timeline for this run can’t be displayed.">
+          <Suspense fallback={null}>
+            <Run
+              // The timeline keeps its position while the learner edits, and resets when the outcome changes.
+              key={shown.kind + shown.run.judgement.kind}
+              isQuiet
+              isLow
+              trace={shown.run.trace}
+              title={system?.about ?? exercise.title}
+              at={shown.run.trace.events.at(-1)?.at}
+              behind={referenceTrace && { name: 'expected', trace: referenceTrace }}
+            />
+          </Suspense>
+        </Boundary>
+      )}
+      {request?.solutions && (
+        <CopyRunLink
+          run={{
+            answers: request.solutions,
+            ...(request.scenario === undefined ? { orders: true } : { scenario: request.scenario }),
+          }}
+        />
+      )}
+      {sharedCodeSlot &&
+        createPortal(
+          <>
+            {linkError !== undefined && <p role="alert">{linkError}</p>}
+            {sharedSolutions && (
+              <SharedCode
+                {...{ exercise: id, stub }}
+                code={sharedSolutions[id]!}
+                onAdopt={() => {
+                  onAdopt(sharedSolutions[id]!);
+                  leave();
+                }}
+                onLeave={leave}
+              />
+            )}
+          </>,
+          sharedCodeSlot,
+        )}
+    </>
+  );
+}

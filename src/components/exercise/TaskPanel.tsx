@@ -1,0 +1,123 @@
+import { Suspense, type ReactNode } from 'react';
+import Link from '@docusaurus/Link';
+import { formatFallback } from '../../grading/verdict/reference-fallback.ts';
+import type { ReferenceFallback, TestVerdict } from '../../grading/verdict/verdict.ts';
+import { bankExercise } from '../../features/exercise/bank-run.ts';
+import type { ExerciseFiles } from '../../features/exercise/load-exercise.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { exercisePath } from '../../features/course/catalogue.ts';
+import { ExportReminder } from '../progress/History/ExportReminder.tsx';
+import { Button } from '../ui/Button.tsx';
+import { late } from '../ui/lazy.ts';
+import { AlternativeSolutions } from './AlternativeSolutions.tsx';
+import { TaskRequirements } from './TaskRequirements.tsx';
+import type { EditableSolution } from './useSolution.ts';
+import type { SolutionCheck } from './useCheck.ts';
+import type { ExerciseHelp } from './useHelp.ts';
+import { BugLineQuiz } from './BugLineQuiz.tsx';
+import styles from './TaskPanel.module.css';
+
+const ExtraFaults = late(() =>
+  import(/* webpackChunkName: "lockstep-stage" */ './ExtraFaults.tsx').then(({ ExtraFaults }) => ExtraFaults),
+);
+
+const ShorterScenario = late(() =>
+  import(/* webpackChunkName: "lockstep-systems" */ './ShorterScenario.tsx').then(
+    ({ ShorterScenario }) => ShorterScenario,
+  ),
+);
+
+interface TaskPanelProps {
+  readonly exercise: ExerciseSource;
+  readonly solution: EditableSolution;
+  readonly check: SolutionCheck;
+  readonly help: ExerciseHelp;
+  readonly files: ExerciseFiles | undefined;
+  /** The latest known results. */
+  readonly tests: readonly TestVerdict[];
+  /** The name of the test whose failure the feedback panel shows. */
+  readonly shownTest: string | undefined;
+  readonly isHunt: boolean;
+  readonly onFaultScenario: (scenario: string) => void;
+  readonly onGoTo: (line: number) => void;
+  /** Code from a shared link. */
+  readonly children: ReactNode;
+}
+
+/** The task with its test results and, once it's solved, the follow-up activities. */
+export function TaskPanel(props: TaskPanelProps) {
+  const {
+    exercise,
+    solution,
+    check,
+    help,
+    files,
+    tests,
+    shownTest,
+    isHunt,
+    onFaultScenario,
+    onGoTo,
+    children,
+  } = props;
+  const { verdict, isChecking, last } = check;
+  const isSolved = verdict?.outcome === 'solved' && !isChecking;
+  return (
+    <>
+      {help.isConfirming && (
+        <div
+          ref={focus}
+          className={styles.question}
+          role="alertdialog"
+          aria-label="Show the solution?"
+          tabIndex={-1}
+        >
+          <p>You haven’t solved this exercise yet. Show the solution anyway?</p>
+          <Button onClick={help.show}>Show the solution</Button>{' '}
+          <Button onClick={help.keepGoing}>Keep trying</Button>
+        </div>
+      )}
+      {children}
+      <TaskRequirements
+        {...{ exercise, tests, shownTest, isHunt }}
+        names={files ? Object.keys(files.hints) : none}
+      />
+      {isSolved && (
+        <Suspense fallback={null}>
+          <p className={styles.goOn}>
+            <Button look="link" onClick={help.show}>
+              {isHunt ? 'See the bug' : 'Compare with the reference solution'}
+            </Button>
+            {exercise.id === bankExercise && <Link to="/your-run/">See your bank under fault injection</Link>}
+          </p>
+          {exercise.hasSystem && <ExtraFaults exercise={exercise.id} onChange={onFaultScenario} />}
+          {files && <AlternativeSolutions others={files.others} />}
+          {files?.bug && (
+            <>
+              <ShorterScenario exercise={exercise.id} text={last.checked ?? solution.text} />
+              <BugLineQuiz solution={files.solution} bug={files.bug} code={solution.code} onGoTo={onGoTo} />
+            </>
+          )}
+        </Suspense>
+      )}
+      {!isChecking && verdict?.lent && <FallbackList lent={verdict.lent} />}
+      {/* Under `npm start`, solutions are already saved to files. */}
+      {isSolved && process.env.NODE_ENV === 'production' && <ExportReminder />}
+    </>
+  );
+}
+
+const none: readonly never[] = [];
+
+const focus = (element: HTMLElement | null) => element?.focus();
+
+/** Lists the dependencies for which the reference solution was used, with links to their exercises. */
+const FallbackList = ({ lent }: { readonly lent: readonly ReferenceFallback[] }) => (
+  <ul className={styles.lent}>
+    {lent.map((each) => (
+      <li key={each.part}>
+        <Link to={exercisePath(each.part)}>{each.part}</Link>
+        {formatFallback(each).slice(each.part.length)}
+      </li>
+    ))}
+  </ul>
+);

@@ -1,0 +1,168 @@
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { TestVerdict } from '../../grading/verdict/verdict.ts';
+import { testStateLabels } from '../../grading/verdict/messages.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { partsOfTask } from '../../features/course/task.ts';
+import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
+import { ScenarioCommands } from './ScenarioCommands.tsx';
+import styles from './TaskRequirements.module.css';
+
+interface TaskRequirementsProps {
+  readonly exercise: ExerciseSource;
+  /** The latest known results. Empty before the first run. */
+  readonly tests: readonly TestVerdict[];
+  /** The names of all tests, once they are loaded. */
+  readonly names: readonly string[];
+  /** The name of the test whose failure the feedback panel shows. */
+  readonly shownTest: string | undefined;
+  readonly isHunt: boolean;
+}
+
+/** The task's requirements, each with a circle for every test that covers it. */
+export function TaskRequirements({
+  exercise,
+  names,
+  shownTest,
+  isHunt,
+  tests: known,
+}: TaskRequirementsProps) {
+  const { task, rules, tests: total } = exercise;
+  const { before, points, after } = useMemo(() => partsOfTask(task), [task]);
+  const list = useScrollToFailure(shownTest);
+  const tests =
+    known.length === total
+      ? known
+      : Array.from({ length: total }, (_, index) => notRun(names[index] ?? `Test ${index + 1}`));
+  const others = tests.filter((_, index) => !rules.some((numbers) => numbers.includes(index)));
+  return (
+    <>
+      <div
+        className={styles.prose}
+        data-task-start
+        tabIndex={-1}
+        dangerouslySetInnerHTML={{ __html: before }}
+      />
+      <Legend />
+      <ul ref={list} className={styles.points}>
+        {points.map((html, index) => (
+          <Requirement
+            key={html}
+            html={html}
+            tests={(rules[index] ?? []).map((number) => tests[number]!)}
+            shownTest={shownTest}
+          />
+        ))}
+        {others.length > 0 && (
+          <Requirement
+            html={`<strong>${isHunt ? 'Your scenario makes the cluster violate a guarantee.' : 'Your solution meets all of the requirements together.'}</strong>`}
+            tests={others}
+            shownTest={shownTest}
+          />
+        )}
+      </ul>
+      <div className={styles.prose} dangerouslySetInnerHTML={{ __html: after }} />
+      {isHunt && (
+        <div className={styles.prose}>
+          <h2>Scenario commands</h2>
+          <ScenarioCommands />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Scrolls the task pane, and never the page, to the requirement whose failure the result pane shows. */
+function useScrollToFailure(test: string | undefined) {
+  const list = useRef<HTMLUListElement>(null);
+  useEffect(() => {
+    const requirement = list.current?.querySelector('[data-told]');
+    const pane = requirement?.closest('[data-scrolls-apart]');
+    if (!requirement || !pane) return;
+    // This runs once now, and again if the result pane grows to fit the failure.
+    const observer = new ResizeObserver(() => {
+      const [inner, outer] = [requirement.getBoundingClientRect(), pane.getBoundingClientRect()];
+      pane.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+    });
+    observer.observe(pane);
+    return () => observer.disconnect();
+  }, [test]);
+  return list;
+}
+
+/** Screen readers skip this, because each requirement's button already states its results in words. */
+const Legend = () => (
+  <p className={styles.legend} aria-hidden="true">
+    <span>One circle per test:</span>
+    <span>
+      <i /> to do
+    </span>
+    <span>
+      <i data-state="passed" /> passed
+    </span>
+    <span>
+      <i data-state="failed" /> failed
+    </span>
+  </p>
+);
+
+const notRun = (name: string): TestVerdict => ({ name, state: 'todo' });
+
+interface RequirementProps extends Pick<TaskRequirementsProps, 'told'> {
+  readonly html: string;
+  readonly tests: readonly TestVerdict[];
+}
+
+function Requirement({ html, tests, shownTest }: RequirementProps) {
+  const id = useId();
+  const [isOpen, setIsOpen] = useState(false);
+  const isShown = tests.some(({ name }) => name === shownTest);
+  const isWrong = ({ state }: TestVerdict) => state === 'failed' || state === 'timed-out';
+  const state = tests.some(isWrong)
+    ? 'failed'
+    : tests.every(({ state }) => state === 'passed')
+      ? 'passed'
+      : 'todo';
+  return (
+    <li
+      className={styles.point}
+      data-state={state}
+      data-told={isShown || undefined}
+      aria-labelledby={`${id}count ${id}says`}
+    >
+      {tests.length > 0 && (
+        <button
+          id={`${id}count`}
+          type="button"
+          className={styles.dots}
+          aria-expanded={isOpen}
+          title="Show the test names"
+          onClick={() => setIsOpen(!isOpen)}
+        >
+          <VisuallyHidden>{summarizeTests(tests, state)}</VisuallyHidden>
+          {tests.map((test, index) => (
+            <i
+              key={index}
+              data-state={isWrong(test) ? 'failed' : test.state === 'passed' ? 'passed' : undefined}
+            />
+          ))}
+        </button>
+      )}
+      <div id={`${id}says`} className={styles.says} dangerouslySetInnerHTML={{ __html: html }} />
+      {isOpen && (
+        <ul className={styles.names}>
+          {tests.map(({ name }, index) => (
+            <li key={index}>{name}</li>
+          ))}
+        </ul>
+      )}
+    </li>
+  );
+}
+
+/** For example, `failed: 1 of 3 tests`. */
+function summarizeTests(tests: readonly TestVerdict[], state: 'passed' | 'failed' | 'todo'): string {
+  const passed = tests.filter((test) => test.state === 'passed').length;
+  const of = tests.length === 1 ? '1 test' : `${tests.length} tests`;
+  const some = tests.length - passed;
+  return `${testStateLabels[state]}: ${state === 'passed' || some === tests.length ? of : `${some} of ${of}`}`;
+}

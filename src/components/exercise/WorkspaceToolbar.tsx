@@ -1,0 +1,84 @@
+import { Suspense, type ReactNode, type RefObject } from 'react';
+import Link from '@docusaurus/Link';
+import type { PageLink } from '../../features/exercise/page-data.ts';
+import { Controls as WithScripts } from '../editor/code/Controls.tsx';
+import { saveAsFile } from '../ui/saveAsFile.ts';
+import { Button } from '../ui/Button.tsx';
+import { More } from '../ui/OverflowMenu.tsx';
+import type { EditableSolution } from './useSolution.ts';
+import styles from './ExerciseWorkspace.module.css';
+
+interface WorkspaceToolbarProps {
+  readonly solution: EditableSolution;
+  /**
+   * The title of the lesson's next section. Set once the exercise is solved, until the learner opens it; then
+   * `next` is offered.
+   */
+  readonly readOn: string | undefined;
+  readonly onReadOn: () => void;
+  readonly next: PageLink | undefined;
+  /** The file sync status, under `npm start`. */
+  readonly fileStatus: ReactNode;
+  readonly menuRef: RefObject<HTMLDivElement | null>;
+  /** Opens a bug hunt's scenario in the cluster lab. */
+  readonly onLab: (() => void) | undefined;
+  readonly onCheck: () => void;
+  readonly onHistory: () => void;
+  readonly onSolution: () => void;
+}
+
+/** The buttons below the editor. On a phone, they stay at the bottom of every view. */
+export function WorkspaceToolbar({
+  solution,
+  readOn,
+  onReadOn,
+  next,
+  fileStatus,
+  menuRef,
+  onLab,
+  onCheck,
+  onHistory,
+  onSolution,
+}: WorkspaceToolbarProps) {
+  const save = () =>
+    saveAsFile({ name: solution.file.slice(1), content: solution.code(), type: 'text/plain' });
+  return (
+    <WithScripts className={styles.controls}>
+      {readOn !== undefined ? (
+        <Button look="primary" className={styles.next} onClick={onReadOn}>
+          Continue reading: {readOn}
+        </Button>
+      ) : (
+        next && (
+          <Link className={styles.next} to={next.to}>
+            Next: {next.title}
+          </Link>
+        )
+      )}
+      <Button
+        look={next || readOn !== undefined ? 'plain' : 'primary'}
+        className={styles.check}
+        onClick={onCheck}
+        data-does-it
+      >
+        Check<kbd aria-hidden="true">Ctrl ⏎</kbd>
+      </Button>
+      {onLab && (
+        <Button onClick={onLab}>
+          Run it<span className={styles.wide}> in the lab</span>
+        </Button>
+      )}
+      <div className={styles.file}>
+        <Suspense fallback={null}>{fileStatus}</Suspense>
+      </div>
+      <div ref={menuRef} className={styles.more}>
+        <More>
+          <Button onClick={onHistory}>History</Button>
+          <Button onClick={onSolution}>Solution</Button>
+          <Button onClick={solution.reset}>Reset</Button>
+          <Button onClick={save}>Save as a file</Button>
+        </More>
+      </div>
+    </WithScripts>
+  );
+}

@@ -1,0 +1,41 @@
+import { useCallback, useEffect, useState } from 'react';
+import { dependencyFiles, type DependencySources } from '../../grading/verdict/dependencies.ts';
+import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner.ts';
+import { loadExercise } from '../../features/exercise/load-exercise.ts';
+import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
+
+/**
+ * The other exercises' files that the solution can import, for the editor's type checker.
+ *
+ * @param isEnabled false if there are none, or until they're needed
+ * @param fallbacks the dependencies for which the last check used the reference solution
+ */
+export function useImportableFiles(
+  id: ExerciseId,
+  isEnabled: boolean,
+  fallbacks: readonly ReferenceFallback[] = none,
+): () => SourceFiles {
+  const [{ stubs, references }, setCourseFiles] = useState<CourseFiles>({ stubs: {}, references: {} });
+  useEffect(() => {
+    if (!isEnabled) return;
+    // If this fails, the check loads it again and reports the problem.
+    loadExercise(id).then(
+      ({ parts, references = {} }) => setCourseFiles({ stubs: parts, references }),
+      () => {},
+    );
+  }, [id, isEnabled]);
+  return useCallback(() => {
+    const fromReference = fallbacks.flatMap(({ part }) =>
+      references[part] === undefined ? [] : [[part, references[part]]],
+    );
+    return dependencyFiles({ ...savedDependencies(stubs), ...Object.fromEntries(fromReference) });
+  }, [stubs, references, fallbacks]);
+}
+
+const none: readonly ReferenceFallback[] = [];
+
+interface CourseFiles {
+  readonly stubs: DependencySources;
+  readonly references: DependencySources;
+}

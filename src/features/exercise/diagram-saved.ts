@@ -1,9 +1,0 @@
-import { run } from '../../grading/sandbox/client.ts';
-import { runSolution, type SolutionRequest, type SolutionResult } from './diagram.ts';
-import { storedAnswer } from './stored.ts';
-
-/** `runSolution` with the code that is saved in this browser, in the page's sandbox. */
-export const runSavedSolution = (
-  request: SolutionRequest,
-  onResult: (result: SolutionResult) => void,
-): (() => void) => runSolution(request, storedAnswer(request.diagram.solution!.exercise), run, onResult);

@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest';
+import { concludeVerdict, type Verdict } from '../../grading/verdict/verdict.ts';
+import type { GradeRequest } from '../../grading/sandbox/runner.ts';
+import { gradeWithDependencies } from './grade-with-dependencies.ts';
+import type { ExerciseFiles } from './load-exercise.ts';
+
+const bank = "import { book } from '#exercise/bank/book';";
+const filesOf = (parts: ExerciseFiles['parts']): ExerciseFiles => ({
+  suite: { requiredExports: [], mayImport: {}, modules: {}, referenceCount: 0 },
+  solution: [],
+  others: [],
+  hints: {},
+  parts,
+  references: parts,
+});
+
+/** A fake grader with a cache. Every solution passes unless it contains "wrong". */
+function openPage() {
+  const graded: string[] = [];
+  const stored = new Map<string, string>();
+  let finish = (_: Verdict) => {};
+  const grade = ({ exercise, answer }: GradeRequest) => {
+    graded.push(exercise);
+    const state = answer.includes('wrong') ? ('failed' as const) : ('passed' as const);
+    const verdict = answer.includes('slow')
+      ? new Promise<Verdict>((resolve) => (finish = resolve))
+      : Promise.resolve(concludeVerdict(exercise, [{ name: 'adds up', state }]));
+    return { verdict, typed: verdict, stop: () => finish(concludeVerdict(exercise, [])) };
+  };
+  const grader = {
+    grade,
+    load: async () => filesOf({}),
+    memory: {
+      readPlain: (name: string) => stored.get(name) ?? null,
+      writePlain: (name: string, text: string) => void stored.set(name, text),
+    },
+  };
+  return {
+    check: (book: string) =>
+      gradeWithDependencies(
+        { exercise: 'bank/bank', answer: bank, stub: '' },
+        filesOf({ 'bank/book': 'stub' }),
+        { 'bank/book': book },
+        grader,
+      ),
+    /** The exercises that were graded since the last call. */
+    takeGraded: () => graded.splice(0),
+  };
+}
+
+it('grades a dependency once, and again when its text has changed', async () => {
+  const { check, takeGraded } = openPage();
+  const lent = [{ part: 'bank/book', why: 'fails 1 of its 1 tests' }];
+  expect(await check('wrong').verdict).toMatchObject({ outcome: 'solved', lent });
+  expect(takeGraded()).toEqual(['bank/book', 'bank/bank']);
+  expect(await check('wrong').verdict).toMatchObject({ outcome: 'solved', lent });
+  expect(takeGraded()).toEqual(['bank/bank']);
+  expect(await check('right').verdict).not.toHaveProperty('lent');
+  expect(await check('right').verdict).not.toHaveProperty('lent');
+  expect(takeGraded()).toEqual(['bank/book', 'bank/bank', 'bank/bank']);
+});
+
+it('gives the same object as both verdicts if the types change nothing', async () => {
+  const { verdict, typed } = openPage().check('wrong');
+  expect(await typed).toBe(await verdict);
+});
+
+it('does not cache the result for a dependency if the check is stopped', async () => {
+  const { check, takeGraded } = openPage();
+  const first = check('slow');
+  await new Promise(setImmediate);
+  first.stop();
+  expect(await first.verdict).not.toHaveProperty('lent');
+  takeGraded();
+  const second = check('slow');
+  await new Promise(setImmediate);
+  expect(takeGraded()).toEqual(['bank/book']);
+  second.stop();
+});

@@ -1,0 +1,98 @@
+import {
+  resolveDependencies,
+  unsolvedReason,
+  withFallbacks,
+  type ResolvedDependencies,
+} from '../../grading/verdict/reference-fallback.ts';
+import type { DependencySources } from '../../grading/verdict/dependencies.ts';
+import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
+import { isReproducible, type ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
+import type { VersionedStore } from '../progress/versioned-store.ts';
+import type { ExerciseFiles } from './load-exercise.ts';
+
+export type GradingHandle = GradeHandle & TypedVerdict;
+
+/** The services that grading in the browser depends on. */
+export interface BrowserGrader {
+  /** Runs the tests of one solution with the given dependencies, and checks its types. */
+  grade(request: GradeRequest): GradingHandle;
+  load(exercise: ExerciseId): Promise<ExerciseFiles>;
+  /** Caches the result of grading each dependency, across reloads. */
+  readonly cache: Pick<VersionedStore, 'readPlain' | 'writePlain'>;
+}
+
+/**
+ * Grades a solution that imports other exercises' solutions. If the exercise allows it, a dependency that
+ * fails its own tests is replaced by the reference. src/grading/cli/grade.ts does the same in Node.
+ *
+ * @param own the learner's current solutions to every exercise that this one can import
+ * @returns promises that reject if something fails to load
+ */
+export function gradeWithDependencies(
+  request: Omit<GradeRequest, 'suite' | 'parts'>,
+  files: ExerciseFiles,
+  own: DependencySources,
+  grader: BrowserGrader,
+): GradingHandle {
+  const { suite, references } = files;
+  if (!references) return grader.grade({ ...request, suite, parts: own });
+  const sequence = new GradingSequence();
+  const started = resolveInBrowser(request.answer, files, own, grader, sequence).then(({ parts, lent }) => ({
+    lent: sequence.isStopped ? [] : lent,
+    grading: sequence.start(grader.grade({ ...request, suite, parts })),
+  }));
+  const verdict = started.then(async ({ grading, lent }) => withFallbacks(await grading.verdict, lent));
+  const typed = started.then(async ({ grading, lent }) => {
+    const found = await grading.typed;
+    return found === (await grading.verdict) ? verdict : withFallbacks(found, lent);
+  });
+  typed.catch(() => {}); // Callers that await it still get the error.
+  return { verdict, typed, stop: () => sequence.stop() };
+}
+
+/**
+ * Grades a solution's dependencies, with caching, and chooses the learner's version or the reference for
+ * each.
+ */
+export function resolveInBrowser(
+  answer: string,
+  { parts: stubs, references = {} }: ExerciseFiles,
+  own: DependencySources,
+  grader: BrowserGrader,
+  sequence = new GradingSequence(),
+): Promise<ResolvedDependencies> {
+  const judge = async (part: ExerciseId, answer: string): Promise<string | undefined> => {
+    const files = await grader.load(part);
+    const parts = Object.fromEntries(Object.keys(files.parts).map((each) => [each, own[each] ?? '']));
+    const name = `part:${part}`;
+    const key = `${hash32(JSON.stringify([answer, parts, files.suite]))} `;
+    const cached = grader.cache.readPlain(name);
+    if (cached?.startsWith(key)) return cached.slice(key.length) || undefined;
+    const request = { exercise: part, answer, stub: stubs[part]! };
+    const grading = sequence.start(gradeWithDependencies(request, files, parts, grader));
+    const verdict = await grading.typed.catch(() => grading.verdict);
+    const problem = unsolvedReason(verdict);
+    if (!sequence.isStopped && isReproducible(verdict)) grader.cache.writePlain(name, key + (problem ?? ''));
+    return problem;
+  };
+  return resolveDependencies(answer, { own, stubs, references, judge });
+}
+
+/** Tracks which of a check's sequential gradings is running, so that the whole check can be stopped. */
+class GradingSequence {
+  private current: GradingHandle | undefined;
+  isStopped = false;
+
+  start(grading: GradingHandle): GradingHandle {
+    this.current = grading;
+    if (this.isStopped) grading.stop();
+    return grading;
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.current?.stop();
+  }
+}

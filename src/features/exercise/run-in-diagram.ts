@@ -1,0 +1,185 @@
+import * as v from 'valibot';
+import { list } from '../../figures/diagram/describe.ts';
+import type { Case, Diagram, Outcome } from '../../figures/diagram/diagram.ts';
+import { scenarioOf, traceOf, type Fault } from '../../figures/diagram/run.ts';
+import { snapshotAt } from '../../figures/diagram/snapshot.ts';
+import { stepsOf, type DiagramStep } from '../../figures/diagram/steps.ts';
+import { indexTrace } from '../../figures/trace-index.ts';
+import { listOf, text } from '../../grading/sandbox/read-message.ts';
+import type { FailureKind } from '../../grading/verdict/verdict.ts';
+import type { Time, Trace } from '../../sim/index.ts';
+import {
+  generateImports,
+  parseTrace,
+  runInSandbox,
+  type SolutionSources,
+  type RunProgram,
+  type SandboxResult,
+} from './run-in-sandbox.ts';
+
+/** A case of a diagram that has a `solution`, with the reader's faults. */
+export interface SolutionRequest {
+  readonly diagram: Diagram;
+  readonly of: Case;
+  readonly faults: readonly Fault[];
+}
+
+export interface SolutionRun {
+  readonly steps: readonly DiagramStep[];
+  /** When an invariant violation ended the run. Later faults have no effect. */
+  readonly haltedAt?: Time;
+}
+
+/** A run, or a message that says why there is none. The message can contain `code`. */
+export type SolutionResult = SolutionRun | { readonly problem: string };
+
+/**
+ * Runs a case of a live diagram with the learner's code in the sandbox.
+ *
+ * @param answers undefined if the learner hasn't started the exercise
+ * @returns a function that stops the run, after which `onResult` isn't called
+ */
+export function runSolution(
+  request: SolutionRequest,
+  solutions: SolutionSources | undefined,
+  run: RunProgram,
+  onResult: (result: SolutionResult) => void,
+): () => void {
+  if (!solutions) {
+    onResult({ problem: 'You haven’t saved a solution in this browser yet. Write one, and then come back.' });
+    return () => {};
+  }
+  const { exercise } = request.diagram.solution!;
+  const main = `
+import { tell } from '#course/page';
+import { runInDiagram } from '#course/answers';
+${generateImports(exercise, solutions)}
+tell(runInDiagram(${JSON.stringify(exercise)}, own, ${JSON.stringify(scenarioOf(request.of, request.faults))}));
+`;
+  let result: SandboxResult = {};
+  return runInSandbox(
+    solutions,
+    main,
+    run,
+    (value) => (result = value),
+    (message, failure) =>
+      onResult(
+        failure
+          ? { problem: `${messagePrefixes[failure.kind] ?? 'Your solution couldn’t run.'} ${message}` }
+          : resultOf(request, result),
+      ),
+  );
+}
+
+const messagePrefixes: Partial<Record<FailureKind, string>> = {
+  'does-not-compile': 'Your solution doesn’t compile.',
+  'timed-out': 'Your solution timed out.',
+  'out-of-memory': 'Your solution ran out of memory.',
+  threw: 'Your solution failed with an error.',
+};
+
+/** The learner's code runs in the same worker as the simulator, so the result is untrusted. */
+const reportSchema = v.object({
+  unfinished: listOf(text, 20),
+  violation: v.optional(text),
+  error: v.optional(text),
+});
+
+const unreadable = {
+  problem: 'The diagram can’t show what your solution returned. Run the exercise’s tests to find the cause.',
+};
+
+/**
+ * The steps are computed and drawn on the main thread, in time that grows with the events times the messages in flight.
+ * The course's own runs have about 400 events.
+ */
+const drawingLimits = {
+  events: 5_000,
+  /** Characters in one frame, as JSON. */
+  frameLength: 50_000,
+  /** For computing all steps. */
+  ms: 5_000,
+};
+
+const tooLarge = {
+  problem: 'Your solution sends or stores too much data to draw. Look for messages that it keeps resending.',
+};
+
+class DeadlineError extends Error {}
+
+/** `changes` is called for every moment of a run, so it can stop `stepsOf`. */
+function withDeadline(diagram: Diagram): Diagram {
+  const deadline = performance.now() + drawingLimits.ms;
+  return {
+    ...diagram,
+    changes(before, now) {
+      if (performance.now() > deadline) throw new DeadlineError();
+      return diagram.changes(before, now);
+    },
+  };
+}
+
+function resultOf(request: SolutionRequest, result: SandboxResult): SolutionResult {
+  const trace = parseTrace(result['trace']);
+  const parsed = v.safeParse(reportSchema, result);
+  if (!trace || !parsed.success) return unreadable;
+  const { unfinished, violation, error } = parsed.output;
+  const named = (message: string) => withBoxNames(request.diagram, message);
+  if (unfinished.length > 0)
+    return {
+      problem: `Your solution isn’t finished. Implement ${list(unfinished.map((name) => `\`${name}\``))} first.`,
+    };
+  if (error !== undefined) return { problem: `${messagePrefixes.threw} ${named(error)}` };
+  if (trace.omitted > 0 || trace.events.length > drawingLimits.events) return tooLarge;
+  try {
+    const run = runOf(
+      { ...request, diagram: withDeadline(request.diagram) },
+      trace,
+      violation && named(violation),
+    );
+    return run.steps.some(({ frame }) => JSON.stringify(frame).length > drawingLimits.frameLength)
+      ? tooLarge
+      : run;
+  } catch (error) {
+    if (error instanceof DeadlineError) return tooLarge;
+    // Diagrams rely on the types of the exercise, which a solution can violate.
+    return unreadable;
+  }
+}
+
+/** Replaces `n1` with "Server 1". */
+const withBoxNames = ({ boxes, solution }: Diagram, message: string): string =>
+  message.replace(/\w+/g, (word) =>
+    solution!.boxes.includes(word) ? boxes.find(({ id }) => id === word)!.name : word,
+  );
+
+function runOf(request: SolutionRequest, trace: Trace, violation: string | undefined): SolutionRun {
+  const { diagram, of, faults } = request;
+  const steps = stepsOf(diagram, of, faults, trace).map((step): DiagramStep => {
+    const boxes = step.frame.boxes.map((box) => ({
+      ...box,
+      runsSolution: diagram.solution!.boxes.includes(box.id),
+    }));
+    const marked = { ...step, frame: { ...step.frame, boxes } };
+    if (!step.outcome) return marked;
+    const outcome: Outcome = violation
+      ? {
+          kind: 'failed',
+          text: `Your solution violates an **invariant**, so the run stops here. ${violation}`,
+        }
+      : comparedWithReference(request, step.outcome);
+    return { ...marked, outcome, caption: outcome.text };
+  });
+  return { steps, ...(violation && { haltedAt: trace.events.at(-1)?.at ?? 0 }) };
+}
+
+/** A solution that makes no progress violates no invariant, and its outcome can sound fine on its own. */
+function comparedWithReference({ diagram, of, faults }: SolutionRequest, own: Outcome): Outcome {
+  const expected = diagram.outcome(snapshotAt(indexTrace(traceOf(of, faults)), scenarioOf(of, faults).until));
+  return own.text === expected.text
+    ? { ...own, text: `${own.text} The course’s solution gives the same result in this run.` }
+    : {
+        kind: own.kind === 'ok' ? 'stalled' : own.kind,
+        text: `${own.text} **The course’s solution gives a different result:** ${expected.text}`,
+      };
+}

@@ -1,0 +1,127 @@
+import { editorPath } from '../../grading/verdict/answer-file.ts';
+import type { ValueDifference, ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
+import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner.ts';
+import * as v from 'valibot';
+import { changesBetween } from '../../lib/data/diff.ts';
+import { inspectBriefly } from '../../grading/compiler/print.ts';
+import { readTrace, type Trace } from '../../sim/index.ts';
+
+/** Source code by exercise ID: one solution, and the solutions that it imports. */
+export type SolutionSources = Readonly<Record<ExerciseId, string>>;
+
+/**
+ * Collects a solution and its transitive `#exercise/…` imports.
+ *
+ * @param read returns an exercise's code, or undefined if it hasn't been started
+ * @returns undefined if `exercise` itself hasn't been started
+ */
+export function collectSolutions(
+  exercise: ExerciseId,
+  read: (exercise: ExerciseId) => string | undefined,
+): SolutionSources | undefined {
+  const found: Record<ExerciseId, string> = {};
+  const collect = (exercise: ExerciseId) => {
+    const text = Object.hasOwn(found, exercise) ? undefined : read(exercise);
+    if (text === undefined) return;
+    found[exercise] = text;
+    for (const [, , part] of text.matchAll(exerciseImportPattern)) collect(part!);
+  };
+  collect(exercise);
+  return Object.hasOwn(found, exercise) ? found : undefined;
+}
+
+const exerciseImportPattern = /(['"])#exercise\/([\w-]+\/[\w-]+)\1/g;
+
+/** An unvalidated result that a program in the sandbox passed to `tell`. */
+export type SandboxResult = Readonly<Record<string, unknown>>;
+
+export type RunProgram = (request: RunRequest, onEvent: (event: RunEvent) => void) => RunHandle;
+
+/** The generated entry file, which imports the solutions. */
+const mainFile = '/lab.ts';
+
+/**
+ * Runs solutions in the sandbox, which stops them if they hang.
+ *
+ * @param main the source of the entry file, which passes its results to `tell` from `#course/page`
+ * @param onResult receives each result. Validate it: the solutions run in the same worker and can tamper with
+ * it
+ * @param onEnd receives a message and the failure if the program failed. It isn't called after a stop
+ * @returns a function that stops the run
+ */
+export function runInSandbox(
+  solutions: SolutionSources,
+  main: string,
+  run: RunProgram,
+  onResult: (result: SandboxResult) => void,
+  onEnd: (message?: string, failure?: Failure) => void,
+): () => void {
+  const handle = run({ files: { ...filesOf(solutions), [mainFile]: main }, entry: mainFile }, (event) => {
+    if (event.kind === 'told') onResult((event.value ?? {}) as SandboxResult);
+    if (event.kind !== 'ended') return;
+    if (event.end.how === 'failed') onEnd(formatFailure(event.end.failure), event.end.failure);
+    if (event.end.how === 'finished') onEnd();
+  });
+  return () => handle.stop();
+}
+
+/**
+ * Generates the lines of an entry file that merge all the solutions' exports into `own`. The exports of
+ * `exercise` take precedence.
+ */
+export function generateImports(exercise: ExerciseId, solutions: SolutionSources): string {
+  const all = [...Object.keys(solutions).filter((each) => each !== exercise), exercise];
+  return `${all.map((each, index) => `import * as own${index} from '.${editorPath(each)}';`).join('\n')}
+const own = { ${all.map((_, index) => `...own${index}`).join(', ')} };`;
+}
+
+/** Validates a trace from the sandbox. Returns undefined if it's missing or malformed. */
+export function parseTrace(trace: unknown): Trace | undefined {
+  try {
+    return trace === undefined ? undefined : readTrace(trace);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The first difference between a call's result and the reference's. */
+export interface CallMismatch extends ValueDifference {
+  /** The name of the function. */
+  readonly functionName: string;
+}
+
+const callSchema = v.object({ name: v.string(), result: v.any(), expected: v.any() });
+
+/** Validates what `firstWrongCall` returned in the sandbox, and finds the first difference. */
+export function parseMismatch(payload: unknown): CallMismatch | undefined {
+  if (!v.is(callSchema, payload)) return undefined;
+  const { name, result, expected } = payload;
+  const [first] = changesBetween(expected, result);
+  const show = (value: unknown) => (value === undefined ? {} : { value: inspectBriefly(value) });
+  if (!first) return undefined;
+  const [was, is] = [show(first.before), show(first.after)];
+  return {
+    functionName: name,
+    at: first.path,
+    ...('value' in was && { expected: was.value }),
+    ...('value' in is && { received: is.value }),
+  };
+}
+
+export const exitedEarlyMessage = 'Your code exited before the simulation produced a run. Try again.';
+
+/** Puts all files in one folder and rewrites their imports. Line numbers don't change. */
+const filesOf = (solutions: SolutionSources): SourceFiles =>
+  Object.fromEntries(
+    Object.entries(solutions).map(([exercise, text]) => [
+      editorPath(exercise),
+      text.replace(exerciseImportPattern, (_, _quote, part: ExerciseId) => `'.${editorPath(part)}'`),
+    ]),
+  );
+
+/** Formats a failure's message with its file and line. */
+function formatFailure({ message, line, file }: Failure & { readonly file?: string }): string {
+  const where =
+    file === undefined || file === mainFile || line === undefined ? '' : ` (${file.slice(1)}, line ${line})`;
+  return `${message}${where}`;
+}

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { runAnswer, scenarioOf, exerciseSystemOf } from '../../systems/harness/index.ts';
+import type { RunEvent, RunRequest } from '../../grading/sandbox/runner.ts';
+import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts';
+
+const exercise = 'state-machines/majority-vote';
+const system = exerciseSystemOf(exercise);
+const scenario = scenarioOf(system, [true, true]);
+const reference = runAnswer(exercise, {}, scenario);
+
+describe('a run in the worker', () => {
+  const runWithEvents = (...events: RunEvent[]) => {
+    const results: (ScenarioRunResult | string)[] = [];
+    const requests: RunRequest[] = [];
+    runScenarioInSandbox(
+      exercise,
+      { [exercise]: 'export const vote = 1;' },
+      scenario,
+      (request, onEvent) => {
+        requests.push(request);
+        events.forEach(onEvent);
+        return { stop: () => {} };
+      },
+      (run) => results.push(run),
+    );
+    return { results, requests };
+  };
+  const finished: RunEvent = { kind: 'ended', end: { how: 'finished', ms: 1 } };
+
+  it('imports the solution under its own name', () => {
+    const [request] = runWithEvents(finished).requests;
+    expect(Object.keys(request!.files)).toEqual(['/majority-vote.ts', request!.entry]);
+    expect(request!.files[request!.entry]).toContain("from './majority-vote.ts'");
+  });
+
+  it('discards the parts of a result that the learner’s code tampered with', () => {
+    const judgement = { kind: 'unknown', sentence: expect.stringContaining('modified the recording') };
+    expect(
+      runWithEvents({ kind: 'told', value: { ...reference, judgement: { sentence: 5 }, lent: 7 } }, finished)
+        .results,
+    ).toEqual([{ run: { trace: reference.trace, judgement, lent: [] } }]);
+  });
+
+  it('adds the shortest run that fails in the same way', () => {
+    const judgement = { kind: 'broken', sentence: 'n1 forgot.' };
+    const run = { trace: reference.trace, judgement, lent: [] };
+    const shortest = { ...run, causes: ['0ms  n1 crashes'], scenario: 'seed 1' };
+    const events = [run, shortest].map((value) => ({ kind: 'told', value }) as const);
+    expect(runWithEvents(...events, finished).results.at(-1)).toEqual({ run, shortest });
+  });
+
+  it('reports an exit without a run', () => {
+    expect(runWithEvents(finished).results).toEqual([
+      'Your code exited before the simulation produced a run. Try again.',
+    ]);
+  });
+});

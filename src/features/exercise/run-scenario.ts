@@ -1,0 +1,134 @@
+import * as v from 'valibot';
+import type { SolutionRun, ShortestRun } from '../../systems/harness/index.ts';
+import { listOf, text } from '../../grading/sandbox/read-message.ts';
+import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
+import type { CheckResult, Trace } from '../../sim/index.ts';
+import {
+  exitedEarlyMessage,
+  generateImports,
+  parseTrace,
+  parseMismatch,
+  runInSandbox,
+  type SolutionSources,
+  type RunProgram,
+  type SandboxResult,
+  type CallMismatch,
+} from './run-in-sandbox.ts';
+
+/**
+ * Generates the sandbox's entry file. It reports the run of the learner's solution, and then the shortest run
+ * that violates the same invariant. It yields after each attempt, so that a long search isn't mistaken for an
+ * infinite loop.
+ */
+const entrySource = (
+  exercise: ExerciseId,
+  solutions: SolutionSources,
+  scenario: string,
+  { minimize = false, stopAtTodo = false }: ScenarioRunOptions,
+): string => `
+import { tell } from '#course/page';
+import { firstWrongCall, rehearseAnswer, runAnswer, shortestOwn } from '#course/answers';
+${generateImports(exercise, solutions)}
+const asked = [${JSON.stringify(exercise)}, own, ${JSON.stringify(scenario)}];
+const run = ${stopAtTodo ? 'rehearseAnswer' : 'runAnswer'}(...asked);
+const isTold = ${!minimize} && run.judgement.kind === 'broken' && !(${stopAtTodo} && run.lent.length > 0);
+tell({
+  ...run,
+  ...(isTold && {
+    should: runAnswer(asked[0], {}, asked[2]).trace,
+    wrong: firstWrongCall(() => runAnswer(...asked)),
+  }),
+});
+const steps = ${minimize} && run.judgement.kind === 'broken' ? shortestOwn(...asked) : [].values();
+for (let step = steps.next(); ; step = steps.next()) {
+  if (step.done) {
+    if (step.value) tell(step.value);
+    break;
+  }
+  await new Promise((resolve) => setTimeout(resolve));
+}
+`;
+
+export interface ScenarioRunOptions {
+  /** Whether to search for the shortest run that violates the same invariant. */
+  readonly minimize?: boolean;
+  /** Whether to end the run at the first unimplemented function. */
+  readonly stopAtTodo?: boolean;
+}
+
+/**
+ * A solution's run. If it violates an invariant, `should` is the reference's run and `wrong` is the first
+ * call that differs.
+ */
+export interface ComparedRun extends SolutionRun {
+  readonly should?: Trace;
+  readonly wrong?: CallMismatch;
+}
+
+export interface ScenarioRunResult {
+  readonly run: ComparedRun;
+  /** Arrives after `run`, and only if that violates an invariant. */
+  readonly shortest?: ShortestRun;
+  /** Set while the search for `shortest` is still running. */
+  readonly isSearching?: true;
+}
+
+/**
+ * Runs a scenario with the learner's solutions in the sandbox.
+ *
+ * @param onResult receives the run, and is called again when the search ends. If there is no run, it receives
+ * a message and the program's failure, if any
+ * @returns a function that stops the run
+ */
+export function runScenarioInSandbox(
+  exercise: ExerciseId,
+  solutions: SolutionSources,
+  scenario: string,
+  run: RunProgram,
+  onResult: (runs: ScenarioRunResult | string, failure?: Failure) => void,
+  options: ScenarioRunOptions = {},
+): () => void {
+  let found: ScenarioRunResult | undefined;
+  const onValue = (payload: SandboxResult) => {
+    const trace = parseTrace(payload['trace']);
+    if (!trace) return;
+    const { causes, scenario, ...details } = v.parse(runDetailsSchema, payload);
+    const should = parseTrace(payload['should']);
+    const wrong = parseMismatch(payload['wrong']);
+    const run = { trace, ...details, ...(should && { should }), ...(wrong && { wrong }) };
+    if (found) found = { run: found.run, shortest: { ...run, causes, scenario } };
+    else found = { run, ...(options.minimize && run.judgement.kind === 'broken' && { isSearching: true }) };
+    onResult(found);
+  };
+  return runInSandbox(
+    solutions,
+    entrySource(exercise, solutions, scenario, options),
+    run,
+    onValue,
+    (sentence, failure) => {
+      if (!found) onResult(sentence ?? exitedEarlyMessage, failure);
+      // If the search times out, the original run stands.
+      else if (found.isSearching) onResult({ run: found.run });
+    },
+  );
+}
+
+const tamperedResult: CheckResult<never> = {
+  kind: 'unknown',
+  sentence: 'Your code modified the recording of the run, so the page can’t display it.',
+};
+
+const texts = v.fallback(listOf(text, 500), []);
+
+function isJudgement(value: unknown): boolean {
+  const { kind, sentence } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  return kind === 'kept' || ((kind === 'broken' || kind === 'unknown') && typeof sentence === 'string');
+}
+
+/** The learner's code runs in the same worker, so the result is untrusted. */
+const runDetailsSchema = v.object({
+  judgement: v.fallback(v.custom<ShortestRun['judgement']>(isJudgement), tamperedResult),
+  lent: texts,
+  causes: texts,
+  scenario: v.fallback(v.string(), ''),
+});

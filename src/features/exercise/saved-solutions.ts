@@ -1,0 +1,25 @@
+import { editorPath } from '../../grading/verdict/answer-file.ts';
+import type { DependencySources } from '../../grading/verdict/dependencies.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { reading } from '../progress/read-progress.ts';
+import { collectSolutions, type SolutionSources } from './run-in-sandbox.ts';
+
+/** The learner's latest saved solution to an exercise, with the solutions that it imports. */
+export const savedSolutions = (exercise: ExerciseId): SolutionSources | undefined =>
+  collectSolutions(
+    exercise,
+    (exercise) => reading().newest(`exercise:${exercise}`)?.files[editorPath(exercise)],
+  );
+
+/** The exercise whose solution the cluster lab's servers can run. */
+export const raftNodeExercise: ExerciseId = 'raft/raft-node';
+export const savedRaftNode = () => savedSolutions(raftNodeExercise);
+
+/** The learner's latest saved solution to each exercise in `stubs`, or the stub if there is none. */
+export const savedDependencies = (stubs: DependencySources): DependencySources =>
+  Object.fromEntries(
+    Object.entries(stubs).map(([part, stub]) => {
+      const path = editorPath(part);
+      return [part, reading().readFiles(`exercise:${part}`, { [path]: stub })[path]!];
+    }),
+  );

@@ -1,0 +1,75 @@
+import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
+import { formatInlineDifference } from '../../grading/verdict/messages.ts';
+import type { CallMismatch } from './run-in-sandbox.ts';
+import type { Feedback } from './feedback.ts';
+import type { ShownSimulation, ModelCheckCoverage } from './simulate.ts';
+
+/**
+ * Feedback for a simulated run, or undefined if the test results are more informative. A passing run proves
+ * nothing. A failing run is normally reported only if a test fails in the same place, so that the highlighted
+ * requirement and line apply to both.
+ *
+ * @param isShared whether the code came from a shared link
+ */
+export function simulationFeedback(
+  shown: ShownSimulation,
+  tests: readonly TestVerdict[],
+  isShared: boolean,
+): Feedback | undefined {
+  const { kind, run } = shown;
+  if (run.judgement.kind === 'kept') {
+    if (isShared) return { status: 'open', title: 'This code meets every guarantee in this run.' };
+    return kind === 'harder'
+      ? {
+          status: 'open',
+          title: 'Your code tolerates these faults.',
+          detail: 'Try more faults, or another seed.',
+        }
+      : undefined;
+  }
+  const { sentence } = run.judgement;
+  if (isShared)
+    return { status: 'broken', title: 'This code violates a guarantee. Can you fix it?', detail: sentence };
+  const test = tests.find((test) => run.wrong && failsAt(run.wrong, test.failure));
+  if (!test && kind !== 'harder' && kind !== 'shared') return undefined;
+  const detail = causesOf(shown);
+  return {
+    status: 'broken',
+    title: sentence,
+    ...(detail !== undefined && { detail }),
+    ...(test && {
+      test: test.name,
+      line: test.failure!.line,
+      note: formatInlineDifference({ ...test.failure!, differences: [run.wrong!] }),
+    }),
+  };
+}
+
+/** Whether a test fails in the same function, on the same field. */
+const failsAt = ({ functionName, at }: CallMismatch, failure: Failure | undefined): boolean =>
+  failure?.calls?.at(-1)?.name === functionName && !!failure.differences?.some((each) => each.at === at);
+
+function causesOf({ causes, ways, isModelCheck: orders }: ShownSimulation): string | undefined {
+  if (orders)
+    return ways
+      ? `${count(ways.broken)} of ${count(ways.all)} possible event orders fail. This is the shortest.`
+      : 'This is the shortest sequence of events that makes your code fail.';
+  // The search for a minimal reproduction timed out.
+  if (!causes) return undefined;
+  return causes.length > 0
+    ? `Minimal reproduction: ${causes.join('; ')}.`
+    : 'It fails even without any faults.';
+}
+
+/** Feedback for a model check that completed without a counterexample. */
+export const modelCheckFeedback = ({
+  of: functionName,
+  within,
+  situations,
+}: ModelCheckCoverage): Feedback => ({
+  status: 'holds',
+  title: 'Your code passes in every order of events.',
+  detail: `The model checker explored ${count(situations)} states, covering ${functionName}. Bounds: ${within}.`,
+});
+
+const count = (number: number): string => number.toLocaleString('en');

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { concludeVerdict, type Failure } from '../../grading/verdict/verdict.ts';
+import {
+  initialWorkspaceState,
+  selectResultKind,
+  selectResults,
+  workspaceReducer,
+  type ResultSources,
+  type WorkspaceAction,
+  type WorkspaceColumn,
+} from './workspace-state.ts';
+
+const after = (...actions: WorkspaceAction[]) => actions.reduce(workspaceReducer, initialWorkspaceState);
+const select = (column: WorkspaceColumn): WorkspaceAction => ({ type: 'columnSelected', column });
+const failure: Failure = { kind: 'wrong', name: 'AssertionError', message: '' };
+
+describe('columns and panels', () => {
+  it('remembers the left column while the code is shown', () => {
+    expect(after(select('lesson'), select('code'))).toMatchObject({ column: 'code', leftColumn: 'lesson' });
+  });
+
+  it('mounts the lesson on first use, and keeps it mounted', () => {
+    expect(after(select('code'), select('task')).isLessonMounted).toBe(false);
+    expect(after(select('lesson'), select('task')).isLessonMounted).toBe(true);
+    expect(after({ type: 'readingContinued' })).toMatchObject({
+      column: 'lesson',
+      isLessonMounted: true,
+      hasContinuedReading: true,
+    });
+  });
+
+  it('opens the history over the lesson, and closes it on a check without leaving the code', () => {
+    const opened = [select('lesson'), { type: 'historyOpened' } as const];
+    expect(after(...opened)).toMatchObject({ column: 'task', leftColumn: 'task', panel: 'history' });
+    expect(after(...opened, select('code'), { type: 'checkStarted' })).toMatchObject({
+      column: 'code',
+      panel: 'results',
+    });
+  });
+
+  it('shows the confirmation for the solution first, and the solution once it has loaded', () => {
+    const asked: WorkspaceAction[] = [
+      { type: 'historyOpened' },
+      select('code'),
+      { type: 'solutionRequested' },
+    ];
+    expect(after(...asked)).toMatchObject({ column: 'task', panel: 'results' });
+    expect(after(...asked, { type: 'solutionLoaded' }).panel).toBe('solution');
+    expect(after(...asked, { type: 'solutionLoaded' }, { type: 'panelClosed' }).panel).toBe('results');
+  });
+
+  it('switches to the code when the learner asks for a line, but not when a check fails there', () => {
+    const request = { type: 'lineRequested', line: 7, selects: 'todo()' } as const;
+    const state = after(request);
+    expect(state).toMatchObject({ column: 'code', jump: { line: 7, selects: 'todo()' } });
+    expect(workspaceReducer(state, request).jump).not.toBe(state.jump);
+    expect(after({ type: 'checkFailedAt', line: 3 })).toMatchObject({
+      column: 'task',
+      jump: { line: 3, isSeen: true },
+    });
+  });
+
+  it('returns the same state if nothing changes', () => {
+    expect(
+      after(select('task'), { type: 'verdictChanged' }, { type: 'runFeedbackChanged', feedback: undefined }),
+    ).toBe(initialWorkspaceState);
+  });
+});
+
+describe('the selected failure', () => {
+  it.each([
+    ['a', 1, 'b'],
+    ['c', 1, 'a'],
+    ['a', -1, 'c'],
+    [undefined, 1, 'a'],
+  ] as const)('steps from %s by %i to %s', (shown, step, expected) => {
+    expect(after({ type: 'failureStepped', failed: ['a', 'b', 'c'], shown, step }).selectedTest).toBe(
+      expected,
+    );
+  });
+
+  it('is pinned by a hint until the verdict changes', () => {
+    const feedback = { status: 'broken', title: '', test: 'b' } as const;
+    const hint = { type: 'hintRequested', feedback: { ...feedback, failure } } as const;
+    expect(after(hint, { type: 'runFeedbackChanged', feedback }).selectedTest).toBe('b');
+    expect(after(hint, { type: 'verdictChanged' }).selectedTest).toBeUndefined();
+    // A hint for a simulated run must not replace the timeline with the test's failure.
+    expect(after({ type: 'hintRequested', feedback }).selectedTest).toBeUndefined();
+  });
+});
+
+describe('selectResults', () => {
+  const passing = concludeVerdict('a/b', [{ name: 'adds', state: 'passed' }]);
+  const failing = concludeVerdict('a/b', [{ name: 'adds', state: 'failed', failure }]);
+  const results = (sources: Partial<ResultSources>) =>
+    selectResults({
+      text: 'new',
+      isTyping: false,
+      runsLive: true,
+      live: { text: 'new', verdict: failing },
+      checked: passing,
+      isCheckCurrent: false,
+      isChecking: false,
+      ...sources,
+    });
+
+  it('prefers a current check to the live verdict, and the live verdict to an outdated check', () => {
+    expect(results({ isCheckCurrent: true })).toMatchObject({ verdict: passing, failed: [], isStale: false });
+    expect(results({})).toMatchObject({ verdict: failing, failed: ['adds'], isStale: false });
+  });
+
+  it('marks earlier results as stale until the live run finishes', () => {
+    const live = { text: 'old', verdict: failing };
+    expect(results({ live })).toMatchObject({ verdict: undefined, tests: failing.tests, isStale: true });
+    expect(results({ live, isChecking: true }).isStale).toBe(false);
+    expect(results({ live, runsLive: false }).isStale).toBe(false);
+    expect(results({ isTyping: true }).isStale).toBe(true);
+  });
+
+  it('keeps the last test results while the code does not compile', () => {
+    const verdict = concludeVerdict('a/b', [], { ...failure, kind: 'does-not-compile' });
+    expect(results({ live: { text: 'new', verdict } })).toMatchObject({ verdict, tests: passing.tests });
+  });
+});
+
+it('shows an on-request simulation only for a run link or extra faults', () => {
+  const exercise = { hasSystem: true, hasOrders: false, runsOnRequest: true };
+  const page = { isHunt: false, hasRunLink: false };
+  const linked = { ...page, hasRunLink: true };
+  expect(selectResultKind(after(), exercise, page)).toBe('text');
+  expect(selectResultKind(after(), exercise, linked)).toBe('timeline');
+  expect(selectResultKind(after({ type: 'faultsChanged', scenario: '' }), exercise, page)).toBe('timeline');
+  expect(selectResultKind(after(), { ...exercise, runsOnRequest: false }, page)).toBe('timeline');
+  expect(selectResultKind(after(), { ...exercise, hasSystem: false }, linked)).toBe('text');
+  expect(selectResultKind(after(), exercise, { ...page, isHunt: true })).toBe('hunt');
+});

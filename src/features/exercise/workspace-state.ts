@@ -1,0 +1,180 @@
+/**
+ * The state of the exercise page as a pure reducer, and selectors that derive what the page shows. Effects
+ * (saving, grading, focus) stay in src/components/exercise/ExerciseWorkspace.tsx and its hooks.
+ */
+import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
+import type { Feedback } from './feedback.ts';
+import type { ExerciseSource } from './page-data.ts';
+
+/** The task and the lesson share the left column. A narrow window shows only one of the three. */
+export type WorkspaceColumn = 'task' | 'lesson' | 'code';
+
+export interface WorkspaceState {
+  /** The column that a narrow window shows. */
+  readonly column: WorkspaceColumn;
+  /** What the left column shows. It's remembered while a narrow window shows the code. */
+  readonly leftColumn: Exclude<WorkspaceColumn, 'code'>;
+  /** What the task column shows. */
+  readonly panel: 'results' | 'history' | 'solution';
+  /** The lesson loads when it's first shown. It then stays mounted, to keep its scroll position. */
+  readonly isLessonMounted: boolean;
+  /** Whether the learner has clicked "Continue reading", which scrolls the lesson past the exercise. */
+  readonly hasContinuedReading: boolean;
+  /** A message that replaces the feedback's detail, such as a failure to load the tests. */
+  readonly notice?: string | undefined;
+  /** The failed test to show, instead of the first one or the simulation's feedback. */
+  readonly selectedTest?: string | undefined;
+  /** The feedback from the simulation, if it has any. */
+  readonly runFeedback?: Feedback | undefined;
+  /** A scenario with extra faults that the learner selected. */
+  readonly faultScenario?: string;
+  /** The 1-based line that the editor should go to. Each request is a new object, even for the same line. */
+  readonly jump?: { readonly line: number; readonly selects?: string; readonly isSeen?: true };
+}
+
+export type WorkspaceAction =
+  | { readonly type: 'columnSelected'; readonly column: WorkspaceColumn }
+  | { readonly type: 'readingContinued' }
+  | { readonly type: 'historyOpened' }
+  /** The learner asked for the reference solution, which may first need a confirmation. */
+  | { readonly type: 'solutionRequested' }
+  | { readonly type: 'solutionLoaded' }
+  | { readonly type: 'panelClosed' }
+  | { readonly type: 'checkStarted' }
+  | { readonly type: 'verdictChanged' }
+  /** `failed` has the names of the failed tests, and `shown` is the one that the page shows. */
+  | {
+      readonly type: 'failureStepped';
+      readonly step: 1 | -1;
+      readonly failed: readonly string[];
+      readonly shown: string | undefined;
+    }
+  | { readonly type: 'hintRequested'; readonly feedback: Feedback }
+  /** Moves the cursor to a line, and selects the text `selects` in it. */
+  | { readonly type: 'lineRequested'; readonly line: number; readonly selects?: string | undefined }
+  /** A check failed at this line. The editor scrolls to it without taking the focus. */
+  | { readonly type: 'checkFailedAt'; readonly line: number }
+  | { readonly type: 'noticeChanged'; readonly notice: string | undefined }
+  | { readonly type: 'runFeedbackChanged'; readonly feedback: Feedback | undefined }
+  | { readonly type: 'faultsChanged'; readonly scenario: string };
+
+export const initialWorkspaceState: WorkspaceState = {
+  column: 'task',
+  leftColumn: 'task',
+  panel: 'results',
+  isLessonMounted: false,
+  hasContinuedReading: false,
+};
+
+/** Returns the same object if nothing changes, so that an action from an effect doesn't cause a render. */
+export function workspaceReducer(state: WorkspaceState, action: WorkspaceAction): WorkspaceState {
+  const changes = changesFor(action);
+  const keys = Object.keys(changes) as (keyof WorkspaceState)[];
+  return keys.every((key) => changes[key] === state[key]) ? state : { ...state, ...changes };
+}
+
+function changesFor(action: WorkspaceAction): Partial<WorkspaceState> {
+  switch (action.type) {
+    case 'columnSelected':
+      return showColumn(action.column);
+    case 'readingContinued':
+      return { ...showColumn('lesson'), hasContinuedReading: true };
+    case 'historyOpened':
+      return { ...showColumn('task'), panel: 'history' };
+    case 'solutionRequested':
+      // The confirmation dialog is part of the results panel.
+      return { ...showColumn('task'), panel: 'results' };
+    case 'solutionLoaded':
+      return { panel: 'solution' };
+    case 'panelClosed':
+    case 'checkStarted':
+      return { panel: 'results' };
+    case 'verdictChanged':
+      return { selectedTest: undefined };
+    case 'failureStepped': {
+      const { failed, shown = '', step } = action;
+      return { selectedTest: failed.at((failed.indexOf(shown) + step) % Math.max(1, failed.length)) };
+    }
+    case 'hintRequested':
+      // Pin the test that the hint is for, or a counterexample that arrives later would replace it.
+      return action.feedback.failure ? { selectedTest: action.feedback.test } : {};
+    case 'lineRequested': {
+      const { line, selects } = action;
+      return { ...showColumn('code'), jump: { line, ...(selects !== undefined && { selects }) } };
+    }
+    case 'checkFailedAt':
+      return { jump: { line: action.line, isSeen: true } };
+    case 'noticeChanged':
+      return { notice: action.notice };
+    case 'runFeedbackChanged':
+      return { runFeedback: action.feedback };
+    case 'faultsChanged':
+      return { faultScenario: action.scenario };
+  }
+}
+
+function showColumn(column: WorkspaceColumn): Partial<WorkspaceState> {
+  if (column === 'code') return { column };
+  return { column, leftColumn: column, ...(column === 'lesson' && { isLessonMounted: true }) };
+}
+
+/** The verdict of a run that started on a pause in typing, with the code that it's for. */
+export interface LiveVerdict {
+  readonly text: string;
+  readonly verdict: Verdict;
+}
+
+export interface ResultSources {
+  /** The code as of the last pause in typing. */
+  readonly text: string;
+  readonly isTyping: boolean;
+  /** Whether a pause in typing runs the tests on `text`. */
+  readonly runsLive: boolean;
+  readonly live: LiveVerdict | undefined;
+  /** The verdict of the last explicit check, and whether it's for the current code. */
+  readonly checked: Verdict | undefined;
+  readonly isCheckCurrent: boolean;
+  readonly isChecking: boolean;
+}
+
+export interface ShownResults {
+  /** The verdict for the current code, if it's known. */
+  readonly verdict: Verdict | undefined;
+  /** The latest test results. They outlast code that doesn't compile, so the circles don't flicker. */
+  readonly tests: readonly TestVerdict[];
+  /** The names of the failed tests among them. */
+  readonly failed: readonly string[];
+  /** Whether the feedback on the page is for earlier code. */
+  readonly isStale: boolean;
+}
+
+/** A constant, because effects depend on the identity of `tests`. */
+const noTests: readonly TestVerdict[] = [];
+
+/** Chooses between the last check's verdict and the live one. */
+export function selectResults(sources: ResultSources): ShownResults {
+  const { text, isTyping, runsLive, live, checked, isCheckCurrent, isChecking } = sources;
+  const verdict = isCheckCurrent ? checked : live?.text === text ? live.verdict : undefined;
+  const tests = [verdict, live?.verdict, checked].find((each) => each?.tests.length)?.tests ?? noTests;
+  return {
+    verdict,
+    tests,
+    failed: tests.filter(({ failure }) => failure).map(({ name }) => name),
+    isStale: isTyping || (runsLive && !verdict && !isChecking),
+  };
+}
+
+/**
+ * What the result pane shows below its headline: a bug hunt's run, a simulation's timeline, or text.
+ *
+ * @param hasRunLink whether the page's URL links to a run
+ */
+export function selectResultKind(
+  { faultScenario }: WorkspaceState,
+  exercise: Pick<ExerciseSource, 'hasSystem' | 'hasOrders' | 'runsOnRequest'>,
+  { isHunt, hasRunLink }: { readonly isHunt: boolean; readonly hasRunLink: boolean },
+): 'hunt' | 'timeline' | 'text' {
+  if (isHunt) return 'hunt';
+  const isWanted = !exercise.runsOnRequest || hasRunLink || faultScenario !== undefined;
+  return (exercise.hasSystem || exercise.hasOrders) && isWanted ? 'timeline' : 'text';
+}
