@@ -102,13 +102,13 @@ export default {
     {
       name: 'impure',
       comment:
-        'The simulated world, its machines and the pictures of runs may import only each other, and the solutions, systems and orders of exercises: no host, and no package but one that compares texts. Let the caller pass in what is needed.',
+        'The simulator, the simulated systems and the figure models may import only each other, the diff package, and the solution.ts, system.ts and model-check.ts of exercises. Let the caller pass in anything else.',
       severity: 'error',
       from: { path: within(['lib/text', 'lib/data', 'sim', ...models, 'figures', 'demos', 'diagrams']) },
       to: {
         pathNot: [
           '^src/(?!(grading/(cli|sandbox)|lib/node)/)',
-          '^test/exercises/.+/(solution|system|orders)\\.ts$',
+          '^test/exercises/.+/(solution|system|model-check)\\.ts$',
           '/diff/',
         ],
       },

@@ -1,43 +1,43 @@
 import { existsSync } from 'node:fs';
 import GithubSlugger from 'github-slugger';
 import {
-  filesOf,
-  importsOf,
+  exerciseFilePaths,
+  allowedImportsOf,
   lessonFiles,
-  partsOf,
-  readAbout,
+  dependenciesOf,
+  readExerciseMetadata,
   readCatalogue,
-  readSolution,
+  readReferenceSolution,
   readStub,
-  readWay,
+  readStubSource,
   titleOf,
 } from '../grading/cli/catalogue.ts';
 import { fingerprint } from '../grading/cli/fingerprint.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readSuite } from '../grading/cli/suite.ts';
-import { taskOf } from '../grading/cli/task.ts';
+import { renderTask } from '../grading/cli/render-task.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { editorPath, isScenario } from '../grading/verdict/answer-file.ts';
-import { withoutMarks } from '../grading/verdict/stub.ts';
+import { editorPath, isScenario } from '../grading/verdict/solution-paths.ts';
+import { withoutStubMarkers } from '../grading/verdict/stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/prepare.ts';
 import { blanksIn, functionIn } from '../features/course/blanks.ts';
 import { exercisePath, lessonPath } from '../features/course/catalogue.ts';
-import type { Bug, Decision, ExerciseFiles } from '../features/exercise/load-exercise.ts';
-import type { ExerciseCardSource, ExerciseSource, Way } from '../features/exercise/page-data.ts';
-import { testsOfPoints } from '../features/course/task.ts';
+import type { HuntBug, SuspectLine, ExerciseFiles } from '../features/exercise/load-exercise.ts';
+import type { ExerciseCardSource, ExerciseSource, PageLink } from '../features/exercise/page-data.ts';
+import { testsByRequirement } from '../features/course/task.ts';
 import { minutesOfExercise } from './reading-time.ts';
 import { otherAnswers } from './other-answers.ts';
 import { linesOf } from './marked-lines.ts';
 
 /** What a lesson's card shows of an exercise. */
 export function readCard(id: ExerciseId): ExerciseCardSource {
-  const { title, summary, hints } = readAbout(id, root);
+  const { title, summary, hints } = readExerciseMetadata(id, root);
   return {
     title,
     summary,
-    task: taskOf(readStub(id, root)),
+    task: renderTask(readStub(id, root)),
     tests: Object.keys(hints).length,
     minutes: minutesOfExercise(id),
   };
@@ -48,7 +48,7 @@ export function readExerciseSources(): readonly ExerciseSource[] {
   // A chapter's own page is not a lesson.
   const lessons = lessonFiles(root).filter((path) => path.split('/').length === 4);
   const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
-  const wayTo = (lesson: string): Way => ({
+  const wayTo = (lesson: string): PageLink => ({
     title: titleOf(`${root}/${lesson}`),
     to: lessonPath(lesson),
   });
@@ -59,19 +59,19 @@ export function readExerciseSources(): readonly ExerciseSource[] {
     const sibling = siblings[at + 1];
     const nextLesson = lessons[lessons.indexOf(lesson) + 1];
     const stub = readStub(id, root);
-    const { hints, parts = [], rules = [], try: example, runsOnRequest } = readAbout(id, root);
+    const { hints, parts = [], rules = [], try: example, runsOnRequest } = readExerciseMetadata(id, root);
     const next = sibling
       ? { title: sibling.title, to: exercisePath(sibling.id) }
       : nextLesson !== undefined && wayTo(nextLesson);
     return {
       ...readCard(id),
       id,
-      rules: testsOfPoints(rules, Object.keys(hints)),
+      rules: testsByRequirement(rules, Object.keys(hints)),
       suite: nameOfSuite(id),
       stub,
       blanks: blanksIn(stub),
-      hasSystem: existsSync(filesOf(id, root).system),
-      hasOrders: existsSync(filesOf(id, root).orders),
+      hasSystem: existsSync(exerciseFilePaths(id, root).system),
+      hasOrders: existsSync(exerciseFilePaths(id, root).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
       parts,
@@ -95,19 +95,19 @@ function readOnFrom(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'readO
 }
 
 function nameOfSuite(id: ExerciseId): string {
-  const { suite, play, solution } = filesOf(id, '.');
+  const { suite, play, solution } = exerciseFilePaths(id, '.');
   const files = [suite, play, solution].filter((file) => existsSync(`${root}/${file}`));
   return fingerprint(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
 }
 
 /** What the page loads for the first check. @param course the folder that contains the exercise */
 export function readExerciseFiles(id: ExerciseId, course: string): ExerciseFiles {
-  const { hints, lends, try: example } = readAbout(id, course);
-  const solution = withoutMarks(readWay(id, course));
+  const { hints, lends, try: example } = readExerciseMetadata(id, course);
+  const solution = withoutStubMarkers(readStubSource(id, course));
   const textsOfParts = (read: typeof readStub) =>
-    Object.fromEntries(partsOf(id, course).map((part) => [part, read(part, course)]));
+    Object.fromEntries(dependenciesOf(id, course).map((part) => [part, read(part, course)]));
   return {
-    suite: compileSuite(id, readSuite(id, course), importsOf(id, course)),
+    suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenario(id)
       ? [{ name: editorPath(id).slice(1), code: solution }]
       : blanksIn(readStub(id, course)).map(({ name }) => ({ name, code: functionIn(solution, name) })),
@@ -115,17 +115,17 @@ export function readExerciseFiles(id: ExerciseId, course: string): ExerciseFiles
     ...(example !== undefined && { reference: solution }),
     ...(isScenario(id) && { bug: bugOf(id) }),
     parts: textsOfParts(readStub),
-    ...(lends && { references: textsOfParts(readSolution) }),
+    ...(lends && { references: textsOfParts(readReferenceSolution) }),
     hints,
   };
 }
 
 /** The wrong lines of a hunt’s cluster, and the lines among which the learner looks for the wrong one. */
-export function bugOf(id: ExerciseId): Bug {
+export function bugOf(id: ExerciseId): HuntBug {
   const { name, bug } = huntNamed(id.split('/')[1]!);
   return {
     does: bug.name,
     code: linesOf(readText(`${root}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
-    decisions: JSON.parse(readText(`${root}/test/exercises/${id}/decisions.json`)) as readonly Decision[],
+    decisions: JSON.parse(readText(`${root}/test/exercises/${id}/decisions.json`)) as readonly SuspectLine[],
   };
 }

@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import { createStateSpace } from '../sim/model-check/state-space.ts';
-import { nextWords, readLine, tidy, withoutLast, type Ran } from './condition.ts';
-import { judge } from './judge.ts';
-import { payments, paysAlways } from './payment.ts';
+import {
+  completionsFor,
+  evaluateCondition,
+  normalizeCondition,
+  withoutLastToken,
+  type SandboxOutput,
+} from './condition.ts';
+import { checkCondition } from './check-condition.ts';
+import { paymentModel, paysAlways } from './payment.ts';
 
-/** The sandbox, for lines that end. */
-async function run(program: string): Promise<Ran> {
+/** Stands in for the sandbox. Only for code that terminates. */
+async function run(program: string): Promise<SandboxOutput> {
   let printed = '';
   try {
     new Function('console', `'use strict'; ${program}`)({ log: (text: string) => (printed = text) });
@@ -16,17 +22,17 @@ async function run(program: string): Promise<Ran> {
   }
 }
 
-const crime = findCounterexample(createStateSpace(payments(paysAlways))).way!.moves;
-const red = (field: Uint8Array) => field.reduce((one, other) => one + other, 0);
+const counterexample = findCounterexample(createStateSpace(paymentModel(paysAlways))).counterexample!.moves;
+const countViolations = (field: Uint8Array) => field.reduce((one, other) => one + other, 0);
 
 async function grade(line: string) {
-  const reading = await readLine(line, run);
+  const reading = await evaluateCondition(line, run);
   if (reading.kind !== 'condition') return reading.says;
-  const { field, game } = judge(reading.condition, crime);
-  return [red(field), game && `${game.is}, ${game.broken}, ${game.moves.length} moves`];
+  const { violations: field, game } = checkCondition(reading.condition, counterexample);
+  return [countViolations(field), game && `${game.is}, ${game.broken}, ${game.moves.length} moves`];
 }
 
-describe('a line of the bank', () => {
+describe('the reader’s condition', () => {
   it.each([
     ['paid.includes(payment)', 4_564, 'own, twice, 3 moves'],
     ['paid.indexOf(payment.id) > 0', 3_763, 'own, twice, 3 moves'],
@@ -65,35 +71,35 @@ describe('a line of the bank', () => {
       'This condition never finishes running.',
     ],
     ['1 = payment.id', 'Did you mean ===?'],
-  ])('says of “%s”: %s', async (line, says) => {
+  ])('gives feedback on “%s”: %s', async (line, says) => {
     expect(await grade(line)).toBe(says);
   });
 
-  it('that does not end is told so', async () => {
-    const never = async (): Promise<Ran> => ({ failed: 'time' });
-    expect(await readLine('(() => { for (;;); })()', never)).toMatchObject({
+  it('is reported if it does not terminate', async () => {
+    const never = async (): Promise<SandboxOutput> => ({ failed: 'time' });
+    expect(await evaluateCondition('(() => { for (;;); })()', never)).toMatchObject({
       says: 'This condition never finishes running.',
     });
   });
 
-  it('is tidied: no `if`, no semicolon, all brackets', () => {
-    expect(tidy('if (paid.includes(payment.id)) return;')).toBe('paid.includes(payment.id)');
-    expect(tidy('  return paid.at(-1) ;')).toBe('paid.at(-1) ');
+  it('is normalized: no `if`, no semicolon, all brackets', () => {
+    expect(normalizeCondition('if (paid.includes(payment.id)) return;')).toBe('paid.includes(payment.id)');
+    expect(normalizeCondition('  return paid.at(-1) ;')).toBe('paid.at(-1) ');
   });
 
-  it('can be written by pressing four words, and taken back word by word', () => {
+  it('can be built from four completions, and deleted token by token', () => {
     const words = ['paid', '.includes(', 'payment', '.id'];
     let text = '';
     for (const word of words) {
-      expect(nextWords(text).words).toContain(word);
+      expect(completionsFor(text).words).toContain(word);
       text += word;
     }
     expect(text).toBe('paid.includes(payment.id');
     for (const word of [...words].reverse()) {
       expect(text.endsWith(word)).toBe(true);
-      text = withoutLast(text);
+      text = withoutLastToken(text);
     }
     expect(text).toBe('');
-    expect(nextWords('paid.in')).toEqual({ replaces: 3, words: ['.includes('] });
+    expect(completionsFor('paid.in')).toEqual({ replaces: 3, words: ['.includes('] });
   });
 });

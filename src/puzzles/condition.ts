@@ -1,46 +1,46 @@
 import { normalizeErrorMessage, isFrozenError } from '../lib/text/normalize-js-errors.ts';
 import { formatList } from '../lib/text/format-list.ts';
-import { euros, numbers, type Condition, type Payment } from './payment.ts';
+import { euros, paymentIds, type DuplicateCheck, type PaymentRequest } from './payment.ts';
 
-/** What became of a line that the reader has written. */
-export type Reading =
-  | { readonly kind: 'condition'; readonly condition: Condition; readonly valueOf: ValueOf }
-  /** It may become one: nothing is wrong yet. */
+/** The result of evaluating the condition that the reader typed. */
+export type ConditionResult =
+  | { readonly kind: 'condition'; readonly condition: DuplicateCheck; readonly valueOf: ValueOf }
+  /** Incomplete, but not wrong so far. */
   | { readonly kind: 'unfinished'; readonly says: string }
   | { readonly kind: 'wrong'; readonly says: string };
 
-/** What the line is for a payment, as text: “-1, so true”. */
-type ValueOf = (payment: Payment, paid: readonly number[]) => string;
+/** Formats the condition's value for a payment: “-1, so true”. */
+type ValueOf = (payment: PaymentRequest, paid: readonly number[]) => string;
 
-/** What the sandbox printed when it ran a program, or why it did not end. */
-export type Ran = { readonly printed: string } | { readonly failed: 'syntax' | 'time' | 'other' };
+/** A program's output in the sandbox, or why it failed. */
+export type SandboxOutput = { readonly printed: string } | { readonly failed: 'syntax' | 'time' | 'other' };
 
-/** The line's value in one case: its type and text, and whether it counts as true. */
+/** The condition's result for one input: its type, text and truthiness. */
 type Value =
   | readonly [type: string, text: string, isTrue: boolean]
   | readonly [error: 'error', message: string];
 
 /**
- * Every case in which a bank can be asked. So the line runs only once, in the sandbox: it becomes a table, and a loop,
- * a random number or a changed list cannot disturb the games.
+ * Every input that the bank can pass to the condition. The condition runs once in the sandbox to fill a
+ * lookup table, so loops, randomness and mutation can't affect the model checker.
  */
 const cases: readonly (readonly [id: number, paid: readonly number[]])[] = (() => {
-  const [first, second, third] = numbers as [number, number, number];
+  const [first, second, third] = paymentIds as [number, number, number];
   const lists: number[][] = [[]];
   for (let at = 0; lists[at]!.length < 7; at++) lists.push([...lists[at]!, first], [...lists[at]!, second]);
   const two = lists.flatMap((paid) => [first, second].map((id) => [id, paid] as const));
-  // With a third payment, a game ends before a number comes twice.
-  const without = (id: number) => numbers.filter((other) => other !== id);
-  const pairs = numbers.flatMap((id) => without(id).map((other) => [id, other]));
+  // With a third payment, a path ends before an ID repeats.
+  const without = (id: number) => paymentIds.filter((other) => other !== id);
+  const pairs = paymentIds.flatMap((id) => without(id).map((other) => [id, other]));
   const all = pairs.map(([one, other]) => [one!, other!, without(one!).find((id) => id !== other)!]);
-  const distinct = [[], ...numbers.map((id) => [id]), ...pairs, ...all];
-  const three = distinct.flatMap((paid) => numbers.map((id) => [id, paid] as const));
+  const distinct = [[], ...paymentIds.map((id) => [id]), ...pairs, ...all];
+  const three = distinct.flatMap((paid) => paymentIds.map((id) => [id, paid] as const));
   return [...two, ...three.filter(([id, paid]) => id === third || paid.includes(third))];
 })();
 
 const keyOf = (id: number, paid: readonly number[]) => `${id}:${paid.join()}`;
 
-/** A program that prints what the line is in every case. */
+/** Builds a program that prints the condition's result for every input. */
 const programOf = (line: string): string => `const line = (payment, paid) => (
 ${line}
 );
@@ -61,38 +61,45 @@ const places = cases.map(([id, paid]) => {
 console.log('[[' + [...values.keys()].join() + '],"' + places.join(' ') + '"]');
 `;
 
-/** Reads the condition of the bank as the reader has typed it. @param run runs a program in the sandbox */
-export async function readLine(text: string, run: (program: string) => Promise<Ran>): Promise<Reading> {
-  const line = tidy(text);
+/**
+ * Evaluates the duplicate check that the reader typed.
+ *
+ * @param run runs a program in the sandbox
+ */
+export async function evaluateCondition(
+  text: string,
+  run: (program: string) => Promise<SandboxOutput>,
+): Promise<ConditionResult> {
+  const line = normalizeCondition(text);
   if (line === '') return unfinished('');
-  const ran = await run(programOf(line));
-  if ('failed' in ran) {
-    if (ran.failed === 'time') return endless;
+  const output = await run(programOf(line));
+  if ('failed' in output) {
+    if (output.failed === 'time') return endless;
     return unfinished(assigns(line) ? 'Did you mean ===?' : 'Keep typing…');
   }
-  const [values, places] = JSON.parse(ran.printed) as [Value[], string];
+  const [values, places] = JSON.parse(output.printed) as [Value[], string];
   const table = new Map(
-    places.split(' ').map((place, nth) => [keyOf(...cases[nth]!), values[parseInt(place, 36)]!]),
+    places.split(' ').map((place, index) => [keyOf(...cases[index]!), values[parseInt(place, 36)]!]),
   );
-  const valueIn = ({ id }: Payment, paid: readonly number[]) => table.get(keyOf(id, paid))!;
+  const valueIn = ({ id }: PaymentRequest, paid: readonly number[]) => table.get(keyOf(id, paid))!;
   return (
-    troubleIn(line, values) ?? {
+    findInputError(line, values) ?? {
       kind: 'condition',
       condition(payment, paid) {
-        const [type, says, isTrue] = valueIn(payment, paid);
-        if (type === 'error') throw new Error(says);
+        const [type, text, isTrue] = valueIn(payment, paid);
+        if (type === 'error') throw new Error(text);
         return isTrue!;
       },
       valueOf(payment, paid) {
-        const [, says, isTrue] = valueIn(payment, paid);
-        return isTrue === undefined || says === String(isTrue) ? says : `${says}, so ${isTrue}`;
+        const [, text, isTrue] = valueIn(payment, paid);
+        return isTrue === undefined || text === String(isTrue) ? text : `${text}, so ${isTrue}`;
       },
     }
   );
 }
 
-/** What somebody means who also types the `if`, a semicolon, or forgets the last brackets. */
-export function tidy(text: string): string {
+/** Strips a surrounding `if`, a `return` or a semicolon, and closes open parentheses. */
+export function normalizeCondition(text: string): string {
   const typed = text
     .trim()
     .replace(/;+$/, '')
@@ -104,35 +111,40 @@ export function tidy(text: string): string {
 
 const count = (text: string, sign: string): number => text.split(sign).length - 1;
 const assigns = (line: string): boolean => /[^=!<>]=[^=>]/.test(line);
-const unfinished = (says: string): Reading => ({ kind: 'unfinished', says });
-const wrong = (says: string): Reading => ({ kind: 'wrong', says });
+const unfinished = (text: string): ConditionResult => ({ kind: 'unfinished', says: text });
+const wrong = (text: string): ConditionResult => ({ kind: 'wrong', says: text });
 const endless = wrong('This condition never finishes running.');
 
-/** What no game needs to show: an unknown name, a changed list, or no question at all. */
-function troubleIn(line: string, values: readonly Value[]): Reading | undefined {
-  if (values.some(([type, says]) => type === 'error' && says.startsWith('EndlessLoopError'))) return endless;
+/**
+ * Finds errors that need no counterexample: an unknown name, a mutation, or an expression that isn't a
+ * condition.
+ */
+function findInputError(line: string, values: readonly Value[]): ConditionResult | undefined {
+  if (values.some(([type, text]) => type === 'error' && text.startsWith('EndlessLoopError'))) return endless;
   const [type, message] = values[0]!;
   if (type === 'error') {
     const [, unknown] = /(\S+) is not defined/.exec(normalizeErrorMessage(message)) ?? [];
     if (unknown)
-      return isBeginning(unknown, ['payment', 'paid'])
+      return isPrefixOfAny(unknown, ['payment', 'paid'])
         ? unfinished('Keep typing…')
         : wrong(`“${unknown}” isn’t defined. You can use payment and paid.`);
     const [, owner, method] = /(\w+)\.(\w+) is not a function/.exec(message) ?? [];
     if (method)
-      return isBeginning(method, ['includes']) ? unfinished('Keep typing…') : wrong(missing(owner!, method));
+      return isPrefixOfAny(method, ['includes'])
+        ? unfinished('Keep typing…')
+        : wrong(missing(owner!, method));
   }
-  if (values.some(([type, says]) => type === 'error' && (isFrozenError(says) || /assign/i.test(says))))
+  if (values.some(([type, text]) => type === 'error' && (isFrozenError(text) || /assign/i.test(text))))
     return wrong(
       assigns(line)
         ? 'A single = assigns a value. To compare, use ===.'
         : 'Your condition can read the list, but can’t modify it.',
     );
-  // A name alone is no question yet.
+  // An expression that's always truthy or always falsy, such as a bare name, isn't a condition yet.
   const known = values.flatMap(([type, , isTrue]) => (isTrue === undefined ? [] : [{ type, isTrue }]));
-  const isQuestion =
+  const isCondition =
     known.some(({ type }) => type === 'boolean') || new Set(known.map(({ isTrue }) => isTrue)).size > 1;
-  if (isQuestion || known.length === 0) return undefined;
+  if (isCondition || known.length === 0) return undefined;
   const kinds = [...new Set(known.map(({ type }) => type))].filter(
     (type) => type === 'list' || type === 'number',
   );
@@ -141,14 +153,18 @@ function troubleIn(line: string, values: readonly Value[]): Reading | undefined 
   );
 }
 
-const isBeginning = (typed: string, names: readonly string[]) => names.some((name) => name.startsWith(typed));
+const isPrefixOfAny = (typed: string, names: readonly string[]) =>
+  names.some((name) => name.startsWith(typed));
 const missing = (owner: string, method: string): string =>
   owner === 'paid'
     ? `paid is a list, so it has no “${method}”. Try includes.`
     : `${owner} has no “${method}”.`;
 
-/** The words that can come next, so that nobody has to know them by heart, and how much of the text they replace. */
-export function nextWords(text: string): { readonly replaces: number; readonly words: readonly string[] } {
+/** Autocompletion: the tokens that can come next, and how many characters they replace. */
+export function completionsFor(text: string): {
+  readonly replaces: number;
+  readonly words: readonly string[];
+} {
   const members: Readonly<Record<string, readonly string[]>> = {
     paid: ['.includes(', '.at(-1)', '.length'],
     payment: ['.id', '.euros'],
@@ -171,5 +187,6 @@ export function nextWords(text: string): { readonly replaces: number; readonly w
   };
 }
 
-/** The text without its last word. */
-export const withoutLast = (text: string): string => text.replace(/(\s*===\s*|\.?\w+(\((-1\))?)?|\W)$/, '');
+/** Removes the last token. */
+export const withoutLastToken = (text: string): string =>
+  text.replace(/(\s*===\s*|\.?\w+(\((-1\))?)?|\W)$/, '');

@@ -1,12 +1,12 @@
 import { journal } from '../systems/ordering/index.ts';
 import { raftServer, type Message, type Rules as RaftRules, type Server } from '../systems/raft/index.ts';
 import type { Packet, ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
-import type { Puzzle, Stamp } from './puzzle.ts';
+import type { Puzzle, NodeBadge } from './puzzle.ts';
 
 type Name = 'n1' | 'n2' | 'n3';
-type Sent = Message<readonly string[], string>;
+type PuzzleMessage = Message<readonly string[], string>;
 type Nodes = Readonly<Record<Name, Server<readonly string[], string>>>;
-type AtServers = GlobalState<Nodes, Sent>;
+type ElectionPuzzleState = GlobalState<Nodes, PuzzleMessage>;
 
 const servers: readonly Name[] = ['n1', 'n2', 'n3'];
 
@@ -17,7 +17,7 @@ const inMemory: Partial<RaftRules> = { persistFirst: (_before, _after, effects) 
 const elections = (
   crashes: Partial<Record<Name, number>>,
   rules: Partial<RaftRules> = {},
-): ModelSpec<Nodes, Sent> => {
+): ModelSpec<Nodes, PuzzleMessage> => {
   const server = raftServer(journal, { preVote: false, rules });
   return {
     nodes: { n1: server, n2: server, n3: server },
@@ -26,7 +26,8 @@ const elections = (
       { kind: 'timeout', node: 'n1', timer: 'election' },
       { kind: 'timeout', node: 'n3', timer: 'election' },
     ],
-    // n1 and n3 have voted for themselves, so asking each other changes nothing. Nor does what a leader sends.
+    // n1 and n3 have voted for themselves, so their requests to each other change nothing. Neither do a
+    // leader's messages.
     isSilent: ({ from, to, message }) =>
       !message.kind.startsWith('RequestVote') || (from !== 'n2' && to !== 'n2'),
     past: {
@@ -38,15 +39,15 @@ const elections = (
   };
 };
 
-const leads = ({ state }: AtServers['nodes'][Name]): boolean => state.role.kind === 'leader';
-/** Also a leader that has crashed since. */
-const elected = ({ past }: AtServers) => past as readonly Name[];
+const leads = ({ state }: ElectionPuzzleState['nodes'][Name]): boolean => state.role.kind === 'leader';
+/** The servers that have been elected, including any that crashed since. */
+const elected = ({ past }: ElectionPuzzleState) => past as readonly Name[];
 
-export const election: Puzzle<Nodes, Sent> = {
+export const election: Puzzle<Nodes, PuzzleMessage> = {
   goal: 'Elect two leaders in the same term.',
   story:
     'n1 and n3 are both candidates, and each needs n2’s vote. You decide when each message arrives, and you can crash n2 once.',
-  seats: servers,
+  visibleNodes: servers,
   rounds: [
     {
       rules: elections({ n2: 1 }, inMemory),
@@ -68,12 +69,12 @@ export const election: Puzzle<Nodes, Sent> = {
       },
     },
   ],
-  face(node, at) {
+  displayNode(node, at) {
     const { state, disk } = at.nodes[node];
     const { votedFor } = state;
     return {
       name: node,
-      stamps: [node === 'n2' ? { text: 'Voter' } : leadership(node, at)],
+      badges: [node === 'n2' ? { text: 'Voter' } : leadership(node, at)],
       notes: [
         votedFor === null
           ? { text: 'hasn’t voted' }
@@ -84,13 +85,13 @@ export const election: Puzzle<Nodes, Sent> = {
       ],
     };
   },
-  card({ from, to, message }) {
+  labelPacket({ from, to, message }) {
     const candidate = (to === 'n2' ? from : to) as Name;
     const reply = 'voteGranted' in message && `${message.voteGranted ? 'Vote' : 'No vote'} for ${candidate}`;
     return { text: reply || `${candidate} requests a vote`, hue: candidate === 'n1' ? 1 : 2 };
   },
-  tell: (before, move, after) =>
-    'packet' in move ? tellArrival(move.packet, after) : tellCrash(move.node as Name, before, after),
+  describeMove: (before, move, after) =>
+    'packet' in move ? describeDelivery(move.packet, after) : describeCrash(move.node as Name, before, after),
   ending: (at) => {
     const [leader] = elected(at);
     return leader
@@ -100,7 +101,7 @@ export const election: Puzzle<Nodes, Sent> = {
 };
 
 /** Shows whether a server has been elected, or how many votes it has so far. */
-function leadership(node: Name, at: AtServers): Stamp {
+function leadership(node: Name, at: ElectionPuzzleState): NodeBadge {
   const { role } = at.nodes[node].state;
   if (elected(at).includes(node))
     return {
@@ -113,7 +114,10 @@ function leadership(node: Name, at: AtServers): Stamp {
     : { text: 'Leader', is: 'empty' };
 }
 
-function tellArrival({ from, to, message }: Packet<Sent>, { nodes }: AtServers): string {
+function describeDelivery(
+  { from, to, message }: Packet<PuzzleMessage>,
+  { nodes }: ElectionPuzzleState,
+): string {
   const { votedFor, role } = nodes[to as Name].state;
   if (message.kind === 'RequestVote')
     return votedFor === from
@@ -123,7 +127,7 @@ function tellArrival({ from, to, message }: Packet<Sent>, { nodes }: AtServers):
   return `${to} receives n2’s reply, but ${role.kind === 'candidate' ? 'gets no vote' : 'is no longer a candidate'}.`;
 }
 
-function tellCrash(node: Name, before: AtServers, after: AtServers): string {
+function describeCrash(node: Name, before: ElectionPuzzleState, after: ElectionPuzzleState): string {
   const { votedFor, role } = before.nodes[node].state;
   const isKnown = after.nodes[node].state.votedFor !== null;
   return [

@@ -1,8 +1,8 @@
 import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
 import type { StateSpace } from '../sim/model-check/state-space.ts';
 
-/** A game as a short text for a link: for each move its place among all that were possible, to the base 36. */
-export function codeOf(space: StateSpace, moves: readonly ModelAction[]): string {
+/** Encodes a game for a link: one base-36 digit per move, which is its index among the enabled moves. */
+export function encodeGame(space: StateSpace, moves: readonly ModelAction[]): string {
   let at = space.start;
   return moves
     .map((move) => {
@@ -15,8 +15,8 @@ export function codeOf(space: StateSpace, moves: readonly ModelAction[]): string
     .join('');
 }
 
-/** The moves of a link. A move that is impossible ends the game. */
-export function movesOf(space: StateSpace, code: string): readonly ModelAction[] {
+/** Decodes a game, up to the first impossible move. */
+export function decodeGame(space: StateSpace, code: string): readonly ModelAction[] {
   const moves: ModelAction[] = [];
   let at: GlobalState = space.start;
   for (const place of code) {

@@ -14,7 +14,7 @@ interface Leader {
   readonly leads: boolean;
 }
 type Nodes = { readonly voters: null; readonly database: Database } & Readonly<Record<'Ada' | 'Bo', Leader>>;
-type AtPrices = GlobalState<Nodes, Message>;
+type FencingState = GlobalState<Nodes, Message>;
 
 const key = 'lamp';
 const prices: Readonly<Record<Term, string>> = { 1: '€10', 2: '€20' };
@@ -54,20 +54,20 @@ const voters: Program<null, Message> = {
 const writes = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: { voters, Ada: leader(1, 'start'), database: database(isFenced), Bo: leader(2, 'message') },
   faults: { copies },
-  broken: (at) => (isBack(at) ? 'old price' : null),
+  broken: (at) => (hasStaleWrite(at) ? 'old price' : null),
 });
 
 /** Whether an old price has replaced a new one, even if the new one was written once more. */
-const isBack = ({ nodes }: AtPrices): boolean => {
+const hasStaleWrite = ({ nodes }: FencingState): boolean => {
   const { terms } = nodes.database.state;
-  return terms.some((term, nth) => nth > 0 && term < terms[nth - 1]!);
+  return terms.some((term, index) => index > 0 && term < terms[index - 1]!);
 };
 
 export const fencing: Puzzle<Nodes, Message> = {
   goal: 'Overwrite the new price with the old one.',
   story:
     'Server Ada, the leader of term 1, has sent the database a price of €10. Server Bo has since won term 2. You control the network.',
-  seats: ['Ada', 'database', 'Bo'],
+  visibleNodes: ['Ada', 'database', 'Bo'],
   rounds: [
     {
       rules: writes(false),
@@ -89,25 +89,25 @@ export const fencing: Puzzle<Nodes, Message> = {
       },
     },
   ],
-  face(node, at) {
+  displayNode(node, at) {
     const { Ada, Bo, database } = at.nodes;
     if (node !== 'database') {
       const { leads } = (node === 'Ada' ? Ada : Bo).state;
       const note = node === 'Ada' ? 'term 1' : 'term 2';
-      return { name: node, stamps: [{ text: 'Leader', note, ...(!leads && { is: 'empty' }) }] };
+      return { name: node, badges: [{ text: 'Leader', note, ...(!leads && { is: 'empty' }) }] };
     }
     const { token, values } = database.state.stored;
     return {
       name: 'Database',
-      stamps: [{ text: values[key] ?? '€0', note: 'price', ...(isBack(at) && { is: 'wrong' }) }],
+      badges: [{ text: values[key] ?? '€0', note: 'price', ...(hasStaleWrite(at) && { is: 'wrong' }) }],
       notes: token > 0 ? [{ text: `highest token: ${token}`, is: 'disk' }] : [],
     };
   },
-  card: ({ message }) =>
+  labelPacket: ({ message }) =>
     message.kind === 'elected'
       ? { text: 'Bo is elected', hue: 2 }
       : { text: `Write ${prices[message.token]}`, note: `token ${message.token}`, hue: message.token },
-  tell(before, move, after) {
+  describeMove(before, move, after) {
     if (move.kind !== 'deliver') return 'The message is duplicated.';
     const { message } = move.packet;
     if (message.kind === 'elected')
@@ -115,8 +115,8 @@ export const fencing: Puzzle<Nodes, Message> = {
         ? 'Bo is already the leader.'
         : 'Bo becomes leader and sends its price. Ada hasn’t been notified.';
     const price = prices[message.token];
-    const isRefused = after.nodes.database.state.terms.length === before.nodes.database.state.terms.length;
-    return isRefused
+    const isRejected = after.nodes.database.state.terms.length === before.nodes.database.state.terms.length;
+    return isRejected
       ? `The database rejects ${price}, because it has seen a higher token.`
       : `The price is now ${price}.`;
   },

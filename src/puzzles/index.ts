@@ -1,4 +1,4 @@
-import { copies } from './copies.ts';
+import { copies } from './replica-divergence.ts';
 import { election } from './election.ts';
 import { fencing } from './fencing.ts';
 import type { Puzzle } from './puzzle.ts';

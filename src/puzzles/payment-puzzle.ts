@@ -1,20 +1,20 @@
-import type { Puzzle, Round, Stamp } from './puzzle.ts';
+import type { Puzzle, PuzzleRound, NodeBadge } from './puzzle.ts';
 import {
   euros,
-  numbers,
-  payments,
+  paymentIds,
+  paymentModel,
   paysAlways,
   paysOnce,
-  type AtBank,
-  type Condition,
-  type Message,
-  type Nodes,
+  type PaymentState,
+  type DuplicateCheck,
+  type PaymentMessage,
+  type PaymentNodes,
 } from './payment.ts';
 
-/** The bounds within which every game is tried: Ana pays twice, and one message can be copied. */
-export const bounds = { months: 2, copies: 1 } as const;
+/** The model's bounds: Ana makes two payments, and one message can be duplicated. */
+export const paymentBounds = { months: 2, copies: 1 } as const;
 
-type Payments = Puzzle<Nodes, Message>;
+type Payments = Puzzle<PaymentNodes, PaymentMessage>;
 const amount = `€${euros}`;
 const tries = ['first', 'second', 'third'];
 
@@ -22,17 +22,17 @@ const tries = ['first', 'second', 'third'];
 export const paymentPuzzle = (rounds: Payments['rounds'] = [withoutRule, withRule]): Payments => ({
   goal: 'Make the bank pay twice.',
   story: 'Ana sends Ben 50 euros. You are the network: no message arrives unless you deliver it.',
-  seats: ['phone', 'bank'],
+  visibleNodes: ['phone', 'bank'],
   rounds,
-  face: (node, at) => (node === 'phone' ? phoneOf(at) : bankOf(at)),
-  card: ({ message }) => ({
+  displayNode: (node, at) => (node === 'phone' ? phoneOf(at) : bankOf(at)),
+  labelPacket: ({ message }) => ({
     text: message.kind === 'pay' ? `Pay Ben ${amount}` : 'Payment confirmed',
     note: `ID ${message.id}`,
   }),
-  tell: (before, move, after) => {
+  describeMove: (before, move, after) => {
     const [was, is] = [before.nodes.phone.state, after.nodes.phone.state];
-    const asksAgain = is.month === was.month && is.tries > was.tries;
-    const retry = asksAgain ? ' Ana’s phone gets no response and retries.' : '';
+    const hasRetried = is.month === was.month && is.tries > was.tries;
+    const retry = hasRetried ? ' Ana’s phone gets no response and retries.' : '';
     if (move.kind === 'copy') return 'The message is duplicated.';
     if (move.kind === 'crash') return `The bank crashes and restarts, losing everything in memory.${retry}`;
     if (move.kind === 'timeout') return 'Ana’s phone times out and retries.';
@@ -57,14 +57,14 @@ export const paymentPuzzle = (rounds: Payments['rounds'] = [withoutRule, withRul
   },
 });
 
-const paid = ({ nodes }: AtBank) => nodes.bank.state.books;
+const paid = ({ nodes }: PaymentState) => nodes.bank.state.books;
 
-function phoneOf({ nodes, packets }: AtBank) {
+function phoneOf({ nodes, packets }: PaymentState) {
   const { tries: tried, isAnswered, month } = nodes.phone.state;
   const waits = packets.length === 0 ? 'No response' : tried > 1 ? 'Retrying…' : 'Sending…';
   return {
     name: 'Ana’s phone',
-    stamps: [{ text: amount, note: 'to Ben' }],
+    badges: [{ text: amount, note: 'to Ben' }],
     notes: [
       { text: isAnswered ? 'Paid ✓' : waits },
       { text: month > 0 ? 'a month later' : `${tries[tried - 1]} attempt` },
@@ -72,10 +72,10 @@ function phoneOf({ nodes, packets }: AtBank) {
   };
 }
 
-/** Two places for each payment: one that Ben should get, and one that the reader wants to fill. */
-function bankOf(at: AtBank) {
+/** Shows two slots per payment: the intended one, and the duplicate that the reader is trying to cause. */
+function bankOf(at: PaymentState) {
   const { month } = at.nodes.phone.state;
-  const stamps = numbers.slice(0, month + 1).flatMap((id): Stamp[] => {
+  const badges = paymentIds.slice(0, month + 1).flatMap((id): NodeBadge[] => {
     const times = paid(at).filter((each) => each === id).length;
     const note = `ID ${id}`;
     return [
@@ -83,7 +83,7 @@ function bankOf(at: AtBank) {
       { text: amount, note, is: times > 1 ? 'wrong' : 'wanted' },
     ];
   });
-  return { name: 'The bank', stamps, notes: [{ text: 'paid to Ben' }] };
+  return { name: 'The bank', badges, notes: [{ text: 'paid to Ben' }] };
 }
 
 const wonBy = (broken: string, why: string) => ({
@@ -91,14 +91,14 @@ const wonBy = (broken: string, why: string) => ({
   why,
 });
 
-const withoutRule: Round<Nodes, Message> = {
-  rules: payments(paysAlways),
+const withoutRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
+  rules: paymentModel(paysAlways),
   won: (broken) => wonBy(broken, 'Ana sent one payment, but the bank executed it twice.'),
   next: 'Add a rule to fix it',
 };
 
-const withRule: Round<Nodes, Message> = {
-  rules: payments(paysOnce, bounds),
+const withRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
+  rules: paymentModel(paysOnce, paymentBounds),
   rule: 'Every payment has an ID, and the bank pays each ID only once.',
   power: 'Try again. You can now also copy one message.',
   proof: {
@@ -108,21 +108,21 @@ const withRule: Round<Nodes, Message> = {
   },
 };
 
-/** The reader's own line, while a game that breaks it plays by itself. */
-export const ownLine = (condition: Condition): Payments =>
+/** The puzzle with the reader's condition, in which a counterexample is replayed. */
+export const puzzleWithCondition = (condition: DuplicateCheck): Payments =>
   paymentPuzzle([
     {
-      rules: payments(condition, bounds),
+      rules: paymentModel(condition, paymentBounds),
       power: 'The bank now uses your condition. After the replay, you control the network again.',
       won: (broken) => wonBy(broken, 'Try a different run, or change your condition.'),
     },
   ]);
 
-/** The reader's own line, and a power cable. */
-export const ownLineWithPlug = (condition: Condition): Payments =>
+/** The puzzle with the reader's condition, in which the bank can crash once. */
+export const puzzleWithCrash = (condition: DuplicateCheck): Payments =>
   paymentPuzzle([
     {
-      rules: payments(condition, { crashes: 1 }),
+      rules: paymentModel(condition, { crashes: 1 }),
       power: 'The bank uses your fix, but now you can crash it once.',
       won: (broken) =>
         wonBy(broken, 'Your condition is correct, but `paid` is only in memory, so the crash erased it.'),

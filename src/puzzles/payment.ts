@@ -1,19 +1,23 @@
 import { cancelTimer, persist, send, setTimer, type Program, type StepResult } from '../sim/index.ts';
 import type { ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 
-export interface Payment {
+export interface PaymentRequest {
   readonly id: number;
   readonly euros: number;
 }
 
-/** Whether the bank answers without paying. `paid` has the numbers that it remembers. */
-export type Condition = (payment: Payment, paid: readonly number[]) => boolean;
+/** The bank's duplicate check: true to confirm without paying. `paid` holds the IDs that it has in memory. */
+export type DuplicateCheck = (payment: PaymentRequest, paid: readonly number[]) => boolean;
 
-/** The numbers of Ana's payments, month by month. They do not rise, so nobody gets by with comparing them. */
-export const numbers: readonly number[] = [7, 4, 9];
+/**
+ * The IDs of Ana's payments, one per month. They aren't increasing, so comparing IDs isn't a valid solution.
+ */
+export const paymentIds: readonly number[] = [7, 4, 9];
 export const euros = 50;
 
-export type Message = ({ readonly kind: 'pay' } & Payment) | { readonly kind: 'done'; readonly id: number };
+export type PaymentMessage =
+  | ({ readonly kind: 'pay' } & PaymentRequest)
+  | { readonly kind: 'done'; readonly id: number };
 
 interface Phone {
   /** Which payment she is making, from 0. */
@@ -23,33 +27,33 @@ interface Phone {
 }
 
 interface Bank {
-  /** The payments that Ben has received. On the disk. */
+  /** The payments that Ben has received. Persisted. */
   readonly books: readonly number[];
-  /** The list in the bank's code. In memory. */
+  /** The IDs that the condition sees. In memory only. */
   readonly paid: readonly number[];
-  /** A payment that was answered with “done” and never made. */
+  /** A payment that was confirmed but never made. */
   readonly forgotten: number | null;
 }
 
-export type Nodes = { readonly phone: Phone; readonly bank: Bank };
-export type AtBank = GlobalState<Nodes, Message>;
+export type PaymentNodes = { readonly phone: Phone; readonly bank: Bank };
+export type PaymentState = GlobalState<PaymentNodes, PaymentMessage>;
 
-interface Powers {
+interface PaymentBounds {
   readonly months?: number;
   readonly copies?: number;
   readonly crashes?: number;
   readonly tries?: number;
 }
 
-/** Ana pays Ben. When she hears that it is done, she pays him again a month later, under another number. */
-export const payments = (
-  condition: Condition,
-  { months = 1, copies = 0, crashes = 0, tries = 3 }: Powers = {},
-): ModelSpec<Nodes, Message> => ({
+/** The model: Ana pays Ben. After the confirmation, she makes next month's payment with a new ID. */
+export const paymentModel = (
+  condition: DuplicateCheck,
+  { months = 1, copies = 0, crashes = 0, tries = 3 }: PaymentBounds = {},
+): ModelSpec<PaymentNodes, PaymentMessage> => ({
   nodes: { phone: phone(months, tries), bank: bank(condition) },
   isLossy: true,
   faults: { copies, ...(crashes > 0 && { crashes: { bank: crashes } }) },
-  impatient: ['phone'],
+  idleTimeoutNodes: ['phone'],
   broken: ({ nodes }) => {
     const { books, forgotten } = nodes.bank.state;
     if (new Set(books).size < books.length) return 'twice';
@@ -57,29 +61,30 @@ export const payments = (
   },
 });
 
-const phone = (months: number, most: number): Program<Phone, Message> => {
-  const ask = (month: number, tries: number): StepResult<Phone, Message> => ({
+const phone = (months: number, maxTries: number): Program<Phone, PaymentMessage> => {
+  const sendPayment = (month: number, tries: number): StepResult<Phone, PaymentMessage> => ({
     state: { month, tries, isAnswered: false },
     effects: [
-      send('bank', { kind: 'pay', id: numbers[month]!, euros }),
-      ...(tries < most ? [setTimer('again', 1_000)] : []),
+      send('bank', { kind: 'pay', id: paymentIds[month]!, euros }),
+      ...(tries < maxTries ? [setTimer('again', 1_000)] : []),
     ],
   });
   return {
     init: () => ({ month: 0, tries: 0, isAnswered: false }),
     step(state, input) {
       const { month, tries, isAnswered } = state;
-      if (input.kind === 'start') return ask(0, 1);
-      if (input.kind === 'timer') return ask(month, tries + 1);
-      const isNews = input.kind === 'message' && input.message.id === numbers[month] && !isAnswered;
-      if (!isNews) return { state, effects: [] };
-      if (month + 1 < months) return ask(month + 1, 1);
+      if (input.kind === 'start') return sendPayment(0, 1);
+      if (input.kind === 'timer') return sendPayment(month, tries + 1);
+      const isConfirmation =
+        input.kind === 'message' && input.message.id === paymentIds[month] && !isAnswered;
+      if (!isConfirmation) return { state, effects: [] };
+      if (month + 1 < months) return sendPayment(month + 1, 1);
       return { state: { ...state, isAnswered: true }, effects: [cancelTimer('again')] };
     },
   };
 };
 
-const bank = (condition: Condition): Program<Bank, Message> => ({
+const bank = (condition: DuplicateCheck): Program<Bank, PaymentMessage> => ({
   init: () => ({ books: [], paid: [], forgotten: null }),
   step(state, input) {
     if (input.kind === 'start') {
@@ -88,7 +93,7 @@ const bank = (condition: Condition): Program<Bank, Message> => ({
     }
     if (input.kind !== 'message' || input.message.kind !== 'pay') return { state, effects: [] };
     const { id, euros } = input.message;
-    const done = send(input.from, { kind: 'done', id } satisfies Message);
+    const done = send(input.from, { kind: 'done', id } satisfies PaymentMessage);
     if (condition({ id, euros }, state.paid)) {
       const isForgotten = state.forgotten === null && !state.books.includes(id);
       return { state: isForgotten ? { ...state, forgotten: id } : state, effects: [done] };
@@ -101,5 +106,5 @@ const bank = (condition: Condition): Program<Bank, Message> => ({
   },
 });
 
-export const paysAlways: Condition = () => false;
-export const paysOnce: Condition = ({ id }, paid) => paid.includes(id);
+export const paysAlways: DuplicateCheck = () => false;
+export const paysOnce: DuplicateCheck = ({ id }, paid) => paid.includes(id);

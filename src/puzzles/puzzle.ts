@@ -1,38 +1,42 @@
 import type { NodeId } from '../sim/index.ts';
 import type { ModelAction, Packet, ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 
-/** A world in which the reader is the network, and tries to break a promise. */
+/** A small model in which the reader controls the network, and tries to violate an invariant. */
 export interface Puzzle<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
   /** What to do, as a sentence: “Make the bank pay twice.” */
   readonly goal: string;
   /** Two sentences: what happens, and who the reader is. */
   readonly story: string;
   /** The nodes that the reader sees, from left to right: two or three. */
-  readonly seats: readonly (keyof States & NodeId)[];
-  /** Each begins where the one before has ended: with a new rule, a new power, or both. */
-  readonly rounds: readonly [Round<States, Message>, ...Round<States, Message>[]];
-  face(node: keyof States & NodeId, at: GlobalState<States, Message>): Face;
-  /** What is written on a message, in a few words. */
-  card(packet: Packet<Message>): Card;
-  /** What a move did, in a sentence. */
-  tell(
+  readonly visibleNodes: readonly (keyof States & NodeId)[];
+  /** Each round adds a rule, a fault that the reader can cause, or both. */
+  readonly rounds: readonly [PuzzleRound<States, Message>, ...PuzzleRound<States, Message>[]];
+  /** How a node is displayed in this state. */
+  displayNode(node: keyof States & NodeId, at: GlobalState<States, Message>): NodeDisplay;
+  /** A message's short label. */
+  labelPacket(packet: Packet<Message>): PacketLabel;
+  /** Describes a move's outcome in a sentence. */
+  describeMove(
     before: GlobalState<States, Message>,
     move: ModelAction<Message>,
     after: GlobalState<States, Message>,
   ): string;
-  /** What the reader has achieved if nothing is broken and nothing is under way. */
+  /** The text for a game that ends without a violation. */
   ending(at: GlobalState<States, Message>): string;
 }
 
-export interface Round<States, Message> {
+export interface PuzzleRound<States, Message> {
   readonly rules: ModelSpec<States, Message>;
   /** The rule that the programs follow now, in a sentence. */
   readonly rule?: string;
-  /** What is new for the reader. */
+  /** Describes the faults that are new in this round. */
   readonly power?: string;
-  /** What the reader has won by breaking this. Absent if the rule holds. */
-  readonly won?: (broken: string) => Won;
-  /** Why nobody can win, beyond the bounds that were tried, and the same round without the rule. */
+  /** The text for a violation. Absent if the invariant holds. */
+  readonly won?: (broken: string) => WinMessage;
+  /**
+   * For a round that can't be won: why that's true beyond the checked bounds, and the same model without the
+   * rule.
+   */
   readonly proof?: {
     /** “The bank pays twice in”: a number follows. */
     readonly claim: string;
@@ -41,39 +45,41 @@ export interface Round<States, Message> {
     readonly within: string;
     readonly without?: ModelSpec<States, Message>;
   };
-  /** What leads to the next round: “Give the bank a rule”. */
+  /** The label of the button to the next round. */
   readonly next?: string;
 }
 
-export interface Won {
-  /** What has happened, with the worst of it between asterisks: “The bank has *paid twice.*” */
+export interface WinMessage {
+  /** The outcome, with emphasis between asterisks: “The bank has *paid twice.*” */
   readonly headline: string;
   readonly why: string;
 }
 
 /** What the reader sees of a node. */
-export interface Face {
+export interface NodeDisplay {
   readonly name: string;
-  /** What it holds, in large letters. */
-  readonly stamps: readonly Stamp[];
-  readonly notes?: readonly Note[];
+  /** Its main values, in large type. */
+  readonly badges: readonly NodeBadge[];
+  readonly notes?: readonly NodeNote[];
 }
-export interface Stamp {
+export interface NodeBadge {
   readonly text: string;
-  /** Small, below it: “no. 7”. */
+  /** A caption below it: “ID 7”. */
   readonly note?: string;
-  /** `empty` and `wanted` are places for something that has not happened, and the reader wants the latter to happen. */
+  /**
+   * `empty` and `wanted` are placeholders for something that hasn't happened. `wanted` is the reader's goal.
+   */
   readonly is?: 'good' | 'wrong' | 'empty' | 'wanted';
 }
-export interface Note {
+export interface NodeNote {
   readonly text: string;
-  /** Where a node remembers it, or that it is wrong. */
+  /** Where the node stores it, or that it's wrong. */
   readonly is?: 'memory' | 'disk' | 'wrong';
 }
 
-export interface Card {
+export interface PacketLabel {
   readonly text: string;
   readonly note?: string;
-  /** Messages about the same thing have the same colour, from 1. */
+  /** A color index from 1. Related messages share one. */
   readonly hue?: number;
 }

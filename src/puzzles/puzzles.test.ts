@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
-import { isOver, indexPaths } from '../sim/model-check/count-paths.ts';
+import { isTerminal, indexPaths } from '../sim/model-check/count-paths.ts';
 import { puzzles, type PuzzleName } from './index.ts';
 import type { Puzzle } from './puzzle.ts';
 
-/** What a reader can see and do: no game goes on after it is won. */
+/** Every transition that a reader can reach. A game ends at a violation. */
 function* everyMove(
   space: StateSpace,
 ): Generator<readonly [before: GlobalState, move: ModelAction, after: GlobalState]> {
   const known = new Set<string>();
   const open = [space.start];
   for (let at = open.pop(); at; at = open.pop()) {
-    if (known.has(space.keyOf(at)) || isOver(at) || space.broken(at) !== null) continue;
+    if (known.has(space.keyOf(at)) || isTerminal(at) || space.broken(at) !== null) continue;
     known.add(space.keyOf(at));
     for (const move of space.moves(at)) {
       const after = space.after(at, move);
@@ -23,11 +23,14 @@ function* everyMove(
   }
 }
 
-/** What must not depend on the rule: who tells whom. A rule may turn a yes into a no. */
+/**
+ * The part of a move that must not depend on the rule: its sender and receiver. A rule can change a message's
+ * content.
+ */
 const shape = (move: ModelAction): readonly string[] =>
   'packet' in move ? [move.kind, move.packet.from, move.packet.to] : [move.kind, move.node];
 
-/** One may begin with the name of a server. */
+/** A sentence can begin with a server's name. */
 const sentences = /^(?:[A-Z]|n\d)[^*]*[.?!]$/;
 const noGaps = /^(?!.*(undefined|null|NaN)).+$/;
 
@@ -37,7 +40,7 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
     expect(puzzle.story).toMatch(sentences);
     for (const { rules, rule, power, won, proof } of puzzle.rounds) {
       for (const text of [rule, power, proof?.why]) if (text !== undefined) expect(text).toMatch(sentences);
-      const broken = findCounterexample(createStateSpace(rules)).way?.broken;
+      const broken = findCounterexample(createStateSpace(rules)).counterexample?.broken;
       expect([won === undefined, proof === undefined]).toEqual([broken === undefined, broken !== undefined]);
       if (!won || broken === undefined) continue;
       expect(won(broken).headline).toMatch(/^(?:[A-Z]|n\d).*\*.+\*.*$/);
@@ -49,21 +52,21 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
     'has words for every move of round %i',
     (_, { rules, proof }) => {
       const texts = new Set<string>();
-      const said = new Set<string>();
+      const descriptions = new Set<string>();
       const spaces = [rules, ...(proof?.without ? [proof.without] : [])].map((rules) =>
         createStateSpace(rules),
       );
       for (const [before, move, after] of spaces.flatMap((space) => [...everyMove(space)])) {
-        said.add(puzzle.tell(before, move, after));
-        if (isOver(after)) said.add(puzzle.ending(after));
-        for (const packet of after.packets) texts.add(puzzle.card(packet).text);
-        for (const seat of puzzle.seats) {
-          const { name, stamps, notes = [] } = puzzle.face(seat, after);
-          for (const text of [name, ...[...stamps, ...notes].map(({ text }) => text)]) texts.add(text);
+        descriptions.add(puzzle.describeMove(before, move, after));
+        if (isTerminal(after)) descriptions.add(puzzle.ending(after));
+        for (const packet of after.packets) texts.add(puzzle.labelPacket(packet).text);
+        for (const seat of puzzle.visibleNodes) {
+          const { name, badges, notes = [] } = puzzle.displayNode(seat, after);
+          for (const text of [name, ...[...badges, ...notes].map(({ text }) => text)]) texts.add(text);
         }
       }
-      for (const sentence of said) expect(sentence).toMatch(sentences);
-      for (const text of [...said, ...texts]) expect(text).toMatch(noGaps);
+      for (const sentence of descriptions) expect(sentence).toMatch(sentences);
+      for (const text of [...descriptions, ...texts]) expect(text).toMatch(noGaps);
     },
   );
 
@@ -71,9 +74,9 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
     for (const { rules, proof } of puzzle.rounds) {
       if (!proof) continue;
       const space = createStateSpace(rules);
-      const ways = indexPaths(space);
-      const { all } = ways.count(space.start);
-      expect(findCounterexample(space)).toMatchObject({ way: null, isComplete: true });
+      const paths = indexPaths(space);
+      const { all } = paths.count(space.start);
+      expect(findCounterexample(space)).toMatchObject({ counterexample: null, isComplete: true });
       if (!proof.without) continue;
       const free = createStateSpace(proof.without);
       const other = indexPaths(free);
@@ -81,7 +84,7 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
       expect(other.count(free.start).broken).toBeGreaterThan(0);
       for (let number = 0; number < all; number += Math.ceil(all / 150))
         expect(other.nth(number).moves.map(shape), `game ${number}`).toEqual(
-          ways.nth(number).moves.map(shape),
+          paths.nth(number).moves.map(shape),
         );
     }
   });

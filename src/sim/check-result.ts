@@ -1,24 +1,25 @@
-/** What a run shows about a promise. */
+/**
+ * The result of checking a property on a run: it held (`kept`), was violated (`broken`), or couldn't be
+ * decided.
+ */
 export type CheckResult<Details = unknown> =
   | { readonly kind: 'kept' }
-  /** The sentence says how, and `Details` where. */
+  /** `sentence` describes the violation, and `Details` locates it. */
   | ({ readonly kind: 'broken'; readonly sentence: string } & Details)
-  /** The sentence says why, and what would help. */
+  /** `sentence` explains why the check was inconclusive, and what would help. */
   | { readonly kind: 'unknown'; readonly sentence: string };
 
 export const kept: CheckResult<never> = { kind: 'kept' };
 
-/** For a check that always comes to a result: the sentence says how the promise is broken, if it is. */
+/** Turns a violation message into a result. Undefined means that the property held. */
 export const keptUnless = (sentence: string | undefined): CheckResult =>
   sentence === undefined ? kept : { kind: 'broken', sentence };
 
-/** Several promises as one: broken if one of them is, and kept only if all are. */
-export const together = <Details>(judgements: readonly CheckResult<Details>[]): CheckResult<Details> =>
-  judgements.find(({ kind }) => kind === 'broken') ??
-  judgements.find(({ kind }) => kind === 'unknown') ??
-  kept;
+/** Combines results: the first violation, or else the first inconclusive result, or else `kept`. */
+export const together = <Details>(results: readonly CheckResult<Details>[]): CheckResult<Details> =>
+  results.find(({ kind }) => kind === 'broken') ?? results.find(({ kind }) => kind === 'unknown') ?? kept;
 
-export const tellJudgement = (judgement: CheckResult): string =>
-  judgement.kind === 'kept'
+export const formatCheckResult = (result: CheckResult): string =>
+  result.kind === 'kept'
     ? 'All guarantees held.'
-    : `${judgement.kind === 'broken' ? 'Broken' : 'Inconclusive'}: ${judgement.sentence}`;
+    : `${result.kind === 'broken' ? 'Broken' : 'Inconclusive'}: ${result.sentence}`;

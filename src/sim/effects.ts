@@ -9,11 +9,11 @@ import type {
   Request,
   Send,
   SetTimer,
-  Sync,
+  SyncEffect,
 } from './program.ts';
-import type { Span } from './time.ts';
+import type { Duration } from './time.ts';
 
-// These functions make the effects that a program returns.
+// Constructors for the effects that a program returns. `program.ts` documents each effect.
 
 export const send = <Message>(to: NodeId, message: Message): Send<Message> => ({ kind: 'send', to, message });
 
@@ -34,11 +34,11 @@ export const append = (key: string, record: unknown, options?: { readonly sync: 
   ...options,
 });
 
-export const sync = (): Sync => ({ kind: 'sync' });
+export const sync = (): SyncEffect => ({ kind: 'sync' });
 
 export const apply = (position: number, command: unknown): Apply => ({ kind: 'apply', position, command });
 
-export const setTimer = (timer: string, after: Span): SetTimer => ({ kind: 'setTimer', timer, after });
+export const setTimer = (timer: string, after: Duration): SetTimer => ({ kind: 'setTimer', timer, after });
 
 export const cancelTimer = (timer: string): CancelTimer => ({ kind: 'cancelTimer', timer });
 

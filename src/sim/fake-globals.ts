@@ -9,8 +9,8 @@ interface FakeGlobals {
 const host = globalThis as unknown as Record<string, object | undefined>;
 
 /**
- * Runs code that may read the time or draw random numbers, and gives it simulated values instead of the machine's. If code that should be
- * deterministic is not, its results then differ from node to node in every run, and in the same way for the same seed.
+ * Runs code with simulated `Date`, `performance.now` and `Math.random`. Nondeterministic code then diverges
+ * between nodes in every run, and reproducibly for a given seed.
  */
 export function withFakeGlobals<Result>({ now, random }: FakeGlobals, run: () => Result): Result {
   return withReplaced(
@@ -31,7 +31,7 @@ const dateAt = (now: () => number): unknown =>
   });
 
 interface Replacement {
-  /** Undefined if the machine has no such object. */
+  /** Undefined if the JavaScript runtime has no such object. */
   readonly holder: object | undefined;
   readonly property: string;
   readonly value: unknown;

@@ -3,8 +3,9 @@ import type { NodeId } from './program.ts';
 import type { Time } from './time.ts';
 
 /**
- * The faults that affect a world throughout a run. A fault at one moment, such as a cut or a crash, is an `Intervention`; a `Storm` draws
- * such moments from the seed. An intervention can also change these settings during a run.
+ * The fault settings that apply throughout a run. A one-time fault, such as a link cut or a crash, is an
+ * `Intervention`, and a `Storm` generates those from the seed. An intervention can also change these settings
+ * during a run.
  */
 export interface Faults {
   /** Applies to every link in both directions, including those of clients. */
@@ -28,15 +29,15 @@ export interface LinkFaults {
 
 export interface DiskFaults {
   /**
-   * What a crash does to writes that were not synced. `lost`: the power fails, and none survives. `kept`: only the process dies, and the
-   * operating system still writes them. `some`: the first few survive, and the seed determines how many.
+   * What a crash does to unsynced writes. `lost`: a power failure, so none survive. `kept`: a process crash,
+   * so the operating system still flushes them. `some`: a prefix survives, whose length depends on the seed.
    */
   readonly unsynced: 'lost' | 'kept' | 'some';
   /** The chance that a crash leaves half of the first lost write on the disk. Its value then reads as `torn`. */
   readonly torn: number;
   /**
-   * How long a sync takes. Until it ends, the node handles nothing else, and nobody hears what it has decided. One sync serves everything that
-   * the node writes in the same moment, such as all requests that waited for the last one.
+   * The duration of a sync, in milliseconds. Until it completes, the node handles no input and its later
+   * effects are held back. All writes of the same instant share one sync (group commit).
    */
   readonly syncTakes: Time;
 }

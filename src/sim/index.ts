@@ -1,3 +1,8 @@
+/**
+ * `#course/sim`: a deterministic discrete-event simulator with fault injection, a scenario language, a
+ * linearizability checker and a shrinker.
+ */
+
 export {
   append,
   apply,
@@ -38,7 +43,12 @@ export type {
 } from './program.ts';
 export { seededRandom } from './random.ts';
 export type { Random } from './random.ts';
-export { parseScenario, type Known } from './scenario/parse.ts';
+export {
+  parseScenario,
+  type ScenarioContext,
+  /** @deprecated Use `ScenarioContext`. */
+  type ScenarioContext as Known,
+} from './scenario/parse.ts';
 export { printIntervention, printScenario, printScript } from './scenario/print.ts';
 export {
   runScenario,
@@ -70,9 +80,20 @@ export {
   /** @deprecated Use `formatRun`. */
   formatRun as tellRun,
 } from './scenario/transcript.ts';
-export { ScenarioError, type Problem, type Scenario } from './scenario/scenario.ts';
+export {
+  ScenarioError,
+  type ScenarioProblem,
+  /** @deprecated Use `ScenarioProblem`. */
+  type ScenarioProblem as Problem,
+  type Scenario,
+} from './scenario/scenario.ts';
 export { withFakeGlobals, withReplaced } from './fake-globals.ts';
-export type { Span, Time } from './time.ts';
+export type {
+  Duration,
+  /** @deprecated Use `Duration`. */
+  Duration as Span,
+  Time,
+} from './time.ts';
 export { hashTrace } from './trace/hash.ts';
 export { messagesOf, type MessageEnd, type TracedMessage } from './trace/messages.ts';
 export { isTrace, readTrace } from './trace/read.ts';
@@ -86,7 +107,17 @@ export {
   /** @deprecated Use `formatTrace`. */
   formatTrace as tellTrace,
 } from './trace/format.ts';
-export { traceVersion, type Loss, type Role, type Trace, type TraceEvent } from './trace/trace.ts';
+export {
+  traceVersion,
+  type LossReason,
+  /** @deprecated Use `LossReason`. */
+  type LossReason as Loss,
+  type MessageRole,
+  /** @deprecated Use `MessageRole`. */
+  type MessageRole as Role,
+  type Trace,
+  type TraceEvent,
+} from './trace/trace.ts';
 export type { ClientOptions } from './world/clients.ts';
 export { isTorn } from './world/disk.ts';
 export { WorldError } from './world/errors.ts';
@@ -95,14 +126,25 @@ export { createWorld } from './world/world.ts';
 export {
   kept,
   keptUnless,
-  tellJudgement,
+  formatCheckResult,
+  /** @deprecated Use `formatCheckResult`. */
+  formatCheckResult as tellJudgement,
   together,
   type CheckResult,
   /** @deprecated Use `CheckResult`. */
   type CheckResult as Judgement,
 } from './check-result.ts';
-export { checkLinearizable, type CheckOptions } from './linearizability/check.ts';
-export type { WrongAnswer } from './linearizability/explain.ts';
+export {
+  checkLinearizable,
+  type LinearizabilityOptions,
+  /** @deprecated Use `LinearizabilityOptions`. */
+  type LinearizabilityOptions as CheckOptions,
+} from './linearizability/check.ts';
+export type {
+  LinearizabilityViolation,
+  /** @deprecated Use `LinearizabilityViolation`. */
+  LinearizabilityViolation as WrongAnswer,
+} from './linearizability/explain.ts';
 export { historyOf, nameOperation, type History, type Operation } from './linearizability/history.ts';
 export { linearizable } from './linearizability/property.ts';
 export type { SequentialModel } from './linearizability/search.ts';
@@ -111,7 +153,16 @@ export {
   /** @deprecated Use `checkSeeds`. */
   checkSeeds as holdOverSeeds,
 } from './shrink/check-seeds.ts';
-export { shrink, shrinkInSteps, type ShrinkOptions, type Shrunk } from './shrink/shrink.ts';
+export {
+  shrink,
+  shrinkInSteps,
+  type ShrinkScenarioOptions,
+  /** @deprecated Use `ShrinkScenarioOptions`. */
+  type ShrinkScenarioOptions as ShrinkOptions,
+  type ShrinkResult,
+  /** @deprecated Use `ShrinkResult`. */
+  type ShrinkResult as Shrunk,
+} from './shrink/shrink.ts';
 export {
   runToCompletion,
   /** @deprecated Use `runToCompletion`. */
@@ -119,7 +170,9 @@ export {
   type Steps,
 } from '../lib/data/generator-task.ts';
 export {
-  tellScript,
+  describeScript,
+  /** @deprecated Use `describeScript`. */
+  describeScript as tellScript,
   describeShrunk,
   /** @deprecated Use `describeShrunk`. */
   describeShrunk as tellShrunk,

@@ -33,7 +33,7 @@ export type Intervention<Command = unknown> =
   | (OneMessage & { readonly kind: 'delay'; readonly by: Time })
   | Storm;
 
-/** Faults at moments that the seed determines. They begin now, and all of them are over at `until`. */
+/** Random faults, generated from the seed. They begin now, and all of them have ended by `until`. */
 export interface Storm {
   readonly kind: 'storm';
   readonly of: 'crashes' | 'pauses' | 'cuts' | 'partitions';
@@ -57,9 +57,11 @@ export interface OneMessage {
 }
 
 /**
- * Where within a step a node crashes. It crashes in its next step that reaches this point. Without a point, it crashes between two steps.
+ * Where within a step a node crashes. It crashes in its next step that reaches this point. Without a point,
+ * it crashes between two steps.
  *
- * With `after: 2`, the world carries out two effects of the step and no more. With `before: 'send'`, the node crashes before its first `send`.
+ * With `after: 2`, only the first two effects are executed. With `before: 'send'`, the node crashes before
+ * its first `send`.
  */
 export type CrashPoint = { readonly after: number | EffectKind } | { readonly before: EffectKind };
 
@@ -80,8 +82,8 @@ export const effectKinds: readonly EffectKind[] = [
 /** An intervention, and when it happens. */
 export interface ScriptLine<Command = unknown> {
   /**
-   * The intervention happens before all other events of this time. At time 0, one that needs a running node, such as a client's request,
-   * happens right after the nodes start, and any other right before.
+   * The intervention happens before all other events at this time. At time 0, one that needs a running node,
+   * such as a client request, happens right after the nodes start, and any other right before.
    */
   readonly at: Time;
   /**
@@ -90,7 +92,7 @@ export interface ScriptLine<Command = unknown> {
    */
   readonly event?: number;
   readonly do: Intervention<Command>;
-  /** What the author of the scenario says about the run from here on: the comment above the line. */
+  /** A caption for the run from this point on: the comment above the line in the scenario. */
   readonly says?: string;
 }
 

@@ -8,7 +8,7 @@ export type Latency =
   /** Mostly short, sometimes very long, like the delays that queues cause. */
   | { readonly kind: 'exponential'; readonly mean: Time };
 
-export function drawLatency(latency: Latency, random: Random): Time {
+export function sampleLatency(latency: Latency, random: Random): Time {
   switch (latency.kind) {
     case 'constant':
       return latency.ms;
@@ -20,10 +20,11 @@ export function drawLatency(latency: Latency, random: Random): Time {
 }
 
 /**
- * Draws from the exponential distribution with mean 1, using only comparisons of uniform draws (John von Neumann 1951, "Various techniques
- * used in connection with random digits"). It uses no logarithm, because the last bit may differ between engines.
+ * Samples the exponential distribution with mean 1, using only comparisons of uniform samples (John von
+ * Neumann 1951, "Various techniques used in connection with random digits"). It avoids `Math.log`, whose last
+ * bit can differ between engines.
  *
- * A falling run that begins with x has an odd length with probability exp(-x).
+ * A descending run that begins with x has an odd length with probability exp(-x).
  */
 export function exponential(random: Random): number {
   for (let whole = 0; ; whole++) {

@@ -1,4 +1,4 @@
-import type { Span, Time } from './time.ts';
+import type { Duration, Time } from './time.ts';
 
 /** The name of a node, such as `n1`. Clients have names of the same kind. */
 export type NodeId = string;
@@ -16,22 +16,26 @@ export interface Program<State, Message, Command = unknown, Reply = unknown> {
 export interface StepResult<State, Message, Reply = unknown> {
   readonly state: State;
   /**
-   * What the world must do, in this order. The node may crash between any two effects, and then the later ones never happen. So a message
-   * that makes a promise must come after the write that the promise depends on.
+   * The effects to execute, in order. The node can crash between any two, and then the later ones never
+   * happen. So an acknowledgment must come after the write that it acknowledges.
    */
   readonly effects: readonly Effect<Message, Reply>[];
 }
 
 /** Everything that can happen to a node. */
-export type Input<Message, Command = unknown> = Start | Arrival<Message> | Timeout | Request<Command>;
+export type Input<Message, Command = unknown> =
+  | StartInput
+  | MessageInput<Message>
+  | TimerInput
+  | Request<Command>;
 
-interface Happening {
+interface InputBase {
   /** The node's own clock, in milliseconds. With clock skew it differs from the clocks of other nodes. */
   readonly clock: Time;
 }
 
 /** The node starts: the first time with an empty disk, and after a crash with what its disk kept. */
-export interface Start extends Happening {
+export interface StartInput extends InputBase {
   readonly kind: 'start';
   readonly disk: Disk;
 }
@@ -39,31 +43,31 @@ export interface Start extends Happening {
 /** What was written, by key. A key to which records were appended holds a list of them. */
 export type Disk = Readonly<Record<string, unknown>>;
 
-export interface Arrival<Message> extends Happening {
+export interface MessageInput<Message> extends InputBase {
   readonly kind: 'message';
   readonly from: NodeId;
   readonly message: Message;
 }
 
-export interface Timeout extends Happening {
+export interface TimerInput extends InputBase {
   readonly kind: 'timer';
   readonly timer: string;
 }
 
-/** A client sends a command. If it gets no answer and tries again, the request keeps its number. */
-export interface Request<Command> extends Happening {
+/** A client request. A retry has the same `request` ID. */
+export interface Request<Command> extends InputBase {
   readonly kind: 'request';
   readonly client: NodeId;
   readonly request: number;
   readonly command: Command;
 }
 
-/** Everything that a node can ask the world to do. */
+/** The side effects that a program can return for the simulator to execute. */
 export type Effect<Message, Reply = unknown> =
   | Send<Message>
   | Persist
   | Append
-  | Sync
+  | SyncEffect
   | Apply
   | SetTimer
   | CancelTimer
@@ -94,7 +98,7 @@ export interface Append {
 }
 
 /** Makes all earlier writes survive a crash. */
-export interface Sync {
+export interface SyncEffect {
   readonly kind: 'sync';
 }
 
@@ -109,7 +113,7 @@ export interface Apply {
 export interface SetTimer {
   readonly kind: 'setTimer';
   readonly timer: string;
-  readonly after: Span;
+  readonly after: Duration;
 }
 
 export interface CancelTimer {
@@ -124,7 +128,7 @@ export interface ReplyEffect<Reply> {
   readonly reply: Reply;
 }
 
-/** A sentence for the readers of the trace. */
+/** Adds an explanatory note to the trace. */
 export interface NoteEffect {
   readonly kind: 'note';
   readonly text: string;

@@ -13,7 +13,7 @@ const storm = (of: Storm['of']): Storm => ({
 });
 const nodes = ['a', 'b', 'c'];
 
-describe('drawStorm', () => {
+describe('generateFaults', () => {
   it.each<[Storm['of'], readonly string[]]>([
     ['crashes', ['crash', 'restart']],
     ['pauses', ['pause', 'resume']],
@@ -21,12 +21,12 @@ describe('drawStorm', () => {
     ['partitions', ['partition', 'heal']],
   ])(
     'with %s begins about as many faults as requested, in order, and ends each of them',
-    (of, [strike, remedy]) => {
+    (of, [fault, recovery]) => {
       const script = generateFaults(storm(of), 0, 1, nodes);
       const kinds = (kind: string) => script.filter((line) => line.do.kind === kind);
-      expect(kinds(strike!).length).toBeGreaterThan(of === 'partitions' ? 50 : 75);
-      expect(kinds(strike!).length).toBeLessThan(130);
-      expect(kinds(remedy!).length).toBeGreaterThanOrEqual(kinds(strike!).length);
+      expect(kinds(fault!).length).toBeGreaterThan(of === 'partitions' ? 50 : 75);
+      expect(kinds(fault!).length).toBeLessThan(130);
+      expect(kinds(recovery!).length).toBeGreaterThanOrEqual(kinds(fault!).length);
       expect(script.map(({ at }) => at)).toEqual(
         script.map(({ at }) => at).sort((one, other) => one - other),
       );
@@ -50,20 +50,20 @@ describe('drawStorm', () => {
   });
 
   it('gives the same script for the same seed and time, and a different one otherwise', () => {
-    const drawn = (begins: number, seed: number) =>
+    const generated = (begins: number, seed: number) =>
       JSON.stringify(generateFaults(storm('cuts'), begins, seed, nodes));
-    expect(drawn(0, 1)).toBe(drawn(0, 1));
-    expect(new Set([drawn(0, 1), drawn(0, 2), drawn(5, 1)]).size).toBe(3);
+    expect(generated(0, 1)).toBe(generated(0, 1));
+    expect(new Set([generated(0, 1), generated(0, 2), generated(5, 1)]).size).toBe(3);
   });
 
-  it('draws no cut or partition for a single node', () => {
+  it('generates no cut or partition for a single node', () => {
     expect(generateFaults(storm('cuts'), 0, 1, ['a'])).toEqual([]);
     expect(generateFaults(storm('partitions'), 0, 1, ['a'])).toEqual([]);
   });
 });
 
 describe('a storm in a world', () => {
-  it('causes the drawn faults, and leaves every node running', () => {
+  it('causes the generated faults, and leaves every node running', () => {
     const world = createWorld({
       seed: 5,
       nodes: { a: logger(), b: logger(), c: logger() },

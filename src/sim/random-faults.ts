@@ -5,7 +5,10 @@ import type { Random } from './random.ts';
 import { randomStream } from './random-streams.ts';
 import type { Time } from './time.ts';
 
-/** The faults of a storm that begins at a given time, as a script that the seed determines. */
+/**
+ * Expands a storm into a script of faults and recoveries. Faults arrive as a Poisson process, determined by
+ * the seed.
+ */
 export function generateFaults(storm: Storm, begins: Time, seed: number, nodes: readonly NodeId[]): Script {
   const random = randomStream(seed, `storm of ${storm.of} at ${begins}`);
   const [shortest, longest] = storm.lasting;
@@ -13,43 +16,43 @@ export function generateFaults(storm: Storm, begins: Time, seed: number, nodes: 
   const gap = () => Math.max(1, Math.round(storm.every * exponential(random)));
   for (let at = begins + gap(); at < storm.until; at += gap()) {
     const end = Math.min(storm.until, at + shortest + random.integer(longest - shortest + 1));
-    const { strike, remedy } = drawStroke(storm.of, random, nodes);
-    for (const what of strike) lines.push({ at, do: what });
-    for (const what of remedy) lines.push({ at: end, do: what });
+    const { inject, recover } = generateEpisode(storm.of, random, nodes);
+    for (const what of inject) lines.push({ at, do: what });
+    for (const what of recover) lines.push({ at: end, do: what });
   }
   return lines.sort((one, other) => one.at - other.at);
 }
 
-interface Stroke {
-  readonly strike: readonly Intervention[];
-  readonly remedy: readonly Intervention[];
+interface FaultEpisode {
+  readonly inject: readonly Intervention[];
+  readonly recover: readonly Intervention[];
 }
 
-function drawStroke(of: Storm['of'], random: Random, nodes: readonly NodeId[]): Stroke {
+function generateEpisode(of: Storm['of'], random: Random, nodes: readonly NodeId[]): FaultEpisode {
   switch (of) {
     case 'crashes': {
       const node = random.pick(nodes);
-      return { strike: [{ kind: 'crash', node }], remedy: [{ kind: 'restart', node }] };
+      return { inject: [{ kind: 'crash', node }], recover: [{ kind: 'restart', node }] };
     }
     case 'pauses': {
       const node = random.pick(nodes);
-      return { strike: [{ kind: 'pause', node }], remedy: [{ kind: 'resume', node }] };
+      return { inject: [{ kind: 'pause', node }], recover: [{ kind: 'resume', node }] };
     }
     case 'cuts': {
-      if (nodes.length < 2) return { strike: [], remedy: [] };
+      if (nodes.length < 2) return { inject: [], recover: [] };
       const from = random.pick(nodes);
       const to = random.pick(nodes.filter((node) => node !== from));
       const link = { from, to, ways: random.chance(0.5) ? 'both' : 'one' } as const;
-      return { strike: [{ kind: 'cut', ...link }], remedy: [{ kind: 'heal', ...link }] };
+      return { inject: [{ kind: 'cut', ...link }], recover: [{ kind: 'heal', ...link }] };
     }
     case 'partitions': {
       const left = nodes.filter(() => random.chance(0.5));
       const right = nodes.filter((node) => !left.includes(node));
-      if (left.length === 0 || right.length === 0) return { strike: [], remedy: [] };
-      const remedy = left.flatMap((from) =>
+      if (left.length === 0 || right.length === 0) return { inject: [], recover: [] };
+      const recover = left.flatMap((from) =>
         right.map((to) => ({ kind: 'heal', from, to, ways: 'both' }) as const),
       );
-      return { strike: [{ kind: 'partition', groups: [left, right] }], remedy };
+      return { inject: [{ kind: 'partition', groups: [left, right] }], recover };
     }
   }
 }

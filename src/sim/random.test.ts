@@ -14,7 +14,7 @@ describe('seededRandom', () => {
     expect(many(6, () => random.integer(1_000_000))).toEqual([143111, 695642, 364411, 228013, 1767, 341593]);
   });
 
-  it('gives different numbers for neighbouring, distant and negative seeds', () => {
+  it('gives different numbers for neighboring, distant and negative seeds', () => {
     const seeds = [
       0,
       1,
@@ -31,19 +31,19 @@ describe('seededRandom', () => {
     expect(new Set(firsts).size).toBe(firsts.length);
   });
 
-  it('spreads the first draw of neighbouring seeds over the whole range', () => {
+  it('spreads the first number of neighboring seeds over the whole range', () => {
     const tens = Array<number>(10).fill(0);
     for (let seed = 0; seed < 1000; seed++) tens[Math.floor(seededRandom(seed).next() * 10)]! += 1;
     for (const count of tens) expect(Math.abs(count - 100)).toBeLessThan(40);
   });
 
-  it('draws numbers from 0 up to 1, with a mean of one half', () => {
+  it('generates numbers from 0 up to 1, with a mean of one half', () => {
     const numbers = many(10_000, seededRandom(1).next);
     expect(numbers.every((number) => number >= 0 && number < 1)).toBe(true);
     expect(numbers.reduce((sum, number) => sum + number) / numbers.length).toBeCloseTo(0.5, 1);
   });
 
-  it('draws every integer below the bound about equally often', () => {
+  it('generates every integer below the bound about equally often', () => {
     const random = seededRandom(3);
     const counts = Array<number>(6).fill(0);
     for (let draw = 0; draw < 6000; draw++) counts[random.integer(6)]! += 1;
@@ -65,21 +65,21 @@ describe('seededRandom', () => {
     expect(new Set(many(50, () => pick(['a', 'b', 'c'])))).toEqual(new Set(['a', 'b', 'c']));
   });
 
-  it.each([0.5, Number.NaN, Infinity, 2 ** 53])('refuses the seed %s', (seed) => {
+  it.each([0.5, Number.NaN, Infinity, 2 ** 53])('rejects the seed %s', (seed) => {
     expect(() => seededRandom(seed)).toThrow(
       new RangeError(`A seed must be a safe integer, but received ${seed}.`),
     );
   });
 
-  it.each([0, -1, 1.5, Number.NaN, 2 ** 33])('refuses the bound %s', (below) => {
+  it.each([0, -1, 1.5, Number.NaN, 2 ** 33])('rejects the bound %s', (below) => {
     expect(() => seededRandom(1).integer(below)).toThrow(RangeError);
   });
 
-  it.each([-0.1, 1.1, Number.NaN])('refuses the probability %s', (probability) => {
+  it.each([-0.1, 1.1, Number.NaN])('rejects the probability %s', (probability) => {
     expect(() => seededRandom(1).chance(probability)).toThrow(RangeError);
   });
 
-  it('refuses to pick from nothing', () => {
+  it('rejects to pick from nothing', () => {
     expect(() => seededRandom(1).pick([])).toThrow(new RangeError('Can’t pick an item from an empty list.'));
   });
 });

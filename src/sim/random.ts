@@ -1,4 +1,4 @@
-/** Random numbers that a seed determines: the same seed gives the same numbers, in Node and in every browser. */
+/** A seeded pseudorandom generator. The same seed gives the same numbers in Node and in every browser. */
 export interface Random {
   /** A number from 0 up to, but not including, 1. */
   next(): number;
@@ -12,17 +12,17 @@ export interface Random {
 export function seededRandom(seed: number): Random {
   if (!Number.isSafeInteger(seed))
     throw new RangeError(`A seed must be a safe integer, but received ${seed}.`);
-  const draw = wordsFrom(seed);
-  const next = () => draw() / words;
+  const nextUint32 = sfc32(seed);
+  const next = () => nextUint32() / uint32Range;
 
   function integer(below: number): number {
-    if (!Number.isInteger(below) || below < 1 || below > words) {
+    if (!Number.isInteger(below) || below < 1 || below > uint32Range) {
       throw new RangeError(`A bound must be an integer from 1 to 2^32, but received ${below}.`);
     }
-    // Words from the last multiple of the bound upwards would make small results slightly more likely.
-    const end = words - (words % below);
-    let word = draw();
-    while (word >= end) word = draw();
+    // Rejection sampling: values from the last multiple of the bound upward would cause modulo bias.
+    const end = uint32Range - (uint32Range % below);
+    let word = nextUint32();
+    while (word >= end) word = nextUint32();
     return word % below;
   }
 
@@ -42,19 +42,19 @@ export function seededRandom(seed: number): Random {
   };
 }
 
-const words = 2 ** 32;
+const uint32Range = 2 ** 32;
 
 /**
  * The generator sfc32 (Chris Doty-Humphrey, PractRand), with a state of four 32-bit words. It uses only integer operations, which give
  * the same result in every engine.
  */
-function wordsFrom(seed: number): () => number {
+function sfc32(seed: number): () => number {
   let a = seed | 0;
-  let b = Math.floor(seed / words) | 0;
+  let b = Math.floor(seed / uint32Range) | 0;
   let c = 0;
   let counter = 1;
 
-  const draw = () => {
+  const nextUint32 = () => {
     const word = (a + b + counter) | 0;
     counter = (counter + 1) | 0;
     a = b ^ (b >>> 9);
@@ -62,7 +62,7 @@ function wordsFrom(seed: number): () => number {
     c = (((c << 21) | (c >>> 11)) + word) | 0;
     return word >>> 0;
   };
-  // Neighbouring seeds begin with similar states. These rounds make the states differ.
-  for (let round = 0; round < 16; round++) draw();
-  return draw;
+  // Neighboring seeds begin with similar states. These rounds decorrelate them.
+  for (let round = 0; round < 16; round++) nextUint32();
+  return nextUint32;
 }

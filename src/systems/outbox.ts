@@ -23,7 +23,7 @@ export type OutboxMessage =
   /** A key identifies an outbox row, and is the idempotency key of its email. */
   | { readonly kind: 'unsent' | 'email' | 'accepted' | 'mark-sent'; readonly key: string };
 
-export interface Tables {
+export interface OutboxTables {
   readonly orders: readonly number[];
   readonly outbox: readonly { readonly key: string; readonly isSent: boolean }[];
 }
@@ -58,10 +58,11 @@ const orderService = (hasOutbox: boolean): Node<object> => ({
   },
 });
 
-const database: Node<Tables> = {
+const database: Node<OutboxTables> = {
   init: () => ({ orders: [], outbox: [] }),
   step(state, input) {
-    if (input.kind === 'start') return { state: (input.disk['tables'] as Tables) ?? state, effects: [] };
+    if (input.kind === 'start')
+      return { state: (input.disk['tables'] as OutboxTables) ?? state, effects: [] };
     if (input.kind !== 'message') return { state, effects: [] };
     const { from, message } = input;
     const { orders, outbox } = state;
@@ -134,6 +135,6 @@ export function emailingShop({ hasOutbox }: { readonly hasOutbox: boolean }): Sy
     nodes: Object.keys(programs),
     program: (node) => programs[node]!,
     clients: { retryAfter: 150, insists: true, tries: 100 },
-    readCommand: (words) => Number(words.split(' ')[1]),
+    readCommand: (text) => Number(text.split(' ')[1]),
   };
 }

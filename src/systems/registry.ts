@@ -1,4 +1,4 @@
-import { clusterNames, readClusterName, systemFor as clusterFor } from './aeron/setup.ts';
+import { clusterNames, readClusterName, systemFor as clusterFor } from './aeron/system-names.ts';
 import { system as carriedState } from './shop/scenarios/carried-state.ts';
 import { system as commandSourcing } from './shop/scenarios/command-sourcing.ts';
 import { system as cqrs } from './shop/scenarios/cqrs.ts';
@@ -18,7 +18,7 @@ import { huntSystem } from './raft/hunts/hunts.ts';
 import { readSystemName } from './raft/variant.ts';
 import { systemFor } from './raft/systems.ts';
 import type { Scenario, System } from '../sim/index.ts';
-import { runScenarioText, type Run } from './run-scenario-text.ts';
+import { runScenarioText, type ScenarioTextRun } from './run-scenario-text.ts';
 
 export { errorMessages } from './run-scenario-text.ts';
 
@@ -53,5 +53,9 @@ function systemOf(scenario: Pick<Scenario, 'system' | 'nodes'>): System | undefi
 
 const names: readonly string[] = [...Object.keys(systems), ...clusterNames, 'raft'];
 
-/** @throws Error with a sentence for each wrong line */
-export const runText = (text: string): Run => runScenarioText({ of: systemOf, names }, text);
+/**
+ * Runs a scenario with the system that it names.
+ *
+ * @throws Error with a message for each invalid line
+ */
+export const runText = (text: string): ScenarioTextRun => runScenarioText({ of: systemOf, names }, text);

@@ -9,7 +9,7 @@ import {
   type Trace,
 } from '../sim/index.ts';
 
-export interface Run {
+export interface ScenarioTextRun {
   /** The name of the system that ran. */
   readonly system: string;
   readonly scenario: Scenario;
@@ -18,11 +18,11 @@ export interface Run {
 }
 
 /** The limit of what a page can draw in acceptable time. */
-const mostEvents = 20_000;
+const maxTraceEvents = 20_000;
 const budget = 200_000;
 
 /** The systems that a kind of figure can run. */
-export interface Systems {
+export interface SystemRegistry {
   of(scenario: Pick<Scenario, 'system' | 'nodes'>): System | undefined;
   readonly names: readonly string[];
 }
@@ -31,7 +31,7 @@ export interface Systems {
  * Runs the text of a scenario. The same text always gives the same run.
  * @throws Error with a sentence for each wrong line
  */
-export function runScenarioText(systems: Systems, text: string): Run {
+export function runScenarioText(systems: SystemRegistry, text: string): ScenarioTextRun {
   const scenario = parseScenario(text);
   const { system: name } = scenario;
   const system = systems.of(scenario);
@@ -45,13 +45,13 @@ export function runScenarioText(systems: Systems, text: string): Run {
   }
   // Parse it again: only the system can check the commands of clients.
   const { trace, judgement } = runScenario(system, parseScenario(text, system), {
-    trace: mostEvents,
+    trace: maxTraceEvents,
     budget,
   });
   return { system: name, scenario, trace, judgement };
 }
 
-/** The problems in a scenario, one sentence for each line that cannot be read. */
+/** Converts an error into messages: one per invalid line for a `ScenarioError`. */
 export function errorMessages(error: unknown): readonly string[] {
   if (error instanceof ScenarioError)
     return error.problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`);

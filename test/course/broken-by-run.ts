@@ -1,4 +1,4 @@
-import { everyOrder, systems, modelCheck } from '../../src/systems/harness/index.ts';
+import { modelCheckSpecs, systems, modelCheck } from '../../src/systems/harness/index.ts';
 import { exerciseOf } from '../../src/features/review/card.ts';
 import { exportsOf, firstFaultsOf, tryOut } from './own.ts';
 
@@ -8,6 +8,6 @@ export async function isBrokenByRun([mistake, text]: readonly [string, string]):
   const answer = await exportsOf(text);
   const system = systems.find((system) => system.exercise === exercise);
   if (system && tryOut(system, answer, firstFaultsOf(system)).sentence !== null) return true;
-  const hasOrders = everyOrder.some((orders) => orders.exercise === exercise);
+  const hasOrders = modelCheckSpecs.some((spec) => spec.exercise === exercise);
   return hasOrders && modelCheck(exercise, answer).broken !== undefined;
 }

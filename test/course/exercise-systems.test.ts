@@ -1,18 +1,22 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
-  answerSystemOf,
+  exerciseSystemOf,
   runWithoutFaults,
   runAnswer,
-  shortestOwn,
+  shrinkSolutionRun,
   systems,
-  usualOf,
+  defaultScenarioOf,
 } from '../../src/systems/harness/index.ts';
-import { listOfExercises, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import {
+  generateExerciseRegistry,
+  readReferenceSolution,
+  readStub,
+} from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { runToCompletion } from '../../src/sim/index.ts';
-import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { combinationsOf, exportsOf, firstFaultsOf, tryOut } from './own.ts';
 import { cachedTest } from './cached.ts';
 
@@ -30,7 +34,7 @@ function shownBy(exercise: string): readonly (readonly [mistake: string, sentenc
 const seedsOfEach = Number(process.env['LOCKSTEP_SEEDS_OF_EACH'] ?? 1);
 
 describe.each(systems.map((own) => [own.exercise, own] as const))('the system of %s', (exercise, own) => {
-  const answers = { solution: readSolution(exercise, root), 'empty file': '' };
+  const answers = { solution: readReferenceSolution(exercise, root), 'empty file': '' };
 
   it.each(Object.entries(answers))('keeps its promise under all faults, with the %s', (name, text) =>
     cachedTest(
@@ -64,7 +68,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the system of
   });
 
   it.each(shown)('shows the mistake %s at once', async (name, sentence) => {
-    const mistake = readMistakes(exercise, root).find((each) => each.name === name);
+    const mistake = readBuggySolutions(exercise, root).find((each) => each.name === name);
     if (!mistake) throw new Error(`system.json names ${name}, which is not in mistakes.diff.`);
     const said = tryOut(own, await exportsOf(mistake.text), firstFaultsOf(own)).sentence;
     expect(said ?? 'The run kept its promise.', 'Change the scenario, its faults or system.json.').toContain(
@@ -77,7 +81,7 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
   it('first shows how far the system gets without the learner’s code', async () => {
     const { lent } = runWithoutFaults(exercise, await exportsOf(readStub(exercise, root)));
     expect(lent).toHaveLength(1);
-    expect(readSolution(exercise, root)).toContain(lent[0]);
+    expect(readReferenceSolution(exercise, root)).toContain(lent[0]);
   });
 
   it('repeats the shortest run that breaks a mistake until the code holds, and every right answer does', () =>
@@ -86,11 +90,13 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
       [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
       async () => {
         const [name] = shownBy(exercise)[0]!;
-        const mistake = readMistakes(exercise, root).find((each) => each.name === name)!;
-        const crime = runToCompletion(shortestOwn(exercise, await exportsOf(mistake.text), usualOf(own)))!;
+        const mistake = readBuggySolutions(exercise, root).find((each) => each.name === name)!;
+        const crime = runToCompletion(
+          shrinkSolutionRun(exercise, await exportsOf(mistake.text), defaultScenarioOf(own)),
+        )!;
         expect(crime.judgement.kind, name).toBe('broken');
         const right = [
-          { name: 'solution', text: readSolution(exercise, root) },
+          { name: 'solution', text: readReferenceSolution(exercise, root) },
           ...readVariants(exercise, root),
         ];
         for (const { name, text } of right) {
@@ -101,15 +107,15 @@ describe.each(systems.map((own) => [own.exercise, own] as const))('the page of %
     ));
 });
 
-it('the list of systems and orders has every exercise that brings them', () => {
-  const { path, text } = listOfExercises(root);
+it('the generated registry lists every system.ts and model-check.ts', () => {
+  const { path, text } = generateExerciseRegistry(root);
   expect(readText(path), 'Write it with: npm run maintain -- stubs').toBe(text);
 });
 
 it('the auction house shows a service that ignores its timers', async () => {
   const exercise = 'aeron-cluster/auction-timers';
-  const solution = readSolution(exercise, root);
+  const solution = readReferenceSolution(exercise, root);
   const ignores = solution.replace(/(onTimerEvent\([^)]*\): void \{)/, '$1 if (correlationId >= 0) return;');
-  const own = answerSystemOf(exercise);
+  const own = exerciseSystemOf(exercise);
   expect(tryOut(own, await exportsOf(ignores), firstFaultsOf(own)).sentence).toMatch(/auction 1 ends at/);
 });

@@ -3,29 +3,29 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   exerciseIds,
-  filesOf,
+  exerciseFilePaths,
   filesUnder,
   lessonFiles,
-  partsOf,
-  readAbout,
+  dependenciesOf,
+  readExerciseMetadata,
   readCatalogue,
-  readSolution,
+  readReferenceSolution,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
-import { gradeAnswers, type Graded } from '../../src/grading/cli/grade.ts';
+import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { partFiles } from '../../src/grading/verdict/dependencies.ts';
+import { dependencyFiles } from '../../src/grading/verdict/dependencies.ts';
 import { exportedNames } from '../../src/grading/verdict/precheck.ts';
-import { editorPath, isScenario, solutionFile } from '../../src/grading/verdict/answer-file.ts';
-import { stagesOf } from '../../src/grading/verdict/hint.ts';
+import { editorPath, isScenario, referenceSolutionFile } from '../../src/grading/verdict/solution-paths.ts';
+import { hintLevelsOf } from '../../src/grading/verdict/hint.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
-import { taskOf } from '../../src/grading/cli/task.ts';
-import { partsOfTask, testsOfPoints } from '../../src/features/course/task.ts';
+import { renderTask } from '../../src/grading/cli/render-task.ts';
+import { splitTask, testsByRequirement } from '../../src/features/course/task.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 
 /** The requirements for every exercise. Each failure says what to do. */
 const ids = exerciseIds(root);
@@ -33,7 +33,7 @@ const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
 
 /** Here, an answer imports the reference solutions of other exercises. */
 const partsFor = (id: string) =>
-  Object.fromEntries(partsOf(id, root).map((part) => [part, readSolution(part, root)]));
+  Object.fromEntries(dependenciesOf(id, root).map((part) => [part, readReferenceSolution(part, root)]));
 
 const not = (verdict: Verdict, state: string) => [
   ...(verdict.failure ? [`the whole file: ${verdict.failure.message}`] : []),
@@ -43,25 +43,25 @@ const not = (verdict: Verdict, state: string) => [
 describe.each(ids)('%s', (id) => {
   const about = `test/exercises/${id}/about.json`;
   const exercise = exercises.find((each) => each.id === id)!;
-  const solution = readSolution(id, root);
-  const mistakes = readMistakes(id, root);
+  const solution = readReferenceSolution(id, root);
+  const mistakes = readBuggySolutions(id, root);
   const variants = readVariants(id, root);
   let ofStub: Verdict;
   let ofSolution: Verdict;
-  let ofMistakes: readonly Graded[];
-  let ofVariants: readonly Graded[];
+  let ofMistakes: readonly GradedSubmission[];
+  let ofVariants: readonly GradedSubmission[];
 
   beforeAll(async () => {
     const answer = { exercise: id, parts: partsFor(id) };
     const answers = [
       { ...answer, text: readStub(id, root) },
       { ...answer, text: solution },
-      // A test must catch each mistake, whatever its types. test/e2e/parity.e2e.ts needs the whole verdict on the first.
+      // A test must catch each mistake, whatever its types. test/e2e/grading-parity.spec.ts needs the whole verdict on the first.
       ...mistakes.map(({ text }, nth) => ({ ...answer, text, checkTypes: nth === 0 })),
       // The solution proves every seed. Each variant gets one of its own, which saves a minute and a half.
       ...variants.map(({ text }, nth) => ({ ...answer, text, seed: nth + 1 })),
     ];
-    const [stub, right, ...others] = await gradeAnswers(answers, root, { reuse: true });
+    const [stub, right, ...others] = await gradeSubmissions(answers, root, { reuse: true });
     [ofStub, ofSolution] = [stub!.verdict, right!.verdict];
     ofMistakes = others.slice(0, mistakes.length);
     ofVariants = others.slice(mistakes.length);
@@ -83,7 +83,7 @@ describe.each(ids)('%s', (id) => {
       `"hints" in ${about} and the tests of the suite, in its order`,
     ).toEqual(tests);
     for (const [name, hints] of Object.entries(exercise.hints))
-      for (const hint of stagesOf(hints)) expect(hint, `the hint for "${name}"`).toMatch(/\S{3}.*[.?]$/);
+      for (const hint of hintLevelsOf(hints)) expect(hint, `the hint for "${name}"`).toMatch(/\S{3}.*[.?]$/);
   });
 
   // As strict as `npx tsc -p .`, which also checks the suites.
@@ -93,7 +93,7 @@ describe.each(ids)('%s', (id) => {
       const diagnose = await openTypeCheck();
       const file = editorPath(id);
       for (const text of [readStub(id, root), solution])
-        expect(diagnose({ ...partFiles(partsFor(id)), [file]: text }, file)).toEqual([]);
+        expect(diagnose({ ...dependencyFiles(partsFor(id)), [file]: text }, file)).toEqual([]);
     },
   );
 
@@ -138,7 +138,7 @@ describe.each(ids)('%s', (id) => {
   });
 
   it('may not import a module that exports what the learner should write', async () => {
-    for (const module of readAbout(id, root).imports ?? []) {
+    for (const module of readExerciseMetadata(id, root).imports ?? []) {
       const path = (packageJson.imports as unknown as Record<string, string>)[module];
       expect(
         path,
@@ -157,14 +157,14 @@ describe.each(ids)('%s', (id) => {
 
   // A learner's copy differs from the stub as soon as work begins, so only authors run this test.
   it.runIf(process.env['LOCKSTEP_AUTHOR'])('has the stub in exercises/ that is cut from its solution', () => {
-    const { answer } = filesOf(id, root);
+    const { answer } = exerciseFilePaths(id, root);
     expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(readStub(id, root));
   });
 });
 
 it('an answer may import only answers to exercises that exist', () => {
   for (const id of ids)
-    for (const part of readAbout(id, root).parts ?? [])
+    for (const part of readExerciseMetadata(id, root).parts ?? [])
       expect(ids, `"parts" in test/exercises/${id}/about.json`).toContain(part);
 });
 
@@ -173,10 +173,10 @@ it('"rules" names the tests of each point of a task', () => {
 });
 
 function flawsInRules(id: string): readonly string[] {
-  const { hints, rules = [] } = readAbout(id, root);
-  const { points } = partsOfTask(taskOf(readStub(id, root)));
+  const { hints, rules = [] } = readExerciseMetadata(id, root);
+  const { points } = splitTask(renderTask(readStub(id, root)));
   const tests = Object.keys(hints);
-  const proofs = testsOfPoints(rules, tests).flat();
+  const proofs = testsByRequirement(rules, tests).flat();
   const missing = rules.flat().filter((beginning) => !tests.some((test) => test.startsWith(beginning)));
   const repeated = tests.filter((_, nth) => proofs.indexOf(nth) !== proofs.lastIndexOf(nth));
   return [
@@ -202,10 +202,12 @@ it('every file belongs to an exercise', () => {
     'play.ts',
     'system.ts',
     'system.json',
-    'orders.ts',
+    'model-check.ts',
     'decisions.json',
   ];
-  const known = new Set(ids.flatMap((id) => [solutionFile(id), ...names].map((name) => `${id}/${name}`)));
+  const known = new Set(
+    ids.flatMap((id) => [referenceSolutionFile(id), ...names].map((name) => `${id}/${name}`)),
+  );
   expect(
     filesUnder(`${root}/test/exercises`, '').filter((file) => /\.\w+$/.test(file) && !known.has(file)),
   ).toEqual([]);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { causesIn } from '../../src/figures/causes.ts';
-import { everyOrder, spaceIn, modelCheck } from '../../src/systems/harness/model-check.ts';
-import { replay } from '../../src/systems/harness/replay.ts';
-import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
-import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { describeCauses } from '../../src/figures/describe-causes.ts';
+import { modelCheckSpecs, stateSpaceOf, modelCheck } from '../../src/systems/harness/model-check.ts';
+import { replayPath } from '../../src/systems/harness/replay.ts';
+import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
-import { startOrders, type OrdersResult } from '../../src/features/exercise/model-check.ts';
+import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
 import { exportsOf } from './own.ts';
 import { cachedTest, sampleOf } from './cached.ts';
 import { openRunner } from '../../src/features/cli/program-runner.ts';
@@ -25,12 +25,12 @@ const figures: Readonly<Record<string, readonly [broken: number, mistakes: numbe
   'total-ordering/sequencer': [16, 27, 16_498],
 };
 
-describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
+describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
   'every order of %s',
-  (exercise, orders) => {
+  (exercise, spec) => {
     const prove = (name: string, prove: () => Promise<void>) =>
       cachedTest(
-        `orders-${name}-${exercise}`,
+        `model-check-${name}-${exercise}`,
         [`test/exercises/${exercise}`, 'test/course/model-check.test.ts'],
         prove,
       );
@@ -38,7 +38,7 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
 
     it(`leaves right answers alone, in ${situations} situations`, () =>
       prove('right', async () => {
-        const solution = await exportsOf(readSolution(exercise, root));
+        const solution = await exportsOf(readReferenceSolution(exercise, root));
         expect(modelCheck(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
         for (const { name, text } of sampleOf(readVariants(exercise, root), [
           `test/exercises/${exercise}`,
@@ -52,15 +52,15 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
 
     it(`breaks ${most} of ${mistakes} mistakes`, () =>
       prove('mistakes', async () => {
-        const all = readMistakes(exercise, root);
+        const all = readBuggySolutions(exercise, root);
         const found: string[] = [];
         for (const { name, text } of all) {
           const { broken } = modelCheck(exercise, await exportsOf(text));
           if (!broken) continue;
           found.push(name);
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
-          expect(causesIn(broken.trace), name).not.toEqual([]);
-          for (const cause of causesIn(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
+          expect(describeCauses(broken.trace), name).not.toEqual([]);
+          for (const cause of describeCauses(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
         }
         expect(
           [found.length, all.length],
@@ -73,9 +73,9 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
     });
 
     it('makes the same moves in the simulated world', () => {
-      for (const [nth, world] of orders.worlds({}, () => {}).entries())
+      for (const [nth, world] of spec.worlds({}, () => {}).entries())
         for (let walk = 1; walk <= 20; walk++) {
-          const space = spaceIn(world);
+          const space = stateSpaceOf(world);
           const moves: ModelAction[] = [];
           let at = space.start;
           for (let draw = walk; moves.length < 15; draw = (draw * 31 + 7) % 1009) {
@@ -84,7 +84,7 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
             moves.push(possible[draw % possible.length]!);
             at = space.after(at, moves.at(-1)!);
           }
-          const { trace, broke } = replay(world.nodes, space, moves);
+          const { trace, broke } = replayPath(world.nodes, space, moves);
           expect(broke).toBeUndefined();
           for (const [name, { state }] of Object.entries(at.nodes))
             expect(stateOf(trace, name, Infinity), `world ${nth}, walk ${walk}, ${name}`).toEqual(state);
@@ -95,19 +95,21 @@ describe.each(everyOrder.map((orders) => [orders.exercise, orders] as const))(
 
 it('a worker comes to the same result', async () => {
   const exercise = 'raft/run-election';
-  const text = readMistakes(exercise, root).find(
+  const text = readBuggySolutions(exercise, root).find(
     ({ name }) => name === 'takes-every-answer-for-a-vote',
   )!.text;
   const run = await openRunner();
   const inWorker = (text: string) =>
-    new Promise<OrdersResult | string>((tell) => startOrders(exercise, { [exercise]: text }, run, tell));
+    new Promise<ModelCheckReport | string>((tell) =>
+      startModelCheck(exercise, { [exercise]: text }, run, tell),
+    );
   expect(await inWorker(text)).toMatchObject(modelCheck(exercise, await exportsOf(text)));
-  const right = readSolution(exercise, root);
+  const right = readReferenceSolution(exercise, root);
   expect(await inWorker(right)).toEqual(modelCheck(exercise, await exportsOf(right)));
 
-  const { broken } = (await inWorker(text)) as OrdersResult;
-  const same = await new Promise<OrdersResult | string>((tell) =>
-    startOrders(exercise, { [exercise]: right }, run, tell, broken!.again),
+  const { broken } = (await inWorker(text)) as ModelCheckReport;
+  const same = await new Promise<ModelCheckReport | string>((tell) =>
+    startModelCheck(exercise, { [exercise]: right }, run, tell, broken!.again),
   );
   expect(same).toMatchObject({ survived: { nodes: broken!.trace.nodes, script: broken!.again.script } });
 });

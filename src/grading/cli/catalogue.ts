@@ -1,24 +1,28 @@
+/** Reads the list of chapters and exercises, and each exercise's files, from disk. */
 import { existsSync, readdirSync } from 'node:fs';
 import { load } from 'js-yaml';
-import { answerFile, isScenario, solutionFile } from '../verdict/answer-file.ts';
+import { learnerFile, isScenario, referenceSolutionFile } from '../verdict/solution-paths.ts';
 import type { Hint } from '../verdict/hint.ts';
-import { partSpecifier, type Imports } from '../verdict/dependencies.ts';
-import { cutScenarioStub, cutStub, nameLesson } from '../verdict/stub.ts';
+import { dependencySpecifier, type AllowedImports } from '../verdict/dependencies.ts';
+import { generateScenarioStub, generateStub, addLessonComment } from '../verdict/stub.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
-import { readDifferences } from './patch-format.ts';
+import { readPatches } from './patch-format.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
-/** The files of an exercise: one folder contains all except the learner's own. */
-export function filesOf(exercise: ExerciseId, root: string) {
+/**
+ * The absolute paths of an exercise's files. `answer` is the learner's file, and the others are in the
+ * exercise's test folder. Not all of them need to exist.
+ */
+export function exerciseFilePaths(exercise: ExerciseId, root: string) {
   const folder = `${root}/test/exercises/${exercise}`;
   return {
-    answer: `${root}/exercises/${answerFile(exercise)}`,
+    answer: `${root}/exercises/${learnerFile(exercise)}`,
     suite: `${folder}/suite.test.ts`,
     play: `${folder}/play.ts`,
     about: `${folder}/about.json`,
-    solution: `${folder}/${solutionFile(exercise)}`,
+    solution: `${folder}/${referenceSolutionFile(exercise)}`,
     system: `${folder}/system.ts`,
-    orders: `${folder}/orders.ts`,
+    modelCheck: `${folder}/model-check.ts`,
     mistakes: `${folder}/mistakes.diff`,
   };
 }
@@ -29,7 +33,7 @@ export interface CatalogueExercise {
   readonly summary: string;
   /** Full test name → hint; its keys are the names of all tests, in the suite's order. */
   readonly hints: Readonly<Record<string, Hint>>;
-  /** Path of the lesson that contains it, from the root of the repository; undefined if no lesson does. */
+  /** The path of its lesson, relative to the repository's root. Undefined if no lesson contains it. */
   readonly lesson?: string;
 }
 
@@ -39,7 +43,7 @@ export interface CatalogueChapter {
   readonly exercises: readonly CatalogueExercise[];
 }
 
-/** Each exercise that a lesson contains → the path of that lesson from the root, in the order of the lessons. */
+/** Maps each exercise to the path of the first lesson that contains it, in reading order. */
 export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string> {
   const found = new Map<ExerciseId, string>();
   for (const lesson of lessonFiles(root))
@@ -48,11 +52,11 @@ export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string
   return found;
 }
 
-/** Read once for each course: `npm test` asks for every stub. */
-const lessonsRead = new Map<string, ReadonlyMap<ExerciseId, string>>();
+/** Cached per root directory, because `npm test` looks up the lesson of every stub. */
+const lessonCache = new Map<string, ReadonlyMap<ExerciseId, string>>();
 function lessonOf(exercise: ExerciseId, root: string): string | undefined {
-  const lessons = lessonsRead.get(root) ?? lessonsOfExercises(root);
-  lessonsRead.set(root, lessons);
+  const lessons = lessonCache.get(root) ?? lessonsOfExercises(root);
+  lessonCache.set(root, lessons);
   return lessons.get(exercise);
 }
 
@@ -72,71 +76,77 @@ export function readCatalogue(root: string): CatalogueChapter[] {
     exercises: sorted
       .filter((id) => id.startsWith(`${chapter}/`))
       .map((id) => {
-        const { title, summary, hints } = readAbout(id, root);
+        const { title, summary, hints } = readExerciseMetadata(id, root);
         return { id, title, summary, hints, ...(order.has(id) && { lesson: order.get(id)! }) };
       }),
   }));
 }
 
-/** What answers to the exercise may import, and what each part that they can reach may import. */
-export const importsOf = (exercise: ExerciseId, root: string): Imports =>
+/** The allowed imports of an exercise's solution and of each transitive dependency. */
+export const allowedImportsOf = (exercise: ExerciseId, root: string): AllowedImports =>
   Object.fromEntries(
-    [exercise, ...partsOf(exercise, root)].map((each) => {
-      const { imports = [], parts = [] } = readAbout(each, root);
-      return [each, [...imports, ...parts.map(partSpecifier)]];
+    [exercise, ...dependenciesOf(exercise, root)].map((each) => {
+      const { imports = [], parts = [] } = readExerciseMetadata(each, root);
+      return [each, [...imports, ...parts.map(dependencySpecifier)]];
     }),
   );
 
-/** Exercises whose answers it can reach: those that it may import, those that these may import, and so on. */
-export function partsOf(exercise: ExerciseId, root: string): readonly ExerciseId[] {
+/** The exercises that this one depends on, directly or indirectly. */
+export function dependenciesOf(exercise: ExerciseId, root: string): readonly ExerciseId[] {
   const found = new Set([exercise]);
-  for (const each of found) for (const part of readAbout(each, root).parts ?? []) found.add(part);
+  for (const each of found) for (const part of readExerciseMetadata(each, root).parts ?? []) found.add(part);
   return [...found].slice(1);
 }
 
 /** The content of an exercise's `about.json`. */
-export interface About extends Pick<CatalogueExercise, 'title' | 'summary' | 'hints'> {
-  /** For each point of the task, the beginnings of the names of the tests that prove it. A hunt has none. */
+export interface ExerciseMetadata extends Pick<CatalogueExercise, 'title' | 'summary' | 'hints'> {
+  /** For each requirement of the task, the name prefixes of the tests that check it. A hunt has none. */
   readonly rules?: readonly (readonly string[])[];
-  /** A call that the page offers to try, for a function that shows what the answer does. */
+  /** A sample call that the page offers to run against the solution. */
   readonly try?: string;
-  /** Modules of the course that answers may import. */
+  /** The course modules that a solution can import. */
   readonly imports?: readonly string[];
-  /** Exercises whose answers they may import. */
+  /** The exercises whose solutions it can import. */
   readonly parts?: readonly ExerciseId[];
-  /** The variant from which the stub is cut, if it is not cut from the solution. */
+  /** The variant from which the stub is generated. The default is the reference solution. */
   readonly start?: string;
-  /** Whether the reference solution replaces a part that does not solve its own exercise. */
+  /** Whether an unsolved dependency falls back to its reference solution. */
   readonly lends?: boolean;
   /** Whether the page shows the simulation only after the learner asks for it. By default it runs immediately. */
   readonly runsOnRequest?: boolean;
 }
 
-export const readAbout = (exercise: ExerciseId, root: string): About =>
-  JSON.parse(readText(filesOf(exercise, root).about)) as About;
+export const readExerciseMetadata = (exercise: ExerciseId, root: string): ExerciseMetadata =>
+  JSON.parse(readText(exerciseFilePaths(exercise, root).about)) as ExerciseMetadata;
 
-/** On disk, a solution imports other solutions. As an answer, it imports the learner's. */
-export const readSolution = (exercise: ExerciseId, root: string): string =>
-  readText(filesOf(exercise, root).solution).replaceAll(" from '#solution/", " from '#exercise/");
+/**
+ * Reads the reference solution. Its `#solution/` imports become `#exercise/`, so that it works as a learner's
+ * file.
+ */
+export const readReferenceSolution = (exercise: ExerciseId, root: string): string =>
+  readText(exerciseFilePaths(exercise, root).solution).replaceAll(" from '#solution/", " from '#exercise/");
 
-/** The right answer that the stub leads to: the solution, or the variant that `about.json` names. */
-export function readWay(exercise: ExerciseId, root: string): string {
-  const solution = readSolution(exercise, root);
-  const { start } = readAbout(exercise, root);
+/**
+ * The correct solution from which the stub is generated: the reference solution, or the variant that
+ * `about.json` names.
+ */
+export function readStubSource(exercise: ExerciseId, root: string): string {
+  const solution = readReferenceSolution(exercise, root);
+  const { start } = readExerciseMetadata(exercise, root);
   if (start === undefined) return solution;
-  const variants = readDifferences(exercise, root, 'variants.diff', 'right because', solution);
+  const variants = readPatches(exercise, root, 'variants.diff', 'right because', solution);
   const found = variants.find(({ name }) => name === start);
   if (!found) throw new Error(`test/exercises/${exercise}/variants.diff has no variant ${start}.`);
   return found.text;
 }
 
-/** The file that the learner starts from. It names its lesson, for those who work in an editor. */
+/** Generates the starter code. It names its lesson, for learners who work in their own editor. */
 export function readStub(exercise: ExerciseId, root: string): string {
   const lesson = lessonOf(exercise, root);
   const stub = isScenario(exercise)
-    ? cutScenarioStub(readSolution(exercise, root))
-    : cutStub(readWay(exercise, root));
-  return lesson === undefined ? stub : nameLesson(stub, lesson);
+    ? generateScenarioStub(readReferenceSolution(exercise, root))
+    : generateStub(readStubSource(exercise, root));
+  return lesson === undefined ? stub : addLessonComment(stub, lesson);
 }
 
 export function exerciseIds(root: string): ExerciseId[] {
@@ -145,33 +155,46 @@ export function exerciseIds(root: string): ExerciseId[] {
 }
 
 /**
- * What exercises bring for their answers to run in: the page's bundler needs it as a list, and `npm run maintain -- stubs` writes it.
+ * Generates the registry of the exercises' simulated systems and model-checking specs, because the bundler
+ * needs static imports. `npm run maintain -- stubs` writes it.
  */
-export function listOfExercises(root: string): { readonly path: string; readonly text: string } {
-  const bring = (name: 'system' | 'orders') =>
-    exerciseIds(root).filter((id) => existsSync(filesOf(id, root)[name]));
-  const nameOf = (id: ExerciseId, name: string) =>
-    `${id.replace(/[/-](\w)/g, (_, letter: string) => letter.toUpperCase())}${name}`;
-  const importsOf = (name: 'system' | 'orders', as: string) =>
-    bring(name).map(
-      (id) => `import { ${name} as ${nameOf(id, as)} } from '../../../test/exercises/${id}/${name}.ts';\n`,
-    );
-  const listOf = (name: 'system' | 'orders', as: string) =>
-    `[\n${bring(name)
-      .map((id) => `  { exercise: '${id}', ...${nameOf(id, as)} },\n`)
-      .join('')}];`;
-  const text = `// npm run maintain -- stubs writes this list of what exercises bring for their answers to run in.
+export function generateExerciseRegistry(root: string): { readonly path: string; readonly text: string } {
+  const entriesFor = (file: 'system' | 'modelCheck', exportName: string, suffix: string) => {
+    const entries = exerciseIds(root)
+      .map((id) => ({
+        id,
+        path: exerciseFilePaths(id, root)[file],
+        alias: `${id.replace(/[/-](\w)/g, (_, letter: string) => letter.toUpperCase())}${suffix}`,
+      }))
+      .filter(({ path }) => existsSync(path));
+    return {
+      imports: entries
+        .map(
+          ({ path, alias }) =>
+            `import { ${exportName} as ${alias} } from '../../..${path.slice(root.length)}';\n`,
+        )
+        .join(''),
+      items: entries.map(({ id, alias }) => `  { exercise: '${id}', ...${alias} },\n`).join(''),
+    };
+  };
+  const systems = entriesFor('system', 'system', 'System');
+  const specs = entriesFor('modelCheck', 'modelCheckSpec', 'Spec');
+  const text = `// Generated by \`npm run maintain -- stubs\` from each exercise's system.ts and model-check.ts. Don't edit.
 import type { ModelCheckSpec } from './model-spec.ts';
-import type { AnswerSystem } from './exercise-system.ts';
-${[...importsOf('system', 'System'), ...importsOf('orders', 'Orders')].join('')}
-export const systems: readonly AnswerSystem[] = ${listOf('system', 'System')}
+import type { RegisteredSystem } from './exercise-system.ts';
+${systems.imports}${specs.imports}
+export const systems: readonly RegisteredSystem[] = [
+${systems.items}];
 
-export const everyOrder: readonly ModelCheckSpec[] = ${listOf('orders', 'Orders')}
+export const modelCheckSpecs: readonly ModelCheckSpec[] = [
+${specs.items}];
 `;
   return { path: `${root}/src/systems/harness/registry.generated.ts`, text };
 }
 
-/** Paths from the root, in reading order: the number prefixes sort them. */
+/**
+ * The paths of all lessons relative to the root, in reading order, which their numeric prefixes determine.
+ */
 export function lessonFiles(root: string): string[] {
   return filesUnder(`${root}/docs`, 'index.mdx').map((path) => `docs/${path}`);
 }
@@ -191,31 +214,34 @@ function chapterTitle(root: string, chapter: string): string {
   return page && existsSync(page) ? titleOf(page) : chapter;
 }
 
-/** A first task: one line of a live example to change. It is done when a run prints a certain line. */
+/** A live example's task: change one line. It's complete when a run prints a certain line. */
 export interface ExampleTask {
   /** The name of the file, without a folder. */
   readonly file: string;
-  /** The line that is to change, or a part of it. It occurs once. */
+  /** The line to change, or a part of it. It must occur once. */
   readonly change: string;
   readonly goal: string;
-  /** How that line begins. Keep it short: a learner's saved files may print an earlier edition's wording. */
+  /**
+   * A prefix of the output line that completes the task. Keep it short, because a learner's saved files can
+   * print an earlier version's wording.
+   */
   readonly prints: string;
 }
 
-/** What a lesson says about itself above its text. */
+/** A lesson's YAML front matter. */
 export interface FrontMatter {
   readonly title: string;
   /** The standard terms for the lesson's subject, separated by commas. Used by the search and the checks, not displayed. */
   readonly term?: string;
   readonly description?: string;
-  /** What else they look for when they need it. */
+  /** Additional search terms. */
   readonly keywords?: readonly string[];
-  /** The first task, with the right line and wrong ones: each takes the place of `change`. */
+  /** The live example's task, with a correct replacement for `change` and some wrong ones. */
   readonly task?: ExampleTask & { readonly answer: string; readonly wrong: readonly string[] };
 }
 
-export const frontMatterIn = (text: string) =>
+export const parseFrontMatter = (text: string) =>
   load(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? '{}') as FrontMatter;
 
 /** The title of a lesson, or of a chapter's page. */
-export const titleOf = (page: string): string => frontMatterIn(readText(page)).title;
+export const titleOf = (page: string): string => parseFrontMatter(readText(page)).title;

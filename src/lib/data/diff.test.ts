@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changesBetween, diffLists, inOneLine, prettyPrint, maxChanges, unchangedFields } from './diff.ts';
+import { changesBetween, diffLists, formatInline, prettyPrint, maxChanges, unchangedFields } from './diff.ts';
 
 describe('what changed between two states', () => {
   it('is listed place by place', () => {
@@ -21,7 +21,7 @@ describe('what changed between two states', () => {
     ]);
   });
 
-  it('recognises that a list grew, without reporting every element as changed', () => {
+  it('recognizes that a list grew, without reporting every element as changed', () => {
     expect(changesBetween({ log: ['A'] }, { log: ['A', 'F'] })).toEqual([{ path: 'log[1]', after: 'F' }]);
     expect(changesBetween({ queue: ['A', 'F', 'G'] }, { queue: ['F', 'G'] })).toEqual([
       { path: 'queue[0]', before: 'A' },
@@ -38,10 +38,10 @@ describe('what changed between two states', () => {
   });
 });
 
-describe('a state in words', () => {
+describe('prettyPrint', () => {
   it('stays on one line while it fits', () => {
     expect(prettyPrint({ kind: 'ack', number: 1 })).toEqual(["{ kind: 'ack', number: 1 }"]);
-    expect(inOneLine([])).toBe('[]');
+    expect(formatInline([])).toBe('[]');
   });
 
   it('breaks what does not fit into lines, and says how many are missing', () => {

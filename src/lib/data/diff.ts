@@ -1,13 +1,13 @@
 import { diffArrays } from 'diff';
 
 /** One place in which a state has changed. `path` is written as in code: `log[2].command`. */
-export interface Change {
+export interface ValueChange {
   readonly path: string;
   readonly before?: unknown;
   readonly after?: unknown;
 }
 
-/** The states can come from a stranger's code, and a diff takes quadratic time in the number of edits. */
+/** The states can come from untrusted code, and a diff takes quadratic time in the number of edits. */
 export const maxChanges = 1_000;
 const maxEditLength = 200;
 
@@ -15,13 +15,13 @@ const maxEditLength = 200;
  * Lists the differences between two states place by place: an added field has no `before`, a removed one has no
  * `after`. It stops after `maxChanges`.
  */
-export function changesBetween(before: unknown, after: unknown): readonly Change[] {
-  const changes: Change[] = [];
+export function changesBetween(before: unknown, after: unknown): readonly ValueChange[] {
+  const changes: ValueChange[] = [];
   for (const change of eachChange(before, after, '')) if (changes.push(change) === maxChanges) break;
   return changes;
 }
 
-function* eachChange(before: unknown, after: unknown, path: string): Generator<Change> {
+function* eachChange(before: unknown, after: unknown, path: string): Generator<ValueChange> {
   if (same(before, after)) return;
   if (isRecord(before) && isRecord(after)) {
     for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
@@ -39,7 +39,7 @@ function* listChanges(
   before: readonly unknown[],
   after: readonly unknown[],
   path: string,
-): Generator<Change> {
+): Generator<ValueChange> {
   /** The removed elements that nothing has replaced yet are `before[unmatched]` to `before[old - 1]`. */
   let [unmatched, old, now] = [0, 0, 0];
   function* removals() {
@@ -83,32 +83,32 @@ export function unchangedFields(before: unknown, after: unknown): number {
     .length;
 }
 
-/** A state over several lines, similar to TypeScript, but with less punctuation. */
-export function prettyPrint(value: unknown, most = 200): readonly string[] {
-  const lines = [...unfold(value, '', '')];
-  return lines.length <= most ? lines : [...lines.slice(0, most), `… ${lines.length - most} more lines`];
+/** Formats a value as lines of at most about 64 characters, like TypeScript with less punctuation. */
+export function prettyPrint(value: unknown, limit = 200): readonly string[] {
+  const lines = [...formatLines(value, '', '')];
+  return lines.length <= limit ? lines : [...lines.slice(0, limit), `… ${lines.length - limit} more lines`];
 }
 
-function* unfold(value: unknown, indent: string, name: string): Generator<string> {
-  const flat = inOneLine(value);
+function* formatLines(value: unknown, indent: string, name: string): Generator<string> {
+  const flat = formatInline(value);
   if (indent.length + name.length + flat.length <= 64 || !(Array.isArray(value) || isRecord(value)))
     return yield indent + name + flat;
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   yield indent + name + open;
   for (const [key, inside] of Object.entries(value))
-    yield* unfold(inside, `${indent}  `, Array.isArray(value) ? '' : `${nameOf(key)}: `);
+    yield* formatLines(inside, `${indent}  `, Array.isArray(value) ? '' : `${nameOf(key)}: `);
   yield indent + close;
 }
 
-export const shortened = (text: string, most: number): string =>
-  text.length <= most ? text : `${text.slice(0, most - 1)}…`;
+export const truncate = (text: string, limit: number): string =>
+  text.length <= limit ? text : `${text.slice(0, limit - 1)}…`;
 
-/** `{ kind: 'entry', position: 3 }` */
-export function inOneLine(value: unknown): string {
+/** Formats a value on one line: `{ kind: 'entry', position: 3 }`. */
+export function formatInline(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`;
-  if (Array.isArray(value)) return value.length === 0 ? '[]' : `[${value.map(inOneLine).join(', ')}]`;
+  if (Array.isArray(value)) return value.length === 0 ? '[]' : `[${value.map(formatInline).join(', ')}]`;
   if (!isRecord(value)) return String(value);
-  const fields = Object.entries(value).map(([key, inside]) => `${nameOf(key)}: ${inOneLine(inside)}`);
+  const fields = Object.entries(value).map(([key, inside]) => `${nameOf(key)}: ${formatInline(inside)}`);
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 

@@ -1,48 +1,54 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
-import { inColumns } from '../text/word-wrap.ts';
+import { formatColumns } from '../text/word-wrap.ts';
 
 type Option = NonNullable<ParseArgsConfig['options']>[string];
 
-export type Options = Readonly<
+export type CliOptions = Readonly<
   Record<
     string,
-    Option & { readonly about: string; /** What it takes, as `number`. */ readonly takes?: string }
+    Option & {
+      readonly about: string;
+      /** A placeholder for its value, such as `number`. */ readonly takes?: string;
+    }
   >
 >;
 
-export interface Command<Known extends Options = Options> {
-  /** Ways to write it, and what each does. */
+export interface CliCommand<Declared extends CliOptions = CliOptions> {
+  /** Example invocations, each with a description. */
   readonly usage: readonly (readonly [line: string, about: string])[];
-  readonly options: Known;
+  readonly options: Declared;
 }
 
 /**
- * Reads the command line.
+ * Parses command-line arguments.
  *
- * @param words by default, what follows the script
- * @throws Error with a sentence that names the unknown option and lists all that there are
+ * @param args by default, those of the process
+ * @throws Error that names a missing value, or an unknown option and the valid ones
  */
-export function readArguments<const Known extends Options>(
-  { options }: Command<Known>,
-  words: readonly string[] = process.argv.slice(2),
+export function readArguments<const Declared extends CliOptions>(
+  { options }: CliCommand<Declared>,
+  args: readonly string[] = process.argv.slice(2),
 ) {
   try {
-    return parseArgs({ args: [...words], allowPositionals: true, options });
+    return parseArgs({ args: [...args], allowPositionals: true, options });
   } catch (error) {
     const [what = ''] = (error as Error).message.split(/\.\s/);
-    const [, lacking] = /^Option '--([\w-]+).*(?:missing|ambiguous)$/.exec(what) ?? [];
-    if (lacking !== undefined)
-      throw new Error(`--${lacking} needs a value. For example: --${lacking} ${options[lacking]!.takes}`, {
-        cause: error,
-      });
+    const [, missingValue] = /^Option '--([\w-]+).*(?:missing|ambiguous)$/.exec(what) ?? [];
+    if (missingValue !== undefined)
+      throw new Error(
+        `--${missingValue} needs a value. For example: --${missingValue} ${options[missingValue]!.takes}`,
+        {
+          cause: error,
+        },
+      );
     const known = Object.keys(options).map((name) => `--${name}`);
     throw new Error(`${what}. The options are: ${[...known, '--help'].join(', ')}.`, { cause: error });
   }
 }
 
-/** What `--help` prints. */
-export const helpOf = ({ usage, options }: Command, columns: number): string =>
-  inColumns(
+/** Formats the text for `--help`. */
+export const formatHelp = ({ usage, options }: CliCommand, columns: number): string =>
+  formatColumns(
     [
       ...usage,
       ['', ''],

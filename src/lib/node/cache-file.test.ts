@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { readCached, unlessRefused, writeCached } from './cache-file.ts';
+import { readCached, ignoringFsErrors, writeCached } from './cache-file.ts';
 
 let folder: string;
 let file: string;
@@ -26,7 +26,7 @@ it.each<[string, (whole: Buffer) => void]>([
   ['is empty after a power cut', () => writeFileSync(file, '')],
   ['is cut off', (whole) => writeFileSync(file, whole.subarray(0, -1))],
   ['has zeros for its text', (whole) => writeFileSync(file, Buffer.alloc(whole.length))],
-  ['comes from an earlier edition', () => writeFileSync(file, '{"passed":17}')],
+  ['has an older format', () => writeFileSync(file, '{"passed":17}')],
   [
     'is a folder',
     () => {
@@ -42,7 +42,7 @@ it.each<[string, (whole: Buffer) => void]>([
   expect(readCached(file)).toBe('the text');
 });
 
-it('goes on when the disk refuses, and says so once', async () => {
+it('continues after a file system error, and warns once', async () => {
   vi.resetModules();
   const { readCached, writeCached } = await import('./cache-file.ts');
   writeFileSync(`${folder}/verdicts`, 'a file where the folder should be');
@@ -54,9 +54,9 @@ it('goes on when the disk refuses, and says so once', async () => {
   ]);
 });
 
-it('does not hide a mistake of the program', () => {
+it('rethrows errors that are not from the file system', () => {
   expect(() =>
-    unlessRefused(() => {
+    ignoringFsErrors(() => {
       throw new TypeError('x is undefined');
     }),
   ).toThrow('x is undefined');

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 
-/** The text of a file, with line ends normalised to \n: an editor on Windows may have saved others. */
+/** Reads a UTF-8 file and converts CRLF line endings to LF. */
 export function readText(path: string): string {
   try {
     return readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
   } catch (error) {
-    // Node does not say which path is a folder.
+    // Node's EISDIR error doesn't include the path.
     throw Object.assign(error as Error, { path });
   }
 }

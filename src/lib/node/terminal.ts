@@ -1,7 +1,7 @@
 import { wrap } from '../text/word-wrap.ts';
 
-/** How many columns the terminal has now. A pipe gets lines for a usual one. */
-export const columns = (): number => process.stdout.columns || 80;
+/** The terminal's current width, or 80 for a pipe. */
+export const terminalWidth = (): number => process.stdout.columns || 80;
 
 /**
  * Shows what a command is doing now, on one line of the terminal that the next message replaces. Prints nothing into
@@ -11,22 +11,25 @@ export function printStatus(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text.slice(0, process.stderr.columns - 1)}`);
 }
 
-/** Prints lines that stay. */
+/** Prints wrapped text to stdout, replacing the status line. */
 export function printLine(text: string): void {
   printStatus('');
-  console.log(wrap(text, columns()));
+  console.log(wrap(text, terminalWidth()));
 }
 
-/** Prints a sentence about something that is wrong. */
+/** Prints wrapped text to stderr, replacing the status line. */
 export function warn(text: string): void {
   printStatus('');
-  console.error(wrap(text, columns()));
+  console.error(wrap(text, terminalWidth()));
 }
 
-/** Makes a link of a word, if the terminal can. Others would print the word alone, and the address would be lost. */
-export const link = (text: string, address: string): string | undefined =>
-  showsLinks(process.env) && process.stdout.isTTY && address.length < 2_000
-    ? `\u001b]8;;${address}\u0007${text}\u001b]8;;\u0007`
+/**
+ * Formats an OSC 8 hyperlink. Returns undefined if the terminal doesn't support them, because it would hide
+ * the URL.
+ */
+export const terminalLink = (text: string, url: string): string | undefined =>
+  showsLinks(process.env) && process.stdout.isTTY && url.length < 2_000
+    ? `\u001b]8;;${url}\u0007${text}\u001b]8;;\u0007`
     : undefined;
 
 function showsLinks(env: NodeJS.ProcessEnv): boolean {

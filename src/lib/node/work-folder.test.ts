@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
 import { workFolder } from './work-folder.ts';
 
-it('is the same temporary folder each time if the disk refuses the usual one', () => {
+it('falls back to a stable temporary folder if the usual one is not writable', () => {
   const inside = mkdtempSync(`${tmpdir()}/lockstep-work-`);
   expect(workFolder('labs', inside)).toBe(`${inside}/labs`);
   rmSync(inside, { recursive: true });

@@ -1,9 +1,9 @@
-/** Short text for data, to use in a sentence: `accept ballot=2 value=deposit 5`. */
-export const describe = (value: unknown, longest = 100): string => shorten(inWords(value), longest);
+/** Formats a value compactly, for use in a sentence: `accept ballot=2 value=deposit 5`. */
+export const describe = (value: unknown, maxLength = 100): string => shorten(format(value), maxLength);
 
-function inWords(value: unknown): string {
+function format(value: unknown): string {
   if (typeof value === 'string') return value === '' ? '""' : value;
-  if (Array.isArray(value)) return `[${value.map(inner).join(', ')}]`;
+  if (Array.isArray(value)) return `[${value.map(formatNested).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return String(value);
   if (isEvent(value)) return [value.type, ...fieldsOf(value.data)].join(' ');
   const { kind, ...rest } = value as Record<string, unknown>;
@@ -11,7 +11,7 @@ function inWords(value: unknown): string {
 }
 
 const fieldsOf = (value: object): string[] =>
-  Object.entries(value).map(([key, field]) => `${key}=${inner(field)}`);
+  Object.entries(value).map(([key, field]) => `${key}=${formatNested(field)}`);
 
 /** `OrderPaid order=7` */
 const isEvent = (value: object): value is { readonly type: string; readonly data: object } =>
@@ -23,12 +23,12 @@ const isEvent = (value: object): value is { readonly type: string; readonly data
   !Array.isArray(value.data) &&
   Object.keys(value).length === 2;
 
-const inner = (value: unknown): string => {
-  const words = inWords(value);
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && !words.startsWith('{')
-    ? `(${words})`
-    : words;
+const formatNested = (value: unknown): string => {
+  const text = format(value);
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !text.startsWith('{')
+    ? `(${text})`
+    : text;
 };
 
-const shorten = (words: string, longest: number): string =>
-  words.length <= longest ? words : `${words.slice(0, longest - 1)}…`;
+const shorten = (text: string, maxLength: number): string =>
+  text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;

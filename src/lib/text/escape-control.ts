@@ -1,8 +1,8 @@
 /**
- * Data with all its texts as a terminal may print them. An answer may be a stranger's, and a control character in what it
- * says could write to the clipboard, or hide the lines before it.
+ * Replaces control characters in every string of a value. A solution can be untrusted, and an escape sequence
+ * in its output could write to the clipboard or hide earlier lines.
  */
-export const printable = <Data>(data: Data): Data =>
+export const escapeControlCharacters = <Data>(data: Data): Data =>
   JSON.parse(JSON.stringify(data), (_, each: unknown) =>
     typeof each === 'string' ? each.replace(/[^\P{Cc}\n\t]/gu, '�') : each,
   ) as Data;

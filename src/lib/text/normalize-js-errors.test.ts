@@ -25,13 +25,13 @@ it.each([
     'invalid array length',
     'Array length must be a positive integer of safe magnitude.',
   ],
-])('takes “%s” of V8 for what the others say', (v8, firefox, safari) => {
-  const wish = normalizeErrorMessage(v8);
-  expect([firefox, safari].map(normalizeErrorMessage)).toEqual([wish, wish]);
-  expect(normalizeErrorMessage(`TypeError: ${firefox}`)).toBe(`TypeError: ${wish}`);
+])('normalizes “%s” and its equivalents in other engines', (v8, firefox, safari) => {
+  const expected = normalizeErrorMessage(v8);
+  expect([firefox, safari].map(normalizeErrorMessage)).toEqual([expected, expected]);
+  expect(normalizeErrorMessage(`TypeError: ${firefox}`)).toBe(`TypeError: ${expected}`);
 });
 
-it('changes no message of a program', () => {
+it('leaves a program’s own messages unchanged', () => {
   for (const own of [
     'Account ana is not open.',
     'x',
@@ -41,7 +41,7 @@ it('changes no message of a program', () => {
     expect(normalizeErrorMessage(own)).toBe(own);
 });
 
-it('knows a change of what is frozen, and endless recursion, by the words of each engine', () => {
+it('recognizes frozen-object errors and stack overflows from every engine', () => {
   const frozen = [
     "Cannot assign to read only property 'length' of object '[object Array]'",
     'Cannot add property 0, object is not extensible',

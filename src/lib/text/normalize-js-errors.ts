@@ -1,9 +1,9 @@
 /**
- * What V8 (Chromium, Node), SpiderMonkey (Firefox) and JavaScriptCore (Safari) say in different words. All other code
- * reads the words of V8, which `inOneWording` gives it.
+ * V8 (Chromium, Node), SpiderMonkey (Firefox) and JavaScriptCore (Safari) word the same errors differently.
+ * `normalizeErrorMessage` converts them to V8's wording, which all other code expects.
  */
 
-/** What an engine says, and what V8 says in its place. */
+/** Patterns, each with its replacement. */
 const wordings: readonly (readonly [said: RegExp, v8: string])[] = [
   // Chromium puts this before a message that Node has as well.
   [/(?<=^|Error: )Failed to execute '\w+' on '\w+': /, ''],
@@ -34,18 +34,19 @@ const wordings: readonly (readonly [said: RegExp, v8: string])[] = [
   [/length too large$/, 'Array buffer allocation failed'],
 ];
 
-/** No engine says more. A program can throw megabytes. */
-const longest = 10_000;
+/** Longer messages don't come from an engine, and a program can throw megabytes. */
+const maxMessageLength = 10_000;
 
-/** A message of an engine in the words that all of them could use. */
+/** Converts an engine's error message to the common wording. Other messages are unchanged. */
 export const normalizeErrorMessage = (message: string): string =>
-  message.length > longest ? message : wordings.reduce((text, [said, v8]) => text.replace(said, v8), message);
+  message.length > maxMessageLength
+    ? message
+    : wordings.reduce((text, [pattern, v8]) => text.replace(pattern, v8), message);
 
-/** Whether a program changed a frozen list or object. */
+/** Whether the error comes from mutating a frozen array or object. */
 export const isFrozenError = (message: string): boolean =>
   /read.?only|extensible|configurable|writable|delete property/i.test(message);
 
-/** Whether a function, or a parser, has called itself too often. */
 export const isStackOverflow = (message: string): boolean => /call stack|too much recursion/.test(message);
 
 /** The frames of a stack. Only V8 begins it with the error. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runAnswer, scenarioOf, systems } from '../../systems/harness/index.ts';
-import { inProse } from './value-in-prose.ts';
-import { sentenceOf } from '../../figures/describe-event.ts';
+import { formatAsProse } from './value-in-prose.ts';
+import { describeEvent } from '../../figures/describe-event.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
 
 it.each<[unknown, string]>([
@@ -21,12 +21,12 @@ it.each<[unknown, string]>([
   ],
   ['{"version":1,"balances":[["ana",100]]}', 'version 1, balances ana and 100'],
   ['{"version":1,', '{"version":1,'],
-])('says %j in words', (data, words) => {
-  expect(inProse(data)).toBe(words);
+])('formats %j', (data, words) => {
+  expect(formatAsProse(data)).toBe(words);
 });
 
 it('shortens what is too long', () => {
-  expect(inProse({ text: 'a'.repeat(20) }, 10)).toBe('text aaaa…');
+  expect(formatAsProse({ text: 'a'.repeat(20) }, 10)).toBe('text aaaa…');
 });
 
 it.each(systems.map((own) => [own.exercise, own] as const))(
@@ -37,7 +37,9 @@ it.each(systems.map((own) => [own.exercise, own] as const))(
       own.faults.map(() => true),
     );
     const frames = indexTrace(runAnswer(exercise, {}, scenario).trace);
-    const sentences = frames.trace.events.map((_, event) => sentenceOf(frames, event, event + 1, inProse));
+    const sentences = frames.trace.events.map((_, event) =>
+      describeEvent(frames, event, event + 1, formatAsProse),
+    );
     expect(sentences.filter((sentence) => /[{}[\]=]|#\d|undefined/.test(sentence))).toEqual([]);
   },
 );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { inColumns, wrap } from './word-wrap.ts';
+import { formatColumns, wrap } from './word-wrap.ts';
 
 it('breaks a long line between words, and indents its rest further', () => {
   expect(wrap('  wrong: it answered 4\n  hint: add 1', 16)).toBe(
@@ -25,7 +25,7 @@ it('does not count what a terminal hides', () => {
 
 it('aligns the second of two columns', () => {
   expect(
-    inColumns(
+    formatColumns(
       [
         ['--seed 7', 'uses this seed only'],
         ['', ''],

@@ -1,36 +1,36 @@
-/** What a terminal does not show: colours, and the address behind a link. */
+/** Escape sequences that take no space: colors and hyperlink URLs. */
 // oxlint-disable-next-line no-control-regex -- a terminal recognizes them by these characters
-const hidden = /\u001b\[[\d;]*m|\u001b\]8;[^\u0007]*\u0007/g;
+const escapeSequences = /\u001b\[[\d;]*m|\u001b\]8;[^\u0007]*\u0007/g;
 
-const visible = (text: string): string => text.replace(hidden, '');
+const stripEscapes = (text: string): string => text.replace(escapeSequences, '');
 
 /** A word with the spaces before it. A command of npm counts as one word, so that it can be copied. */
 const words = / *(?:npm (?:test|run [\w:]+)(?: -- \S+(?: --\w+ \d+)?)?[^ ]*|[^ ]+)/g;
 
 /**
- * Breaks lines that are longer than the terminal is wide, but only between words. A word that is longer than a line,
- * such as a link, stays whole. The rest of an indented line is indented a little further.
+ * Wraps text at word boundaries. A word that's longer than a line, such as a URL, stays whole. Continuations
+ * of an indented line are indented further.
  */
 export const wrap = (text: string, columns: number): string =>
   text
     .split('\n')
-    .map((line) => (visible(line).length <= columns ? line : wrapLine(line, columns)))
+    .map((line) => (stripEscapes(line).length <= columns ? line : wrapLine(line, columns)))
     .join('\n');
 
 function wrapLine(line: string, columns: number): string {
-  const before = /^ */.exec(visible(line))![0];
+  const before = /^ */.exec(stripEscapes(line))![0];
   const [first = '', ...more] = line.match(words) ?? [];
   const lines = [first];
   for (const word of more) {
     const longer = lines.at(-1)! + word;
-    if (visible(longer).length <= columns) lines[lines.length - 1] = longer;
+    if (stripEscapes(longer).length <= columns) lines[lines.length - 1] = longer;
     else lines.push(`${before && `${before}  `}${word.trimStart()}`);
   }
   return lines.join('\n');
 }
 
-/** Two columns, of which the second is wrapped. */
-export function inColumns(
+/** Formats rows as two columns, and wraps the second. */
+export function formatColumns(
   rows: readonly (readonly [left: string, right: string])[],
   columns: number,
 ): string {

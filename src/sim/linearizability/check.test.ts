@@ -20,7 +20,10 @@ const register: StateMachine<number, Command, Reply> = {
 };
 const model = { machine: register, isRead: (command: Command) => command === 'get' };
 
-/** `op('a', 'get', 0, 1, 5)`: client a sends `get` at 0, and gets the answer 5 at 1. The last two arguments are left out if there is no answer. */
+/**
+ * `op('a', 'get', 0, 1, 5)`: client a invokes `get` at 0, and receives 5 at 1. Omit the last two arguments
+ * for a pending operation.
+ */
 const op = (
   client: string,
   command: Command,
@@ -34,7 +37,7 @@ const op = (
   answered: answered === undefined ? null : { at: answered, order: answered, reply: reply! },
 });
 
-/** Tries every possible order. */
+/** A brute-force checker that tries every order. */
 function oracle(history: History<Command, Reply>): 'kept' | 'broken' {
   const extend = (left: History<Command, Reply>, state: number): boolean =>
     left.every(({ answered }) => answered === null) ||
@@ -56,7 +59,7 @@ function oracle(history: History<Command, Reply>): 'kept' | 'broken' {
   return extend(history, register.initial) ? 'kept' : 'broken';
 }
 
-/** Up to six operations at different times, with any answer or none, and at any place in a log or none. */
+/** Up to six operations at distinct times, each with an optional response and an optional log position. */
 const histories: fc.Arbitrary<History<Command, Reply>> = fc
   .array(
     fc.record({
@@ -71,8 +74,8 @@ const histories: fc.Arbitrary<History<Command, Reply>> = fc
     }),
     { maxLength: 6 },
   )
-  .map((drawn) =>
-    drawn.map(({ command, reply, moments, never, place }, index) => {
+  .map((generated) =>
+    generated.map(({ command, reply, moments, never, place }, index) => {
       // No two events of a history happen at the same time.
       const [asked, answered] = moments
         .map((moment, side) => moment * 16 + index * 2 + side)
@@ -103,12 +106,9 @@ describe('checkLinearizable', () => {
     ['one after the other', [op('a', { put: 1 }, 0, 1, 'ok'), op('b', 'get', 2, 3, 1)]],
     ['a read beside a write, that sees it', [op('a', { put: 1 }, 0, 9, 'ok'), op('b', 'get', 1, 2, 1)]],
     ['a read beside a write, that does not', [op('a', { put: 1 }, 0, 9, 'ok'), op('b', 'get', 1, 2, 0)]],
+    ['a pending write, and one read that saw it', [op('a', { put: 1 }, 0), op('b', 'get', 5, 6, 1)]],
     [
-      'a write that nobody was told of, and one read that saw it',
-      [op('a', { put: 1 }, 0), op('b', 'get', 5, 6, 1)],
-    ],
-    [
-      'a write that nobody was told of, and that came late',
+      'a pending write, and that came late',
       [op('a', { put: 1 }, 0), op('b', 'get', 5, 6, 0), op('b', 'get', 7, 8, 1)],
     ],
   ])('finds an order: %s', (_, history) => {
@@ -132,7 +132,7 @@ describe('checkLinearizable', () => {
     expect(checkLinearizable(model, history)).toMatchObject({ kind: 'broken', event });
   });
 
-  it('checks each key separately, and returns the first wrong answer of all', () => {
+  it('checks each key separately, and returns the first wrong response of all', () => {
     type Keyed = { readonly key: string; readonly command: Command };
     const keyed: SequentialModel<Readonly<Record<string, number>>, Keyed, Reply> = {
       machine: {
@@ -161,10 +161,10 @@ describe('checkLinearizable', () => {
   });
 
   it('does not know if it has to give up, and says what would help', () => {
-    const crowd = Array.from({ length: 9 }, (_, index) =>
+    const concurrent = Array.from({ length: 9 }, (_, index) =>
       op(`c${index}`, { put: index }, index, 100 + index, 'ok'),
     );
-    const history = [...crowd, op('w', 'increment', 150), op('r', 'get', 200, 201, 99)];
+    const history = [...concurrent, op('w', 'increment', 150), op('r', 'get', 200, 201, 99)];
     expect(checkLinearizable(model, history, { budget: 100 })).toEqual({
       kind: 'unknown',
       sentence: expect.stringMatching(/11 commands.* 1 of them has no response.* Send fewer/),
@@ -208,14 +208,14 @@ describe('checkLinearizable', () => {
   });
 });
 
-describe('the sentence on a wrong answer', () => {
-  const sentenceOn = (history: History<Command, Reply>) => {
-    const judged = checkLinearizable(model, history);
-    return judged.kind === 'broken' && judged.sentence;
+describe('the explanation of a violation', () => {
+  const messageFor = (history: History<Command, Reply>) => {
+    const result = checkLinearizable(model, history);
+    return result.kind === 'broken' && result.sentence;
   };
 
-  it('names the stale read, the write that it missed, and the right answer', () => {
-    expect(sentenceOn([op('a', { put: 1 }, 10, 20, 'ok'), op('b', 'get', 30, 40, 0)])).toBe(
+  it('names the stale read, the write that it missed, and the right response', () => {
+    expect(messageFor([op('a', { put: 1 }, 10, 20, 'ok'), op('b', 'get', 30, 40, 0)])).toBe(
       'b’s “get” (30 to 40 ms) returned 0, which no order explains: a’s “{put=1}” (10 to 20 ms) had completed before it started, so the result could only be 1.',
     );
   });
@@ -228,16 +228,16 @@ describe('the sentence on a wrong answer', () => {
       op('c', { put: 3 }, 6, 7, 'ok'),
       op('c', 'get', 8, 9, 5),
     ];
-    expect(sentenceOn(history)).toBe(
+    expect(messageFor(history)).toBe(
       'b’s “get” (4 to 5 ms) returned 0, which no order explains: a’s “{put=1}” (2 to 3 ms) had completed before it started, so the result could only be 1.',
     );
   });
 
   it('names the concurrent operations if no earlier one explains the violation', () => {
-    expect(sentenceOn([op('a', 'increment', 0, 5, 1), op('b', 'increment', 1, 6, 1)])).toBe(
+    expect(messageFor([op('a', 'increment', 0, 5, 1), op('b', 'increment', 1, 6, 1)])).toBe(
       'b’s “increment” (1 to 6 ms) returned 1, which no order explains: there were also a’s “increment” (0 to 5 ms), so the result could only be 2.',
     );
-    expect(sentenceOn([op('a', 'get', 0, 1, 7)])).toBe(
+    expect(messageFor([op('a', 'get', 0, 1, 7)])).toBe(
       'a’s “get” (0 to 1 ms) returned 7, which no order explains: no operation came before it, so the result could only be 0.',
     );
   });

@@ -5,60 +5,68 @@ import type { CheckResult } from '../check-result.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { nameOperation, type History, type Operation } from './history.ts';
-import { asAnswered, type Accepts, type LinearizationResult, type SequentialModel } from './search.ts';
+import {
+  matchesRecordedReply,
+  type ReplyPredicate,
+  type LinearizationResult,
+  type SequentialModel,
+} from './search.ts';
 
-/** The number of the event with the first wrong answer. */
-export interface WrongAnswer {
+/**
+ * Locates a linearizability violation: `event` is the trace index of the first response that no order
+ * explains.
+ */
+export interface LinearizabilityViolation {
   readonly event: number;
 }
 
-/** Looks for an order that explains a history, among all orders or only along the log. */
-export type Find<Command, Reply> = (
+/** Searches for a linearization of a history, among all orders or only in log order. */
+export type LinearizationSearch<Command, Reply> = (
   history: History<Command, Reply>,
-  accepts?: Accepts<Command, Reply>,
+  accepts?: ReplyPredicate<Command, Reply>,
 ) => LinearizationResult;
 
-/** The shortest beginning of a history that has no order. Its last answer is the wrong one. */
-export function upToWrong<Command, Reply>(
+/** Returns the shortest prefix of a history that isn't linearizable. Its last response is the violation. */
+export function shortestFailingPrefix<Command, Reply>(
   history: History<Command, Reply>,
-  find: Find<Command, Reply>,
+  find: LinearizationSearch<Command, Reply>,
 ): History<Command, Reply> {
-  const answers = history.flatMap(({ answered }) => answered?.order ?? []).sort((a, b) => a - b);
-  // If no order explains a history, none explains a longer one.
-  const right = partitionPoint(answers.slice(0, -1), (order) => find(upTo(history, order)) !== 'none');
-  return upTo(history, answers[right]!);
+  const responseOrders = history.flatMap(({ answered }) => answered?.order ?? []).sort((a, b) => a - b);
+  // Binary search works because every extension of a non-linearizable history is also non-linearizable.
+  const right = partitionPoint(responseOrders.slice(0, -1), (order) => find(upTo(history, order)) !== 'none');
+  return upTo(history, responseOrders[right]!);
 }
 
-/** The part of a history that was known at one moment. */
+/** The history as of event `order`. Operations that complete later become pending. */
 const upTo = <Command, Reply>(history: History<Command, Reply>, order: number): History<Command, Reply> =>
   history
     .filter(({ asked }) => asked.order <= order)
     .map((each) => (each.answered && each.answered.order > order ? { ...each, answered: null } : each));
 
 /**
- * Explains in one sentence why the last answer of a history is wrong: the answers that would have been possible, and the earlier operations that
- * rule out the given one.
+ * Explains in one sentence why the last response of a history is wrong: which results were possible, and
+ * which earlier operations rule out the actual one.
  *
- * @param find the search that found no order
+ * @param find the search that found no linearization
  */
-export function explain<State, Command, Reply>(
+export function explainViolation<State, Command, Reply>(
   { machine, isRead = () => false }: SequentialModel<State, Command, Reply>,
   history: History<Command, Reply>,
-  find: Find<Command, Reply>,
-  alongLog: Find<Command, Reply>,
-): CheckResult<WrongAnswer> {
+  find: LinearizationSearch<Command, Reply>,
+  alongLog: LinearizationSearch<Command, Reply>,
+): CheckResult<LinearizabilityViolation> {
   const event = Math.max(...history.map(({ answered }) => answered?.order ?? -1));
   const wrong = history.find(({ answered }) => answered?.order === event)!;
   const isLogged = find === alongLog;
   /** Whether the operation may have changed the state. */
-  const counts = ({ command, answered, place }: Operation<Command, Reply>) =>
+  const mayHaveWritten = ({ command, answered, place }: Operation<Command, Reply>) =>
     answered !== null || (isLogged ? place !== undefined : !isRead(command));
-  const others = history.filter((each) => each !== wrong && counts(each));
+  const others = history.filter((each) => each !== wrong && mayHaveWritten(each));
   const culprits = others
     .filter(({ answered }) => answered !== null && answered.order < wrong.asked.order)
     .filter((each) => typeof alongLog(history.filter((other) => other !== each)) === 'object');
   const possible = possibleReplies(machine, history, wrong, find).map((reply) => describe(reply));
-  const isShort = possible.length > 0 && possible.length <= mostReplies;
+  const isShort = possible.length > 0 && possible.length <= maxListedReplies;
   const only = isShort ? `, so the result could only be ${formatList(possible, 'or')}` : '';
   const why =
     culprits.length > 0
@@ -71,19 +79,24 @@ export function explain<State, Command, Reply>(
   return { kind: 'broken', sentence, event };
 }
 
-const mostReplies = 4;
+const maxListedReplies = 4;
 
-/** The answers that some order would explain: all of them, one more than can be listed, or none if a search was given up. */
+/**
+ * The results that some order would explain, up to `maxListedReplies + 1`. Empty if a search exceeded its
+ * budget.
+ */
 function possibleReplies<State, Command, Reply>(
   machine: StateMachine<State, Command, Reply>,
   history: History<Command, Reply>,
   wrong: Operation<Command, Reply>,
-  find: Find<Command, Reply>,
+  find: LinearizationSearch<Command, Reply>,
 ): readonly Reply[] {
   const possible: Reply[] = [];
-  while (possible.length <= mostReplies) {
+  while (possible.length <= maxListedReplies) {
     const found = find(history, (operation, reply) =>
-      operation === wrong ? !possible.some((each) => sameState(each, reply)) : asAnswered(operation, reply),
+      operation === wrong
+        ? !possible.some((each) => sameState(each, reply))
+        : matchesRecordedReply(operation, reply),
     );
     if (found === 'gave up') return [];
     if (found === 'none') break;

@@ -5,7 +5,7 @@ import { runScenario } from '../scenario/run.ts';
 import { historyOf, nameOperation } from './history.ts';
 
 describe('historyOf', () => {
-  it('returns each command with its answer, or null if there was none', () => {
+  it('returns each command with its response, or null if there was none', () => {
     const text = `latency 10ms
       client c1 sends put x 5 to primary
       client c2 sends get x to primary

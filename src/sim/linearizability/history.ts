@@ -3,12 +3,12 @@ import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Trace } from '../trace/trace.ts';
 
-/** A client's command, its answer, and the times of both. Linearizability depends on nothing else. */
+/** A client operation: its command, invocation time (`asked`) and response (`answered`). */
 export interface Operation<Command = unknown, Reply = unknown> {
   readonly client: NodeId;
   readonly command: Command;
   readonly asked: Instant;
-  /** Null if there is no answer. Then the command may have taken effect, may still take effect, or may never do so. */
+  /** Null for a pending operation, which may have taken effect, may still take effect, or may never do so. */
   readonly answered: (Instant & { readonly reply: Reply }) | null;
   /** Where the command is in the log, if the run has a log that shows it. */
   readonly place?: number;
@@ -22,7 +22,7 @@ export interface Instant {
 
 export type History<Command = unknown, Reply = unknown> = readonly Operation<Command, Reply>[];
 
-/** The operations of all clients of a run, in the order of their requests. */
+/** Extracts all client operations from a trace, in invocation order. */
 export function historyOf<Command = unknown, Reply = unknown>({ events }: Trace): History<Command, Reply> {
   const operations: Operation<Command, Reply>[] = [];
   const open = new Map<string, number>();
@@ -45,7 +45,7 @@ export function historyOf<Command = unknown, Reply = unknown>({ events }: Trace)
   return operations;
 }
 
-/** `c1’s “put x 5” (10 to 36 ms)` */
+/** Formats an operation: `c1’s “put x 5” (10 to 36 ms)`. */
 export function nameOperation({ client, command, asked, answered }: Operation): string {
   const span = answered ? `${asked.at} to ${answered.at} ms` : `invoked at ${asked.at} ms, no response`;
   return `${client}’s “${describe(command)}” (${span})`;

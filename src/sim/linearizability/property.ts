@@ -4,7 +4,7 @@ import { checkLinearizable } from './check.ts';
 import { historyOf } from './history.ts';
 import type { SequentialModel } from './search.ts';
 
-/** Judges at the end of a run, as a system’s `inTheEnd`, whether its history is linearizable. */
+/** Creates an `inTheEnd` check that a run's history is linearizable. */
 export const linearizable =
   <State, Command, Reply>(model: SequentialModel<State, Command, Reply>, budget?: number) =>
   (trace: Trace): CheckResult =>

@@ -1,65 +1,72 @@
 import { runToCompletion, type Steps } from '../../lib/data/generator-task.ts';
 import type { StateSpace } from './state-space.ts';
 
-export interface SearchResult<By> {
-  /** The shortest way to something broken, and what is broken then. Null if there is none within the limit. */
-  readonly way: { readonly moves: readonly By[]; readonly broken: string } | null;
+export interface CounterexampleSearchResult<Action> {
+  /** A shortest path to a violation, and its description. Null if none was found within the limit. */
+  readonly counterexample: { readonly moves: readonly Action[]; readonly broken: string } | null;
+  /** The number of distinct states visited. */
   readonly situations: number;
-  /** Whether every situation was looked at. Without a way, this is a proof for the faults of this space. */
+  /**
+   * Whether every reachable state was explored. If `counterexample` is null too, the property holds within the model's
+   * bounds.
+   */
   readonly isComplete: boolean;
 }
 
 /**
- * Tries every order, the shortest first.
+ * Explicit-state model checking by breadth-first search, so a counterexample is a shortest one.
  *
- * @param most gives up after so many situations
+ * @param maxStates the search gives up after this many distinct states
  */
-export const findCounterexample = <At, By>(space: StateSpace<At, By>, most?: number): SearchResult<By> =>
-  runToCompletion(findShortestInSteps(space, most));
+export const findCounterexample = <State, Action>(
+  space: StateSpace<State, Action>,
+  maxStates?: number,
+): CounterexampleSearchResult<Action> => runToCompletion(findCounterexampleInSteps(space, maxStates));
 
-const situationsInAStep = 500;
+const statesPerYield = 500;
 
-/** The same, for a thread that must not be blocked. */
-export function* findShortestInSteps<At, By>(
-  space: StateSpace<At, By>,
-  most = 1_000_000,
-): Steps<SearchResult<By>> {
+/** `findCounterexample` as a generator that yields regularly, for a thread that must stay responsive. */
+export function* findCounterexampleInSteps<State, Action>(
+  space: StateSpace<State, Action>,
+  maxStates = 1_000_000,
+): Steps<CounterexampleSearchResult<Action>> {
   let yielded = 0;
-  const cameFrom = new Map<string, { readonly key: string; readonly move: By } | null>();
+  const cameFrom = new Map<string, { readonly key: string; readonly move: Action } | null>();
   cameFrom.set(space.keyOf(space.start), null);
-  let layer = [space.start];
-  while (layer.length > 0) {
-    const next: At[] = [];
-    for (const at of layer) {
-      if (cameFrom.size - yielded > situationsInAStep) {
+  let frontier = [space.start];
+  while (frontier.length > 0) {
+    const next: State[] = [];
+    for (const state of frontier) {
+      if (cameFrom.size - yielded > statesPerYield) {
         yield;
         yielded = cameFrom.size;
       }
-      const key = space.keyOf(at);
-      for (const move of space.moves(at)) {
-        const after = space.after(at, move);
+      const key = space.keyOf(state);
+      for (const move of space.moves(state)) {
+        const after = space.after(state, move);
         const reached = space.keyOf(after);
         if (cameFrom.has(reached)) continue;
         cameFrom.set(reached, { key, move });
         const broken = space.broken(after);
         if (broken !== null) {
-          const moves = wayTo(reached, cameFrom);
-          return { way: { moves, broken }, situations: cameFrom.size, isComplete: false };
+          const moves = pathTo(reached, cameFrom);
+          return { counterexample: { moves, broken }, situations: cameFrom.size, isComplete: false };
         }
         next.push(after);
       }
-      if (cameFrom.size > most) return { way: null, situations: cameFrom.size, isComplete: false };
+      if (cameFrom.size > maxStates)
+        return { counterexample: null, situations: cameFrom.size, isComplete: false };
     }
-    layer = next;
+    frontier = next;
   }
-  return { way: null, situations: cameFrom.size, isComplete: true };
+  return { counterexample: null, situations: cameFrom.size, isComplete: true };
 }
 
-function wayTo<By>(
+function pathTo<Action>(
   key: string,
-  cameFrom: ReadonlyMap<string, { readonly key: string; readonly move: By } | null>,
-): By[] {
-  const moves: By[] = [];
+  cameFrom: ReadonlyMap<string, { readonly key: string; readonly move: Action } | null>,
+): Action[] {
+  const moves: Action[] = [];
   for (let last = cameFrom.get(key); last; last = cameFrom.get(last.key)) moves.push(last.move);
   return moves.reverse();
 }

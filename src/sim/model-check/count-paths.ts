@@ -1,62 +1,62 @@
 import type { LocalState, GlobalState } from './global-state.ts';
 import { timeoutsOf, type StateSpace } from './state-space.ts';
 
-/** Every way to play from one situation until nothing is under way. */
-export interface PathIndex {
+/** Counts of the paths from one state to a terminal state. */
+export interface PathCounts {
   readonly all: number;
-  /** How many of them break something on the way. */
+  /** How many of them pass through a violation. */
   readonly broken: number;
-  /** How many moves it takes at least to break something. Infinity if that is impossible. */
+  /** The minimum number of actions to reach a violation, or Infinity. */
   readonly nearest: number;
 }
 
-/** A way that was played to its end, with the situation after each move, and before the first one. */
-export interface Played<At, By> {
-  readonly moves: readonly By[];
-  readonly situations: readonly At[];
+/** A complete path. `situations` holds the initial state and the state after each action. */
+export interface CompletePath<State, Action> {
+  readonly moves: readonly Action[];
+  readonly situations: readonly State[];
 }
 
 /**
- * Counts and numbers all ways to play without walking each of them, because they meet in few situations. A number
- * means the same moves in every space whose programs send the same packets.
+ * Counts and numbers all paths through a state space by memoizing on states, without enumerating them. A path
+ * number means the same actions in every space whose programs send the same packets.
  */
-export function indexPaths<At extends Waiting, By>(space: StateSpace<At, By>) {
-  const counts = new Map<string, PathIndex>();
-  const fields = new Map<string, Uint8Array>();
-  const next = (at: At) => space.moves(at).map((move) => space.after(at, move));
+export function indexPaths<State extends PendingWork, Action>(space: StateSpace<State, Action>) {
+  const counts = new Map<string, PathCounts>();
+  const outcomesByState = new Map<string, Uint8Array>();
+  const next = (at: State) => space.moves(at).map((move) => space.after(at, move));
 
-  function count(at: At): PathIndex {
+  function count(at: State): PathCounts {
     const isBroken = space.broken(at) !== null;
-    if (isOver(at)) return { all: 1, broken: Number(isBroken), nearest: isBroken ? 0 : Infinity };
+    if (isTerminal(at)) return { all: 1, broken: Number(isBroken), nearest: isBroken ? 0 : Infinity };
     const key = space.keyOf(at);
     const known = counts.get(key);
     if (known) return known;
-    const ways = next(at).map(count);
-    const all = sum(ways.map(({ all }) => all));
+    const paths = next(at).map(count);
+    const all = sum(paths.map(({ all }) => all));
     const counted = {
       all,
-      broken: isBroken ? all : sum(ways.map(({ broken }) => broken)),
-      nearest: isBroken ? 0 : 1 + Math.min(...ways.map(({ nearest }) => nearest)),
+      broken: isBroken ? all : sum(paths.map(({ broken }) => broken)),
+      nearest: isBroken ? 0 : 1 + Math.min(...paths.map(({ nearest }) => nearest)),
     };
     counts.set(key, counted);
     return counted;
   }
 
-  /** For each way, 1 if it breaks something, or else 0. */
-  function field(at: At = space.start): Uint8Array {
-    if (isOver(at) || space.broken(at) !== null)
+  /** One byte per path: 1 if it has a violation, otherwise 0. */
+  function field(at: State = space.start): Uint8Array {
+    if (isTerminal(at) || space.broken(at) !== null)
       return new Uint8Array(count(at).all).fill(Number(space.broken(at) !== null));
     const key = space.keyOf(at);
-    let known = fields.get(key);
-    if (!known) fields.set(key, (known = joined(next(at).map(field))));
+    let known = outcomesByState.get(key);
+    if (!known) outcomesByState.set(key, (known = concatenate(next(at).map(field))));
     return known;
   }
 
-  /** The way with a number, which begins at 0. */
-  function nth(number: number): Played<At, By> {
-    const moves: By[] = [];
+  /** Returns the path with this zero-based number. */
+  function nth(number: number): CompletePath<State, Action> {
+    const moves: Action[] = [];
     const situations = [space.start];
-    for (let at = space.start; !isOver(at); situations.push(at)) {
+    for (let at = space.start; !isTerminal(at); situations.push(at)) {
       for (const move of space.moves(at)) {
         const after = space.after(at, move);
         const { all } = count(after);
@@ -71,12 +71,12 @@ export function indexPaths<At extends Waiting, By>(space: StateSpace<At, By>) {
     return { moves, situations };
   }
 
-  /** The number of the first way that begins with these moves. */
-  function numberOf(played: readonly By[]): number {
+  /** Returns the number of the first path that begins with these actions. */
+  function numberOf(prefix: readonly Action[]): number {
     let number = 0;
     let at = space.start;
-    for (const made of played) {
-      const reached = space.after(at, made);
+    for (const action of prefix) {
+      const reached = space.after(at, action);
       const key = space.keyOf(reached);
       for (const after of next(at)) {
         if (space.keyOf(after) === key) break;
@@ -90,17 +90,18 @@ export function indexPaths<At extends Waiting, By>(space: StateSpace<At, By>) {
   return { count, field, nth, numberOf };
 }
 
-/** What can still happen by itself. */
-type Waiting = Pick<GlobalState, 'packets' | 'left'> & {
+/** The parts of a state that determine whether it's terminal. */
+type PendingWork = Pick<GlobalState, 'packets' | 'left'> & {
   readonly nodes: Readonly<Record<string, LocalState>>;
 };
 
-/** Nothing is under way any more, and no timer can fire. */
-export const isOver = (at: Waiting): boolean => at.packets.length === 0 && timeoutsOf(at).length === 0;
+/** Whether no packet is in flight and no timer can fire. */
+export const isTerminal = (at: PendingWork): boolean =>
+  at.packets.length === 0 && timeoutsOf(at).length === 0;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((one, other) => one + other, 0);
 
-function joined(parts: readonly Uint8Array[]): Uint8Array {
+function concatenate(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(sum(parts.map(({ length }) => length)));
   let at = 0;
   for (const part of parts) {

@@ -16,52 +16,55 @@ export interface Packet<Message = unknown> {
   readonly message: Message;
 }
 
-/** Faults that are limited, because there would be no end to the ways in which they can happen. */
-export interface Faults {
-  /** How many packets the network can still copy. */
+/** How many more faults can happen. Without these bounds, the state space would be infinite. */
+export interface FaultBudget {
+  /** How many more packets the network can duplicate. */
   readonly copies: number;
-  /** How often each node can still crash. It starts again at once. */
+  /** How many more times each node can crash. It restarts immediately. */
   readonly crashes: Readonly<Record<NodeId, number>>;
   /** How often each timer can still fire early, by `node timer`. */
   readonly timeouts: Readonly<Record<string, number>>;
 }
 
-/** The whole world at one moment. It has no time: a timer fires when somebody lets it. */
+/** The state of all nodes and the network. There's no clock: a timer firing is an action like any other. */
 export interface GlobalState<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
   readonly nodes: { readonly [Node in keyof States]: LocalState<States[Node]> };
-  /** What is under way, in the order in which it was sent. */
+  /** The packets in flight, in the order in which they were sent. */
   readonly packets: readonly Packet<Message>[];
-  readonly left: Faults;
-  /** What has happened before, as far as the goal depends on it. */
+  readonly left: FaultBudget;
+  /** A history variable: whatever the invariant needs to know about earlier states. */
   readonly past: unknown;
 }
 
-/** One thing that a network, a clock or a power supply can do. */
+/** A transition: a delivery, a network fault, a crash or a timeout. */
 export type ModelAction<Message = unknown> =
-  /** With `effects`, the node crashes after so many of the effects of this message. */
+  /** With `effects`, the receiver crashes after executing that many effects. */
   | { readonly kind: 'deliver'; readonly packet: Packet<Message>; readonly effects?: number }
   | { readonly kind: 'lose' | 'copy'; readonly packet: Packet<Message> }
   | { readonly kind: 'crash'; readonly node: NodeId }
   | { readonly kind: 'timeout'; readonly node: NodeId; readonly timer: string };
 
-/** A world in which every order can be tried. */
+/** A bounded model: its nodes, allowed faults and invariant. */
 export interface ModelSpec<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
   readonly nodes: { readonly [Node in keyof States]: Program<States[Node], Message> };
-  /** Whether the network can lose packets. A search needs it only to tell that nobody waits any more. */
+  /**
+   * Whether the network can lose packets. Loss looks like an endless delay, so it matters only to checks on
+   * terminal states.
+   */
   readonly isLossy?: boolean;
-  readonly faults?: Partial<Faults>;
+  readonly faults?: Partial<FaultBudget>;
   /** Whether a node can also crash between two effects. */
-  readonly isTorn?: boolean;
-  /** What has happened before the first move, such as a timer that fired. */
+  readonly canCrashMidStep?: boolean;
+  /** Actions that are applied to produce the initial state, such as a first timeout. */
   readonly opening?: readonly ModelAction<Message>[];
-  /** When nothing is under way, the timers of these nodes fire, until somebody sends something. */
-  readonly impatient?: readonly (keyof States & NodeId)[];
-  /** Packets that nobody sends, because they would change nothing. */
+  /** Whenever no packet is in flight, these nodes' timers fire automatically until one sends something. */
+  readonly idleTimeoutNodes?: readonly (keyof States & NodeId)[];
+  /** Selects packets to drop when they're sent, because they'd change nothing. */
   isSilent?(packet: Packet<Message>): boolean;
   readonly past?: {
     readonly start: unknown;
     add(past: unknown, nodes: GlobalState<States, Message>['nodes']): unknown;
   };
-  /** What went wrong, in a word, or null. Once it has, it remains so. */
-  broken(situation: GlobalState<States, Message>): string | null;
+  /** The invariant: describes the violation, or returns null. Once violated, it must stay violated. */
+  broken(state: GlobalState<States, Message>): string | null;
 }

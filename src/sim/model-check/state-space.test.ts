@@ -14,17 +14,17 @@ const sender = (to: string, ...what: readonly string[]): Program<null, string> =
   }),
 });
 
-/** Remembers in memory what it hears, and on disk what `write` says. */
-const listener = (write: (heard: string) => Effect<string>[]): Program<string, string> => ({
+/** Keeps received messages in memory, and returns the effects of `write` for each. */
+const listener = (write: (received: string) => Effect<string>[]): Program<string, string> => ({
   init: () => '',
-  step: (heard, input) =>
+  step: (received, input) =>
     input.kind === 'message'
-      ? { state: heard + input.message, effects: write(input.message) }
-      : { state: heard, effects: [] },
+      ? { state: received + input.message, effects: write(input.message) }
+      : { state: received, effects: [] },
 });
 
 type Two = { readonly a: null; readonly b: string };
-const two = (write: (heard: string) => Effect<string>[], rest: Partial<ModelSpec<Two, string>> = {}) =>
+const two = (write: (received: string) => Effect<string>[], rest: Partial<ModelSpec<Two, string>> = {}) =>
   createStateSpace<Two, string>({
     nodes: { a: sender('b', 'x', 'y'), b: listener(write) },
     broken: ({ nodes }) => (nodes.b.state === 'yx' ? 'y came first' : null),
@@ -43,22 +43,25 @@ describe('a space', () => {
     expect(kinds(space.moves(copied))).toEqual(['deliver', 'deliver', 'lose', 'lose', 'crash']);
   });
 
-  it('finds the shortest way to a broken promise', () => {
+  it('finds a shortest counterexample', () => {
     const found = findCounterexample(two(() => []));
-    expect(found.way).toMatchObject({ broken: 'y came first', moves: [{ packet: { message: 'y' } }, {}] });
+    expect(found.counterexample).toMatchObject({
+      broken: 'y came first',
+      moves: [{ packet: { message: 'y' } }, {}],
+    });
   });
 
   it('proves that there is none', () => {
     const space = two(() => [], { broken: () => null });
-    expect(findCounterexample(space)).toEqual({ way: null, situations: 5, isComplete: true });
-    expect(findCounterexample(space, 2)).toMatchObject({ way: null, isComplete: false });
+    expect(findCounterexample(space)).toEqual({ counterexample: null, situations: 5, isComplete: true });
+    expect(findCounterexample(space, 2)).toMatchObject({ counterexample: null, isComplete: false });
   });
 
   it('keeps the disk in a crash, and loses the memory and what was not synced', () => {
     const diskAfter = (...effects: Effect<string>[]) => {
       const space = two(() => effects, { faults: { crashes: { b: 1 } } });
-      const heard = space.after(space.start, space.moves(space.start)[0]!);
-      const { b } = space.after(heard, { kind: 'crash', node: 'b' }).nodes;
+      const received = space.after(space.start, space.moves(space.start)[0]!);
+      const { b } = space.after(received, { kind: 'crash', node: 'b' }).nodes;
       expect(b.state).toBe('');
       return b.disk;
     };
@@ -71,7 +74,7 @@ describe('a space', () => {
 
   it('can crash between two effects, and then starts with what the first ones wrote', () => {
     const space = two(() => [persist('k', 1), persist('k', 2)], {
-      isTorn: true,
+      canCrashMidStep: true,
       faults: { crashes: { b: 1 } },
     });
     const torn = space.moves(space.start).find((move) => 'effects' in move)!;
@@ -81,15 +84,18 @@ describe('a space', () => {
   });
 
   it('fires a timer when somebody lets it, or when nothing is under way', () => {
-    const patient: Program<number, string> = {
+    const timerCounter: Program<number, string> = {
       init: () => 0,
       step: (fired, input) => ({
         state: fired + Number(input.kind === 'timer'),
         effects: input.kind === 'start' ? [setTimer('t', 5)] : [],
       }),
     };
-    const rules: ModelSpec<{ readonly p: number }, string> = { nodes: { p: patient }, broken: () => null };
-    expect(createStateSpace({ ...rules, impatient: ['p'] }).start.nodes.p.state).toBe(1);
+    const rules: ModelSpec<{ readonly p: number }, string> = {
+      nodes: { p: timerCounter },
+      broken: () => null,
+    };
+    expect(createStateSpace({ ...rules, idleTimeoutNodes: ['p'] }).start.nodes.p.state).toBe(1);
     const space = createStateSpace({ ...rules, faults: { timeouts: { 'p t': 3 } } });
     const [timeout] = space.moves(space.start);
     const fired = space.after(space.start, timeout!);
@@ -104,18 +110,18 @@ describe('a space', () => {
   });
 });
 
-describe('all ways to play', () => {
+describe('indexPaths', () => {
   const space = two(() => [], { isLossy: true, faults: { copies: 1 } });
-  const ways = indexPaths(space);
-  const { all, broken } = ways.count(space.start);
-  const field = ways.field();
+  const paths = indexPaths(space);
+  const { all, broken } = paths.count(space.start);
+  const field = paths.field();
 
   it('are as many as the moves allow, and each has a number', () => {
     expect(field).toHaveLength(all);
     expect(field.reduce((one, other) => one + other, 0)).toBe(broken);
     for (let number = 0; number < all; number++) {
-      const { moves, situations } = ways.nth(number);
-      expect(ways.numberOf(moves)).toBe(number);
+      const { moves, situations } = paths.nth(number);
+      expect(paths.numberOf(moves)).toBe(number);
       expect(situations.some((at) => space.broken(at) !== null)).toBe(field[number] === 1);
     }
   });

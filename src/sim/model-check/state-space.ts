@@ -1,73 +1,92 @@
 import type { Disk, Effect, Input, NodeId } from '../program.ts';
-import type { Faults, ModelAction, LocalState, Packet, ModelSpec, GlobalState } from './global-state.ts';
+import type { FaultBudget, ModelAction, LocalState, Packet, ModelSpec, GlobalState } from './global-state.ts';
 
-/** All situations that a world can be in, and the moves between them. */
-export interface StateSpace<At = GlobalState, By = ModelAction> {
-  readonly start: At;
-  /** In an order that depends only on who tells whom what, so it is the same for two programs that send the same. */
-  moves(at: At): readonly By[];
-  after(at: At, move: By): At;
-  /** The same text for equal situations. */
-  keyOf(at: At): string;
-  broken(at: At): string | null;
+/**
+ * A transition system: an initial state, the enabled actions (`moves`), their successors (`after`) and an
+ * invariant (`broken`).
+ */
+export interface StateSpace<State = GlobalState, Action = ModelAction> {
+  readonly start: State;
+  /**
+   * The enabled actions. Their order depends only on the packets, so it's the same for two programs that send
+   * the same messages.
+   */
+  moves(at: State): readonly Action[];
+  after(at: State, move: Action): State;
+  /** A key that's equal for equal states. */
+  keyOf(at: State): string;
+  broken(at: State): string | null;
 }
 
-interface Outcome {
+interface NodeTransition {
   readonly node: LocalState;
   readonly sent: readonly Packet[];
 }
 
-/** More timers than any node sets without sending something. */
-const patience = 100;
+/** More timeouts than any node needs before it sends something. */
+const maxAutomaticTimeouts = 100;
 
 /**
- * Lets a search, or a player, decide what usually chance decides: which packet arrives next, which is lost, who
- * crashes. The programs are those of the simulated world.
+ * Builds a model's state space from ordinary simulator programs. What the simulator decides at random (which
+ * packet arrives next, which is lost, which node crashes) becomes an action that a search or a player
+ * chooses.
  */
 export function createStateSpace<States, Message>(
-  rules: ModelSpec<States, Message>,
+  spec: ModelSpec<States, Message>,
 ): StateSpace<GlobalState<States, Message>, ModelAction<Message>> {
-  return explore(rules as unknown as ModelSpec) as unknown as StateSpace<
+  return explore(spec as unknown as ModelSpec) as unknown as StateSpace<
     GlobalState<States, Message>,
     ModelAction<Message>
   >;
 }
 
-function explore(rules: ModelSpec): StateSpace {
-  const names = Object.keys(rules.nodes);
-  const numbers = createNumbers();
-  const outcomes = new Map<string, Outcome>();
+function explore(spec: ModelSpec): StateSpace {
+  const names = Object.keys(spec.nodes);
+  const numbers = createInterner();
+  const outcomes = new Map<string, NodeTransition>();
 
-  /** What an input does to a node. Equal steps are computed once. */
-  function outcomeOf(name: NodeId, node: LocalState, input: Input<unknown>, effects = Infinity): Outcome {
+  /** Applies an input to a node. Memoized. */
+  function outcomeOf(
+    name: NodeId,
+    node: LocalState,
+    input: Input<unknown>,
+    effects = Infinity,
+  ): NodeTransition {
     const key = `${name} ${numbers.of(node)} ${numbers.of(input)} ${effects}`;
     let outcome = outcomes.get(key);
-    if (!outcome) outcomes.set(key, (outcome = take(name, node, input, effects)));
+    if (!outcome) outcomes.set(key, (outcome = runStep(name, node, input, effects)));
     return outcome;
   }
 
-  function take(name: NodeId, node: LocalState, input: Input<unknown>, most: number): Outcome {
-    const { state, effects } = rules.nodes[name]!.step(node.state, input);
-    const done = effects.slice(0, most).reduce<Outcome>((before, effect) => carryOut(name, before, effect), {
-      node: { ...node, state },
-      sent: [],
-    });
-    return most < effects.length ? restart(name, done) : done;
+  function runStep(
+    name: NodeId,
+    node: LocalState,
+    input: Input<unknown>,
+    maxEffects: number,
+  ): NodeTransition {
+    const { state, effects } = spec.nodes[name]!.step(node.state, input);
+    const done = effects
+      .slice(0, maxEffects)
+      .reduce<NodeTransition>((before, effect) => applyEffect(name, before, effect), {
+        node: { ...node, state },
+        sent: [],
+      });
+    return maxEffects < effects.length ? restart(name, done) : done;
   }
 
-  /** A crash erases the memory. The node starts again at once, with what is on its disk. */
-  function restart(name: NodeId, { node: { disk }, sent }: Outcome): Outcome {
-    const state = rules.nodes[name]!.init(name, names);
+  /** A crash erases the node's memory. It restarts immediately from its disk. */
+  function restart(name: NodeId, { node: { disk }, sent }: NodeTransition): NodeTransition {
+    const state = spec.nodes[name]!.init(name, names);
     const fresh = { state, disk, unsynced: [], timers: [] };
-    const started = take(name, fresh, { kind: 'start', clock: 0, disk }, Infinity);
+    const started = runStep(name, fresh, { kind: 'start', clock: 0, disk }, Infinity);
     return { ...started, sent: [...sent, ...started.sent] };
   }
 
-  function withOutcome(at: GlobalState, name: NodeId, { node, sent }: Outcome): GlobalState {
+  function withOutcome(at: GlobalState, name: NodeId, { node, sent }: NodeTransition): GlobalState {
     const nodes = { ...at.nodes, [name]: node };
-    const heard = rules.isSilent ? sent.filter((packet) => !rules.isSilent!(packet)) : sent;
-    const past = rules.past ? rules.past.add(at.past, nodes) : at.past;
-    return { ...at, nodes, past, packets: [...at.packets, ...heard] };
+    const packets = spec.isSilent ? sent.filter((packet) => !spec.isSilent!(packet)) : sent;
+    const past = spec.past ? spec.past.add(at.past, nodes) : at.past;
+    return { ...at, nodes, past, packets: [...at.packets, ...packets] };
   }
 
   const feed = (at: GlobalState, name: NodeId, input: Input<unknown>, effects?: number): GlobalState =>
@@ -79,32 +98,32 @@ function explore(rules: ModelSpec): StateSpace {
     return withOutcome(at, name, outcomeOf(name, { ...node, timers }, { kind: 'timer', clock: 0, timer }));
   };
 
-  /** When nothing is under way, those who wait lose patience. */
-  function settled(at: GlobalState): GlobalState {
-    for (let fired = 0; fired < patience && at.packets.length === 0; fired++) {
-      const name = rules.impatient?.find((name) => at.nodes[name]!.timers.length > 0);
+  /** While no packet is in flight, fires the timers of the `idleTimeoutNodes`. */
+  function fireIdleTimers(at: GlobalState): GlobalState {
+    for (let fired = 0; fired < maxAutomaticTimeouts && at.packets.length === 0; fired++) {
+      const name = spec.idleTimeoutNodes?.find((name) => at.nodes[name]!.timers.length > 0);
       if (name === undefined) break;
       at = fire(at, name, at.nodes[name]!.timers[0]!);
     }
     return at;
   }
 
-  function begin(): GlobalState {
-    const left = { copies: 0, crashes: {}, timeouts: {}, ...rules.faults };
-    const off = (name: NodeId): LocalState => ({
-      state: rules.nodes[name]!.init(name, names),
+  function initialState(): GlobalState {
+    const left = { copies: 0, crashes: {}, timeouts: {}, ...spec.faults };
+    const unstarted = (name: NodeId): LocalState => ({
+      state: spec.nodes[name]!.init(name, names),
       disk: {},
       unsynced: [],
       timers: [],
     });
-    const nodes = Object.fromEntries(names.map((name) => [name, off(name)]));
-    const before: GlobalState = { nodes, packets: [], left, past: rules.past?.start ?? null };
+    const nodes = Object.fromEntries(names.map((name) => [name, unstarted(name)]));
+    const before: GlobalState = { nodes, packets: [], left, past: spec.past?.start ?? null };
     const start = (at: GlobalState, name: NodeId) =>
       withOutcome(at, name, restart(name, { node: at.nodes[name]!, sent: [] }));
-    return settled(names.reduce(start, before));
+    return fireIdleTimers(names.reduce(start, before));
   }
 
-  /** One for each packet that differs from the others. */
+  /** The actions on packets in flight. Equal packets count once. */
   function packetMoves({ nodes, packets, left }: GlobalState): ModelAction[] {
     const texts = new Map(packets.map((packet) => [numbers.textOf(packet), packet]));
     const sorted = [...texts].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, packet]) => packet);
@@ -113,15 +132,19 @@ function explore(rules: ModelSpec): StateSpace {
     return [
       ...all('deliver'),
       ...(left.copies > 0 ? all('copy') : []),
-      ...(rules.isLossy ? all('lose') : []),
-      ...(rules.isTorn ? sorted.flatMap((packet) => tornBy(packet, nodes, left)) : []),
+      ...(spec.isLossy ? all('lose') : []),
+      ...(spec.canCrashMidStep ? sorted.flatMap((packet) => midStepCrashes(packet, nodes, left)) : []),
     ];
   }
 
-  function tornBy(packet: Packet, nodes: GlobalState['nodes'], { crashes }: Faults): ModelAction[] {
+  function midStepCrashes(
+    packet: Packet,
+    nodes: GlobalState['nodes'],
+    { crashes }: FaultBudget,
+  ): ModelAction[] {
     if (!crashes[packet.to]) return [];
-    const { effects } = rules.nodes[packet.to]!.step(nodes[packet.to]!.state, arrival(packet));
-    return effects.slice(1).map((_, nth) => ({ kind: 'deliver', packet, effects: nth + 1 }));
+    const { effects } = spec.nodes[packet.to]!.step(nodes[packet.to]!.state, arrival(packet));
+    return effects.slice(1).map((_, index) => ({ kind: 'deliver', packet, effects: index + 1 }));
   }
 
   function moves(at: GlobalState): ModelAction[] {
@@ -138,39 +161,42 @@ function explore(rules: ModelSpec): StateSpace {
   function after(at: GlobalState, move: ModelAction): GlobalState {
     switch (move.kind) {
       case 'copy': {
-        const packets = at.packets.toSpliced(placeOf(at, move.packet) + 1, 0, { ...move.packet });
+        const packets = at.packets.toSpliced(indexOfPacket(at, move.packet) + 1, 0, { ...move.packet });
         return { ...at, packets, left: { ...at.left, copies: at.left.copies - 1 } };
       }
       case 'lose':
-        return settled(without(at, move.packet));
+        return fireIdleTimers(without(at, move.packet));
       case 'deliver': {
         const { packet, effects } = move;
         const rest = without(at, packet);
-        const paid = effects === undefined ? rest : { ...rest, left: less(at.left, 'crashes', packet.to) };
-        return settled(feed(paid, packet.to, arrival(packet), effects));
+        const charged =
+          effects === undefined ? rest : { ...rest, left: decrement(at.left, 'crashes', packet.to) };
+        return fireIdleTimers(feed(charged, packet.to, arrival(packet), effects));
       }
       case 'crash': {
         const outcome = restart(move.node, { node: at.nodes[move.node]!, sent: [] });
-        return settled(withOutcome({ ...at, left: less(at.left, 'crashes', move.node) }, move.node, outcome));
+        return fireIdleTimers(
+          withOutcome({ ...at, left: decrement(at.left, 'crashes', move.node) }, move.node, outcome),
+        );
       }
       case 'timeout': {
-        const left = less(at.left, 'timeouts', `${move.node} ${move.timer}`);
-        return settled(fire({ ...at, left }, move.node, move.timer));
+        const left = decrement(at.left, 'timeouts', `${move.node} ${move.timer}`);
+        return fireIdleTimers(fire({ ...at, left }, move.node, move.timer));
       }
     }
   }
 
-  function placeOf({ packets }: GlobalState, packet: Packet): number {
+  function indexOfPacket({ packets }: GlobalState, packet: Packet): number {
     const place = packets.indexOf(packet);
     return place >= 0 ? place : packets.findIndex((each) => numbers.of(each) === numbers.of(packet));
   }
   const without = (at: GlobalState, packet: Packet): GlobalState => ({
     ...at,
-    packets: at.packets.toSpliced(placeOf(at, packet), 1),
+    packets: at.packets.toSpliced(indexOfPacket(at, packet), 1),
   });
 
   return {
-    start: (rules.opening ?? []).reduce(after, begin()),
+    start: (spec.opening ?? []).reduce(after, initialState()),
     moves,
     after,
     keyOf: ({ nodes, packets, left, past }) =>
@@ -180,7 +206,7 @@ function explore(rules: ModelSpec): StateSpace {
         numbers.of(left),
         numbers.of(past),
       ].join('|'),
-    broken: rules.broken,
+    broken: spec.broken,
   };
 }
 
@@ -197,7 +223,7 @@ export const timeoutsOf = ({
     return isSet ? [{ kind: 'timeout', node, timer }] : [];
   });
 
-/** The same object each time, so that its number is known. */
+/** Returns the input for a packet. It's cached, so that the interner recognizes it by identity. */
 function arrival(packet: Packet): Input<unknown> {
   const { from, message } = packet;
   let input = arrivals.get(packet);
@@ -206,12 +232,12 @@ function arrival(packet: Packet): Input<unknown> {
 }
 const arrivals = new WeakMap<Packet, Input<unknown>>();
 
-const less = (left: Faults, of: 'crashes' | 'timeouts', key: string): Faults => ({
+const decrement = (left: FaultBudget, of: 'crashes' | 'timeouts', key: string): FaultBudget => ({
   ...left,
   [of]: { ...left[of], [key]: left[of][key]! - 1 },
 });
 
-function carryOut(from: NodeId, { node, sent }: Outcome, effect: Effect<unknown>): Outcome {
+function applyEffect(from: NodeId, { node, sent }: NodeTransition, effect: Effect<unknown>): NodeTransition {
   switch (effect.kind) {
     case 'send':
       return { node, sent: [...sent, { from, to: effect.to, message: effect.message }] };
@@ -248,8 +274,8 @@ const synced = (node: LocalState): LocalState => ({
   unsynced: [],
 });
 
-/** Gives equal data one number, so that a situation is a short text. */
-function createNumbers() {
+/** Interns data: equal values get the same number, which keeps state keys short. */
+function createInterner() {
   const numbers = new Map<string, number>();
   const known = new WeakMap<object, { readonly text: string; readonly number: number }>();
   const numbered = (text: string): number => {
@@ -257,7 +283,7 @@ function createNumbers() {
     if (number === undefined) numbers.set(text, (number = numbers.size));
     return number;
   };
-  const look = (data: object) => {
+  const intern = (data: object) => {
     let found = known.get(data);
     if (found === undefined) {
       const text = JSON.stringify(data);
@@ -267,7 +293,7 @@ function createNumbers() {
   };
   const isObject = (data: unknown): data is object => typeof data === 'object' && data !== null;
   return {
-    of: (data: unknown): number => (isObject(data) ? look(data).number : numbered(JSON.stringify(data))),
-    textOf: (data: object): string => look(data).text,
+    of: (data: unknown): number => (isObject(data) ? intern(data).number : numbered(JSON.stringify(data))),
+    textOf: (data: object): string => intern(data).text,
   };
 }

@@ -1,15 +1,15 @@
 import type { Intervention, Link } from '../intervention.ts';
-import { nearest } from '../../lib/text/did-you-mean.ts';
+import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { placeholders, type Placeholders } from './placeholders.ts';
 
 /** A command of the scenario language: its pattern, and the intervention that it means. */
-interface Form {
+interface CommandSyntax {
   readonly pattern: string;
   readonly example: string;
-  readonly read: (holes: Placeholders) => Intervention;
+  readonly read: (values: Placeholders) => Intervention;
 }
 
-const forms: readonly Form[] = [
+const forms: readonly CommandSyntax[] = [
   form('cut {link}', 'cut n1 -> n2', ({ link }) => ({ kind: 'cut', ...link })),
   form('heal everything', 'heal everything', () => ({ kind: 'heal-all' })),
   form('heal {link}', 'heal n1 <-> n2', ({ link }) => ({ kind: 'heal', ...link })),
@@ -95,16 +95,16 @@ const forms: readonly Form[] = [
   ),
 ];
 
-function form(pattern: string, example: string, read: Form['read']): Form {
+function form(pattern: string, example: string, read: CommandSyntax['read']): CommandSyntax {
   return { pattern, example, read };
 }
 
 type Settings<Kind extends 'network' | 'disk' | 'clock'> = (
-  holes: Placeholders,
+  values: Placeholders,
 ) => Extract<Intervention, { readonly kind: Kind }>['faults'];
 
 /** A setting for all links, or for one. */
-function network(pattern: string, example: string, faults: Settings<'network'>): Form[] {
+function network(pattern: string, example: string, faults: Settings<'network'>): CommandSyntax[] {
   return [
     form(pattern, example, (all) => ({ kind: 'network', faults: faults(all) })),
     form(`${pattern} on {link}`, `${example} on n1 -> n2`, (all) => {
@@ -115,7 +115,7 @@ function network(pattern: string, example: string, faults: Settings<'network'>):
 }
 
 /** A setting for all disks, or for one. */
-function disk(pattern: string, example: string, faults: Settings<'disk'>): Form[] {
+function disk(pattern: string, example: string, faults: Settings<'disk'>): CommandSyntax[] {
   return [
     form(pattern, example, (all) => ({ kind: 'disk', faults: faults(all) })),
     form(`${pattern} on {node}`, `${example} on n1`, (all) => ({
@@ -126,7 +126,7 @@ function disk(pattern: string, example: string, faults: Settings<'disk'>): Form[
   ];
 }
 
-function clock(pattern: string, faults: Settings<'clock'>): Form {
+function clock(pattern: string, faults: Settings<'clock'>): CommandSyntax {
   const example = pattern.replace('{time}', '30ms').replace('{drift}', '10%');
   return form(`clock of {node} ${pattern}`, `clock of n1 ${example}`, (all) => ({
     kind: 'clock',
@@ -139,31 +139,33 @@ function clock(pattern: string, faults: Settings<'clock'>): Form {
 export const commandExamples: readonly string[] = forms.map(({ example }) => example);
 
 const matchers = forms.map(({ pattern, read }) => {
-  const source = pattern.replaceAll(' ', '\\s+').replaceAll(/\{(\w+)\}/g, (_, hole: keyof Placeholders) => {
-    return `(?<${hole}>${placeholders[hole][0]})`;
-  });
+  const source = pattern
+    .replaceAll(' ', '\\s+')
+    .replaceAll(/\{(\w+)\}/g, (_, placeholder: keyof Placeholders) => {
+      return `(?<${placeholder}>${placeholders[placeholder][0]})`;
+    });
   return { pattern: new RegExp(`^(?:${source})$`), read };
 });
 
-/** The intervention that a command means, or a sentence that says what is wrong with the command. */
+/** Parses one command of the scenario language. Returns an error message if it's invalid. */
 export function readIntervention(text: string): Intervention | string {
   for (const { pattern, read } of matchers) {
     const match = pattern.exec(text);
     if (!match) continue;
-    const found = Object.entries(match.groups ?? {}).map(([hole, words]) => [
-      hole,
-      placeholders[hole as keyof Placeholders][1](words),
+    const found = Object.entries(match.groups ?? {}).map(([placeholder, words]) => [
+      placeholder,
+      placeholders[placeholder as keyof Placeholders][1](words),
     ]);
     return read(Object.fromEntries(found) as Placeholders);
   }
-  return whatToWrite(text);
+  return describeSyntaxError(text);
 }
 
-function whatToWrite(text: string): string {
+function describeSyntaxError(text: string): string {
   const [word = ''] = text.split(/\s+/);
-  const firstWord = ({ pattern }: Form) => pattern.split(' ')[0]!;
+  const firstWord = ({ pattern }: CommandSyntax) => pattern.split(' ')[0]!;
   const words = [...new Set(forms.map(firstWord))];
-  const near = words.includes(word) ? word : nearest(word, words);
+  const near = words.includes(word) ? word : closestMatch(word, words);
   if (near === undefined) return `“${text}” is not a command. Commands begin with ${words.join(', ')}.`;
   const examples = forms.filter((each) => firstWord(each) === near).map(({ example }) => example);
   const wrong = near === word ? `“${text}” is not a valid ${word} command.` : `“${word}” is not a command.`;

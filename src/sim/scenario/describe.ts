@@ -4,48 +4,48 @@ import type { NodeId } from '../program.ts';
 import { printIntervention, printTime } from './print.ts';
 
 /** Describes an intervention in a sentence, without its time: `c1 sends “put x 5” to p`. */
-export function describeIntervention(what: Intervention): string {
-  switch (what.kind) {
+export function describeIntervention(intervention: Intervention): string {
+  switch (intervention.kind) {
     case 'cut':
-      return `the link ${linkInWords(what)} is cut`;
+      return `the link ${describeLink(intervention)} is cut`;
     case 'heal':
-      return `the link ${linkInWords(what)} is healed`;
+      return `the link ${describeLink(intervention)} is healed`;
     case 'partition':
-      return partitionInWords(what.groups);
+      return describePartition(intervention.groups);
     case 'heal-all':
       return 'all links are healed';
     case 'crash':
-      return `${what.node} crashes${what.point ? ` in its next step, ${pointInWords(what.point)}` : ''}`;
+      return `${intervention.node} crashes${intervention.point ? ` in its next step, ${describeCrashPoint(intervention.point)}` : ''}`;
     case 'stop':
-      return `${what.node} is shut down cleanly`;
+      return `${intervention.node} is shut down cleanly`;
     case 'restart':
-      return `${what.node} restarts`;
+      return `${intervention.node} restarts`;
     case 'pause':
-      return `${what.node} pauses`;
+      return `${intervention.node} pauses`;
     case 'resume':
-      return `${what.node} resumes`;
+      return `${intervention.node} resumes`;
     case 'fire':
-      return `${what.node}’s ${what.timer} timer fires`;
+      return `${intervention.node}’s ${intervention.timer} timer fires`;
     case 'request':
-      return `${what.client} sends “${describe(what.command)}” to ${what.to}`;
+      return `${intervention.client} sends “${describe(intervention.command)}” to ${intervention.to}`;
     case 'lose':
-      return `the ${ordinal(what.nth)} message from ${what.from} to ${what.to} is lost`;
+      return `the ${ordinal(intervention.nth)} message from ${intervention.from} to ${intervention.to} is lost`;
     case 'duplicate':
-      return `the ${ordinal(what.nth)} message from ${what.from} to ${what.to} arrives again ${printTime(what.after)} later`;
+      return `the ${ordinal(intervention.nth)} message from ${intervention.from} to ${intervention.to} arrives again ${printTime(intervention.after)} later`;
     case 'delay':
-      return `the ${ordinal(what.nth)} message from ${what.from} to ${what.to} takes ${printTime(what.by)} longer`;
+      return `the ${ordinal(intervention.nth)} message from ${intervention.from} to ${intervention.to} takes ${printTime(intervention.by)} longer`;
     case 'network':
     case 'disk':
     case 'clock':
     case 'storm':
-      return `from now on: ${printIntervention(what).join(', ')}`;
+      return `from now on: ${printIntervention(intervention).join(', ')}`;
   }
 }
 
-const linkInWords = ({ from, to, ways }: Link): string =>
+const describeLink = ({ from, to, ways }: Link): string =>
   ways === 'both' ? `between ${from} and ${to}` : `from ${from} to ${to}`;
 
-function pointInWords(point: CrashPoint): string {
+function describeCrashPoint(point: CrashPoint): string {
   if ('before' in point) return `right before ${point.before}`;
   if (typeof point.after === 'string') return `right after ${point.after}`;
   return point.after === 0 ? 'before any effect' : `after ${point.after} of its effects`;
@@ -57,7 +57,7 @@ export function ordinal(number: number): string {
 }
 
 /** `a is cut off from b and c`, or `a, b and c with d are cut off from each other` */
-function partitionInWords(groups: readonly (readonly NodeId[])[]): string {
+function describePartition(groups: readonly (readonly NodeId[])[]): string {
   const [first = [], ...others] = groups;
   if (others.length === 1)
     return `${first.join(' and ')} ${first.length === 1 ? 'is' : 'are'} cut off from ${others[0]!.join(' and ')}`;

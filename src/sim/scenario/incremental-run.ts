@@ -11,7 +11,10 @@ export interface Recording {
   readonly marks: readonly StepMark[];
   /** All events up to and including this time have happened. */
   readonly until: Time;
-  /** True if the run cannot continue: a program broke a rule of the world, as the end of the trace says, or the trace is full. */
+  /**
+   * True if the run can't continue, because of a `WorldError` (the trace's last event) or because the trace
+   * is full.
+   */
   readonly halted: boolean;
 }
 
@@ -22,35 +25,38 @@ export interface StepMark {
 }
 
 export interface IncrementalRun {
-  /** Runs all events up to and including a time. Returns false if `enough` stopped it earlier; then call it again to continue. */
-  goOn(until: Time, enough?: () => boolean): boolean;
+  /**
+   * Runs all events up to and including `until`. Returns false if `shouldYield` interrupted it: call it again
+   * to continue.
+   */
+  goOn(until: Time, shouldYield?: () => boolean): boolean;
   recording(): Recording;
 }
 
 /**
- * Starts a run that the caller advances bit by bit. The caller must also check what the system promises.
+ * Starts a run that the caller advances incrementally. It doesn't check the system's invariants.
  *
- * @param most the maximum number of events in the trace
- * @throws WorldError if the scenario names something that does not exist
+ * @param maxEvents the maximum number of events in the trace
+ * @throws WorldError if the scenario names something that doesn't exist
  */
 export function watchScenario<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
-  most = 100_000,
+  maxEvents = 100_000,
 ): IncrementalRun {
-  const world = startScenario(system, scenario, { trace: most });
+  const world = startScenario(system, scenario, { trace: maxEvents });
   const marks: StepMark[] = [{ at: 0, events: 0 }];
   let until: Time = 0;
   let halted = false;
 
-  function advance(time: Time, enough: () => boolean): boolean {
+  function advance(time: Time, shouldYield: () => boolean): boolean {
     const stopIf = () => {
       marks.push({ at: world.now, events: world.recorded });
-      return world.recorded >= most || enough() ? 'This is enough.' : undefined;
+      return world.recorded >= maxEvents || shouldYield() ? 'This is enough.' : undefined;
     };
     try {
       const stopped = world.run({ until: time, budget: Infinity, stopIf });
-      halted = world.recorded >= most;
+      halted = world.recorded >= maxEvents;
       return stopped === undefined;
     } catch (error) {
       if (!(error instanceof WorldError)) throw error;
@@ -60,9 +66,9 @@ export function watchScenario<State, Message, Command, Reply>(
   }
 
   return {
-    goOn(time, enough = () => false) {
+    goOn(time, shouldYield = () => false) {
       if (halted) return true;
-      const done = advance(time, enough);
+      const done = advance(time, shouldYield);
       // There may be more events at the time at which the run was interrupted.
       until = Math.max(until, done ? time : world.now - (halted ? 0 : 1));
       return done || halted;

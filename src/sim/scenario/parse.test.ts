@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario, type Known } from './parse.ts';
+import { parseScenario, type ScenarioContext } from './parse.ts';
 import { ScenarioError } from './scenario.ts';
 
-const doings = (text: string) => parseScenario(text).script.map((line) => line.do);
-const problems = (text: string, known?: Known) => {
+const interventionsOf = (text: string) => parseScenario(text).script.map((line) => line.do);
+const problems = (text: string, known?: ScenarioContext) => {
   try {
     parseScenario(text, known);
   } catch (error) {
@@ -100,7 +100,7 @@ describe('parseScenario', () => {
       { kind: 'storm', of: 'cuts', every: 500, lasting: [50, 200], until: 5000 },
     ],
   ])('understands: %s', (line, what) => {
-    expect(doings(line)).toEqual([what]);
+    expect(interventionsOf(line)).toEqual([what]);
   });
 
   it('reports every problem with its line, and says what to write', () => {
@@ -143,11 +143,11 @@ describe('parseScenario', () => {
       'delay message 0 from a to b by 5ms',
       'Messages on a link are numbered from 1, so there is no message 0.',
     ],
-  ])('refuses: %s', (line, sentence) => {
+  ])('rejects: %s', (line, sentence) => {
     expect(problems(line, { nodes: ['a', 'b', 'n1'] })[0]).toContain(sentence);
   });
 
-  it('refuses a second seed line', () => {
+  it('rejects a second seed line', () => {
     expect(problems('seed 1\nseed 2')).toEqual(['2: “seed …” appears twice. Delete one of the two lines.']);
   });
 
@@ -160,10 +160,10 @@ describe('parseScenario', () => {
     expect(problems('nodes c\ncrash c', { nodes: ['a', 'b'] })).toEqual([]);
   });
 
-  it('refuses a client’s command that the system cannot read', () => {
-    const readCommand = (words: string) => {
-      if (!words.startsWith('put ')) throw new Error('Write: put x 5');
-      return words;
+  it('rejects a client’s command that the system cannot read', () => {
+    const readCommand = (text: string) => {
+      if (!text.startsWith('put ')) throw new Error('Write: put x 5');
+      return text;
     };
     expect(problems('client c sends put x 5 to a', { readCommand })).toEqual([]);
     expect(problems('\nclient c sends pet x 5 to a', { readCommand })).toEqual([

@@ -25,7 +25,7 @@ const latency = fc.oneof(
   span.map(([from, to]) => ({ kind: 'uniform', from, to }) as const),
   time.map((mean) => ({ kind: 'exponential', mean }) as const),
 );
-const orNot = <Value, Key extends string>(key: Key, values: fc.Arbitrary<Value>) =>
+const optional = <Value, Key extends string>(key: Key, values: fc.Arbitrary<Value>) =>
   fc.option(values, { nil: undefined }).map((value) => (value === undefined ? {} : { [key]: value }));
 
 const interventions: fc.Arbitrary<Intervention> = fc.oneof(
@@ -38,7 +38,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
   fc
     .record({
       node: name,
-      point: orNot(
+      point: optional(
         'point',
         fc.oneof(
           fc.nat({ max: 9 }).map((after) => ({ after })),
@@ -55,7 +55,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
     .map(({ ends: [client, to], command }) => ({ kind: 'request', client, to, command }) as const),
   fc
     .record({
-      link: orNot('link', link),
+      link: optional('link', link),
       faults: fc.oneof(
         latency.map((latency) => ({ latency })),
         chance.map((loss) => ({ loss })),
@@ -66,7 +66,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
     .map(({ link, faults }) => ({ kind: 'network', faults, ...link }) as Intervention),
   fc
     .record({
-      node: orNot('node', name),
+      node: optional('node', name),
       faults: fc.oneof(
         fc.constantFrom('lost' as const, 'kept' as const, 'some' as const).map((unsynced) => ({ unsynced })),
         chance.map((torn) => ({ torn })),
@@ -101,7 +101,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
 );
 
 const lines: fc.Arbitrary<ScriptLine> = fc
-  .record({ at: time, event: orNot('event', fc.nat({ max: 999 })), do: interventions })
+  .record({ at: time, event: optional('event', fc.nat({ max: 999 })), do: interventions })
   .map(({ event, ...line }) => ({ ...line, ...event }));
 
 const scenarios: fc.Arbitrary<Scenario> = fc.record({
@@ -140,7 +140,7 @@ until 1000ms
   });
 
   it('quotes text that would be read back as something else', () => {
-    const said = (command: unknown) =>
+    const printed = (command: unknown) =>
       printScenario({
         title: '',
         system: '',
@@ -149,14 +149,14 @@ until 1000ms
         until: null,
         script: [{ at: 0, do: { kind: 'request', client: 'c', to: 'a', command } }],
       }).split('\n')[2];
-    expect(said('put x 5')).toBe('client c sends put x 5 to a');
-    expect(said('5')).toBe('client c sends "5" to a');
-    expect(said(' a  b\n')).toBe('client c sends " a  b\\n" to a');
-    expect(said({ put: 5 })).toBe('client c sends {"put":5} to a');
+    expect(printed('put x 5')).toBe('client c sends put x 5 to a');
+    expect(printed('5')).toBe('client c sends "5" to a');
+    expect(printed(' a  b\n')).toBe('client c sends " a  b\\n" to a');
+    expect(printed({ put: 5 })).toBe('client c sends {"put":5} to a');
   });
 });
 
-describe('tellIntervention', () => {
+describe('describeIntervention', () => {
   it('describes every intervention', () => {
     fc.assert(
       fc.property(interventions, (what) => {
@@ -166,10 +166,10 @@ describe('tellIntervention', () => {
   });
 
   it('writes readable sentences', () => {
-    const told = parseScenario(
+    const script = parseScenario(
       'cut a -> b\npartition a | b c\ncrash a after effect 1\nlose message 3 from a to b\nloss 10%',
     ).script;
-    expect(told.map((line) => describeIntervention(line.do))).toEqual([
+    expect(script.map((line) => describeIntervention(line.do))).toEqual([
       'the link from a to b is cut',
       'a is cut off from b and c',
       'a crashes in its next step, after 1 of its effects',

@@ -18,15 +18,15 @@ export function printScenario({ title, system, seed, nodes, script, until }: Sce
 
 /** The lines of a script. Those at the beginning have no time if it is 0. */
 export function printScript(script: readonly ScriptLine[]): string[] {
-  let above = 0;
+  let previousTime = 0;
   return script.flatMap((line) => {
     const when =
       line.event !== undefined
         ? `at ${printTime(line.at)} after event ${line.event} `
-        : line.at === 0 && above === 0
+        : line.at === 0 && previousTime === 0
           ? ''
           : `at ${printTime(line.at)} `;
-    above = line.at;
+    previousTime = line.at;
     const comment = line.says === undefined ? [] : [`# ${line.says}`];
     return [...comment, ...printIntervention(line.do).map((command) => when + command)];
   });
@@ -35,44 +35,52 @@ export function printScript(script: readonly ScriptLine[]): string[] {
 export const printTime = (time: Time): string => `${time}ms`;
 
 /** One command, or several if the intervention changes several settings. */
-export function printIntervention(what: Intervention): string[] {
-  switch (what.kind) {
+export function printIntervention(intervention: Intervention): string[] {
+  switch (intervention.kind) {
     case 'cut':
     case 'heal':
-      return [`${what.kind} ${printLink(what)}`];
+      return [`${intervention.kind} ${printLink(intervention)}`];
     case 'partition':
-      return [`partition ${what.groups.map((group) => group.join(' ')).join(' | ')}`];
+      return [`partition ${intervention.groups.map((group) => group.join(' ')).join(' | ')}`];
     case 'heal-all':
       return ['heal everything'];
     case 'crash':
-      return [`crash ${what.node}${what.point ? ` ${printPoint(what.point)}` : ''}`];
+      return [`crash ${intervention.node}${intervention.point ? ` ${printPoint(intervention.point)}` : ''}`];
     case 'stop':
     case 'restart':
     case 'pause':
     case 'resume':
-      return [`${what.kind} ${what.node}`];
+      return [`${intervention.kind} ${intervention.node}`];
     case 'fire':
-      return [`fire ${what.timer} of ${what.node}`];
+      return [`fire ${intervention.timer} of ${intervention.node}`];
     case 'request':
-      return [`client ${what.client} sends ${printCommand(what.command)} to ${what.to}`];
+      return [
+        `client ${intervention.client} sends ${printCommand(intervention.command)} to ${intervention.to}`,
+      ];
     case 'network':
-      return printLinkFaults(what.faults).map((line) =>
-        what.link ? `${line} on ${printLink(what.link)}` : line,
+      return printLinkFaults(intervention.faults).map((line) =>
+        intervention.link ? `${line} on ${printLink(intervention.link)}` : line,
       );
     case 'disk':
-      return printDiskFaults(what.faults).map((line) => (what.node ? `${line} on ${what.node}` : line));
+      return printDiskFaults(intervention.faults).map((line) =>
+        intervention.node ? `${line} on ${intervention.node}` : line,
+      );
     case 'clock':
-      return printClockFaults(what.faults).map((line) => `clock of ${what.node} ${line}`);
+      return printClockFaults(intervention.faults).map((line) => `clock of ${intervention.node} ${line}`);
     case 'lose':
-      return [`lose message ${what.nth} from ${what.from} to ${what.to}`];
+      return [`lose message ${intervention.nth} from ${intervention.from} to ${intervention.to}`];
     case 'duplicate':
-      return [`duplicate message ${what.nth} from ${what.from} to ${what.to} after ${printTime(what.after)}`];
-    case 'delay':
-      return [`delay message ${what.nth} from ${what.from} to ${what.to} by ${printTime(what.by)}`];
-    case 'storm': {
-      const [shortest, longest] = what.lasting.map(printTime);
       return [
-        `${what.of} every ${printTime(what.every)} for ${shortest} to ${longest} until ${printTime(what.until)}`,
+        `duplicate message ${intervention.nth} from ${intervention.from} to ${intervention.to} after ${printTime(intervention.after)}`,
+      ];
+    case 'delay':
+      return [
+        `delay message ${intervention.nth} from ${intervention.from} to ${intervention.to} by ${printTime(intervention.by)}`,
+      ];
+    case 'storm': {
+      const [shortest, longest] = intervention.lasting.map(printTime);
+      return [
+        `${intervention.of} every ${printTime(intervention.every)} for ${shortest} to ${longest} until ${printTime(intervention.until)}`,
       ];
     }
   }

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { send, setTimer } from '../effects.ts';
 import { keptUnless } from '../check-result.ts';
 import type { Effect } from '../program.ts';
-import { logger, type Log } from '../world/testing.ts';
+import { logger, type InputLog } from '../world/testing.ts';
 import { parseScenario } from './parse.ts';
 import { runScenario, startScenario, type System } from './run.ts';
 import { formatRun } from './transcript.ts';
 
-const system: System<Log, string> = {
+const system: System<InputLog, string> = {
   nodes: ['a', 'b'],
   program: (node) => logger((input) => (input.kind === 'request' && node === 'a' ? [send('b', 'told')] : [])),
   faults: { network: { latency: { kind: 'constant', ms: 10 } } },
 };
-const run = (text: string, promises: Partial<System<Log, string>> = {}) =>
-  runScenario({ ...system, ...promises }, parseScenario(text, system));
+const run = (text: string, checks: Partial<System<InputLog, string>> = {}) =>
+  runScenario({ ...system, ...checks }, parseScenario(text, system));
 
 describe('runScenario', () => {
   it('runs the nodes of the system or the scenario until the end', () => {
@@ -32,12 +32,12 @@ describe('runScenario', () => {
     ],
     ['crashes every 1ms for 1ms to 2ms until 99999s', 'occur more than 1000 times'],
     ['cuts every 1ms for 1ms to 2ms until 600ms\n'.repeat(2), 'occur more than 1000 times'],
-  ])('refuses one that would freeze the page: %s', (text, sentence) => {
+  ])('rejects one that would freeze the page: %s', (text, sentence) => {
     expect(() => run(text)).toThrow(sentence);
   });
 
   it('stops when the check after each event fails', () => {
-    const always: System<Log, string>['always'] = (world) =>
+    const always: System<InputLog, string>['always'] = (world) =>
       world.state('b').length > 1 ? 'b has heard of it' : undefined;
     const { failure, world } = run('client c1 sends hello to a\nat 100ms crash a', { always });
     expect(failure).toEqual({ kind: 'broken', of: 'always', sentence: 'b has heard of it' });
@@ -83,12 +83,13 @@ describe('runScenario', () => {
   });
 });
 
-describe('tellRun', () => {
-  it('says at the end whether every promise was kept', () => {
+describe('formatRun', () => {
+  it('ends with the result of the checks', () => {
     expect(formatRun(run(''))).toBe('  0ms  a starts\n  0ms  b starts\n\nAll guarantees held.\n');
     const sentence = 'Nothing happened.';
-    const told = (kind: 'broken' | 'unknown') => formatRun(run('', { inTheEnd: () => ({ kind, sentence }) }));
-    expect(told('broken')).toMatch(/\n\nBroken: Nothing happened\.\n$/);
-    expect(told('unknown')).toMatch(/\n\nInconclusive: Nothing happened\.\n$/);
+    const formatted = (kind: 'broken' | 'unknown') =>
+      formatRun(run('', { inTheEnd: () => ({ kind, sentence }) }));
+    expect(formatted('broken')).toMatch(/\n\nBroken: Nothing happened\.\n$/);
+    expect(formatted('unknown')).toMatch(/\n\nInconclusive: Nothing happened\.\n$/);
   });
 });

@@ -3,37 +3,44 @@ import type { Script } from '../intervention.ts';
 import { kept, type CheckResult } from '../check-result.ts';
 import type { NodeId, Program } from '../program.ts';
 import type { Time } from '../time.ts';
-import { mostNames, type Trace } from '../trace/trace.ts';
+import { maxParticipants, type Trace } from '../trace/trace.ts';
 import type { ClientOptions } from '../world/clients.ts';
 import { WorldError } from '../world/errors.ts';
 import type { World } from '../world/api.ts';
 import { createWorld } from '../world/world.ts';
 import type { Scenario } from './scenario.ts';
 
-/** The programs that run together, and what must hold in each run. A scenario adds the seed and the script. */
+/**
+ * A system under test: its programs and the properties that every run must satisfy. A scenario adds the seed
+ * and the script.
+ */
 export interface System<State = unknown, Message = unknown, Command = unknown, Reply = unknown> {
   readonly nodes: readonly NodeId[];
   program(node: NodeId): Program<State, Message, Command, Reply>;
   readonly clients?: ClientOptions<Reply>;
   readonly faults?: SomeFaults;
-  /** Reads a client's command from a scenario, such as `deposit 5`. By default, commands are JSON or text. @throws Error with a sentence */
-  readCommand?(words: string): Command;
-  /** Checks what must hold after every event. Returns a sentence if it does not hold. */
+  /**
+   * Parses a client command in a scenario, such as `deposit 5`. By default, commands are JSON or text.
+   *
+   * @throws Error if the text isn't a valid command
+   */
+  readCommand?(text: string): Command;
+  /** An invariant, checked after every event. Returns a message if it's violated. */
   always?(world: World<State, Command>): string | undefined;
-  /** Judges what must hold for the whole run. */
+  /** A property of the whole run, checked when it ends. */
   inTheEnd?(trace: Trace, world: World<State, Command>): CheckResult;
 }
 
 export interface ScenarioRun<State = unknown, Command = unknown> {
   readonly world: World<State, Command>;
   readonly trace: Trace;
-  /** Whether the run kept all promises of its system, and the rules of the world. */
+  /** Whether the run satisfied the system's properties and the simulator's rules. */
   readonly judgement: CheckResult<RunViolation>;
-  /** What went wrong. Null does not mean that all promises were kept: perhaps nobody knows. */
+  /** The violation, if any. Also null if a check was inconclusive: see `judgement`. */
   readonly failure: RunViolation | null;
 }
 
-/** What went wrong: a program broke a rule of the world, or a check of the system failed. */
+/** Why a run failed: a program caused a `WorldError` (`rule`), or one of the system's checks failed. */
 export interface RunViolation {
   readonly of: 'rule' | 'always' | 'inTheEnd';
   readonly sentence: string;
@@ -41,7 +48,7 @@ export interface RunViolation {
   readonly node?: NodeId;
 }
 
-type Broken = RunViolation & { readonly kind: 'broken' };
+type ViolatedResult = RunViolation & { readonly kind: 'broken' };
 
 export interface RunScenarioOptions {
   readonly trace?: boolean | number | 'clients';
@@ -49,14 +56,18 @@ export interface RunScenarioOptions {
   readonly budget?: number;
 }
 
-/** @throws WorldError if the scenario names something that does not exist */
+/**
+ * Runs a scenario to its end or its first violation, and checks the system's properties.
+ *
+ * @throws WorldError if the scenario names something that doesn't exist
+ */
 export function runScenario<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
   { budget, ...options }: RunScenarioOptions = {},
 ): ScenarioRun<State, Command> {
   const world = startScenario(system, scenario, options);
-  const end = follow(system, world, scenario.until ?? undefined, budget);
+  const end = runUntilViolation(system, world, scenario.until ?? undefined, budget);
   const trace = end ? withEnd(world.trace(), world.now, end) : world.trace();
   const judgement = end ?? inTheEnd(system.inTheEnd?.(trace, world) ?? kept);
   return { world, trace, judgement, failure: judgement.kind === 'broken' ? judgement : null };
@@ -65,12 +76,12 @@ export function runScenario<State, Message, Command, Reply>(
 const inTheEnd = (judgement: CheckResult): CheckResult<RunViolation> =>
   judgement.kind === 'broken' ? { ...judgement, of: 'inTheEnd' } : judgement;
 
-function follow<State, Message, Command, Reply>(
+function runUntilViolation<State, Message, Command, Reply>(
   { always }: System<State, Message, Command, Reply>,
   world: World<State, Command>,
   until: Time | undefined,
   budget: number | undefined,
-): Broken | undefined {
+): ViolatedResult | undefined {
   try {
     const sentence = world.run({ until, budget, stopIf: always && (() => always(world)) });
     return sentence === undefined ? undefined : { kind: 'broken', of: 'always', sentence };
@@ -81,33 +92,41 @@ function follow<State, Message, Command, Reply>(
   }
 }
 
-/** Adds the reason to the trace of a run that was given up, for readers who have only the trace. */
+/** Appends the reason to the trace of an aborted run, for consumers that have only the trace. */
 function withEnd(trace: Trace, at: Time, { of, sentence, node }: RunViolation): Trace {
   if (of !== 'rule' || node === undefined || trace.events.at(-1)?.kind === 'broke') return trace;
   return { ...trace, events: [...trace.events, { at, kind: 'broke', node, sentence }] };
 }
 
-/** How often the storms of a scenario can strike. The world draws all of it when a storm begins. */
-const mostStrikes = 1_000;
+/** The limit on a scenario's random faults, because a storm generates all of its faults when it begins. */
+const maxStormFaults = 1_000;
 
-/** A scenario can come from a link, and the page that runs it must not freeze. @throws WorldError */
-function refuseExcess(nodes: readonly NodeId[], script: Script): void {
+/**
+ * Rejects an oversized scenario. It can come from a link, and must not freeze the page.
+ *
+ * @throws WorldError
+ */
+function enforceSizeLimits(nodes: readonly NodeId[], script: Script): void {
   const clients = script.flatMap(({ do: what }) => (what.kind === 'request' ? [what.client] : []));
   const names = new Set([...nodes, ...clients]).size;
-  if (names > mostNames)
-    throw new WorldError(`This scenario has ${names} nodes and clients, but the limit is ${mostNames}.`);
-  const strikes = script.reduce(
+  if (names > maxParticipants)
+    throw new WorldError(
+      `This scenario has ${names} nodes and clients, but the limit is ${maxParticipants}.`,
+    );
+  const stormFaults = script.reduce(
     (sum, { do: what }) => (what.kind === 'storm' ? sum + what.until / what.every : sum),
     0,
   );
-  if (strikes > mostStrikes)
+  if (stormFaults > maxStormFaults)
     throw new WorldError(
-      `The recurring faults in this scenario occur more than ${mostStrikes} times. End them earlier, or use a longer interval.`,
+      `The recurring faults in this scenario occur more than ${maxStormFaults} times. End them earlier, or use a longer interval.`,
     );
 }
 
 /**
- * The world of a scenario before its first event. @throws WorldError if the scenario names something that does not exist, or has too much in it
+ * Creates a scenario's world without running any events.
+ *
+ * @throws WorldError if the scenario names something that doesn't exist, or is too large
  */
 export function startScenario<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
@@ -116,7 +135,7 @@ export function startScenario<State, Message, Command, Reply>(
 ): World<State, Command> {
   const names = nodes.length > 0 ? nodes : system.nodes;
   // Only the course itself runs a scenario without checks.
-  if (options.checks !== false) refuseExcess(names, script);
+  if (options.checks !== false) enforceSizeLimits(names, script);
   return createWorld({
     seed,
     nodes: Object.fromEntries(names.map((name) => [name, system.program(name)])),

@@ -15,8 +15,8 @@ export interface Scenario {
   readonly until: Time | null;
 }
 
-/** What is wrong with a line, and what to write instead. */
-export interface Problem {
+/** A parse error: what's wrong with a line, and what to write instead. */
+export interface ScenarioProblem {
   /** The first line is 1. */
   readonly line: number;
   readonly sentence: string;
@@ -25,9 +25,9 @@ export interface Problem {
 /** A scenario that cannot be parsed. The message lists every problem with its line. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ScenarioProblem[];
 
-  constructor(problems: readonly Problem[]) {
+  constructor(problems: readonly ScenarioProblem[]) {
     super(problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`).join('\n'));
     this.problems = problems;
   }

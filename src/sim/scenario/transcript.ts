@@ -1,7 +1,7 @@
-import { tellJudgement } from '../check-result.ts';
+import { formatCheckResult } from '../check-result.ts';
 import { formatTrace } from '../trace/format.ts';
 import type { ScenarioRun } from './run.ts';
 
-/** The text of the `.out` file next to a scenario: a sentence for each event, and whether every promise was kept. */
+/** Formats a run as in a scenario's `.out` file: one line per event, and then the result of the checks. */
 export const formatRun = ({ trace, judgement }: ScenarioRun): string =>
-  `${formatTrace(trace)}\n${tellJudgement(judgement)}\n`;
+  `${formatTrace(trace)}\n${formatCheckResult(judgement)}\n`;

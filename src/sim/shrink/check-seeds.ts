@@ -1,4 +1,4 @@
-import { tellJudgement } from '../check-result.ts';
+import { formatCheckResult } from '../check-result.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { shrink } from './shrink.ts';
@@ -17,7 +17,7 @@ export function checkSeeds<State, Message, Command, Reply>(
   for (let seed = first; seed < first + seeds; seed++) {
     const { judgement } = runScenario(system, { ...scenario, seed });
     if (judgement.kind === 'kept') continue;
-    if (judgement.kind === 'unknown') throw new Error(`With seed ${seed}: ${tellJudgement(judgement)}`);
+    if (judgement.kind === 'unknown') throw new Error(`With seed ${seed}: ${formatCheckResult(judgement)}`);
     const shrunk = shrink(system, { ...scenario, seed });
     if (!shrunk)
       throw new Error(

@@ -1,8 +1,9 @@
 import type { Steps } from '../../lib/data/generator-task.ts';
 
 /**
- * Reduces a list that fails until no single item can be left out (Zeller and Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing
- * Input"). It tries halves before quarters, so a few runs remove most of a long list.
+ * Delta debugging: reduces a failing list until no single item can be removed (Zeller and Hildebrandt 2002,
+ * "Simplifying and Isolating Failure-Inducing Input"). It tries halves before quarters, so a few runs remove
+ * most of a long list.
  */
 export function* ddmin<Item>(
   items: readonly Item[],
@@ -12,7 +13,7 @@ export function* ddmin<Item>(
   let parts = 2;
   while (kept.length > 0) {
     const size = Math.ceil(kept.length / parts);
-    const smaller = yield* withoutAPart(kept, size, fails);
+    const smaller = yield* removeOneChunk(kept, size, fails);
     if (smaller) {
       kept = smaller;
       parts = Math.max(parts - 1, 2);
@@ -22,7 +23,7 @@ export function* ddmin<Item>(
   return kept;
 }
 
-function* withoutAPart<Item>(
+function* removeOneChunk<Item>(
   items: readonly Item[],
   size: number,
   fails: (items: readonly Item[]) => Steps<boolean>,

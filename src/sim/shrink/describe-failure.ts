@@ -1,10 +1,10 @@
 import type { Script } from '../intervention.ts';
 import { printScenario } from '../scenario/print.ts';
 import { describeIntervention } from '../scenario/describe.ts';
-import type { Shrunk } from './shrink.ts';
+import type { ShrinkResult } from './shrink.ts';
 
 /** Describes a failure: what went wrong, which script lines cause it, and a scenario that repeats it on any machine. */
-export const describeFailure = (shrunk: Shrunk): string =>
+export const describeFailure = (shrunk: ShrinkResult): string =>
   [
     ...describeShrunk(shrunk),
     'To reproduce it, run this scenario in the browser or in Node:',
@@ -15,17 +15,17 @@ export const describeFailure = (shrunk: Shrunk): string =>
   ].join('\n');
 
 /** What went wrong, and the script lines that cause it. */
-export function describeShrunk({ scenario, failure, lines, runs }: Shrunk): string[] {
-  const told = tellScript(scenario.script);
+export function describeShrunk({ scenario, failure, lines, runs }: ShrinkResult): string[] {
+  const steps = describeScript(scenario.script);
   return [
     `With seed ${scenario.seed}: ${failure.sentence}`,
-    told.length === 0
+    steps.length === 0
       ? 'It fails even without any faults.'
-      : `Minimal reproduction (${told.length} of ${lines} lines, found in ${runs} runs):`,
-    ...told,
+      : `Minimal reproduction (${steps.length} of ${lines} lines, found in ${runs} runs):`,
+    ...steps,
   ];
 }
 
 /** Describes each line of a script, with its time. */
-export const tellScript = (script: Script): string[] =>
+export const describeScript = (script: Script): string[] =>
   script.map(({ at, do: what }) => `  ${`${at}ms`.padStart(7)}  ${describeIntervention(what)}`);

@@ -6,21 +6,22 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { generateFaults } from '../random-faults.ts';
 
 /**
- * Returns a scenario with the same run, in which only latencies are still random. Its script has a line for everything else that the seed drew,
- * such as the crashes of a storm and each lost, duplicated or delayed message. So each of these can be left out separately.
+ * Returns an equivalent scenario in which only latencies are still random. Every other random event, such as
+ * a storm's crashes and each lost, duplicated or delayed message, becomes a script line that the shrinker can
+ * remove.
  */
 export function pinRandomness(scenario: Scenario, trace: Trace, nodes: readonly NodeId[]): Scenario {
-  const script = scenario.script.flatMap((line) => spelledOut(line, scenario.seed, nodes));
-  const certain: ScriptLine = {
+  const script = scenario.script.flatMap((line) => expandLine(line, scenario.seed, nodes));
+  const noRandomFaults: ScriptLine = {
     at: 0,
     do: { kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } },
   };
-  const lines = [certain, ...fates(trace).map((what) => ({ at: 0, do: what })), ...script];
+  const lines = [noRandomFaults, ...messageFaults(trace).map((what) => ({ at: 0, do: what })), ...script];
   // The sort is stable, so lines with the same time keep their order.
   return { ...scenario, script: lines.sort((one, other) => one.at - other.at) };
 }
 
-function spelledOut(line: ScriptLine, seed: number, nodes: readonly NodeId[]): readonly ScriptLine[] {
+function expandLine(line: ScriptLine, seed: number, nodes: readonly NodeId[]): readonly ScriptLine[] {
   if (line.do.kind === 'storm') return generateFaults(line.do, line.at, seed, nodes);
   if (line.do.kind !== 'network') return [line];
   const { latency } = line.do.faults;
@@ -28,7 +29,7 @@ function spelledOut(line: ScriptLine, seed: number, nodes: readonly NodeId[]): r
 }
 
 /** Every loss, duplication and delay of a single message, by chance or by the script. */
-function fates(trace: Trace): Intervention[] {
+function messageFaults(trace: Trace): Intervention[] {
   const messages = messagesOf(trace);
   return trace.events.flatMap((event): Intervention[] => {
     if (event.kind !== 'lose' && event.kind !== 'duplicate' && event.kind !== 'delay') return [];

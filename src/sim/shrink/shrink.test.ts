@@ -6,7 +6,7 @@ import { keptUnless } from '../check-result.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
-import { logger, type Log } from '../world/testing.ts';
+import { logger, type InputLog } from '../world/testing.ts';
 import { pinRandomness } from './pin-randomness.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
@@ -33,7 +33,7 @@ const failingSeed = Array.from({ length: 50 }, (_, index) => index + 1).find(
 )!;
 const failing = { ...busy, seed: failingSeed };
 
-describe('pinChance', () => {
+describe('pinRandomness', () => {
   it('writes the random faults into the script without changing the run', () => {
     const lossy = parseScenario(
       'loss 20%\nduplication 20%\nreordering 30%\ncrashes every 100ms for 10ms to 40ms until 400ms\ncuts every 90ms for 10ms to 40ms until 400ms',
@@ -74,7 +74,7 @@ describe('shrink', () => {
   });
 
   it('finds the lost message that matters, and deletes the nodes that do not', () => {
-    const talkative: System<Log, string> = {
+    const talkative: System<InputLog, string> = {
       nodes: ['a', 'b', 'c', 'd', 'e'],
       program: (node) =>
         logger((input) =>
@@ -96,7 +96,7 @@ describe('shrink', () => {
   });
 
   it('keeps the original failure, and ignores scenarios that fail in another way', () => {
-    const twoBugs: System<Log, string> = {
+    const twoBugs: System<InputLog, string> = {
       nodes: ['a', 'b'],
       program: () =>
         logger((input) => (input.kind === 'request' && input.command === 'bang' ? [send('z', '')] : [])),
@@ -133,49 +133,52 @@ describe('shrinkInSteps', () => {
   });
 });
 
-describe('tellStory', () => {
-  const story = describeFailure(shrink(system, failing)!);
+describe('describeFailure', () => {
+  const description = describeFailure(shrink(system, failing)!);
 
   it('says what went wrong, which lines cause it, and how to repeat it', () => {
-    expect(story).toMatch(
+    expect(description).toMatch(
       /^With seed \d+: c\d’s “get key=\w” \(.*\) returned .*, which no order explains: .*, so the result could only be \d+\.\nMinimal reproduction \(\d of \d+ lines, found in \d+ runs\):\n +\d+ms {2}c\d sends “put \w \d+” to primary\n/,
     );
   });
 
   it('ends with a scenario that fails with the same sentence', () => {
-    const text = story.split('To reproduce it, run this scenario in the browser or in Node:\n')[1]!;
+    const text = description.split('To reproduce it, run this scenario in the browser or in Node:\n')[1]!;
     const { failure } = runScenario(system, parseScenario(text, system));
-    expect(story).toContain(failure!.sentence);
+    expect(description).toContain(failure!.sentence);
   });
 
   it('says if the system fails without any intervention', () => {
     const broken = { ...system, inTheEnd: () => keptUnless('It is always wrong.') };
-    const told = describeFailure(shrink(broken, parseScenario('crash primary', system))!);
-    expect(told).toContain('With seed 1: It is always wrong.\nIt fails even without any faults.\n');
+    const text = describeFailure(shrink(broken, parseScenario('crash primary', system))!);
+    expect(text).toContain('With seed 1: It is always wrong.\nIt fails even without any faults.\n');
   });
 });
 
-describe('holdOverSeeds', () => {
+describe('checkSeeds', () => {
   it('throws only if a seed fails, and names the seed', () => {
     expect(() => checkSeeds(pingAck, parseScenario('loss 10%'), { seeds: 20 })).not.toThrow();
     expect(() => checkSeeds(system, busy, { seeds: 50 })).toThrow(`With seed ${failingSeed}: `);
   });
 
-  it('does not take a run for right that nobody can judge', () => {
-    const unclear = { ...pingAck, inTheEnd: () => ({ kind: 'unknown', sentence: 'Too long.' }) as const };
-    expect(() => checkSeeds(unclear, parseScenario(''), { seeds: 3 })).toThrow(
+  it('does not count an inconclusive run as a pass', () => {
+    const inconclusive = {
+      ...pingAck,
+      inTheEnd: () => ({ kind: 'unknown', sentence: 'Too long.' }) as const,
+    };
+    expect(() => checkSeeds(inconclusive, parseScenario(''), { seeds: 3 })).toThrow(
       'With seed 1: Inconclusive: Too long.',
     );
   });
 
   it('reports a program that is not deterministic', () => {
     let runs = 0;
-    const fickle: System<Log, string> = {
+    const nondeterministic: System<InputLog, string> = {
       nodes: ['a'],
       program: () => logger(),
       inTheEnd: () => keptUnless(runs++ === 0 ? 'Bad luck.' : undefined),
     };
-    expect(() => checkSeeds(fickle, parseScenario(''), { seeds: 3 })).toThrow(
+    expect(() => checkSeeds(nondeterministic, parseScenario(''), { seeds: 3 })).toThrow(
       'Seed 1 failed once, but passed when repeated: Bad luck. The program is not deterministic.',
     );
   });

@@ -1,3 +1,7 @@
+/**
+ * Test case reduction for failing scenarios: delta debugging on the script, then simpler lines, fewer nodes
+ * and an earlier end.
+ */
 import type { ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { runScenario, type RunViolation, type ScenarioRun, type System } from '../scenario/run.ts';
@@ -9,49 +13,51 @@ import { simplerLines } from './simplify-line.ts';
 import { runToCompletion, type Steps } from '../../lib/data/generator-task.ts';
 
 /** The shortest scenario that was found to fail in the same way. */
-export interface Shrunk {
+export interface ShrinkResult {
   readonly scenario: Scenario;
   readonly failure: RunViolation;
-  /** How many lines the script had after `pinChance`. `runs` is how often the system was run. */
+  /** The script's length after `pinRandomness`. `runs` is how many times the system was run. */
   readonly lines: number;
   readonly runs: number;
 }
 
-export interface ShrinkOptions {
+export interface ShrinkScenarioOptions {
   /** How often the system may be run. The default is 2,000. */
   readonly runs?: number;
   /** How many events a run may have. A longer one is discarded, because it is not a simpler example. The default is the limit of `runScenario`. */
   readonly events?: number;
   /** The smallest number of nodes with which the scenario makes sense. The default is 1. */
   readonly fewest?: number;
-  /** A right system. A scenario that breaks this one as well, for example because it ends too early, shows nothing. */
+  /**
+   * A correct system. A candidate that also fails on it, for example because it ends too early, is rejected.
+   */
   readonly reference?: System;
 }
 
-/** Null if the scenario does not fail. */
+/** Shrinks a failing scenario to a minimal one that fails the same check. Returns null if it doesn't fail. */
 export const shrink = <State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
-  options?: ShrinkOptions,
-): Shrunk | null => runToCompletion(shrinkInSteps(system, scenario, options));
+  options?: ShrinkScenarioOptions,
+): ShrinkResult | null => runToCompletion(shrinkInSteps(system, scenario, options));
 
 /** Does the same as `shrink`, but yields before each run. */
 export function* shrinkInSteps<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
-  { runs = 2000, events, fewest = 1, reference }: ShrinkOptions = {},
-): Steps<Shrunk | null> {
+  { runs = 2000, events, fewest: minNodes = 1, reference }: ShrinkScenarioOptions = {},
+): Steps<ShrinkResult | null> {
   yield;
   const first = attempt(system, scenario, events);
   if (!first?.failure) return null;
   let best = { scenario, failure: first.failure, now: first.world.now };
-  let spent = 1;
+  let runCount = 1;
 
   /** Keeps the candidate if it fails in the same way. */
   function* fails(candidate: Scenario): Steps<boolean> {
-    if (spent >= runs) return false;
+    if (runCount >= runs) return false;
     yield;
-    spent += 1;
+    runCount += 1;
     const run = attempt(system, candidate, events);
     if (run?.failure?.of !== best.failure.of) return false;
     if (reference && attempt(reference, candidate, events)?.failure !== null) return false;
@@ -70,15 +76,15 @@ export function* shrinkInSteps<State, Message, Command, Reply>(
       (script) => failsWith({ script }),
     );
     const nodes = namesOf(system, best.scenario);
-    if (nodes.length > fewest)
+    if (nodes.length > minNodes)
       yield* leaveOutNode(nodes, best.scenario.script, (nodes) => failsWith({ nodes }));
     const ends = best.scenario.until ?? best.now;
     const earlier = [best.now, Math.floor(ends / 2), Math.floor((ends * 9) / 10)].filter(
       (until) => until < (best.scenario.until ?? 0),
     );
-    yield* some(earlier, (until) => failsWith({ until }));
+    yield* tryUntilSuccess(earlier, (until) => failsWith({ until }));
   }
-  return { scenario: best.scenario, failure: best.failure, lines, runs: spent };
+  return { scenario: best.scenario, failure: best.failure, lines, runs: runCount };
 }
 
 /** Undefined if the run has too many events, or the scenario is invalid, for example because it names a node that was left out. */
@@ -105,7 +111,9 @@ function* simplifyLines(
 ): Steps<void> {
   for (let index = 0; index < script().length; index++) {
     const above = script()[index - 1]?.at ?? 0;
-    yield* some(simplerLines(script()[index]!, above), (line) => fails(script().with(index, line)));
+    yield* tryUntilSuccess(simplerLines(script()[index]!, above), (line) =>
+      fails(script().with(index, line)),
+    );
   }
 }
 
@@ -116,10 +124,13 @@ function* leaveOutNode(
 ): Steps<void> {
   const text = JSON.stringify(script);
   const idle = nodes.filter((node) => !text.includes(`"${node}"`));
-  yield* some(idle, (node) => fails(nodes.filter((each) => each !== node)));
+  yield* tryUntilSuccess(idle, (node) => fails(nodes.filter((each) => each !== node)));
 }
 
-/** Tries the items in order, and stops at the first for which `does` returns true. */
-function* some<Item>(items: readonly Item[], does: (item: Item) => Steps<boolean>): Steps<void> {
-  for (const item of items) if (yield* does(item)) return;
+/** Tries the items in order, and stops at the first one that succeeds. */
+function* tryUntilSuccess<Item>(
+  items: readonly Item[],
+  succeeds: (item: Item) => Steps<boolean>,
+): Steps<void> {
+  for (const item of items) if (yield* succeeds(item)) return;
 }

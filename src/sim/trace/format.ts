@@ -1,13 +1,13 @@
 import { describe } from '../../lib/text/describe-value.ts';
 import { describeIntervention } from '../scenario/describe.ts';
 import { messagesOf } from './messages.ts';
-import type { Loss, Trace, TraceEvent } from './trace.ts';
+import type { LossReason, Trace, TraceEvent } from './trace.ts';
 
-/** Describes a run, one event per line. Golden files keep this text, and screen readers read it instead of the picture. */
+/** Formats a trace, one event per line. Used for golden files, and as a diagram's text alternative. */
 export function formatTrace(trace: Trace): string {
-  const tell = createEventFormatter(trace);
+  const format = createEventFormatter(trace);
   const width = Math.max(5, `${trace.events.at(-1)?.at ?? 0}ms`.length);
-  const lines = trace.events.map((event) => `${`${event.at}ms`.padStart(width)}  ${tell(event)}`);
+  const lines = trace.events.map((event) => `${`${event.at}ms`.padStart(width)}  ${format(event)}`);
   if (trace.omitted > 0) lines.push(`and ${trace.omitted} more events, which were not recorded`);
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -15,32 +15,34 @@ export function formatTrace(trace: Trace): string {
 /** Returns a function that describes any event of the trace in a sentence. */
 export function createEventFormatter(trace: Trace): (event: TraceEvent) => string {
   const messages = messagesOf(trace);
-  return (event) => formatEvent(event, (id) => nameMessage(id, messages.get(id)?.message));
+  return (event) => formatEvent(event, (id) => messageLabel(id, messages.get(id)?.message));
 }
 
 /**
- * @param named returns the name of a message for the sentence, from its id
- * @param say returns data in words
+ * Describes one event in a sentence.
+ *
+ * @param labelMessage returns the label of a message, given its ID
+ * @param formatData formats a command, reply or stored value
  */
 export function formatEvent(
   event: TraceEvent,
-  named: (id: number) => string,
-  say: (data: unknown) => string = describe,
+  labelMessage: (id: number) => string,
+  formatData: (data: unknown) => string = describe,
 ): string {
   switch (event.kind) {
     case 'start':
       return Object.keys(event.disk).length === 0
         ? `${event.node} starts`
-        : `${event.node} starts and reads from disk: ${say(event.disk)}`;
+        : `${event.node} starts and reads from disk: ${formatData(event.disk)}`;
     case 'deliver':
-      return `${event.node} receives ${named(event.id)} from ${event.from}`;
+      return `${event.node} receives ${labelMessage(event.id)} from ${event.from}`;
     case 'timer':
       return `${event.node}’s ${event.timer} timer fires`;
     case 'send':
-      return `${event.node} sends ${named(event.id)} to ${event.to}`;
+      return `${event.node} sends ${labelMessage(event.id)} to ${event.to}`;
     case 'write': {
       const where = event.append ? `appends to ${event.key}` : `writes ${event.key}`;
-      return `${event.node} ${where}: ${say(event.value)}${event.synced ? '' : ' (not synced)'}`;
+      return `${event.node} ${where}: ${formatData(event.value)}${event.synced ? '' : ' (not synced)'}`;
     }
     case 'sync':
       return `${event.node} syncs its disk`;
@@ -49,7 +51,7 @@ export function formatEvent(
     case 'synced':
       return `${event.node} has synced its disk`;
     case 'apply':
-      return `${event.node} applies entry ${event.position}: ${say(event.command)}`;
+      return `${event.node} applies entry ${event.position}: ${formatData(event.command)}`;
     case 'set-timer':
       return `${event.node} sets its ${event.timer} timer for ${event.due}ms`;
     case 'cancel-timer':
@@ -57,15 +59,15 @@ export function formatEvent(
     case 'note':
       return `${event.node}: ${event.text}`;
     case 'lose':
-      return `${named(event.id)} from ${event.node} to ${event.to} ${lossInWords(event.why, event.to)}`;
+      return `${labelMessage(event.id)} from ${event.node} to ${event.to} ${describeLoss(event.why, event.to)}`;
     case 'duplicate':
-      return `the network duplicates ${named(event.id)} from ${event.node} to ${event.to}; the duplicate arrives ${event.after}ms later`;
+      return `the network duplicates ${labelMessage(event.id)} from ${event.node} to ${event.to}; the duplicate arrives ${event.after}ms later`;
     case 'delay':
-      return `the network delays ${named(event.id)} from ${event.node} to ${event.to} by ${event.by}ms`;
+      return `the network delays ${labelMessage(event.id)} from ${event.node} to ${event.to} by ${event.by}ms`;
     case 'invoke':
-      return `${event.node} requests “${say(event.command)}” (request ${event.request})`;
+      return `${event.node} requests “${formatData(event.command)}” (request ${event.request})`;
     case 'return':
-      return `${event.node} receives the response to request ${event.request}: ${say(event.reply)}`;
+      return `${event.node} receives the response to request ${event.request}: ${formatData(event.reply)}`;
     case 'retry':
       return `${event.node} retries request ${event.request}, sending it to ${event.to}`;
     case 'crash': {
@@ -94,10 +96,10 @@ export function formatEvent(
 }
 
 /** `#3 “ack number=1”` */
-export const nameMessage = (id: number, message: unknown): string =>
+export const messageLabel = (id: number, message: unknown): string =>
   message === undefined ? `#${id}` : `#${id} “${describe(message)}”`;
 
-function lossInWords(why: Loss, to: string): string {
+function describeLoss(why: LossReason, to: string): string {
   switch (why) {
     case 'loss':
       return 'is lost';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
-import type { Loss, Role, Trace } from './trace.ts';
+import type { LossReason, MessageRole, Trace } from './trace.ts';
 
 /** A message of a run, with every arrival or loss. It has no end while it is in flight, and two if the network duplicated it. */
 export interface TracedMessage {
@@ -8,7 +8,7 @@ export interface TracedMessage {
   readonly nth: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly role: Role;
+  readonly role: MessageRole;
   readonly message: unknown;
   readonly request: number;
   readonly sentAt: Time;
@@ -22,7 +22,7 @@ export interface MessageEnd {
   /** The index in the trace of the event that delivered or lost it. */
   readonly index: number;
   /** Null if it arrived. */
-  readonly lost: Loss | null;
+  readonly lost: LossReason | null;
 }
 
 /** Every message of a run, by id, in the order in which they were sent. */

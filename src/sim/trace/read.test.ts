@@ -28,7 +28,7 @@ describe('readTrace', () => {
     ['a name that is no text', { nodes: ['a', { x: 1 }] }, 'A name in this trace'],
     ['a name as long as a book', { nodes: ['a'.repeat(1e6)] }, 'A name in this trace'],
     [
-      'more nodes than a picture has room for',
+      'more nodes than a diagram can show',
       { nodes: Array.from({ length: 300_000 }, (_, nth) => `n${nth}`) },
       'This trace has 300000 nodes and clients, but a timeline can show at most 50.',
     ],
@@ -37,7 +37,7 @@ describe('readTrace', () => {
     ['no seed', { seed: NaN }, 'its seed'],
     ['a function beside the events', { judgement: () => 1 }, 'values that aren’t plain data'],
     ['a version that is no number', { version: {} }, 'This is not a trace'],
-  ])('refuses a trace with %s', (_, more, sentence) => {
+  ])('rejects a trace with %s', (_, more, sentence) => {
     expect(() => readTrace(traceWith([start], more))).toThrow(sentence);
   });
 

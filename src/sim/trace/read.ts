@@ -2,30 +2,29 @@ import type { Intervention } from '../intervention.ts';
 import { describeIntervention } from '../scenario/describe.ts';
 import { isTime } from '../time.ts';
 import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
-import { mostNames, traceVersion, type Trace, type TraceEvent } from './trace.ts';
+import { maxParticipants, traceVersion, type Trace, type TraceEvent } from './trace.ts';
 
-/** As much as a page can copy and draw without freezing. */
+/** Limits on what a page can copy and draw without freezing. */
 export interface TraceBounds {
   readonly events: number;
   /** The values in the data of all events. What several events share counts once. */
   readonly values: number;
-  /** The same if it counts each time, because a picture reads every state. */
+  /** The same count with shared values counted every time, because a diagram reads every state. */
   readonly reads: number;
 }
 
 export const traceBounds: TraceBounds = { events: 20_000, values: 400_000, reads: 5_000_000 };
 
 /** The most values in one event. The page prints and compares a state once for each level of its nesting. */
-const largestEvent = 100_000;
+const maxEventValues = 100_000;
 
-/** How many letters a name can have. */
-const longestName = 100;
+const maxNameLength = 100;
 
 /**
- * Reads a trace that any program may have made. Each event of the result has the fields of its kind, and plain data in them.
+ * Validates an untrusted trace: every event must have the fields of its kind, and contain only plain data.
  *
- * @returns the same trace or, if it exceeds the bounds, its beginning. `omitted` counts the rest
- * @throws TypeError with a sentence that says what is wrong, and where
+ * @returns the same trace, or a prefix if it exceeds the bounds. `omitted` counts the rest
+ * @throws TypeError that says what's wrong, and where
  */
 export function readTrace(data: unknown, bounds = traceBounds): Trace {
   const { version, seed, nodes, clients, script, events, omitted, ...others } = (data ??
@@ -39,26 +38,26 @@ export function readTrace(data: unknown, bounds = traceBounds): Trace {
   if (!Array.isArray(nodes) || !Array.isArray(clients))
     throw new TypeError('This trace does not name its nodes and clients.');
   const names = nodes.length + clients.length;
-  if (names > mostNames)
+  if (names > maxParticipants)
     throw new TypeError(
-      `This trace has ${names} nodes and clients, but a timeline can show at most ${mostNames}.`,
+      `This trace has ${names} nodes and clients, but a timeline can show at most ${maxParticipants}.`,
     );
   if (!isListOf([...nodes, ...clients], isName))
-    throw new TypeError(`A name in this trace is not a string of 1 to ${longestName} characters.`);
+    throw new TypeError(`A name in this trace is not a string of 1 to ${maxNameLength} characters.`);
   if (!Array.isArray(events)) throw new TypeError('The events of this trace are not a list.');
   if (!isNumber(seed) || !isTime(omitted) || !isListOf(script, isScriptLine))
     throw new TypeError('This trace is missing its seed or its script.');
 
-  const weigh = createSizeEstimator(bounds.values);
-  let left = bounds.reads - weigh(script) - weigh(others);
+  const estimateSize = createSizeEstimator(bounds.values);
+  let left = bounds.reads - estimateSize(script) - estimateSize(others);
   if (!(left >= 0))
     throw new TypeError('This trace is too large, or contains values that aren’t plain data.');
   let end = 0;
   for (let now = 0; end < events.length && end < bounds.events; end++) {
-    const weight = weightOfEvent(events[end], now, weigh);
-    if (typeof weight === 'string') throw new TypeError(`Event ${end} of this trace ${weight}.`);
-    left -= weight;
-    if (left < 0 || weight > largestEvent) break;
+    const size = measureEvent(events[end], now, estimateSize);
+    if (typeof size === 'string') throw new TypeError(`Event ${end} of this trace ${size}.`);
+    left -= size;
+    if (left < 0 || size > maxEventValues) break;
     now = (events[end] as TraceEvent).at;
   }
   if (end === events.length) return data as Trace;
@@ -80,14 +79,14 @@ type Check = (value: unknown) => boolean;
 
 const isNumber = (value: unknown): value is number => Number.isFinite(value);
 const isText = (value: unknown): value is string => typeof value === 'string';
-const isName = (value: unknown) => isText(value) && value.length > 0 && value.length <= longestName;
+const isName = (value: unknown) => isText(value) && value.length > 0 && value.length <= maxNameLength;
 const isFlag = (value: unknown) => typeof value === 'boolean';
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isData = () => true;
 const isListOf = (value: unknown, isItem: Check) => Array.isArray(value) && value.every(isItem);
 
-/** One that can be told in a sentence has all that belongs to it. */
+/** An intervention that can be described has all its required fields. */
 function isIntervention(value: unknown): boolean {
   try {
     return isText(describeIntervention(value as Intervention));
@@ -154,21 +153,30 @@ const kinds: {
   broke: { ...here, sentence: isText, isUnwritten: (value) => value === undefined || value === true },
 };
 
-/** @param now the time of the event before @returns how many values it contains, or the end of a sentence that says what is wrong with it */
-function weightOfEvent(event: unknown, now: number, weigh: (value: unknown) => number): number | string {
+/**
+ * Validates an event.
+ *
+ * @param now the time of the previous event
+ * @returns the number of values in it, or the end of an error message
+ */
+function measureEvent(
+  event: unknown,
+  now: number,
+  estimateSize: (value: unknown) => number,
+): number | string {
   if (!isFields(event) || !isText(event['kind']) || !isNumber(event['at'])) return 'has no kind or no time';
   const { kind, at } = event;
   if (!Object.hasOwn(kinds, kind))
-    return `is a “${kind.slice(0, longestName)}”, which is not a known kind of event`;
+    return `is a “${kind.slice(0, maxNameLength)}”, which is not a known kind of event`;
   if (!isTime(at) || at < now) return `happens at ${at} ms, after an event at ${now} ms`;
   const checks: Readonly<Record<string, Check>> = kinds[kind as TraceEvent['kind']];
   for (const name in checks)
     if (!checks[name]!(event[name])) return `is a “${kind}” with a wrong or missing “${name}”`;
-  let weight = 1;
+  let size = 1;
   for (const name in event) {
     if (name === 'kind' || name === 'at') continue;
-    if (!Object.hasOwn(checks, name)) return `is a “${kind}”, which has no “${name.slice(0, longestName)}”`;
-    weight += weigh(event[name]);
+    if (!Object.hasOwn(checks, name)) return `is a “${kind}”, which has no “${name.slice(0, maxNameLength)}”`;
+    size += estimateSize(event[name]);
   }
-  return Number.isNaN(weight) ? 'contains values that aren’t plain data' : weight;
+  return Number.isNaN(size) ? 'contains values that aren’t plain data' : size;
 }

@@ -35,11 +35,11 @@ function lastIndexOf(
   { events }: Trace,
   node: NodeId,
   index: number,
-  isSuch: (event: TraceEvent) => boolean,
+  matches: (event: TraceEvent) => boolean,
 ): number {
   for (let at = Math.min(index, events.length - 1); at >= 0; at--) {
     const event = events[at]!;
-    if ('node' in event && event.node === node && isSuch(event)) return at;
+    if ('node' in event && event.node === node && matches(event)) return at;
   }
   return -1;
 }

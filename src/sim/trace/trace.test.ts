@@ -57,7 +57,7 @@ describe('a trace', () => {
       { ...traceOf(), events: [...traceOf().events.slice(0, 1), { kind: 'send' }] },
       'Event 1 of this trace has no kind or no time.',
     ],
-  ])('is refused with a reason if it is not valid: case %#', (data, sentence) => {
+  ])('is rejected with a reason if it is not valid: case %#', (data, sentence) => {
     expect(() => readTrace(data)).toThrow(sentence);
   });
 });
@@ -69,11 +69,11 @@ describe('messagesOf', () => {
       { at: 0, do: { kind: 'duplicate', from: 'a', to: 'b', nth: 2, after: 5 } },
       { at: 21, do: { kind: 'crash', node: 'a' } },
     ]);
-    const told = [...messagesOf(trace).values()].map(({ from, to, nth, message, sentAt, ends }) => [
+    const summaries = [...messagesOf(trace).values()].map(({ from, to, nth, message, sentAt, ends }) => [
       `${from} ${to} ${nth} ${String(message)} ${sentAt}`,
       ...ends.map(({ at, lost, index }) => `${at} ${lost} ${trace.events[index]!.kind}`),
     ]);
-    expect(told).toEqual([
+    expect(summaries).toEqual([
       ['a b 1 one 0', '0 loss lose'],
       ['a b 2 two 0', '10 null deliver', '15 null deliver'],
       ['b a 1 ack 10', '20 null deliver'],
@@ -160,7 +160,7 @@ describe('spansOf', () => {
   });
 });
 
-describe('tellTrace', () => {
+describe('formatTrace', () => {
   it('describes each event on its own line, with its time', () => {
     const trace = traceOf([
       { at: 0, do: { kind: 'lose', from: 'a', to: 'b', nth: 2 } },

@@ -2,7 +2,10 @@ import type { Intervention, Script } from '../intervention.ts';
 import type { Disk, NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 
-/** Everything that happened in a run, in order, as plain data. Pictures, transcripts, checkers and golden files all use it. */
+/**
+ * Everything that happened in a run, in order, as plain data. Diagrams, transcripts, checkers and golden
+ * files all use it.
+ */
 export interface Trace {
   readonly version: typeof traceVersion;
   readonly seed: number;
@@ -17,8 +20,8 @@ export interface Trace {
 
 export const traceVersion = 1;
 
-/** How many nodes and clients a picture has room for. */
-export const mostNames = 50;
+/** The most nodes and clients that a diagram can show. */
+export const maxParticipants = 50;
 
 /**
  * The effects of a step follow its input (`start`, `deliver` or `timer`). `state` is the node's state after the input, and is present only
@@ -26,62 +29,72 @@ export const mostNames = 50;
  * states with the run instead of copying them, because they never change.
  */
 export type TraceEvent =
-  | ({ readonly kind: 'start'; readonly disk: Disk; readonly state: unknown } & There)
-  | ({ readonly kind: 'deliver'; readonly from: NodeId; readonly id: number } & There & Changed)
-  | ({ readonly kind: 'timer'; readonly timer: string } & There & Changed)
-  | ({ readonly kind: 'synced' } & There & Changed)
+  | ({ readonly kind: 'start'; readonly disk: Disk; readonly state: unknown } & EventLocation)
+  | ({ readonly kind: 'deliver'; readonly from: NodeId; readonly id: number } & EventLocation & StateChange)
+  | ({ readonly kind: 'timer'; readonly timer: string } & EventLocation & StateChange)
+  | ({ readonly kind: 'synced' } & EventLocation & StateChange)
   // Effects of a step
-  | ({ readonly kind: 'send' } & SentMessage & There)
-  | ({ readonly kind: 'write'; readonly key: string; readonly value: unknown } & WriteMode & There)
-  | ({ readonly kind: 'sync' } & There)
+  | ({ readonly kind: 'send' } & SentMessage & EventLocation)
+  | ({ readonly kind: 'write'; readonly key: string; readonly value: unknown } & WriteMode & EventLocation)
+  | ({ readonly kind: 'sync' } & EventLocation)
   /** The node waits for its disk, and handles nothing until `synced`. Then the rest of the step follows. */
-  | ({ readonly kind: 'syncing'; readonly until: Time } & There)
-  | ({ readonly kind: 'apply'; readonly position: number; readonly command: unknown } & There)
-  | ({ readonly kind: 'set-timer'; readonly timer: string; readonly due: Time } & There)
-  | ({ readonly kind: 'cancel-timer'; readonly timer: string } & There)
-  | ({ readonly kind: 'note'; readonly text: string } & There)
+  | ({ readonly kind: 'syncing'; readonly until: Time } & EventLocation)
+  | ({ readonly kind: 'apply'; readonly position: number; readonly command: unknown } & EventLocation)
+  | ({ readonly kind: 'set-timer'; readonly timer: string; readonly due: Time } & EventLocation)
+  | ({ readonly kind: 'cancel-timer'; readonly timer: string } & EventLocation)
+  | ({ readonly kind: 'note'; readonly text: string } & EventLocation)
   // The network. `node` is the sender; `id` names the message of the `send`.
-  | ({ readonly kind: 'lose'; readonly to: NodeId; readonly id: number; readonly why: Loss } & There)
-  | ({ readonly kind: 'duplicate'; readonly to: NodeId; readonly id: number; readonly after: Time } & There)
-  | ({ readonly kind: 'delay'; readonly to: NodeId; readonly id: number; readonly by: Time } & There)
+  | ({
+      readonly kind: 'lose';
+      readonly to: NodeId;
+      readonly id: number;
+      readonly why: LossReason;
+    } & EventLocation)
+  | ({
+      readonly kind: 'duplicate';
+      readonly to: NodeId;
+      readonly id: number;
+      readonly after: Time;
+    } & EventLocation)
+  | ({ readonly kind: 'delay'; readonly to: NodeId; readonly id: number; readonly by: Time } & EventLocation)
   // Clients. `node` is the client.
   | ({
       readonly kind: 'invoke';
       readonly request: number;
       readonly to: NodeId;
       readonly command: unknown;
-    } & There)
+    } & EventLocation)
   | ({
       readonly kind: 'return';
       readonly request: number;
       readonly from: NodeId;
       readonly reply: unknown;
-    } & There)
-  | ({ readonly kind: 'retry'; readonly request: number; readonly to: NodeId } & There)
+    } & EventLocation)
+  | ({ readonly kind: 'retry'; readonly request: number; readonly to: NodeId } & EventLocation)
   // Interventions
   | ({
       readonly kind: 'crash';
       readonly effects: EffectCount | null;
       readonly lost: readonly string[];
-    } & There)
-  | ({ readonly kind: 'stop' | 'pause' | 'resume' } & There)
+    } & EventLocation)
+  | ({ readonly kind: 'stop' | 'pause' | 'resume' } & EventLocation)
   /** One direction: no message passes from `node` to `to`, until a `heal` with the same names. */
-  | ({ readonly kind: 'cut' | 'heal'; readonly to: NodeId } & There)
+  | ({ readonly kind: 'cut' | 'heal'; readonly to: NodeId } & EventLocation)
   | { readonly at: Time; readonly kind: 'settings'; readonly change: Intervention }
-  /** The program broke a rule of the world, which the sentence describes. The run ends here. */
+  /** A `WorldError`, with its message. The run ends here. */
   | ({
       readonly kind: 'broke';
       readonly sentence: string;
-      /** Nobody has written yet what the program needs here. */
+      /** The run stopped at a function that the learner hasn't implemented yet. */
       readonly isUnwritten?: true;
-    } & There);
+    } & EventLocation);
 
-interface There {
+interface EventLocation {
   readonly at: Time;
   readonly node: NodeId;
 }
 
-interface Changed {
+interface StateChange {
   readonly state?: unknown;
 }
 
@@ -91,14 +104,14 @@ interface SentMessage {
   readonly id: number;
   /** The number of the message on the link from `node` to `to`. The first is 1. */
   readonly nth: number;
-  readonly role: Role;
+  readonly role: MessageRole;
   readonly message: unknown;
   /** The number of the client's request that this message sends or answers. 0 between nodes. */
   readonly request: number;
 }
 
 /** Between nodes, from a client to a node, or from a node to a client. */
-export type Role = 'message' | 'request' | 'reply';
+export type MessageRole = 'message' | 'request' | 'reply';
 
 interface WriteMode {
   readonly append: boolean;
@@ -106,9 +119,9 @@ interface WriteMode {
 }
 
 /** Lost by chance or by the script, on a cut link, or because the receiver was down. */
-export type Loss = 'loss' | 'cut' | 'down';
+export type LossReason = 'loss' | 'cut' | 'down';
 
-/** A crash within a step: how many of its effects were carried out. */
+/** For a crash within a step: how many of its effects were executed. */
 export interface EffectCount {
   readonly done: number;
   readonly of: number;

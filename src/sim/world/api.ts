@@ -6,26 +6,31 @@ import type { Trace } from '../trace/trace.ts';
 import type { ClientOptions } from './clients.ts';
 
 export interface WorldOptions<State, Message, Command, Reply> {
-  /** Determines every random draw. The same seed, programs and script give the same run, event by event. */
+  /** Determines every random choice. The same seed, programs and script give the same run, event by event. */
   readonly seed: number;
   readonly nodes: Readonly<Record<NodeId, Program<State, Message, Command, Reply>>>;
   readonly clients?: ClientOptions<Reply>;
   readonly faults?: SomeFaults;
   readonly script?: Script<Command | string>;
-  /** Reads a client's command from text, as in a scenario. @throws Error with a sentence if the text is not a command */
-  readonly readCommand?: (words: string) => Command;
   /**
-   * Whether to keep a trace, or the maximum number of events in it. The default is 200,000. With `clients`, the trace holds only their
-   * commands and the answers: enough to check linearizability, and much smaller.
+   * Parses a client command, as written in a scenario.
+   *
+   * @throws Error if the text isn't a valid command
+   */
+  readonly readCommand?: (text: string) => Command;
+  /**
+   * Whether to record a trace, or its maximum number of events. The default is 200,000. With `clients`, it
+   * holds only requests and responses, which is enough to check linearizability and much smaller.
    */
   readonly trace?: boolean | number | 'clients';
   /**
-   * Whether to refuse data that is not plain, and to freeze states and messages, so that a program that changes its state in place fails.
-   * On by default. Without these checks a run is about twice as fast.
+   * Whether to reject data that isn't plain, and to freeze states and messages so that mutating them fails.
+   * On by default. A run is about twice as fast without.
    */
   readonly checks?: boolean;
 }
 
+/** A running simulation: nodes, clients and a network in virtual time. */
 export interface World<State = unknown, Command = unknown> {
   readonly now: Time;
   /** How many events have happened: inputs of nodes, deliveries, and interventions of the script. */
@@ -43,11 +48,23 @@ export interface World<State = unknown, Command = unknown> {
   view(node: NodeId): NodeView<State>;
   /** Messages in flight, in the order in which they will arrive. */
   inFlight(): readonly MessageInTransit[];
-  /** Runs the next event. Returns false if there is none. @throws WorldError if a program breaks a rule */
+  /**
+   * Runs the next event. Returns false if there is none.
+   *
+   * @throws WorldError if a program throws or returns something invalid
+   */
   step(): boolean;
-  /** Returns the sentence of `stopIf`, if that ended the run. @throws WorldError if a program breaks a rule, or if the budget is spent */
+  /**
+   * Runs events. Returns the message from `stopIf`, if that ended the run.
+   *
+   * @throws WorldError if a program throws or returns something invalid, or if the budget is exceeded
+   */
   run(options?: RunOptions): string | undefined;
-  /** Carries out an intervention now, and adds it to the script. @throws WorldError if it names something that does not exist */
+  /**
+   * Applies an intervention now, and adds it to the script.
+   *
+   * @throws WorldError if it names something that doesn't exist
+   */
   do(what: Intervention<Command | string>): void;
   trace(): Trace;
 }
@@ -71,8 +88,8 @@ export interface MessageInTransit {
 export interface RunOptions {
   /** Runs all events up to and including this time. Without it, the run continues until there are no more events. */
   readonly until?: Time;
-  /** How many events may happen before the world gives up the run. The default is 100,000. */
+  /** The maximum number of events before `run` throws. The default is 100,000. */
   readonly budget?: number;
-  /** Called after every event. The first sentence that it returns ends the run. */
+  /** Called after every event. Returning a message ends the run. */
   readonly stopIf?: () => string | undefined;
 }

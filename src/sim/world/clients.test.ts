@@ -18,7 +18,7 @@ const counter = (
   },
 });
 
-const ask = (at: number, client: string, to: string, command: string): ScriptLine<string> => ({
+const requestAt = (at: number, client: string, to: string, command: string): ScriptLine<string> => ({
   at,
   do: { kind: 'request', client, to, command },
 });
@@ -32,7 +32,7 @@ function run(
 ) {
   const world = createWorld({ seed: 1, nodes: { a: first, b: counter() }, faults: tenMs, script, clients });
   world.run();
-  const told = world
+  const history = world
     .trace()
     .events.flatMap((event) =>
       event.kind === 'invoke' || event.kind === 'retry' || event.kind === 'return'
@@ -41,13 +41,17 @@ function run(
           ]
         : [],
     );
-  return { world, told };
+  return { world, told: history };
 }
 
 describe('a client', () => {
-  it('gets an answer to each request, and numbers its requests from 1', () => {
-    const { told, world } = run([ask(0, 'c1', 'a', 'x'), ask(5, 'c2', 'a', 'y'), ask(30, 'c1', 'b', 'z')]);
-    expect(told).toEqual([
+  it('gets a response to each request, and numbers its requests from 1', () => {
+    const { told: history, world } = run([
+      requestAt(0, 'c1', 'a', 'x'),
+      requestAt(5, 'c2', 'a', 'y'),
+      requestAt(30, 'c1', 'b', 'z'),
+    ]);
+    expect(history).toEqual([
       '0 c1 invoke #1',
       '5 c2 invoke #1',
       '20 c1 return #1 1',
@@ -60,40 +64,43 @@ describe('a client', () => {
   });
 
   it('waits forever if it has no retry time', () => {
-    expect(run([{ at: 0, do: { kind: 'crash', node: 'a' } }, ask(0, 'c1', 'a', 'x')]).told).toEqual([
+    expect(run([{ at: 0, do: { kind: 'crash', node: 'a' } }, requestAt(0, 'c1', 'a', 'x')]).told).toEqual([
       '0 c1 invoke #1',
     ]);
   });
 
-  it('retries at the next node, with the same request number, until it gets an answer', () => {
-    const { told, world } = run([{ at: 0, do: { kind: 'crash', node: 'a' } }, ask(0, 'c1', 'a', 'x')], {
-      clients: { retryAfter: 50 },
-    });
-    expect(told).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);
+  it('retries at the next node, with the same request number, until it gets a response', () => {
+    const { told: history, world } = run(
+      [{ at: 0, do: { kind: 'crash', node: 'a' } }, requestAt(0, 'c1', 'a', 'x')],
+      {
+        clients: { retryAfter: 50 },
+      },
+    );
+    expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);
     expect(world.state('b')).toEqual(['c1 #1 x']);
     expect(world.now).toBe(70);
   });
 
   it('retries at the same node if it insists', () => {
-    const { told } = run(
+    const { told: history } = run(
       [
         { at: 0, do: { kind: 'crash', node: 'a' } },
-        ask(0, 'c1', 'a', 'x'),
+        requestAt(0, 'c1', 'a', 'x'),
         { at: 70, do: { kind: 'restart', node: 'a' } },
       ],
       { clients: { retryAfter: 50, insists: true } },
     );
-    expect(told).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1', '120 c1 return #1 1']);
+    expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1', '120 c1 return #1 1']);
   });
 
-  it('ignores a second answer', () => {
-    const { told, world } = run(
-      [{ at: 0, do: { kind: 'delay', from: 'a', to: 'c1', nth: 1, by: 100 } }, ask(0, 'c1', 'a', 'x')],
+  it('ignores a second response', () => {
+    const { told: history, world } = run(
+      [{ at: 0, do: { kind: 'delay', from: 'a', to: 'c1', nth: 1, by: 100 } }, requestAt(0, 'c1', 'a', 'x')],
       {
         clients: { retryAfter: 50 },
       },
     );
-    expect(told).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);
+    expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);
     expect(world.state('a')).toEqual(world.state('b'));
     expect(world.trace().events.at(-1)).toMatchObject({ at: 120, kind: 'deliver', node: 'c1', from: 'a' });
   });
@@ -103,30 +110,33 @@ describe('a client', () => {
       at: 0,
       do: { kind: 'cut', from: 'c1', to, ways: 'one' },
     });
-    const { told } = run([cut('a'), cut('b'), ask(0, 'c1', 'a', 'x')], {
+    const { told: history } = run([cut('a'), cut('b'), requestAt(0, 'c1', 'a', 'x')], {
       clients: { retryAfter: 50, tries: 3 },
     });
-    expect(told).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1']);
+    expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1']);
   });
 
   it('follows redirects, up to the maximum number of tries', () => {
     const redirect = (answer: number | { ask: string }) => (typeof answer === 'object' ? answer.ask : null);
-    expect(run([ask(0, 'c1', 'a', 'x')], { clients: { redirect }, first: counter('b') }).told).toEqual([
+    expect(run([requestAt(0, 'c1', 'a', 'x')], { clients: { redirect }, first: counter('b') }).told).toEqual([
       '0 c1 invoke #1',
       '20 c1 retry #1',
       '40 c1 return #1 1',
     ]);
-    const inCircles = run([ask(0, 'c1', 'a', 'x')], { clients: { redirect, tries: 3 }, first: counter('a') });
+    const inCircles = run([requestAt(0, 'c1', 'a', 'x')], {
+      clients: { redirect, tries: 3 },
+      first: counter('a'),
+    });
     expect(inCircles.told).toEqual(['0 c1 invoke #1', '20 c1 retry #1', '40 c1 retry #1']);
   });
 
-  it('continues to wait after a reply that is not an answer, and then retries', () => {
+  it('continues to wait after a reply that is not a response, and then retries', () => {
     const isAnswer = (answer: number | { ask: string }) => typeof answer === 'number';
-    const { told } = run([ask(0, 'c1', 'a', 'x')], {
+    const { told: history } = run([requestAt(0, 'c1', 'a', 'x')], {
       clients: { isAnswer, retryAfter: 50 },
       first: counter('nobody'),
     });
-    expect(told).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);
+    expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);
   });
 
   it('can send a command as text, which the world parses', () => {
@@ -137,8 +147,8 @@ describe('a client', () => {
         effects: [],
       }),
     };
-    const readCommand = (words: string) => {
-      const [, digits] = /^add (\d+)$/.exec(words) ?? [];
+    const readCommand = (text: string) => {
+      const [, digits] = /^add (\d+)$/.exec(text) ?? [];
       if (digits === undefined) throw new Error('Write: add 5');
       return { add: Number(digits) };
     };

@@ -1,36 +1,41 @@
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
-import { task, type Core, type Envelope } from './core.ts';
+import { task, type WorldCore, type ScheduledMessage } from './core.ts';
 import type { Network } from './network.ts';
 
 /** How clients behave. By default, a client sends a request once and waits forever. */
 export interface ClientOptions<Reply = unknown> {
-  /** After this time without an answer, the client sends the request to the next node, with the same number. */
+  /**
+   * The timeout in milliseconds, after which the client retries at the next node with the same request ID.
+   */
   readonly retryAfter?: Time;
-  /** True if clients retry at the same node, because the others could not answer. */
+  /** Whether to retry at the same node, because no other node can handle the request. */
   readonly insists?: boolean;
   /** The maximum number of attempts, including the first. The default is 10. */
   readonly tries?: number;
   /** The node to which a reply redirects the client. Null or undefined if the reply does not redirect it. */
   redirect?(reply: Reply): NodeId | null | undefined;
-  /** False for a reply that neither answers nor redirects: the client continues to wait. By default, every reply that does not redirect is an answer. */
+  /**
+   * Whether a reply completes the request. If not, the client keeps waiting. By default, every reply except a
+   * redirect does.
+   */
   isAnswer?(reply: Reply): boolean;
 }
 
-interface Open {
+interface PendingRequest {
   readonly command: unknown;
   to: NodeId;
-  tries: number;
+  attempts: number;
 }
 
 interface Client {
   readonly id: NodeId;
   requests: number;
-  readonly open: Map<number, Open>;
+  readonly open: Map<number, PendingRequest>;
 }
 
 export function createClients(
-  core: Core,
+  core: WorldCore,
   network: Network,
   nodes: readonly NodeId[],
   { retryAfter, insists = false, tries = 10, redirect, isAnswer = () => true }: ClientOptions,
@@ -38,21 +43,21 @@ export function createClients(
   const { queue, recorder } = core;
   const clients = new Map<NodeId, Client>();
 
-  function ask(client: Client, request: number, open: Open): void {
-    open.tries += 1;
-    network.transmit(network.link(client.id, open.to), open.command, request);
-    if (retryAfter === undefined || open.tries >= tries) return;
-    const asked = open.tries;
-    const next = insists ? open.to : nodes[(nodes.indexOf(open.to) + 1) % nodes.length]!;
-    const askAgain = () => retry(client, request, open, next);
-    const isUnanswered = () => client.open.get(request)?.tries === asked;
-    queue.push(task(askAgain, isUnanswered), core.now + retryAfter);
+  function sendAttempt(client: Client, request: number, pending: PendingRequest): void {
+    pending.attempts += 1;
+    network.transmit(network.link(client.id, pending.to), pending.command, request);
+    if (retryAfter === undefined || pending.attempts >= tries) return;
+    const attempt = pending.attempts;
+    const next = insists ? pending.to : nodes[(nodes.indexOf(pending.to) + 1) % nodes.length]!;
+    const resend = () => retry(client, request, pending, next);
+    const isUnanswered = () => client.open.get(request)?.attempts === attempt;
+    queue.push(task(resend, isUnanswered), core.now + retryAfter);
   }
 
-  function retry(client: Client, request: number, open: Open, to: NodeId): void {
-    open.to = to;
+  function retry(client: Client, request: number, pending: PendingRequest, to: NodeId): void {
+    pending.to = to;
     recorder?.push({ at: core.now, kind: 'retry', node: client.id, request, to });
-    ask(client, request, open);
+    sendAttempt(client, request, pending);
   }
 
   return {
@@ -63,22 +68,22 @@ export function createClients(
       let client = clients.get(id);
       if (!client) clients.set(id, (client = { id, requests: 0, open: new Map() }));
       const request = ++client.requests;
-      const open = { command, to, tries: 0 };
-      client.open.set(request, open);
+      const pending = { command, to, attempts: 0 };
+      client.open.set(request, pending);
       recorder?.push({ at: core.now, kind: 'invoke', node: id, request, to, command });
-      ask(client, request, open);
+      sendAttempt(client, request, pending);
     },
 
-    /** Handles a reply. Only the first answer to a request counts. */
-    hear({ link, id, message, request }: Envelope): void {
+    /** Handles a reply. Only the first response to a request counts. */
+    receiveReply({ link, id, message, request }: ScheduledMessage): void {
       const client = clients.get(link.to)!;
-      const open = client.open.get(request);
+      const pending = client.open.get(request);
       const node = client.id;
       recorder?.push({ at: core.now, kind: 'deliver', node, from: link.from, id });
-      if (!open) return;
-      const elsewhere = redirect?.(message);
-      if (typeof elsewhere === 'string' && nodes.includes(elsewhere)) {
-        if (open.tries < tries) retry(client, request, open, elsewhere);
+      if (!pending) return;
+      const redirectTarget = redirect?.(message);
+      if (typeof redirectTarget === 'string' && nodes.includes(redirectTarget)) {
+        if (pending.attempts < tries) retry(client, request, pending, redirectTarget);
         return;
       }
       if (!isAnswer(message)) return;

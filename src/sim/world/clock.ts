@@ -3,7 +3,7 @@ import type { Time } from '../time.ts';
 
 const million = 1_000_000;
 
-export type Clock = ReturnType<typeof createClock>;
+export type NodeClock = ReturnType<typeof createClock>;
 
 /** The clock of one node. It may be wrong from the start, or become wrong during a run. */
 export function createClock({ ahead = 0, drift = 0 }: Partial<ClockFaults> = {}) {

@@ -1,31 +1,31 @@
-import type { Entry, Queue } from '../queue.ts';
+import type { QueueEntry, EventQueue } from '../event-queue.ts';
 import type { NodeId, Program, StepResult } from '../program.ts';
 import type { Time } from '../time.ts';
-import type { Role, TraceEvent } from '../trace/trace.ts';
-import type { Clock } from './clock.ts';
-import type { DiskState } from './disk.ts';
+import type { MessageRole, TraceEvent } from '../trace/trace.ts';
+import type { NodeClock } from './clock.ts';
+import type { SimulatedDisk } from './disk.ts';
 import type { Faults, LinkFaults } from '../faults.ts';
 import type { CrashPoint } from '../intervention.ts';
 import type { Random } from '../random.ts';
 
 /** The data that all parts of a world share. */
-export interface Core {
+export interface WorldCore {
   now: Time;
   readonly seed: number;
-  readonly queue: Queue<Waiting>;
+  readonly queue: EventQueue<ScheduledEvent>;
   /** Null for a run without a trace. */
-  readonly recorder: Recorder | null;
+  readonly recorder: EventSink | null;
 }
 
-export interface Recorder {
+export interface EventSink {
   push(event: TraceEvent): void;
 }
 
-/** Everything that can wait in the queue. */
-export type Waiting = Envelope | Alarm | SlowSync | Task;
+/** An entry of the event queue. */
+export type ScheduledEvent = ScheduledMessage | ScheduledTimer | SlowSync | ScheduledTask;
 
 /** A message in flight. */
-export interface Envelope extends Entry {
+export interface ScheduledMessage extends QueueEntry {
   readonly kind: 'envelope';
   readonly link: LinkState;
   readonly id: number;
@@ -37,7 +37,7 @@ export interface Envelope extends Entry {
 }
 
 /** A running timer. */
-export interface Alarm extends Entry {
+export interface ScheduledTimer extends QueueEntry {
   readonly kind: 'alarm';
   readonly host: Host;
   readonly timer: string;
@@ -47,23 +47,23 @@ export interface Alarm extends Entry {
 }
 
 /** The end of a sync that takes time. */
-export interface SlowSync extends Entry {
+export interface SlowSync extends QueueEntry {
   readonly kind: 'sync';
   readonly host: Host;
   readonly since: Time;
-  /** What others can see of these steps waits for the sync. */
+  /** The steps whose new state and visible effects are held back until the sync completes. */
   readonly steps: StepResult<unknown, unknown>[];
 }
 
 /** Any other entry: a line of the script, the start of a node, or a client's retry. */
-export interface Task extends Entry {
+export interface ScheduledTask extends QueueEntry {
   readonly kind: 'task';
   /** False if there is nothing left to do, such as a retry of a request that has been answered. */
   readonly isDue: () => boolean;
   readonly run: () => void;
 }
 
-export const task = (run: () => void, isDue = () => true): Task => ({
+export const task = (run: () => void, isDue = () => true): ScheduledTask => ({
   at: 0,
   sequence: 0,
   kind: 'task',
@@ -81,15 +81,15 @@ export interface Host {
   status: 'up' | 'paused' | 'down';
   starts: number;
   state: unknown;
-  readonly disk: DiskState;
+  readonly disk: SimulatedDisk;
   diskFaults: Faults['disk'];
-  readonly clock: Clock;
-  readonly timers: Map<string, Alarm>;
+  readonly clock: NodeClock;
+  readonly timers: Map<string, ScheduledTimer>;
   readonly random: Random;
   /** The links to all nodes, including this one. */
   readonly links: Map<NodeId, LinkState>;
-  /** What came up while the node was paused or waited for its disk. */
-  waiting: Waiting[];
+  /** The events that were deferred while the node was paused or syncing. */
+  waiting: ScheduledEvent[];
   /** The sync that the node waits for. */
   syncing: SlowSync | null;
   /** The point in a future step at which the node crashes. */
@@ -100,21 +100,24 @@ export interface Host {
 export interface LinkState {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly role: Role;
+  readonly role: MessageRole;
   faults: LinkFaults;
   cut: boolean;
   /** How many messages were sent on this link. */
   sent: number;
   /** The latest arrival time of the messages that keep their order. */
   latest: Time;
-  /** Latencies have their own generator, and every message draws one. So the loss of a message does not change the latency of later ones. */
+  /**
+   * Latencies have their own generator, which every message uses once, so losing a message doesn't change
+   * later latencies. `faultRandom` decides loss, duplication and reordering.
+   */
   readonly latencies: Random;
-  readonly fates: Random;
-  /** What the script orders for single messages that are not yet sent, by their number on the link. */
-  readonly orders: Map<number, Order>;
+  readonly faultRandom: Random;
+  /** Scripted faults for messages that haven't been sent yet, by their number on the link. */
+  readonly scriptedFaults: Map<number, MessageFault>;
 }
 
-export interface Order {
+export interface MessageFault {
   readonly lose?: true;
   readonly delay?: Time;
   readonly duplicate?: Time;

@@ -8,7 +8,7 @@ import { isTorn } from './disk.ts';
 import { atStart, logger, tenMs } from './testing.ts';
 import { createWorld } from './world.ts';
 
-const lazily = { sync: false };
+const unsynced = { sync: false };
 
 /** What a node finds on its disk after these effects and a crash. */
 function afterCrash(effects: readonly Effect<string>[], disk: Partial<DiskFaults> = {}, seed = 1): unknown {
@@ -43,20 +43,20 @@ describe('a disk', () => {
   });
 
   it('loses unsynced writes, unless a sync or a synced write follows them', () => {
-    expect(afterCrash([persist('x', 1), persist('x', 2, lazily)])).toEqual({ x: 1 });
-    expect(afterCrash([persist('x', 1, lazily), sync()])).toEqual({ x: 1 });
-    expect(afterCrash([persist('x', 1, lazily), persist('y', 2)])).toEqual({ x: 1, y: 2 });
+    expect(afterCrash([persist('x', 1), persist('x', 2, unsynced)])).toEqual({ x: 1 });
+    expect(afterCrash([persist('x', 1, unsynced), sync()])).toEqual({ x: 1 });
+    expect(afterCrash([persist('x', 1, unsynced), persist('y', 2)])).toEqual({ x: 1, y: 2 });
   });
 
-  it('keeps unsynced writes if only the process dies', () => {
-    expect(afterCrash([persist('x', 1, lazily)], { unsynced: 'kept' })).toEqual({ x: 1 });
+  it('keeps unsynced writes if only the process crashes', () => {
+    expect(afterCrash([persist('x', 1, unsynced)], { unsynced: 'kept' })).toEqual({ x: 1 });
   });
 
   it('loses them after all if the power fails later', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: logger((input) => (input.clock === 0 ? [append('log', 'a'), append('log', 'b', lazily)] : [])),
+        a: logger((input) => (input.clock === 0 ? [append('log', 'a'), append('log', 'b', unsynced)] : [])),
       },
       faults: { disk: { unsynced: 'kept' } },
       script: [
@@ -73,7 +73,7 @@ describe('a disk', () => {
   });
 
   it('keeps the first few unsynced writes if some survive, and the seed determines how many', () => {
-    const effects = ['a', 'b', 'c'].map((record) => append('log', record, lazily));
+    const effects = ['a', 'b', 'c'].map((record) => append('log', record, unsynced));
     const found = Array.from({ length: 40 }, (_, seed) =>
       JSON.stringify(afterCrash(effects, { unsynced: 'some' }, seed)),
     );
@@ -83,14 +83,14 @@ describe('a disk', () => {
   });
 
   it('tears the first lost write, but never a synced one', () => {
-    const effects = [append('log', 'a'), append('log', 'b', lazily), append('log', 'c', lazily)];
+    const effects = [append('log', 'a'), append('log', 'b', unsynced), append('log', 'c', unsynced)];
     const { log } = afterCrash(effects, { torn: 1 }) as { log: unknown[] };
     expect(log.map((record) => (isTorn(record) ? 'torn' : record))).toEqual(['a', 'torn']);
     expect(afterCrash([append('log', 'a')], { torn: 1 })).toEqual({ log: ['a'] });
   });
 
   it('replaces the previous value with a torn one', () => {
-    const { x } = afterCrash([persist('x', 1), persist('x', 2, lazily)], { torn: 1 }) as { x: unknown };
+    const { x } = afterCrash([persist('x', 1), persist('x', 2, unsynced)], { torn: 1 }) as { x: unknown };
     expect(isTorn(x)).toBe(true);
     expect(isTorn(1)).toBe(false);
   });
@@ -98,7 +98,7 @@ describe('a disk', () => {
   it('keeps everything when the node is shut down cleanly', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger(atStart(append('log', 'a', lazily))) },
+      nodes: { a: logger(atStart(append('log', 'a', unsynced))) },
       script: [
         { at: 10, do: { kind: 'stop', node: 'a' } },
         { at: 20, do: { kind: 'restart', node: 'a' } },
@@ -111,7 +111,7 @@ describe('a disk', () => {
   it('records in the trace the keys whose writes a crash lost', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger(atStart(persist('x', 1), persist('y', 2, lazily))) },
+      nodes: { a: logger(atStart(persist('x', 1), persist('y', 2, unsynced))) },
       script: [{ at: 10, do: { kind: 'crash', node: 'a' } }],
     });
     world.run();
@@ -125,7 +125,7 @@ describe('a disk', () => {
   });
 
   it('can change its faults during a run, for a single node', () => {
-    const writes = logger(atStart(persist('x', 1, lazily)));
+    const writes = logger(atStart(persist('x', 1, unsynced)));
     const world = createWorld({
       seed: 1,
       nodes: { a: writes, b: writes },
@@ -148,12 +148,12 @@ describe('syncs that take time', () => {
     input.kind === 'message' && input.message === 'write' ? [persist('x', 1), send('b', 'written')] : [],
   );
   /** Asks a to write, and then sends it a message every 50 ms. */
-  const talks = logger((input) => {
+  const sender = logger((input) => {
     if (input.kind === 'message') return [];
     return [send('a', input.kind === 'start' ? 'write' : `of ${input.clock}`), setTimer('more', 50)];
   });
   const world = (...script: ScriptLine[]) =>
-    createWorld({ seed: 1, nodes: { a: writes, b: talks }, faults: slow, script });
+    createWorld({ seed: 1, nodes: { a: writes, b: sender }, faults: slow, script });
   const at = (time: number, kind: 'crash' | 'restart' | 'pause' | 'resume'): ScriptLine => ({
     at: time,
     do: { kind, node: 'a' },
@@ -188,25 +188,25 @@ describe('syncs that take time', () => {
   });
 
   it('go on while the node is paused, which notices it when it resumes', () => {
-    const wakes = (paused: number, resumed: number) => {
+    const handledAt = (paused: number, resumed: number) => {
       const run = world(at(paused, 'pause'), at(resumed, 'resume'));
       while (run.state('a').length < 2) run.step();
       return run.now;
     };
-    expect(wakes(20, 80)).toBe(110);
-    expect(wakes(20, 300)).toBe(300);
+    expect(handledAt(20, 80)).toBe(110);
+    expect(handledAt(20, 300)).toBe(300);
   });
 
-  it('store everything that a node writes in one moment, and before that nobody hears of it', () => {
+  it('batch the writes of one instant, and hold back the other effects', () => {
     const node = logger((input) =>
       input.kind === 'start'
-        ? [persist('x', 1), setTimer('soon', 0), persist('y', 2, lazily), note('started')]
+        ? [persist('x', 1), setTimer('soon', 0), persist('y', 2, unsynced), note('started')]
         : [persist('z', 3), note('fired')],
     );
     const run = createWorld({ seed: 1, nodes: { a: node }, faults: slow });
     run.run();
-    const told = run.trace().events.map((event) => `${event.at} ${event.kind}`);
-    expect(told).toEqual([
+    const timeline = run.trace().events.map((event) => `${event.at} ${event.kind}`);
+    expect(timeline).toEqual([
       ...['0 start', '0 write', '0 set-timer', '0 write', '0 syncing', '0 timer', '0 write'],
       ...['100 synced', '100 note', '100 note'],
     ]);

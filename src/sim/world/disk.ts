@@ -14,14 +14,14 @@ interface Write {
   readonly append: boolean;
 }
 
-export type DiskState = ReturnType<typeof createDisk>;
+export type SimulatedDisk = ReturnType<typeof createDisk>;
 
 export function createDisk(random: Random) {
-  const kept = new Map<string, unknown>();
+  const durable = new Map<string, unknown>();
   let cached: Write[] = [];
 
   const sync = () => {
-    for (const write of cached) carryOut(kept, write);
+    for (const write of cached) applyWrite(durable, write);
     cached = [];
   };
 
@@ -32,23 +32,23 @@ export function createDisk(random: Random) {
     },
     sync,
 
-    /** Loses unsynced writes, as the faults say. Returns the keys of the lost writes. */
+    /** Drops unsynced writes according to the fault settings, and returns their keys. */
     crash({ unsynced, torn: chance }: DiskFaults): string[] {
-      // The operating system still has them, and a later power cut can take them.
+      // They stay in the page cache, where a later power failure can still lose them.
       if (unsynced === 'kept') return [];
       const survivors = unsynced === 'lost' ? 0 : random.integer(cached.length + 1);
       const lost = cached.slice(survivors);
       cached.length = survivors;
       sync();
       if (lost.length > 0 && chance > 0 && random.chance(chance))
-        carryOut(kept, { ...lost[0]!, value: torn });
+        applyWrite(durable, { ...lost[0]!, value: torn });
       return lost.map(({ key }) => key);
     },
 
-    /** The contents that a program receives when it starts, with what is only in the cache. */
+    /** The contents that a program receives when it starts, including cached writes. */
     read(): Disk {
-      const found = new Map([...kept].map(([key, value]) => [key, contentOf(value)]));
-      for (const write of cached) carryOut(found, write);
+      const found = new Map([...durable].map(([key, value]) => [key, contentOf(value)]));
+      for (const write of cached) applyWrite(found, write);
       return Object.fromEntries([...found].map(([key, value]) => [key, contentOf(value)]));
     },
   };
@@ -61,18 +61,18 @@ class Records {
 
 const contentOf = (value: unknown): unknown => (value instanceof Records ? [...value.all] : value);
 
-function carryOut(kept: Map<string, unknown>, { key, value, append }: Write): void {
+function applyWrite(durable: Map<string, unknown>, { key, value, append }: Write): void {
   if (!append) {
-    kept.set(key, value);
+    durable.set(key, value);
     return;
   }
-  let records = kept.get(key);
+  let records = durable.get(key);
   if (!(records instanceof Records)) {
     const before = records;
     records = new Records();
     // If the key holds a list that was persisted as a whole, new records are appended to that list.
     if (Array.isArray(before)) (records as Records).all.push(...(before as unknown[]));
-    kept.set(key, records);
+    durable.set(key, records);
   }
   (records as Records).all.push(value);
 }

@@ -1,22 +1,22 @@
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { createClients } from './clients.ts';
-import type { Alarm, Core, Envelope, SlowSync, Waiting } from './core.ts';
+import type { ScheduledTimer, WorldCore, ScheduledMessage, SlowSync, ScheduledEvent } from './core.ts';
 import type { Host } from './core.ts';
 import type { Network } from './network.ts';
-import type { createSteps } from './steps.ts';
+import type { createNodeRunner } from './node-runner.ts';
 
 /** Handles each entry of the queue when its time comes. */
-export function createArrivals(
-  core: Core,
+export function createDispatcher(
+  core: WorldCore,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
-  steps: ReturnType<typeof createSteps>,
+  steps: ReturnType<typeof createNodeRunner>,
   clients: ReturnType<typeof createClients>,
 ) {
   const counts = { delivered: 0 };
 
-  function arrive(envelope: Envelope): boolean {
+  function arrive(envelope: ScheduledMessage): boolean {
     if (envelope.gone) return false;
     const { link, id, message, request } = envelope;
     if (link.cut) {
@@ -25,7 +25,7 @@ export function createArrivals(
     }
     if (link.role === 'reply') {
       counts.delivered += 1;
-      clients.hear(envelope);
+      clients.receiveReply(envelope);
       return true;
     }
     const host = hosts.get(link.to)!;
@@ -38,7 +38,7 @@ export function createArrivals(
   }
 
   /** A message waits for a node that is paused or syncs, and is lost if the node is down. */
-  function deliverToStopped(host: Host, envelope: Envelope): boolean {
+  function deliverToStopped(host: Host, envelope: ScheduledMessage): boolean {
     if (isBusy(host, core.now)) {
       host.waiting.push(envelope);
       return false;
@@ -47,7 +47,7 @@ export function createArrivals(
     return true;
   }
 
-  function fireTimer(alarm: Alarm): boolean {
+  function fireTimer(alarm: ScheduledTimer): boolean {
     const { host, timer } = alarm;
     if (!alarm.live) return false;
     if (alarm.due > core.now) {
@@ -63,7 +63,7 @@ export function createArrivals(
     return true;
   }
 
-  /** The disk goes on while the node is paused, but the node notices it only afterwards. */
+  /** A sync completes while the node is paused, but the node continues only after it resumes. */
   function endSync(sync: SlowSync): boolean {
     const { host } = sync;
     if (host.syncing !== sync) return false;
@@ -76,7 +76,7 @@ export function createArrivals(
   }
 
   /** Returns false if the entry has become stale, or must wait for a paused node. Then nothing happened, and it does not count as an event. */
-  function dispatch(entry: Waiting): boolean {
+  function dispatch(entry: ScheduledEvent): boolean {
     switch (entry.kind) {
       case 'envelope':
         return arrive(entry);
@@ -92,7 +92,7 @@ export function createArrivals(
   }
 
   /** Would this entry cause an event if it were dispatched now? */
-  function isDue(entry: Waiting): boolean {
+  function isDue(entry: ScheduledEvent): boolean {
     switch (entry.kind) {
       case 'envelope': {
         const { gone, link } = entry;
@@ -111,6 +111,8 @@ export function createArrivals(
   return { dispatch, isDue, counts };
 }
 
-/** Whether the node handles nothing at this time, but will later. What comes in the moment of a write is written with it. */
+/**
+ * Whether inputs must be deferred. One that arrives at the instant when a sync starts still joins that sync.
+ */
 const isBusy = ({ status, syncing }: Host, at: Time): boolean =>
   status === 'paused' || (syncing !== null && syncing.since < at);

@@ -1,23 +1,23 @@
 import type { Effect, NodeId } from '../program.ts';
-import { isSpan, type Span } from '../time.ts';
-import type { Alarm, Core } from './core.ts';
-import { badSpan, noSuchClient, noSuchNode, unknownEffect } from './errors.ts';
+import { isDuration, type Duration } from '../time.ts';
+import type { ScheduledTimer, WorldCore } from './core.ts';
+import { invalidTimerError, unknownClientError, unknownNodeError, unknownEffectError } from './errors.ts';
 import type { Host } from './core.ts';
 import type { Network } from './network.ts';
 
 export type AnyEffect = Effect<unknown, unknown>;
 
-/** Carries out the effects of nodes, one at a time. */
-export function createEffects(
-  core: Core,
+/** Creates the function that executes one effect of a node. */
+export function createEffectExecutor(
+  core: WorldCore,
   network: Network,
   nodes: readonly NodeId[],
   isClient: (name: NodeId) => boolean,
 ) {
   const { queue, recorder } = core;
 
-  function setTimer(host: Host, timer: string, after: Span): void {
-    if (!isSpan(after)) throw badSpan(host.id, timer, after);
+  function setTimer(host: Host, timer: string, after: Duration): void {
+    if (!isDuration(after)) throw invalidTimerError(host.id, timer, after);
     const local = typeof after === 'number' ? after : after[0] + host.random.integer(after[1] - after[0] + 1);
     const due = core.now + host.clock.spanOf(local);
     recorder?.push({ at: core.now, kind: 'set-timer', node: host.id, timer, due });
@@ -28,7 +28,7 @@ export function createEffects(
       return;
     }
     if (running) running.live = false;
-    const alarm: Alarm = { at: 0, sequence: 0, kind: 'alarm', host, timer, due, live: true };
+    const alarm: ScheduledTimer = { at: 0, sequence: 0, kind: 'alarm', host, timer, due, live: true };
     host.timers.set(timer, alarm);
     queue.push(alarm, due);
   }
@@ -51,7 +51,7 @@ export function createEffects(
     switch (effect?.kind) {
       case 'send': {
         const link = host.links.get(effect.to);
-        if (link === undefined) throw noSuchNode(node, effect.to, nodes);
+        if (link === undefined) throw unknownNodeError(node, effect.to, nodes);
         return network.transmit(link, effect.message, 0);
       }
       case 'persist':
@@ -72,13 +72,13 @@ export function createEffects(
       case 'cancelTimer':
         return cancelTimer(host, effect.timer);
       case 'reply':
-        if (!isClient(effect.client)) throw noSuchClient(node, effect.client);
+        if (!isClient(effect.client)) throw unknownClientError(node, effect.client);
         return network.transmit(network.link(node, effect.client), effect.reply, effect.request);
       case 'note':
         recorder?.push({ at: core.now, kind: 'note', node, text: effect.text });
         return;
       default:
-        throw unknownEffect(node, effect satisfies null | undefined);
+        throw unknownEffectError(node, effect satisfies null | undefined);
     }
   };
 }

@@ -8,7 +8,7 @@ import { atStart, logger } from './testing.ts';
 import { createWorld } from './world.ts';
 
 /** Runs a program with this step on node a. Returns the error message that ends the run, and the world. */
-function breaking(step: (state: never, input: never) => unknown, options: { checks?: boolean } = {}) {
+function runFailing(step: (state: never, input: never) => unknown, options: { checks?: boolean } = {}) {
   const program = { init: () => ({ list: [1] }), step } as unknown as Program<unknown, string>;
   const world = createWorld({ seed: 1, nodes: { a: program, b: logger() as never }, ...options });
   let sentence = '';
@@ -20,7 +20,7 @@ function breaking(step: (state: never, input: never) => unknown, options: { chec
   }
   return { sentence, world };
 }
-const effects = (...list: unknown[]) => breaking((state) => ({ state, effects: list })).sentence;
+const effects = (...list: unknown[]) => runFailing((state) => ({ state, effects: list })).sentence;
 
 describe('the error for a program that breaks a rule', () => {
   it.each<[string, (state: { list: number[] }) => unknown, string]>([
@@ -90,7 +90,7 @@ describe('the error for a program that breaks a rule', () => {
       'is circular',
     ],
   ])('%s', (_, step, sentence) => {
-    expect(breaking(step as never).sentence).toContain(sentence);
+    expect(runFailing(step as never).sentence).toContain(sentence);
   });
 
   it.each([
@@ -148,7 +148,7 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('ends the trace, and the world does not continue', () => {
-    const { sentence, world } = breaking(() => {
+    const { sentence, world } = runFailing(() => {
       throw new Error('no');
     });
     const { events } = world.trace();
@@ -208,11 +208,11 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('does not appear if checks are off', () => {
-    expect(breaking(() => ({ state: new Map(), effects: [] }), { checks: false }).sentence).toBe('');
+    expect(runFailing(() => ({ state: new Map(), effects: [] }), { checks: false }).sentence).toBe('');
   });
 });
 
-describe('a world refuses invalid options', () => {
+describe('a world rejects invalid options', () => {
   const nodes = { a: logger(), b: logger() };
 
   it.each<[Partial<Record<keyof Faults, unknown>>, string]>([

@@ -1,12 +1,15 @@
 import { describe } from '../../lib/text/describe-value.ts';
 import { stackFrames, isFrozenError } from '../../lib/text/normalize-js-errors.ts';
 import { effectKinds } from '../intervention.ts';
-import { nearest } from '../../lib/text/did-you-mean.ts';
+import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import type { Input, NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
-import type { Waiting } from './core.ts';
+import type { ScheduledEvent } from './core.ts';
 
-/** A program or an option broke a rule of the world. The message tells its author what is wrong, where, and what to do. */
+/**
+ * A program threw or returned something invalid, or an option is invalid. The message says what's wrong,
+ * where, and what to do.
+ */
 export class WorldError extends Error {
   override readonly name = 'WorldError';
   /** The node whose program broke the rule, if a program did. */
@@ -21,32 +24,36 @@ export class WorldError extends Error {
   }
 }
 
-export function threw(node: NodeId, input: Input<unknown>, error: unknown): WorldError {
+export function stepThrewError(node: NodeId, input: Input<unknown>, error: unknown): WorldError {
   if (error instanceof WorldError) return new WorldError(error.message, node, error);
   if (error instanceof Error && error.name === 'UnfinishedError')
     return new WorldError(
-      `${node} reached unfinished code while handling ${inWords(input)}. ${error.message}`,
+      `${node} reached unfinished code while handling ${describeInput(input)}. ${error.message}`,
       node,
       error,
     );
   const inPlace = error instanceof TypeError && isFrozenError(error.message);
   return inPlace
     ? new WorldError(
-        `${node} mutated its input while handling ${inWords(input)} (${error.message}). A step must return a new state without changing the old state or the message.`,
+        `${node} mutated its input while handling ${describeInput(input)} (${error.message}). A step must return a new state without changing the old state or the message.`,
         node,
         error,
       )
-    : new WorldError(`${node} threw while handling ${inWords(input)}: ${wording(error)}`, node, error);
+    : new WorldError(
+        `${node} threw while handling ${describeInput(input)}: ${formatError(error)}`,
+        node,
+        error,
+      );
 }
 
-export const threwInInit = (node: NodeId, error: unknown): WorldError =>
+export const initThrewError = (node: NodeId, error: unknown): WorldError =>
   new WorldError(
-    error instanceof WorldError ? error.message : `${node} threw in init: ${wording(error)}`,
+    error instanceof WorldError ? error.message : `${node} threw in init: ${formatError(error)}`,
     node,
     error,
   );
 
-export function notAStep(node: NodeId, input: Input<unknown>, step: unknown): WorldError {
+export function invalidStepError(node: NodeId, input: Input<unknown>, step: unknown): WorldError {
   const returned =
     typeof step !== 'object' || step === null
       ? describe(step, 40)
@@ -54,18 +61,18 @@ export function notAStep(node: NodeId, input: Input<unknown>, step: unknown): Wo
         ? 'no state'
         : 'no list of effects';
   return new WorldError(
-    `${node} returned ${returned} while handling ${inWords(input)}. A step must return { state, effects }, with effects: [] if there is nothing to do.`,
+    `${node} returned ${returned} while handling ${describeInput(input)}. A step must return { state, effects }, with effects: [] if there is nothing to do.`,
     node,
   );
 }
 
-export const notPlain = (node: NodeId, where: string, flaw: string): WorldError =>
+export const notPlainDataError = (node: NodeId, where: string, problem: string): WorldError =>
   new WorldError(
-    `${node} returned something that is not plain data ${where}: ${flaw}. States and effects are recorded, written to disk or sent, so use plain objects, arrays, strings, finite numbers, booleans and null.`,
+    `${node} returned something that is not plain data ${where}: ${problem}. States and effects are recorded, written to disk or sent, so use plain objects, arrays, strings, finite numbers, booleans and null.`,
     node,
   );
 
-export function unknownEffect(node: NodeId, effect: unknown): WorldError {
+export function unknownEffectError(node: NodeId, effect: unknown): WorldError {
   const kind =
     typeof effect === 'object' && effect !== null && 'kind' in effect ? String(effect.kind) : undefined;
   if (kind === undefined) {
@@ -74,51 +81,56 @@ export function unknownEffect(node: NodeId, effect: unknown): WorldError {
       node,
     );
   }
-  const meant = nearest(kind, effectKinds);
-  const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
+  const suggestion = closestMatch(kind, effectKinds);
+  const hint = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`;
   return new WorldError(
     `${node} returned an effect of unknown kind ${kind}.${hint} The valid kinds are ${effectKinds.join(', ')}.`,
     node,
   );
 }
 
-export const noSuchNode = (node: NodeId, to: unknown, nodes: readonly NodeId[]): WorldError =>
+export const unknownNodeError = (node: NodeId, to: unknown, nodes: readonly NodeId[]): WorldError =>
   new WorldError(
     `${node} sent a message to ${describe(to)}, which doesn’t exist. The nodes are ${nodes.join(', ')}.`,
     node,
   );
 
-export const noSuchClient = (node: NodeId, client: unknown): WorldError =>
+export const unknownClientError = (node: NodeId, client: unknown): WorldError =>
   new WorldError(
     `${node} replied to ${describe(client)}, which hasn’t sent a request. Reply to the client that sent the request.`,
     node,
   );
 
-export const badSpan = (node: NodeId, timer: string, after: unknown): WorldError =>
+export const invalidTimerError = (node: NodeId, timer: string, after: unknown): WorldError =>
   new WorldError(
     `${node} set its ${timer} timer to ${describe(after)}. Use a non-negative whole number of milliseconds, or a range [from, to].`,
     node,
   );
 
-export function unsettled(budget: number, now: Time, next: Waiting | undefined, until?: Time): WorldError {
-  const so = `${now} ms of simulated time, where ${comesNext(next)}`;
+export function budgetExceededError(
+  budget: number,
+  now: Time,
+  next: ScheduledEvent | undefined,
+  until?: Time,
+): WorldError {
+  const position = `${now} ms of simulated time, where ${describeNextEvent(next)}`;
   return new WorldError(
     until === undefined
-      ? `The run is still going after ${budget} events, at ${so}. It might never end, so give it an end time.`
-      : `The run did not reach ${until} ms within ${budget} events. It is at ${so}. Generate fewer events, or raise the event budget.`,
+      ? `The run is still going after ${budget} events, at ${position}. It might never end, so give it an end time.`
+      : `The run did not reach ${until} ms within ${budget} events. It is at ${position}. Generate fewer events, or raise the event budget.`,
     next?.kind === 'alarm' ? next.host.id : next?.kind === 'envelope' ? next.link.to : undefined,
   );
 }
 
-function comesNext(next: Waiting | undefined): string {
+function describeNextEvent(next: ScheduledEvent | undefined): string {
   if (next?.kind === 'alarm') return `${next.host.id}’s ${next.timer} timer fires next`;
   if (next?.kind === 'envelope') return `a message from ${next.link.from} to ${next.link.to} comes next`;
   if (next?.kind === 'sync') return `the disk of ${next.host.id} is ready next`;
   return 'the script continues';
 }
 
-/** `the message “ack” from n2`, as the object of a sentence. */
-export function inWords(input: Input<unknown>): string {
+/** Describes an input for an error message: `the message “ack” from n2`. */
+export function describeInput(input: Input<unknown>): string {
   switch (input.kind) {
     case 'start':
       return 'its start event';
@@ -131,5 +143,5 @@ export function inWords(input: Input<unknown>): string {
   }
 }
 
-const wording = (error: unknown): string =>
+const formatError = (error: unknown): string =>
   error instanceof Error ? `${error.name}: ${error.message}` : describe(error);

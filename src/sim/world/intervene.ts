@@ -2,19 +2,19 @@ import type { Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { generateFaults } from '../random-faults.ts';
 import type { createClients } from './clients.ts';
-import { task, type Core, type Waiting } from './core.ts';
+import { task, type WorldCore, type ScheduledEvent } from './core.ts';
 import type { Host } from './core.ts';
 import type { Network } from './network.ts';
-import type { createSteps } from './steps.ts';
+import type { createNodeRunner } from './node-runner.ts';
 
-/** Carries out interventions. Their names have already been checked. */
+/** Creates the function that applies an intervention, which must already be validated. */
 export function createInterventions(
-  core: Core,
+  core: WorldCore,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
-  steps: ReturnType<typeof createSteps>,
+  steps: ReturnType<typeof createNodeRunner>,
   clients: ReturnType<typeof createClients>,
-  understand: (command: unknown) => unknown,
+  parseCommand: (command: unknown) => unknown,
 ) {
   const { recorder, queue } = core;
   const host = (id: NodeId): Host => hosts.get(id)!;
@@ -29,7 +29,7 @@ export function createInterventions(
     if (node.status !== 'paused') return;
     node.status = 'up';
     recorder?.push({ at: core.now, kind: 'resume', node: node.id });
-    const waiting: Waiting[] = node.waiting;
+    const waiting: ScheduledEvent[] = node.waiting;
     node.waiting = [];
     for (const entry of waiting) queue.push(entry, core.now);
   }
@@ -89,13 +89,13 @@ export function createInterventions(
       case 'fire':
         return fire(host(what.node), what.timer);
       case 'request':
-        return clients.request(what.client, what.to, understand(what.command));
+        return clients.request(what.client, what.to, parseCommand(what.command));
       case 'lose':
-        return network.order(what, { lose: true });
+        return network.injectFault(what, { lose: true });
       case 'duplicate':
-        return network.order(what, { duplicate: what.after });
+        return network.injectFault(what, { duplicate: what.after });
       case 'delay':
-        return network.order(what, { delay: what.by });
+        return network.injectFault(what, { delay: what.by });
       case 'network':
         network.change(what.faults, what.link);
         break;

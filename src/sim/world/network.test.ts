@@ -3,7 +3,7 @@ import { send } from '../effects.ts';
 import type { LinkFaults, SomeFaults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import { messagesOf } from '../trace/messages.ts';
-import { atStart, logger, tenMs, type Log } from './testing.ts';
+import { atStart, logger, tenMs, type InputLog } from './testing.ts';
 import { createWorld } from './world.ts';
 
 const numbers = Array.from({ length: 1000 }, (_, index) => index + 1);
@@ -40,9 +40,9 @@ const talk = (script: readonly ScriptLine[], faults: SomeFaults = tenMs) => {
     script,
   });
   world.run({ until: 100 });
-  const heard = (node: 'a' | 'b' | 'c', from: string) =>
-    (world.state(node) as Log).filter((line) => line.startsWith(`${from}:`)).length;
-  return { world, ab: heard('b', 'a'), ac: heard('c', 'a'), ba: heard('a', 'b') };
+  const countReceived = (node: 'a' | 'b' | 'c', from: string) =>
+    (world.state(node) as InputLog).filter((line) => line.startsWith(`${from}:`)).length;
+  return { world, ab: countReceived('b', 'a'), ac: countReceived('c', 'a'), ba: countReceived('a', 'b') };
 };
 const at = (time: number, what: Intervention): ScriptLine => ({ at: time, do: what });
 
@@ -85,7 +85,7 @@ describe('a link', () => {
     expect(received).not.toEqual(numbers);
   });
 
-  it('draws the same latency for a message whether or not others are lost', () => {
+  it('generates the same latency for a message whether or not others are lost', () => {
     const arrivals = (loss: number) => {
       const { trace } = flood({ loss, latency: { kind: 'uniform', from: 1, to: 1000 }, reordering: 0 });
       return new Map([...messagesOf(trace).values()].map(({ message, ends }) => [message, ends[0]!]));
@@ -151,12 +151,12 @@ describe('a cut', () => {
       at(6, { kind: 'cut', from: 'a', to: 'b', ways: 'one' }),
       at(7, { kind: 'heal', from: 'b', to: 'a', ways: 'one' }),
     ]);
-    const told = world
+    const changes = world
       .trace()
       .events.flatMap((event) =>
         event.kind === 'cut' || event.kind === 'heal' ? [[event.at, event.kind, event.node, event.to]] : [],
       );
-    expect(told).toEqual([
+    expect(changes).toEqual([
       [5, 'cut', 'a', 'b'],
       [5, 'cut', 'b', 'a'],
       [7, 'heal', 'b', 'a'],
@@ -187,7 +187,7 @@ describe('a setting of the network', () => {
   });
 });
 
-describe('an order for one message', () => {
+describe('a scripted fault for one message', () => {
   const arrivals = (script: readonly ScriptLine[]) => {
     const world = createWorld({
       seed: 1,

@@ -1,23 +1,27 @@
 import type { Faults, LinkFaults } from '../faults.ts';
 import type { Link, OneMessage } from '../intervention.ts';
-import { drawLatency } from '../latency.ts';
+import { sampleLatency } from '../latency.ts';
 import type { NodeId } from '../program.ts';
 import { randomStream } from '../random-streams.ts';
-import type { Loss, Role } from '../trace/trace.ts';
-import type { Core, Envelope, LinkState, Order } from './core.ts';
+import type { LossReason, MessageRole } from '../trace/trace.ts';
+import type { WorldCore, ScheduledMessage, LinkState, MessageFault } from './core.ts';
 
 export type Network = ReturnType<typeof createNetwork>;
 
-export function createNetwork(core: Core, initial: Faults['network'], isNode: (name: NodeId) => boolean) {
+export function createNetwork(
+  core: WorldCore,
+  initial: Faults['network'],
+  isNode: (name: NodeId) => boolean,
+) {
   const { queue, recorder } = core;
   const links = new Map<NodeId, Map<NodeId, LinkState>>();
-  let standard = initial;
+  let defaultFaults = initial;
   let messages = 0;
 
   function link(from: NodeId, to: NodeId): LinkState {
     let found = links.get(from)?.get(to);
     if (!found) {
-      const faults = from === to ? withinNode : standard;
+      const faults = from === to ? loopback : defaultFaults;
       found = openLink(core.seed, from, to, faults, roleOf(isNode(from), isNode(to)));
       if (!links.has(from)) links.set(from, new Map());
       links.get(from)!.set(to, found);
@@ -27,7 +31,7 @@ export function createNetwork(core: Core, initial: Faults['network'], isNode: (n
 
   /** Sends a message. Whether and when it arrives is decided here. */
   function transmit(on: LinkState, message: unknown, request: number): void {
-    const { faults, fates } = on;
+    const { faults, faultRandom } = on;
     const id = ++messages;
     const nth = ++on.sent;
     recorder?.push({
@@ -41,18 +45,18 @@ export function createNetwork(core: Core, initial: Faults['network'], isNode: (n
       message,
       request,
     });
-    const travels = drawLatency(faults.latency, on.latencies);
-    const order = on.orders.size > 0 ? on.orders.get(nth) : undefined;
+    const latency = sampleLatency(faults.latency, on.latencies);
+    const order = on.scriptedFaults.size > 0 ? on.scriptedFaults.get(nth) : undefined;
     if (on.cut) return lost(on, id, 'cut');
-    if ((faults.loss > 0 && fates.chance(faults.loss)) || order?.lose) return lost(on, id, 'loss');
+    if ((faults.loss > 0 && faultRandom.chance(faults.loss)) || order?.lose) return lost(on, id, 'loss');
 
-    let arrival = core.now + travels;
-    let detour = order?.delay ?? 0;
-    if (faults.reordering > 0 && fates.chance(faults.reordering))
-      detour += 1 + drawLatency(faults.latency, fates);
-    if (detour > 0) {
-      arrival += detour;
-      recorder?.push({ at: core.now, kind: 'delay', node: on.from, to: on.to, id, by: detour });
+    let arrival = core.now + latency;
+    let extraDelay = order?.delay ?? 0;
+    if (faults.reordering > 0 && faultRandom.chance(faults.reordering))
+      extraDelay += 1 + sampleLatency(faults.latency, faultRandom);
+    if (extraDelay > 0) {
+      arrival += extraDelay;
+      recorder?.push({ at: core.now, kind: 'delay', node: on.from, to: on.to, id, by: extraDelay });
     } else {
       if (arrival < on.latest) arrival = on.latest;
       on.latest = arrival;
@@ -60,15 +64,15 @@ export function createNetwork(core: Core, initial: Faults['network'], isNode: (n
     queue.push(envelope(on, id, nth, message, request), arrival);
 
     let copy = order?.duplicate;
-    if (faults.duplication > 0 && fates.chance(faults.duplication))
-      copy ??= drawLatency(faults.latency, fates);
+    if (faults.duplication > 0 && faultRandom.chance(faults.duplication))
+      copy ??= sampleLatency(faults.latency, faultRandom);
     if (copy !== undefined) {
       recorder?.push({ at: core.now, kind: 'duplicate', node: on.from, to: on.to, id, after: copy });
       queue.push(envelope(on, id, nth, message, request), arrival + copy);
     }
   }
 
-  function lost(on: LinkState, id: number, why: Loss): void {
+  function lost(on: LinkState, id: number, why: LossReason): void {
     recorder?.push({ at: core.now, kind: 'lose', node: on.from, to: on.to, id, why });
   }
 
@@ -92,13 +96,13 @@ export function createNetwork(core: Core, initial: Faults['network'], isNode: (n
     change(faults: Partial<LinkFaults>, pair?: Link): void {
       const changed = pair ? ways(pair) : [...links.values()].flatMap((from) => [...from.values()]);
       for (const on of changed) if (on.from !== on.to) on.faults = { ...on.faults, ...faults };
-      if (!pair) standard = { ...standard, ...faults };
+      if (!pair) defaultFaults = { ...defaultFaults, ...faults };
     },
 
-    /** Carries out the script's order for one message: now if the message is in flight, or later when it is sent. */
-    order({ from, to, nth }: OneMessage, order: Order): void {
+    /** Applies a scripted fault to one message: now if it's in flight, or later when it's sent. */
+    injectFault({ from, to, nth }: OneMessage, order: MessageFault): void {
       const on = link(from, to);
-      if (nth > on.sent) on.orders.set(nth, { ...on.orders.get(nth), ...order });
+      if (nth > on.sent) on.scriptedFaults.set(nth, { ...on.scriptedFaults.get(nth), ...order });
       const copies =
         nth > on.sent ? [] : inFlight(core).filter((each) => each.link === on && each.nth === nth);
       for (const each of copies) {
@@ -116,10 +120,16 @@ export function createNetwork(core: Core, initial: Faults['network'], isNode: (n
   };
 }
 
-export const inFlight = ({ queue }: Core): Envelope[] =>
-  queue.items().filter((item): item is Envelope => item.kind === 'envelope' && !item.gone);
+export const inFlight = ({ queue }: WorldCore): ScheduledMessage[] =>
+  queue.items().filter((item): item is ScheduledMessage => item.kind === 'envelope' && !item.gone);
 
-const envelope = (link: LinkState, id: number, nth: number, message: unknown, request: number): Envelope => ({
+const envelope = (
+  link: LinkState,
+  id: number,
+  nth: number,
+  message: unknown,
+  request: number,
+): ScheduledMessage => ({
   at: 0,
   sequence: 0,
   kind: 'envelope',
@@ -132,17 +142,23 @@ const envelope = (link: LinkState, id: number, nth: number, message: unknown, re
 });
 
 /** The link from a node to itself: messages arrive immediately. */
-const withinNode: LinkFaults = {
+const loopback: LinkFaults = {
   latency: { kind: 'constant', ms: 0 },
   loss: 0,
   duplication: 0,
   reordering: 0,
 };
 
-const roleOf = (fromNode: boolean, toNode: boolean): Role =>
+const roleOf = (fromNode: boolean, toNode: boolean): MessageRole =>
   !fromNode ? 'request' : !toNode ? 'reply' : 'message';
 
-const openLink = (seed: number, from: NodeId, to: NodeId, faults: LinkFaults, role: Role): LinkState => ({
+const openLink = (
+  seed: number,
+  from: NodeId,
+  to: NodeId,
+  faults: LinkFaults,
+  role: MessageRole,
+): LinkState => ({
   from,
   to,
   role,
@@ -151,6 +167,6 @@ const openLink = (seed: number, from: NodeId, to: NodeId, faults: LinkFaults, ro
   sent: 0,
   latest: 0,
   latencies: randomStream(seed, `latency ${from} ${to}`),
-  fates: randomStream(seed, `fate ${from} ${to}`),
-  orders: new Map(),
+  faultRandom: randomStream(seed, `fate ${from} ${to}`),
+  scriptedFaults: new Map(),
 });

@@ -73,7 +73,7 @@ describe('a crash within a step', () => {
     expect(world.state('b')).toEqual(['start', 'a: hello']);
   });
 
-  it('is cancelled if the node crashes earlier', () => {
+  it('is canceled if the node crashes earlier', () => {
     const world = createWorld({
       seed: 1,
       nodes: { a: logger(atStart(note('x'))) },
@@ -187,7 +187,7 @@ describe('a timer', () => {
     expect(firings([setTimer('t', 30), setTimer('t', 50), setTimer('t', 40)])).toEqual([[40, 't']]);
   });
 
-  it('does not fire after it is cancelled, unless it is set again', () => {
+  it('does not fire after it is canceled, unless it is set again', () => {
     expect(firings([setTimer('t', 30), cancelTimer('t')])).toEqual([]);
     expect(firings([setTimer('t', 30), cancelTimer('t'), setTimer('t', 40)])).toEqual([[40, 't']]);
     expect(firings([cancelTimer('never set')])).toEqual([]);
@@ -211,7 +211,7 @@ describe('a timer', () => {
     expect(fired).toMatchObject([{ at: 5_100 }]);
   });
 
-  it('draws its length between two bounds, including both', () => {
+  it('generates its length between two bounds, including both', () => {
     const lengths = Array.from({ length: 100 }, (_, seed) => {
       const world = createWorld({ seed, nodes: { a: logger(atStart(setTimer('t', [150, 153]))) } });
       world.run();

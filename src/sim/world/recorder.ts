@@ -1,23 +1,23 @@
 import type { TraceEvent } from '../trace/trace.ts';
-import type { Recorder } from './core.ts';
+import type { EventSink } from './core.ts';
 
 /** Keeps the first events of a run, and counts the ones that did not fit. */
-export interface TraceRecorder extends Recorder {
+export interface TraceRecorder extends EventSink {
   readonly events: readonly TraceEvent[];
   omitted(): number;
 }
 
-/** @param keeping the maximum number of events, or `clients` for only their requests and answers */
-export function createTraceRecorder(keeping: number | true | 'clients' = true): TraceRecorder {
-  const room = typeof keeping === 'number' ? keeping : 200_000;
+/** @param limit the maximum number of events, or `clients` for only their requests and responses */
+export function createTraceRecorder(limit: number | true | 'clients' = true): TraceRecorder {
+  const capacity = typeof limit === 'number' ? limit : 200_000;
   const events: TraceEvent[] = [];
   let omitted = 0;
   return {
     events,
     omitted: () => omitted,
     push(event) {
-      if (keeping === 'clients' && event.kind !== 'invoke' && event.kind !== 'return') return;
-      if (events.length < room) events.push(event);
+      if (limit === 'clients' && event.kind !== 'invoke' && event.kind !== 'return') return;
+      if (events.length < capacity) events.push(event);
       else omitted += 1;
     },
   };

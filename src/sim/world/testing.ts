@@ -1,11 +1,14 @@
 import type { Effect, Input, Program } from '../program.ts';
 
-/** A program for tests. Its state is a log of all its inputs, and each test says how it reacts to them. */
-export type Log = readonly string[];
+/**
+ * The state of `logger`, a test program that records its inputs and reacts with the effects that a test
+ * specifies.
+ */
+export type InputLog = readonly string[];
 
 export const logger = <Message = string>(
-  react: (input: Input<Message>, log: Log) => readonly Effect<Message>[] = () => [],
-): Program<Log, Message> => ({
+  react: (input: Input<Message>, log: InputLog) => readonly Effect<Message>[] = () => [],
+): Program<InputLog, Message> => ({
   init: () => [],
   step: (log, input) => ({ state: [...log, entry(input)], effects: react(input, log) }),
 });

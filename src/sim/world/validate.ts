@@ -1,42 +1,49 @@
 import type { ClockFaults, DiskFaults, Faults, LinkFaults } from '../faults.ts';
 import type { Intervention, Storm } from '../intervention.ts';
 import type { Latency } from '../latency.ts';
-import { nearest } from '../../lib/text/did-you-mean.ts';
+import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import type { NodeId } from '../program.ts';
-import { isSpan, isTime } from '../time.ts';
+import { isDuration, isTime } from '../time.ts';
 
-/** What is wrong with an input, as a sentence. Undefined if nothing is wrong. */
-type Flaw = string | undefined;
+/** An error message, or undefined if the input is valid. */
+type ValidationError = string | undefined;
 
-const first = (...flaws: readonly Flaw[]): Flaw => flaws.find((flaw) => flaw !== undefined);
+const firstError = (...errors: readonly ValidationError[]): ValidationError =>
+  errors.find((error) => error !== undefined);
 
-export const validateSeed = (seed: number): Flaw =>
+export const validateSeed = (seed: number): ValidationError =>
   Number.isSafeInteger(seed) ? undefined : `A seed must be a whole number, but received ${seed}.`;
 
-export function validateNames(nodes: readonly NodeId[]): Flaw {
+export function validateNames(nodes: readonly NodeId[]): ValidationError {
   if (nodes.length === 0) return 'A simulation needs at least one node.';
-  return first(...nodes.map(flawOfName));
+  return firstError(...nodes.map(validateName));
 }
 
-export const flawOfName = (name: NodeId): Flaw =>
+export const validateName = (name: NodeId): ValidationError =>
   /^[A-Za-z]\w*(-\w+)*$/.test(name)
     ? undefined
     : `“${name}” is not a valid name. A name starts with a letter and contains only letters, digits, _ and -.`;
 
-export const validateFaults = ({ network, disk, clocks }: Faults, nodes: readonly NodeId[]): Flaw =>
-  first(
-    flawOfLinkFaults(network),
-    flawOfDiskFaults(disk),
-    ...Object.entries(clocks).flatMap(([node, clock]) => [flawOfNode(node, nodes), flawOfClockFaults(clock)]),
+export const validateFaults = (
+  { network, disk, clocks }: Faults,
+  nodes: readonly NodeId[],
+): ValidationError =>
+  firstError(
+    validateLinkFaults(network),
+    validateDiskFaults(disk),
+    ...Object.entries(clocks).flatMap(([node, clock]) => [
+      validateNode(node, nodes),
+      validateClockFaults(clock),
+    ]),
   );
 
-export function validateIntervention(what: Intervention, nodes: readonly NodeId[]): Flaw {
+export function validateIntervention(what: Intervention, nodes: readonly NodeId[]): ValidationError {
   switch (what.kind) {
     case 'cut':
     case 'heal':
-      return flawOfLink(what);
+      return validateLink(what);
     case 'partition':
-      return flawOfGroups(what.groups);
+      return validateGroups(what.groups);
     case 'heal-all':
       return undefined;
     case 'crash':
@@ -45,43 +52,46 @@ export function validateIntervention(what: Intervention, nodes: readonly NodeId[
     case 'pause':
     case 'resume':
     case 'fire':
-      return flawOfNode(what.node, nodes);
+      return validateNode(what.node, nodes);
     case 'request':
       return nodes.includes(what.client)
         ? `${what.client} is a node, and only clients send requests. Give the client another name.`
-        : first(flawOfName(what.client), flawOfNode(what.to, nodes));
+        : firstError(validateName(what.client), validateNode(what.to, nodes));
     case 'network':
-      return first(what.link && flawOfLink(what.link), flawOfLinkFaults(what.faults));
+      return firstError(what.link && validateLink(what.link), validateLinkFaults(what.faults));
     case 'disk':
-      return first(
-        what.node === undefined ? undefined : flawOfNode(what.node, nodes),
-        flawOfDiskFaults(what.faults),
+      return firstError(
+        what.node === undefined ? undefined : validateNode(what.node, nodes),
+        validateDiskFaults(what.faults),
       );
     case 'clock':
-      return first(flawOfNode(what.node, nodes), flawOfClockFaults(what.faults));
+      return firstError(validateNode(what.node, nodes), validateClockFaults(what.faults));
     case 'lose':
-      return first(flawOfLink(what), flawOfNth(what.nth));
+      return firstError(validateLink(what), validateMessageNumber(what.nth));
     case 'duplicate':
-      return first(
-        flawOfLink(what),
-        flawOfNth(what.nth),
-        flawOfTime('The delay of a duplicate must be', what.after),
+      return firstError(
+        validateLink(what),
+        validateMessageNumber(what.nth),
+        validateTime('The delay of a duplicate must be', what.after),
       );
     case 'delay':
-      return first(
-        flawOfLink(what),
-        flawOfNth(what.nth),
-        flawOfTime('The delay of a message must be', what.by),
+      return firstError(
+        validateLink(what),
+        validateMessageNumber(what.nth),
+        validateTime('The delay of a message must be', what.by),
       );
     case 'storm':
-      return flawOfStorm(what);
+      return validateStorm(what);
     default:
       return unknownKind((what satisfies never as { kind?: unknown }).kind);
   }
 }
 
-/** The flaw of a client’s command in words, if `readCommand` cannot read it. */
-export function flawOfWords(what: Intervention, readCommand?: (words: string) => unknown): Flaw {
+/** Validates a client command that's given as text, by parsing it with `readCommand`. */
+export function validateCommandText(
+  what: Intervention,
+  readCommand?: (text: string) => unknown,
+): ValidationError {
   if (what.kind !== 'request' || typeof what.command !== 'string' || !readCommand) return undefined;
   try {
     readCommand(what.command);
@@ -92,60 +102,65 @@ export function flawOfWords(what: Intervention, readCommand?: (words: string) =>
 }
 
 /** Checks only that both ends are valid names, because a link may lead to a client that has not sent anything yet. */
-const flawOfLink = ({ from, to }: { readonly from: NodeId; readonly to: NodeId }): Flaw =>
-  first(
-    flawOfName(from),
-    flawOfName(to),
+const validateLink = ({ from, to }: { readonly from: NodeId; readonly to: NodeId }): ValidationError =>
+  firstError(
+    validateName(from),
+    validateName(to),
     from === to ? `There is no link from ${from} to itself. Name two different nodes.` : undefined,
   );
 
-function flawOfGroups(groups: readonly (readonly NodeId[])[]): Flaw {
+function validateGroups(groups: readonly (readonly NodeId[])[]): ValidationError {
   if (groups.length < 2 || groups.some((group) => group.length === 0))
     return 'A partition needs at least two non-empty groups.';
   const names = groups.flat();
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  return first(
-    ...names.map(flawOfName),
-    twice && `${twice} is in two groups of the partition. Delete it from one.`,
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  return firstError(
+    ...names.map(validateName),
+    duplicate && `${duplicate} is in two groups of the partition. Delete it from one.`,
   );
 }
 
-function flawOfNode(node: NodeId, nodes: readonly NodeId[]): Flaw {
+function validateNode(node: NodeId, nodes: readonly NodeId[]): ValidationError {
   if (nodes.includes(node)) return undefined;
   return `There is no node ${node}. The nodes are ${nodes.join(', ')}.`;
 }
 
-const flawOfNth = (nth: number): Flaw =>
+const validateMessageNumber = (nth: number): ValidationError =>
   Number.isSafeInteger(nth) && nth >= 1
     ? undefined
     : `Messages on a link are numbered from 1, so there is no message ${nth}.`;
 
-const flawOfTime = (what: string, time: unknown): Flaw =>
+const validateTime = (what: string, time: unknown): ValidationError =>
   isTime(time)
     ? undefined
     : `${what} a non-negative whole number of milliseconds, but received ${String(time)}.`;
 
-function flawOfStorm({ of, every, lasting, until }: Storm): Flaw {
+function validateStorm({ of, every, lasting, until }: Storm): ValidationError {
   if (!['crashes', 'pauses', 'cuts', 'partitions'].includes(of))
     return `A recurring fault must be crashes, pauses, cuts or partitions, but received ${String(of)}.`;
   if (!isTime(every) || every === 0)
     return `The interval of a recurring fault must be at least 1 ms, but received ${every}.`;
-  if (!isSpan(lasting))
+  if (!isDuration(lasting))
     return `The duration of a recurring fault must be a range in milliseconds, but received ${String(lasting)}.`;
   return isTime(until)
     ? undefined
     : `The end time of a recurring fault must be a whole number of milliseconds, but received ${until}.`;
 }
 
-const flawOfLinkFaults = ({ latency, loss, duplication, reordering }: Partial<LinkFaults>): Flaw =>
-  first(
-    latency && flawOfLatency(latency),
-    flawOfChance('loss', loss),
-    flawOfChance('duplication', duplication),
-    flawOfChance('reordering', reordering),
+const validateLinkFaults = ({
+  latency,
+  loss,
+  duplication,
+  reordering,
+}: Partial<LinkFaults>): ValidationError =>
+  firstError(
+    latency && validateLatency(latency),
+    validateProbability('loss', loss),
+    validateProbability('duplication', duplication),
+    validateProbability('reordering', reordering),
   );
 
-function flawOfLatency(latency: Latency): Flaw {
+function validateLatency(latency: Latency): ValidationError {
   const times =
     latency.kind === 'constant'
       ? [latency.ms]
@@ -160,19 +175,19 @@ function flawOfLatency(latency: Latency): Flaw {
     : undefined;
 }
 
-const flawOfDiskFaults = ({ unsynced, torn, syncTakes = 0 }: Partial<DiskFaults>): Flaw =>
-  first(
+const validateDiskFaults = ({ unsynced, torn, syncTakes = 0 }: Partial<DiskFaults>): ValidationError =>
+  firstError(
     unsynced === undefined || ['lost', 'kept', 'some'].includes(unsynced)
       ? undefined
       : `“unsynced writes are” must be followed by lost, kept or some, but received ${unsynced}.`,
-    flawOfChance('torn', torn),
+    validateProbability('torn', torn),
     isTime(syncTakes)
       ? undefined
       : `A sync time must be a non-negative whole number of milliseconds, but received ${String(syncTakes)}.`,
   );
 
-const flawOfClockFaults = ({ ahead = 0, drift = 0 }: Partial<ClockFaults>): Flaw =>
-  first(
+const validateClockFaults = ({ ahead = 0, drift = 0 }: Partial<ClockFaults>): ValidationError =>
+  firstError(
     Number.isSafeInteger(ahead)
       ? undefined
       : `A clock offset must be a whole number of milliseconds, but received ${ahead}.`,
@@ -181,7 +196,7 @@ const flawOfClockFaults = ({ ahead = 0, drift = 0 }: Partial<ClockFaults>): Flaw
       : `Clock drift must be a whole number of parts per million above -1000000, but received ${drift}.`,
   );
 
-const flawOfChance = (name: string, chance: number | undefined): Flaw =>
+const validateProbability = (name: string, chance: number | undefined): ValidationError =>
   chance === undefined || (chance >= 0 && chance <= 1)
     ? undefined
     : `The ${name} probability must be between 0 and 1, but received ${chance}.`;
@@ -208,6 +223,6 @@ export const interventionKinds: readonly Intervention['kind'][] = [
 ];
 
 function unknownKind(kind: unknown): string {
-  const meant = nearest(String(kind), interventionKinds);
-  return `Unknown action “${String(kind)}”.${meant ? ` Did you mean ${meant}?` : ''} The valid actions are ${interventionKinds.join(', ')}.`;
+  const suggestion = closestMatch(String(kind), interventionKinds);
+  return `Unknown action “${String(kind)}”.${suggestion ? ` Did you mean ${suggestion}?` : ''} The valid actions are ${interventionKinds.join(', ')}.`;
 }

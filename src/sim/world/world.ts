@@ -1,15 +1,15 @@
 import { withDefaults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { createQueue } from '../queue.ts';
+import { createQueue } from '../event-queue.ts';
 import type { Time } from '../time.ts';
 import { traceVersion } from '../trace/trace.ts';
 import type { NodeView, World, WorldOptions } from './api.ts';
-import { createArrivals } from './dispatch.ts';
+import { createDispatcher } from './dispatch.ts';
 import { createClients, type ClientOptions } from './clients.ts';
-import { task, type Core, type Waiting } from './core.ts';
-import { createEffects } from './effects.ts';
-import { unsettled, WorldError } from './errors.ts';
+import { task, type WorldCore, type ScheduledEvent } from './core.ts';
+import { createEffectExecutor } from './effects.ts';
+import { budgetExceededError, WorldError } from './errors.ts';
 import { createHost } from './host.ts';
 import type { AnyProgram, Host } from './core.ts';
 import { createInterventions } from './intervene.ts';
@@ -21,76 +21,81 @@ import {
   validateIntervention,
   validateNames,
   validateSeed,
-  flawOfWords,
+  validateCommandText,
 } from './validate.ts';
-import { createSteps } from './steps.ts';
+import { createNodeRunner } from './node-runner.ts';
 
 /** Few enough that a run that never ends is reported before the page considers it hung. */
-const enoughEvents = 100_000;
+const defaultEventBudget = 100_000;
 
-const spent = Symbol('the budget is spent');
+const budgetExceeded = Symbol('the budget is spent');
 
-/** Creates a simulated world whose nodes are pure functions. The options determine its faults and every random draw. */
+/**
+ * Creates a deterministic discrete-event simulation whose nodes are pure functions. The options determine its
+ * faults and every random choice.
+ *
+ * @throws WorldError if an option is invalid
+ */
 export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   options: WorldOptions<State, Message, Command, Reply>,
 ): World<State, Command> {
   const { seed, script = [], checks = true } = options;
   const nodes = Object.keys(options.nodes);
   const faults = withDefaults(options.faults);
-  refuse(validateSeed(seed) ?? validateNames(nodes) ?? validateFaults(faults, nodes));
-  const { readCommand = (words: string): unknown => words } = options;
-  const understand = (command: unknown): unknown => {
-    const understood = typeof command === 'string' ? readCommand(command) : command;
-    refuse(checks ? validateData(understood, 'A command') : undefined);
-    return understood;
+  throwIfInvalid(validateSeed(seed) ?? validateNames(nodes) ?? validateFaults(faults, nodes));
+  const { readCommand = (text: string): unknown => text } = options;
+  const parseCommand = (command: unknown): unknown => {
+    const parsed = typeof command === 'string' ? readCommand(command) : command;
+    throwIfInvalid(checks ? validateData(parsed, 'A command') : undefined);
+    return parsed;
   };
-  const flawOf = (what: Intervention) =>
-    validateIntervention(what, nodes) ?? flawOfWords(what, options.readCommand);
-  for (const line of script) refuse(flawOf(line.do));
+  const validate = (what: Intervention) =>
+    validateIntervention(what, nodes) ?? validateCommandText(what, options.readCommand);
+  for (const line of script) throwIfInvalid(validate(line.do));
 
-  const keeper = options.trace === false ? null : createTraceRecorder(options.trace);
-  const core: Core = { now: 0, seed, queue: createQueue<Waiting>(), recorder: keeper };
+  const recorder = options.trace === false ? null : createTraceRecorder(options.trace);
+  const core: WorldCore = { now: 0, seed, queue: createQueue<ScheduledEvent>(), recorder };
   const hosts = new Map<NodeId, Host>();
   const network = createNetwork(core, faults.network, (name) => hosts.has(name));
   for (const [id, program] of Object.entries(options.nodes))
     hosts.set(id, createHost(id, program as AnyProgram, seed, faults));
   for (const host of hosts.values()) for (const to of nodes) host.links.set(to, network.link(host.id, to));
   const clients = createClients(core, network, nodes, (options.clients ?? {}) as ClientOptions);
-  const perform = createEffects(core, network, nodes, clients.has);
-  const steps = createSteps(core, network, perform, nodes, checks);
+  const perform = createEffectExecutor(core, network, nodes, clients.has);
+  const steps = createNodeRunner(core, network, perform, nodes, checks);
   for (const host of hosts.values()) steps.init(host);
-  const intervene = createInterventions(core, hosts, network, steps, clients, understand);
-  const { dispatch, isDue, counts } = createArrivals(core, hosts, network, steps, clients);
+  const intervene = createInterventions(core, hosts, network, steps, clients, parseCommand);
+  const { dispatch, isDue, counts } = createDispatcher(core, hosts, network, steps, clients);
 
-  const done: ScriptLine[] = [...script];
-  const byHand = script.filter((line) => line.event !== undefined).sort((a, b) => a.event! - b.event!);
+  const fullScript: ScriptLine[] = [...script];
+  const manualLines = script.filter((line) => line.event !== undefined).sort((a, b) => a.event! - b.event!);
   let events = 0;
-  let broken: WorldError | undefined;
+  let fatalError: WorldError | undefined;
 
   // Entries with the same time happen in the order in which they enter the queue.
-  const plan = (line: ScriptLine) =>
+  const schedule = (line: ScriptLine) =>
     core.queue.push(
       task(() => intervene(line.do)),
       line.at,
     );
   const byTime = script.filter((line) => line.event === undefined);
-  for (const line of byTime) if (line.at > 0 || !needsRunningNodes(line.do)) plan(line);
+  for (const line of byTime) if (line.at > 0 || !needsRunningNodes(line.do)) schedule(line);
   for (const host of hosts.values())
     core.queue.push(
       task(() => steps.start(host)),
       0,
     );
-  for (const line of byTime) if (line.at === 0 && needsRunningNodes(line.do)) plan(line);
+  for (const line of byTime) if (line.at === 0 && needsRunningNodes(line.do)) schedule(line);
 
   /** Runs the next event, if it comes no later than `until`. Returns whether there was one. */
   function advance(until: Time): boolean {
-    if (broken) throw broken;
+    if (fatalError) throw fatalError;
     const { queue } = core;
     for (let entry = queue.peek(); ; entry = queue.peek()) {
-      const line = byHand[0];
-      if (line?.event === events && standsBefore(line, entry)) {
+      const line = manualLines[0];
+      if (line?.event === events && comesBefore(line, entry)) {
         if (Math.min(line.at, entry?.at ?? line.at) > until) return false;
-        repeat(byHand.shift()!, entry);
+        replayManualLine(manualLines.shift()!, entry);
         continue;
       }
       if (entry === undefined || entry.at > until) return false;
@@ -105,23 +110,26 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     }
   }
 
-  /** Repeats an intervention made by hand between the same two events as before, even if the second one now comes earlier. */
-  const standsBefore = (line: ScriptLine, next: Waiting | undefined): boolean =>
+  /**
+   * Replays a manual intervention between the same two events as before, even if the second one now comes
+   * earlier.
+   */
+  const comesBefore = (line: ScriptLine, next: ScheduledEvent | undefined): boolean =>
     next === undefined || line.at <= next.at || isDue(next);
 
-  function repeat(line: ScriptLine, next: Waiting | undefined): void {
+  function replayManualLine(line: ScriptLine, next: ScheduledEvent | undefined): void {
     core.now = Math.max(core.now, Math.min(line.at, next?.at ?? line.at));
     intervene(line.do);
   }
 
-  /** If a program breaks a rule, the run ends, and its trace says why. */
+  /** Records a program's `WorldError` in the trace, and prevents the run from continuing. */
   function guarded<Result>(act: () => Result): Result {
     try {
       return act();
     } catch (error) {
-      if (error instanceof WorldError && error.node !== undefined && error !== broken) {
-        broken = error;
-        keeper?.push({ at: core.now, kind: 'broke', node: error.node, sentence: error.message });
+      if (error instanceof WorldError && error.node !== undefined && error !== fatalError) {
+        fatalError = error;
+        recorder?.push({ at: core.now, kind: 'broke', node: error.node, sentence: error.message });
       }
       throw error;
     }
@@ -144,7 +152,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
       return counts.delivered;
     },
     get recorded() {
-      return keeper?.events.length ?? 0;
+      return recorder?.events.length ?? 0;
     },
     nodes,
     get clients() {
@@ -158,24 +166,24 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
         .sort((a, b) => a.at - b.at || a.sequence - b.sequence)
         .map(({ id, nth, link: { from, to }, message, at }) => ({ id, nth, from, to, message, arrives: at })),
     step: () => guarded(() => advance(Infinity)),
-    run({ until, budget = enoughEvents, stopIf } = {}) {
+    run({ until, budget = defaultEventBudget, stopIf } = {}) {
       const last = until ?? Infinity;
       const stop = guarded(() => {
         for (let left = budget; advance(last); left--) {
-          if (left <= 0) return spent;
+          if (left <= 0) return budgetExceeded;
           const sentence = stopIf?.();
           if (sentence !== undefined) return sentence;
         }
         return undefined;
       });
-      // No rule was broken, so the run can continue.
-      if (stop === spent) throw unsettled(budget, core.now, core.queue.peek(), until);
+      // Thrown outside `guarded`, because the run can continue with a larger budget.
+      if (stop === budgetExceeded) throw budgetExceededError(budget, core.now, core.queue.peek(), until);
       if (stop === undefined && until !== undefined && core.now < until) core.now = until;
       return stop;
     },
     do(what) {
-      refuse(flawOf(what));
-      done.push({ at: core.now, event: events, do: what });
+      throwIfInvalid(validate(what));
+      fullScript.push({ at: core.now, event: events, do: what });
       guarded(() => intervene(what));
     },
     trace: () => ({
@@ -183,9 +191,9 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
       seed,
       nodes,
       clients: clients.names(),
-      script: [...done],
-      events: keeper?.events.slice() ?? [],
-      omitted: keeper?.omitted() ?? 0,
+      script: [...fullScript],
+      events: recorder?.events.slice() ?? [],
+      omitted: recorder?.omitted() ?? 0,
     }),
   };
 }
@@ -195,6 +203,6 @@ const needsRunningNodes = (what: Intervention): boolean =>
   ['stop', 'restart', 'pause', 'resume', 'fire', 'request'].includes(what.kind) ||
   (what.kind === 'crash' && what.point === undefined);
 
-function refuse(flaw: string | undefined): void {
-  if (flaw !== undefined) throw new WorldError(flaw);
+function throwIfInvalid(error: string | undefined): void {
+  if (error !== undefined) throw new WorldError(error);
 }

@@ -1,6 +1,6 @@
 import type { Member, Reading } from '#solution/in-production/alert';
 
-/** A reading as it is stored: `1 1017 -0/4/50 L5/0/50 5/0/50`. */
+/** Serializes one second of metrics for `recorded.json`: `1 1017 -0/4/50 L5/0/50 5/0/50`. */
 export const printReading = ({ leaderChanges, slowestAnswer, members }: Reading): string =>
   [
     leaderChanges,
@@ -14,10 +14,10 @@ export const printReading = ({ leaderChanges, slowestAnswer, members }: Reading)
 export function parseReading(text: string): Reading {
   const [leaderChanges, slowestAnswer, ...members] = text.split(' ');
   return {
-    members: members.map((member, nth): Member => {
+    members: members.map((member, index): Member => {
       const [syncTime, behind, used] = member.replace(/^\D/, '').split('/').map(Number);
       return {
-        name: `n${nth + 1}`,
+        name: `n${index + 1}`,
         isUp: !member.startsWith('-'),
         isLeader: member.startsWith('L'),
         syncTime: syncTime!,
@@ -31,18 +31,18 @@ export function parseReading(text: string): Reading {
 }
 
 /** Summarizes a reading: `slowest request 1204 ms, 51% of storage used; n1 is the leader, fsyncs in 400 ms`. */
-export const tellReading = ({ members, slowestAnswer }: Reading): string =>
+export const describeReading = ({ members, slowestAnswer }: Reading): string =>
   [
     `slowest request ${slowestAnswer} ms, ${Math.max(...members.map(({ used }) => used))}% of storage used`,
-    ...members.map(tellMember).filter((told) => told !== undefined),
+    ...members.map(describeMember).filter((facts) => facts !== undefined),
   ].join('; ');
 
-function tellMember({ name, isUp, isLeader, syncTime, behind }: Member): string | undefined {
-  const told = [
+function describeMember({ name, isUp, isLeader, syncTime, behind }: Member): string | undefined {
+  const facts = [
     ...(isUp ? [] : ['is down']),
     ...(isLeader ? ['is the leader'] : []),
     ...(isUp && syncTime > 0 ? [`fsyncs in ${syncTime} ms`] : []),
     ...(behind > 1 ? [`is ${behind} entries behind`] : []),
   ];
-  return told.length === 0 ? undefined : `${name} ${told.join(', ')}`;
+  return facts.length === 0 ? undefined : `${name} ${facts.join(', ')}`;
 }

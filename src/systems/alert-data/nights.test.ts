@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Reading } from '#solution/in-production/alert';
 import { cachedTest } from '../../../test/course/cached.ts';
-import { nights, tellMoment } from './nights.ts';
+import { nights, describeMoment } from './nights.ts';
 import { recordNights } from './record.ts';
 
-it('the nights are what the simulated world does', () =>
+it('the recorded metrics match the simulation', () =>
   cachedTest('nights', ['src/systems/alert-data'], () => {
     const stored = readFileSync(new URL('recorded.json', import.meta.url), 'utf8');
     expect(JSON.parse(recordNights()), 'Run: npm run maintain -- examples').toEqual(JSON.parse(stored));
   }));
 
-it('no limit on a single number is right in all nights, however long it must be exceeded', () => {
+it('no threshold on a single metric is correct in all runs, for any duration', () => {
   const most = (of: (member: Reading['members'][number]) => number) => (reading: Reading) =>
     Math.max(...reading.members.map(of));
   const numbers: Readonly<Record<string, (reading: Reading) => number>> = {
@@ -50,9 +50,9 @@ function firstRun<Value>(
   return at < 0 ? null : at + 1;
 }
 
-it('a night says what was the case at each moment', () => {
+it('describes the situation at each second of a run', () => {
   const upgrade = nights.find(({ name }) => name === 'upgrade')!;
-  expect([39, 40, 82].map((second) => tellMoment(upgrade, second))).toEqual([
+  expect([39, 40, 82].map((second) => describeMoment(upgrade, second))).toEqual([
     'nothing was wrong',
     'n3 was restarted for the upgrade',
     'n1 was restarted for the upgrade',

@@ -4,18 +4,18 @@ import recorded from './recorded.json' with { type: 'json' };
 
 export type NightName = 'slow-disk' | 'upgrade' | 'burst' | 'cut-off' | 'no-room';
 
-/** A night of a cluster, as its monitoring saw it. `npm run maintain -- examples` records the readings in the simulated world. */
+/** The metrics of one simulated run of a cluster. `npm run maintain -- examples` records them. */
 export interface Night {
   readonly name: NightName;
-  /** The second from which on somebody has to get up; null if nobody has. */
+  /** The second from which the alert should fire, or null if it never should. */
   readonly sickFrom: number | null;
-  /** What was the case from each of these seconds on, as the end of “At 82 s …”. */
+  /** The situation from each of these seconds on, phrased to follow “At 82 s …”. */
   readonly story: readonly (readonly [from: number, what: string])[];
   /** One for each second. */
   readonly readings: readonly Reading[];
 }
 
-const stories: readonly Omit<Night, 'readings'>[] = [
+const descriptions: readonly Omit<Night, 'readings'>[] = [
   { name: 'slow-disk', sickFrom: 40, story: [[40, 'each fsync on the leader took 400 ms']] },
   {
     name: 'upgrade',
@@ -41,11 +41,11 @@ const stories: readonly Omit<Night, 'readings'>[] = [
   { name: 'no-room', sickFrom: 40, story: [[40, 'the disks were filling up']] },
 ];
 
-export const nights: readonly Night[] = stories.map((night) => ({
+export const nights: readonly Night[] = descriptions.map((night) => ({
   ...night,
   readings: recorded[night.name].map(parseReading),
 }));
 
-/** What was the case at this second of the night. */
-export const tellMoment = ({ story }: Night, second: number): string =>
+/** Describes the situation at this second of the run. */
+export const describeMoment = ({ story }: Night, second: number): string =>
   story.findLast(([from]) => from <= second)?.[1] ?? 'nothing was wrong';

@@ -12,19 +12,21 @@ import type { Member, Reading } from '#solution/in-production/alert';
 import type { NightName } from './nights.ts';
 import { printReading } from './metric-sample.ts';
 
-/** What makes a night different from a quiet one. */
-interface Plan {
+/** The faults and workload of a recorded run. */
+interface RunPlan {
   /** Interventions, as in a scenario. */
   readonly script?: string;
   /** How much a payment stores at this second; 1 by default. */
   readonly size?: (second: number) => number;
 }
 
-const plans: Readonly<Record<NightName, Plan>> = {
+const plans: Readonly<Record<NightName, RunPlan>> = {
   'slow-disk': { script: 'at 40s syncs take 400ms on n1' },
   upgrade: {
     script: ['n3', 'n2', 'n1']
-      .map((server, nth) => `at ${40 + 20 * nth}s stop ${server}\nat ${44 + 20 * nth}s restart ${server}`)
+      .map(
+        (server, index) => `at ${40 + 20 * index}s stop ${server}\nat ${44 + 20 * index}s restart ${server}`,
+      )
       .join('\n'),
   },
   burst: {
@@ -35,17 +37,17 @@ const plans: Readonly<Record<NightName, Plan>> = {
   'no-room': { size: (second) => (second >= 40 ? 160 : 1) },
 };
 
-/** Every version of a value takes room, as in etcd. So only the sizes count here. */
-const room = 100_000;
+/** The storage quota. As in etcd, every version of a value takes space, so the store tracks only sizes. */
+const quota = 100_000;
 const store: StateMachine<number, number, 'stored' | 'no space'> = {
-  initial: room / 2,
+  initial: quota / 2,
   apply: (used, size) =>
-    used + size > room ? { state: used, output: 'no space' } : { state: used + size, output: 'stored' },
+    used + size > quota ? { state: used, output: 'no space' } : { state: used + size, output: 'stored' },
 };
 
 const servers = ['n1', 'n2', 'n3'];
-const paymentEvery = 100;
-/** The times of etcd: a heartbeat every 100 ms, an election after one to two seconds without any. */
+const paymentIntervalMs = 100;
+/** etcd's default timing: a heartbeat every 100 ms, and an election timeout of one to two seconds. */
 const etcd = { electionTimeout: [1000, 2000], heartbeatEvery: 100, snapshotAfter: 200 } as const;
 const system: System<Server<number, number>, Message<number, number>, number | AdminCommand, Reply> = {
   nodes: servers,
@@ -54,7 +56,7 @@ const system: System<Server<number, number>, Message<number, number>, number | A
   readCommand: Number,
 };
 
-/** The text of `recorded.json`. */
+/** Simulates every run, and returns the contents of `recorded.json`. */
 export const recordNights = (): string =>
   `${JSON.stringify(
     Object.fromEntries(Object.entries(plans).map(([name, plan]) => [name, record(plan).map(printReading)])),
@@ -62,13 +64,13 @@ export const recordNights = (): string =>
     2,
   )}\n`;
 
-/** Runs a cluster for so many seconds, and reads after each of them what monitoring would. */
-function record(plan: Plan, seconds = 100): readonly Reading[] {
-  const world = begin(plan, seconds);
-  const times = watchTimes(world);
+/** Runs a cluster, and samples its metrics once per second. */
+function record(plan: RunPlan, seconds = 100): readonly Reading[] {
+  const world = startCluster(plan, seconds);
+  const times = trackLatencies(world);
   const leaders = ['n1'];
-  return Array.from({ length: seconds }, (_, nth) => {
-    world.run({ until: (nth + 1) * 1000, budget: 1_000_000 });
+  return Array.from({ length: seconds }, (_, index) => {
+    world.run({ until: (index + 1) * 1000, budget: 1_000_000 });
     const { slowestAnswer, syncs } = times();
     const committed = servers.map((name) => world.state(name).commitIndex);
     const members = servers.map((name, at): Member => {
@@ -80,7 +82,7 @@ function record(plan: Plan, seconds = 100): readonly Reading[] {
         isLeader: isUp && role.kind === 'leader',
         syncTime: mean(syncs[name] ?? []),
         behind: Math.max(...committed) - committed[at]!,
-        used: Math.round((machine / room) * 100),
+        used: Math.round((machine / quota) * 100),
       };
     });
     const leader = members.find(({ isLeader }) => isLeader);
@@ -89,18 +91,21 @@ function record(plan: Plan, seconds = 100): readonly Reading[] {
   });
 }
 
-function begin({ script = '', size = () => 1 }: Plan, seconds: number): World<Server<number, number>> {
-  const payments = Array.from({ length: (seconds * 1000) / paymentEvery }, (_, nth) => {
-    const at = nth * paymentEvery + 50;
-    return `at ${at}ms client c${nth} sends ${size(at / 1000)} to n1`;
+function startCluster(
+  { script = '', size = () => 1 }: RunPlan,
+  seconds: number,
+): World<Server<number, number>> {
+  const payments = Array.from({ length: (seconds * 1000) / paymentIntervalMs }, (_, index) => {
+    const at = index * paymentIntervalMs + 50;
+    return `at ${at}ms client c${index} sends ${size(at / 1000)} to n1`;
   });
-  const quiet = ['seed 1', 'latency 1ms to 3ms', 'syncs take 5ms', 'fire election of n1'];
-  const scenario = parseScenario([...quiet, ...payments, script].join('\n'));
+  const baseline = ['seed 1', 'latency 1ms to 3ms', 'syncs take 5ms', 'fire election of n1'];
+  const scenario = parseScenario([...baseline, ...payments, script].join('\n'));
   return startScenario(system, scenario, { trace: 1_000_000, checks: false });
 }
 
-/** Returns how long the slowest answer and all syncs took that have ended since the last call. */
-function watchTimes(world: World<Server<number, number>>) {
+/** Returns a function that reports the slowest response and the sync durations since its last call. */
+function trackLatencies(world: World<Server<number, number>>) {
   const begun = new Map<string, Time>();
   let seen = 0;
   return () => {

@@ -1,20 +1,23 @@
 import { describe } from '../../lib/text/describe-value.ts';
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Program } from '../../sim/index.ts';
-import { stumbling } from './reference-fallback.ts';
+import { blameLastResult } from './reference-fallback.ts';
 import type { ModelInstance } from './model-spec.ts';
 
-/** What a search goes on with when an answer throws an error: the sentence about it. */
-interface Threw {
+/**
+ * Replaces a state when the learner's code throws, so that the model checker can report the error as a
+ * violation.
+ */
+interface CaughtError {
   readonly threw: string;
 }
 
-const sentenceIn = (value: unknown): string | undefined =>
-  typeof value === 'object' && value !== null && 'threw' in value ? (value as Threw).threw : undefined;
+const errorMessageIn = (value: unknown): string | undefined =>
+  typeof value === 'object' && value !== null && 'threw' in value ? (value as CaughtError).threw : undefined;
 
-const caught = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Result) => {
-  const attempt = stumbling(run);
-  return (...inputs: Inputs): Result | Threw => {
+const catching = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Result) => {
+  const attempt = blameLastResult(run);
+  return (...inputs: Inputs): Result | CaughtError => {
     try {
       return attempt(...inputs);
     } catch (error) {
@@ -23,37 +26,40 @@ const caught = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Re
   };
 };
 
-/** The same world, in which an error of the answer is one more thing that can go wrong. */
-export function surviving({ nodes, past, broken, damage: _, ...rest }: ModelInstance): ModelSpec {
+/**
+ * Wraps a model so that an exception in the learner's code becomes a violation with a counterexample, and
+ * doesn't abort the search.
+ */
+export function catchLearnerErrors({ nodes, past, broken, damage: _, ...rest }: ModelInstance): ModelSpec {
   const program = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => {
-    const taken = caught(step);
+    const safeStep = catching(step);
     return {
       init,
       step(state, input) {
-        const next = taken(state, input);
+        const next = safeStep(state, input);
         return 'threw' in next ? { state: next, effects: [] } : next;
       },
     };
   };
-  const threwIn = (at: GlobalState['nodes']) =>
+  const firstErrorIn = (at: GlobalState['nodes']) =>
     Object.values(at)
-      .map(({ state }) => sentenceIn(state))
+      .map(({ state }) => errorMessageIn(state))
       .find((sentence) => sentence !== undefined);
-  const judged = caught(broken);
+  const safeCheck = catching(broken);
   return {
     ...rest,
     nodes: Object.fromEntries(Object.entries(nodes).map(([name, each]) => [name, program(each)])),
     ...(past && {
       past: {
         start: past.start,
-        add: (before, now) => (threwIn(now) === undefined ? caught(past.add)(before, now) : before),
+        add: (before, now) => (firstErrorIn(now) === undefined ? catching(past.add)(before, now) : before),
       },
     }),
     broken(at) {
-      const threw = threwIn(at.nodes) ?? sentenceIn(at.past);
+      const threw = firstErrorIn(at.nodes) ?? errorMessageIn(at.past);
       if (threw !== undefined) return threw;
-      const sentence = judged(at);
-      return sentenceIn(sentence) ?? (sentence as string | null);
+      const sentence = safeCheck(at);
+      return errorMessageIn(sentence) ?? (sentence as string | null);
     },
   };
 }

@@ -4,20 +4,22 @@ import { runScenario, type Scenario, type System, type Trace } from '../../sim/i
 import { receiverSolution } from '../ordering/index.ts';
 import { replicas, sequencedCounter } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
-import type { ExerciseSystem, Exports } from './exercise-system.ts';
-import { isUnfinished, trusting, withReference } from './reference-fallback.ts';
+import type { ExerciseSystem, SolutionExports } from './exercise-system.ts';
+import { isUnfinished, withResultDiagnostics, withReference } from './reference-fallback.ts';
 import { clusterOf } from './raft/cluster.ts';
-import { brokenOrder } from './total-ordering/sequenced.ts';
+import { deliveryOrderViolation } from './total-ordering/sequenced-system.ts';
 
 const servers = ['n1', 'n2', 'n3'];
 
 /** The systems of the live diagrams with a learner's code in them, by exercise. */
 const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
-  'raft/grant-vote': (own, lent) => clusterOf(servers, () => voterWith(own, lent, slowTiming)),
-  'raft/append-entries': (own, lent) => clusterOf(servers, () => followerWith(own, lent, slowTiming)),
-  'total-ordering/in-order-delivery': (own, lent): System => ({
-    ...sequencedCounter(withReference(own, receiverSolution, lent)),
-    always: (world) => brokenOrder(replicas, world),
+  'raft/grant-vote': (learnerExports, onFallback) =>
+    clusterOf(servers, () => voterWith(learnerExports, onFallback, slowTiming)),
+  'raft/append-entries': (learnerExports, onFallback) =>
+    clusterOf(servers, () => followerWith(learnerExports, onFallback, slowTiming)),
+  'total-ordering/in-order-delivery': (learnerExports, onFallback): System => ({
+    ...sequencedCounter(withReference(learnerExports, receiverSolution, onFallback)),
+    always: (world) => deliveryOrderViolation(replicas, world),
   }),
 };
 
@@ -36,14 +38,20 @@ export interface DiagramRun {
  *
  * @throws whatever the solution throws, so that the sandbox can report its line and recognize an endless loop
  */
-export function runInDiagram(exercise: string, own: Exports, scenario: Scenario): DiagramRun {
+export function runInDiagram(
+  exercise: string,
+  learnerExports: SolutionExports,
+  scenario: Scenario,
+): DiagramRun {
   const unfinished = new Set<string>();
   const thrown: unknown[] = [];
   const watched = Object.fromEntries(
-    Object.entries(own).map(([name, value]) => [name, recordingErrors(value, thrown)]),
+    Object.entries(learnerExports).map(([name, value]) => [name, recordingErrors(value, thrown)]),
   );
   // Checks at the end would blame the solution for requests that the reader's crashes left unanswered.
-  const { inTheEnd: _, ...system } = trusting(builders[exercise]!(watched, (name) => unfinished.add(name)));
+  const { inTheEnd: _, ...system } = withResultDiagnostics(
+    builders[exercise]!(watched, (name) => unfinished.add(name)),
+  );
   const { trace, failure } = runScenario(system, scenario);
   if (failure?.of === 'rule' && thrown.length > 0) throw thrown[0];
   return {
@@ -54,7 +62,9 @@ export function runInDiagram(exercise: string, own: Exports, scenario: Scenario)
   };
 }
 
-/** The simulator turns an exception into a sentence, which has no stack. */
+/**
+ * Collects what a function throws, because the simulator keeps only an error's message and drops its stack.
+ */
 const recordingErrors = (value: unknown, thrown: unknown[]): unknown =>
   typeof value !== 'function'
     ? value

@@ -1,42 +1,47 @@
 import type { NodeId, System } from '../../sim/index.ts';
 
 /** What a learner's file exports, by name. */
-export type Exports = Readonly<Record<string, unknown>>;
+export type SolutionExports = Readonly<Record<string, unknown>>;
 
-/** A system in which the answer to an exercise does its part. */
-export interface AnswerSystem extends ExerciseSystem {
+/** An `ExerciseSystem` with the ID of its exercise, as listed in the registry. */
+export interface RegisteredSystem extends ExerciseSystem {
   /** For example `total-ordering/sequencer`. */
   readonly exercise: string;
 }
 
-/** What `system.ts` beside an exercise exports as `system`: programs of the simulated world, and the answer among them. */
+/**
+ * A simulated system in which some nodes run the learner's solution. An exercise's `system.ts` exports one as
+ * `system`.
+ */
 export interface ExerciseSystem {
   /**
-   * Other exercises whose answers take part. `build` gets their exports too, in the same record; without them, the reference does their part.
+   * The IDs of other exercises whose solutions also run in this system. `build` receives their exports in the
+   * same record. Missing ones fall back to the reference.
    */
   readonly also?: readonly string[];
-  /** What there is to see, in one sentence: “Three replicas apply what your sequencer orders.” */
+  /** A one-sentence description for the learner: “Three replicas apply what your sequencer orders.” */
   readonly about: string;
   /** The nodes that run the learner's code. */
   readonly runsOn: readonly NodeId[];
-  /** What it does on each of them: “gives each request its number”. */
+  /** What the learner's code does on those nodes, as a verb phrase for display. */
   readonly does: string;
-  /** A scenario without its faults: seed, latency, clients' commands, end. */
+  /** The scenario text without faults: seed, latency, client commands and end time. */
   readonly scenario: string;
   /** Faults that the reader can switch on and off. */
-  readonly faults: readonly FaultSwitch[];
+  readonly faults: readonly FaultToggle[];
   /**
-   * Builds the system. Each function that the answer does not export, or that still calls `unfinished`, is taken from
-   * the reference; its name is passed to `lent` when it is first used.
+   * Builds the system. A function that the solution doesn't export, or that still calls `unfinished`, falls
+   * back to the reference. `onFallback` receives its name the first time that happens.
    */
-  build(own: Exports, lent: (name: string) => void): System;
+  build(learnerExports: SolutionExports, onFallback: (name: string) => void): System;
 }
 
-export interface FaultSwitch {
-  /** “Lose one message in five” */
+/** A fault that the learner can toggle in an exercise's simulation. */
+export interface FaultToggle {
+  /** The label: “Drop one message in five”. */
   readonly name: string;
   /** The lines that it adds to the scenario. */
   readonly lines: string;
-  /** Whether it is on at first. */
+  /** Whether it's on by default. */
   readonly on?: boolean;
 }

@@ -1,3 +1,7 @@
+/**
+ * `#course/answers`: runs a learner's solution inside a simulated system, model checks it, and shrinks
+ * failing runs.
+ */
 import {
   parseScenario,
   printScenario,
@@ -12,19 +16,38 @@ import {
   type System,
   type Trace,
 } from '../../sim/index.ts';
-import { trusting } from './reference-fallback.ts';
+import { withResultDiagnostics } from './reference-fallback.ts';
 
-export { firstWrongCall, type WrongCall } from './reference-fallback.ts';
-import type { Exports, AnswerSystem } from './exercise-system.ts';
+export {
+  firstWrongCall,
+  type ReferenceMismatch,
+  /** @deprecated Use `ReferenceMismatch`. */
+  type ReferenceMismatch as WrongCall,
+} from './reference-fallback.ts';
+import type { SolutionExports, RegisteredSystem } from './exercise-system.ts';
 import { systems } from './registry.generated.ts';
 
-export type { Exports, FaultSwitch, AnswerSystem } from './exercise-system.ts';
+export type {
+  SolutionExports,
+  /** @deprecated Use `SolutionExports`. */
+  SolutionExports as Exports,
+  FaultToggle,
+  /** @deprecated Use `FaultToggle`. */
+  FaultToggle as FaultSwitch,
+  RegisteredSystem,
+  /** @deprecated Use `RegisteredSystem`. */
+  RegisteredSystem as AnswerSystem,
+} from './exercise-system.ts';
 
 export { systems };
 export { runInDiagram } from './diagrams.ts';
 export {
-  everyOrder,
-  ordersInSteps,
+  modelCheckSpecs,
+  /** @deprecated Use `modelCheckSpecs`. */
+  modelCheckSpecs as everyOrder,
+  modelCheckInSteps,
+  /** @deprecated Use `modelCheckInSteps`. */
+  modelCheckInSteps as ordersInSteps,
   replayCounterexample,
   /** @deprecated Use `replayCounterexample`. */
   replayCounterexample as repeatOrder,
@@ -42,49 +65,64 @@ export {
   type ModelCheckResult as TriedOrders,
 } from './model-check.ts';
 
-/** The system in which the answer to an exercise does its part. @throws Error if it has none */
-export function answerSystemOf(exercise: string): AnswerSystem {
+/**
+ * Looks up the simulated system of an exercise.
+ *
+ * @throws Error if it has none
+ */
+export function exerciseSystemOf(exercise: string): RegisteredSystem {
   const found = systems.find((system) => system.exercise === exercise);
   if (!found) throw new Error(`The exercise ${exercise} has no simulation.`);
   return found;
 }
 
-/** The scenario of a system, with the faults that are switched on. */
-export const scenarioOf = ({ scenario, faults }: AnswerSystem, on: readonly boolean[]): string =>
-  [scenario, ...faults.filter((_, nth) => on[nth]).map(({ lines }) => lines)].join('\n');
+/** Returns a system's scenario text with the enabled faults. `on` is parallel to `faults`. */
+export const scenarioOf = ({ scenario, faults }: RegisteredSystem, on: readonly boolean[]): string =>
+  [scenario, ...faults.filter((_, index) => on[index]).map(({ lines }) => lines)].join('\n');
 
-/** The system of an exercise with this answer. @param lent hears the name of each function that the reference lends */
-export const systemWith = ({ build }: AnswerSystem, own: Exports, lent: (name: string) => void): System =>
-  trusting(build(own, lent));
+/**
+ * Builds an exercise's system with a learner's solution.
+ *
+ * @param lent called with the name of each function that falls back to the reference
+ */
+export const systemWith = (
+  { build }: RegisteredSystem,
+  own: SolutionExports,
+  lent: (name: string) => void,
+): System => withResultDiagnostics(build(own, lent));
 
-export interface AnswerRun {
+export interface SolutionRun {
   readonly trace: Trace;
   readonly judgement: CheckResult<RunViolation>;
-  /** The functions that the reference lent, because the answer does not have them yet. */
+  /** The functions that fell back to the reference, because the solution doesn't implement them yet. */
   readonly lent: readonly string[];
 }
 
-/** Runs a scenario with an answer, or with the reference if `own` is empty. */
-export function runAnswer(exercise: string, own: Exports, scenario: string): AnswerRun {
+/** Runs a scenario with a learner's solution, or with the reference if `own` is empty. */
+export function runAnswer(exercise: string, own: SolutionExports, scenario: string): SolutionRun {
   const lent: string[] = [];
-  const system = systemWith(answerSystemOf(exercise), own, (name) => lent.push(name));
+  const system = systemWith(exerciseSystemOf(exercise), own, (name) => lent.push(name));
   const { trace, judgement } = runScenario(system, parseScenario(scenario, system));
   return { trace, judgement, lent };
 }
 
 /**
- * A run without faults. It ends where the system first needs a function that the answer does not have yet. If it needs one only after a fault, that
- * run takes its place.
+ * Runs the scenario without faults, and stops at the first call to an unimplemented function. If only the
+ * default faults lead to such a call, returns the run with those faults instead.
  */
-export function runWithoutFaults(exercise: string, own: Exports): AnswerRun {
-  const system = answerSystemOf(exercise);
-  const quiet = untilUnwritten(system, own, scenarioOf(system, []));
-  if (quiet.lent.length > 0 || quiet.judgement.kind !== 'kept') return quiet;
-  const usual = untilUnwritten(system, own, usualOf(system));
-  return usual.lent.length > 0 ? usual : quiet;
+export function runWithoutFaults(exercise: string, own: SolutionExports): SolutionRun {
+  const system = exerciseSystemOf(exercise);
+  const faultFree = runUntilUnimplemented(system, own, scenarioOf(system, []));
+  if (faultFree.lent.length > 0 || faultFree.judgement.kind !== 'kept') return faultFree;
+  const withDefaultFaults = runUntilUnimplemented(system, own, defaultScenarioOf(system));
+  return withDefaultFaults.lent.length > 0 ? withDefaultFaults : faultFree;
 }
 
-function untilUnwritten(own: AnswerSystem, answer: Exports, scenario: string): AnswerRun {
+function runUntilUnimplemented(
+  own: RegisteredSystem,
+  answer: SolutionExports,
+  scenario: string,
+): SolutionRun {
   const missing: string[] = [];
   try {
     const system = systemWith(own, answer, (name) => {
@@ -97,50 +135,60 @@ function untilUnwritten(own: AnswerSystem, answer: Exports, scenario: string): A
     const events = isUnwritten ? trace.events.with(-1, { ...last, isUnwritten }) : trace.events;
     return { trace: { ...trace, events }, judgement, lent: missing.slice(0, 1) };
   } catch (error) {
-    // Without it, a node cannot even start. So the reference shows what it will do.
+    // A node can't even start without the missing function, so show the run with the reference in its place.
     if (missing.length > 0)
       return { ...runAnswer(own.exercise, answer, scenario), lent: missing.slice(0, 1) };
     throw error;
   }
 }
 
-/** The scenario with the usual faults, which every check tries. */
-export const usualOf = (system: AnswerSystem): string =>
+/** Returns the scenario text with the default faults, which every check runs. */
+export const defaultScenarioOf = (system: RegisteredSystem): string =>
   scenarioOf(
     system,
     system.faults.map(({ on }) => on === true),
   );
 
-/** The shortest run that breaks the same promise. */
-export interface ShortestRun extends AnswerRun {
-  /** What it takes to break it, a sentence for each line of the script. */
+/** A failing run, shrunk to a minimal one that violates the same property. */
+export interface ShortestRun extends SolutionRun {
+  /** The steps that cause the failure: one sentence per script line. */
   readonly causes: readonly string[];
   /** The text of its scenario. */
   readonly scenario: string;
 }
 
-/** How often an answer may run while its failure is shortened: a few seconds. */
-const mostRuns = 200;
+/** The budget for shrinking, which amounts to a few seconds. */
+const maxShrinkRuns = 200;
 
-/** Shortens a run that breaks its promise. Yields before each attempt. @returns null if it breaks none */
-export function* shortestOwn(exercise: string, own: Exports, scenario: string): Steps<ShortestRun | null> {
+/**
+ * Shrinks a failing run of a learner's solution. Yields before each attempt.
+ *
+ * @returns null if the run doesn't fail
+ */
+export function* shrinkSolutionRun(
+  exercise: string,
+  own: SolutionExports,
+  scenario: string,
+): Steps<ShortestRun | null> {
   const lent: string[] = [];
-  const system = systemWith(answerSystemOf(exercise), own, (name) => lent.push(name));
-  const reference = systemWith(answerSystemOf(exercise), {}, () => {});
-  const isFair = (scenario: Scenario) => runScenario(reference, scenario).failure === null;
-  const whole = parseScenario(scenario, system);
-  // With one server less, an election is another story.
-  const options = { runs: mostRuns, fewest: system.nodes.length };
-  let shrunk = yield* shrinkInSteps(system, whole, options);
-  // A run that ends too early breaks the promise that everybody gets an answer, whatever the code does.
-  if (shrunk && !isFair(shrunk.scenario))
-    shrunk = yield* shrinkInSteps(system, whole, { ...options, reference });
+  const system = systemWith(exerciseSystemOf(exercise), own, (name) => lent.push(name));
+  const reference = systemWith(exerciseSystemOf(exercise), {}, () => {});
+  const referencePasses = (scenario: Scenario) => runScenario(reference, scenario).failure === null;
+  const original = parseScenario(scenario, system);
+  // Keep every node: removing one changes the quorum size, and with it the failure.
+  const options = { runs: maxShrinkRuns, fewest: system.nodes.length };
+  let shrunk = yield* shrinkInSteps(system, original, options);
+  // A run that's cut too short violates liveness even with correct code. Shrink again, requiring that the
+  // reference passes.
+  if (shrunk && !referencePasses(shrunk.scenario))
+    shrunk = yield* shrinkInSteps(system, original, { ...options, reference });
   if (!shrunk) return null;
-  // The code that will survive this run needs time to show what it does instead.
+  // Extend the run, so that a fixed solution has time to show what it does instead.
   const { until } = shrunk.scenario;
-  const later = { ...shrunk.scenario, until: until && until + Math.max(until, 100) };
-  const isSame = runScenario(system, later).failure?.sentence === shrunk.failure.sentence && isFair(later);
-  const found = isSame ? later : shrunk.scenario;
+  const extended = { ...shrunk.scenario, until: until && until + Math.max(until, 100) };
+  const isSame =
+    runScenario(system, extended).failure?.sentence === shrunk.failure.sentence && referencePasses(extended);
+  const found = isSame ? extended : shrunk.scenario;
   const { trace, judgement } = runScenario(system, found);
   const causes = found.script.map((line) => describeIntervention(line.do));
   return { trace, judgement, lent, causes, scenario: printScenario(found) };
@@ -149,4 +197,24 @@ export function* shortestOwn(exercise: string, own: Exports, scenario: string): 
 export {
   /** @deprecated Use `runWithoutFaults`. */
   runWithoutFaults as rehearseAnswer,
+};
+
+export type {
+  /** @deprecated Use `SolutionRun`. */
+  SolutionRun as AnswerRun,
+};
+
+export {
+  /** @deprecated Use `shrinkSolutionRun`. */
+  shrinkSolutionRun as shortestOwn,
+};
+
+export {
+  /** @deprecated Use `defaultScenarioOf`. */
+  defaultScenarioOf as usualOf,
+};
+
+export {
+  /** @deprecated Use `exerciseSystemOf`. */
+  exerciseSystemOf as answerSystemOf,
 };

@@ -1,7 +1,10 @@
 import type { Trace } from '../../sim/index.ts';
 
-/** A sentence about the first request without an answer. Faults must end early enough for every client to ask again. */
-export function unanswered({ events }: Trace): string | undefined {
+/**
+ * A liveness check: describes the first request that never got a response. Faults must end early enough for
+ * every client to retry.
+ */
+export function findUnansweredRequest({ events }: Trace): string | undefined {
   const answered = new Set(
     events.flatMap((event) => (event.kind === 'return' ? [`${event.node} ${event.request}`] : [])),
   );

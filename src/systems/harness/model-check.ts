@@ -1,73 +1,87 @@
-import { findShortestInSteps, type SearchResult } from '../../sim/model-check/bfs.ts';
+/**
+ * Explicit-state model checking of a learner's solution: a breadth-first search of every interleaving in a
+ * few small, bounded models.
+ */
+import { findCounterexampleInSteps, type CounterexampleSearchResult } from '../../sim/model-check/bfs.ts';
 import type { ModelAction, Packet, GlobalState } from '../../sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../../sim/model-check/state-space.ts';
 import { indexPaths } from '../../sim/model-check/count-paths.ts';
 import { runToCompletion, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
-import { everyOrder } from './registry.generated.ts';
+import { modelCheckSpecs } from './registry.generated.ts';
 import { onlyOnce } from './reference-fallback.ts';
 import type { ModelInstance, ModelCheckSpec } from './model-spec.ts';
-import type { Exports } from './exercise-system.ts';
-import { repeat, replay } from './replay.ts';
-import { surviving } from './catch-learner-errors.ts';
+import type { SolutionExports } from './exercise-system.ts';
+import { replayScript, replayPath } from './replay.ts';
+import { catchLearnerErrors } from './catch-learner-errors.ts';
 
-export { everyOrder };
+export { modelCheckSpecs };
 
-/** Whether an answer keeps its promise in every order of what can happen. */
+/** The result of model checking a solution. `situations` is the number of distinct states explored. */
 export interface ModelCheckResult extends Pick<ModelCheckSpec, 'of' | 'within'> {
   readonly situations: number;
-  /** Whether every situation was looked at. Without `broken`, this is a proof for the limits in `within`. */
+  /**
+   * Whether every reachable state was explored. If there's no counterexample either, the property holds
+   * within the bounds in `within`.
+   */
   readonly isComplete: boolean;
-  /** The functions that the reference lent, because the answer does not have them yet. */
+  /** The functions that fell back to the reference, because the solution doesn't implement them yet. */
   readonly lent: readonly string[];
   readonly broken?: Counterexample;
 }
 
-/** The shortest way to break an answer. */
+/** A shortest execution in which the solution violates the property. */
 export interface Counterexample {
-  /** “n1 and n3 both lead term 1.” */
+  /** Describes the violation: “n1 and n3 are both leaders of term 1.” */
   readonly sentence: string;
   readonly trace: Trace;
-  /** How many orders this world has, and how many of them break the answer. Absent if there are too many to count. */
+  /**
+   * The model's number of interleavings, and how many of them violate the property. Absent if there are too
+   * many to count.
+   */
   readonly ways?: { readonly all: number; readonly broken: number };
-  /** What it takes to do the same to another answer. */
+  /** The input for `replayCounterexample`. */
   readonly again: CounterexamplePath;
 }
 
-/** A way that has broken an answer. */
+/** A counterexample in a form that can be replayed against another solution. */
 export interface CounterexamplePath {
-  /** The place of its world in the list. */
+  /** The index of the model in `ModelCheckSpec.worlds`. */
   readonly world: number;
   readonly script: Script;
   readonly until: Time;
 }
 
-/** A right answer needs fewer than half of them. */
-const mostSituations = 60_000;
-/** For something worse than what was found. */
-const mostSearched = 10_000;
-/** Moves that are made to count all ways. */
-const mostCounted = 20_000;
+/** Per model. A correct solution reaches fewer than half as many. */
+const maxStates = 60_000;
+/** The limit for the second search, which looks for the `damage` that a violation leads to. */
+const maxDamageStates = 10_000;
+/** The limit on transitions while counting interleavings. */
+const maxCountedTransitions = 20_000;
 
-function ordersOf(exercise: string): ModelCheckSpec {
-  const found = everyOrder.find((orders) => orders.exercise === exercise);
+function specOf(exercise: string): ModelCheckSpec {
+  const found = modelCheckSpecs.find((spec) => spec.exercise === exercise);
   if (!found) throw new Error(`The exercise ${exercise} has no model check.`);
   return found;
 }
 
-/** Tries every order with an answer, or with the reference if `own` is empty. */
-export const modelCheck = (exercise: string, own: Exports): ModelCheckResult =>
-  runToCompletion(ordersInSteps(exercise, own));
+/**
+ * Model checks a learner's solution, or the reference if `own` is empty.
+ *
+ * @throws Error if the exercise has no `model-check.ts`
+ */
+export const modelCheck = (exercise: string, own: SolutionExports): ModelCheckResult =>
+  runToCompletion(modelCheckInSteps(exercise, own));
 
-/** Does to an answer what has broken another one. */
+/** Replays a counterexample against a solution, which can differ from the one that produced it. */
 export const replayCounterexample = (
   exercise: string,
-  own: Exports,
+  own: SolutionExports,
   { world, script, until }: CounterexamplePath,
-): Trace => repeat(ordersOf(exercise).worlds(own, () => {})[world]!.nodes, script, until).trace;
+): Trace => replayScript(specOf(exercise).worlds(own, () => {})[world]!.nodes, script, until).trace;
 
-/** The same, for a thread that must not be blocked. */
-export function* ordersInSteps(exercise: string, own: Exports): Steps<ModelCheckResult> {
-  const { of, within, worlds } = ordersOf(exercise);
+/** `modelCheck` as a generator that yields regularly, for a thread that must stay responsive. */
+export function* modelCheckInSteps(exercise: string, own: SolutionExports): Steps<ModelCheckResult> {
+  const { of, within, worlds } = specOf(exercise);
   const lent: string[] = [];
   let situations = 0;
   let isComplete = true;
@@ -75,45 +89,61 @@ export function* ordersInSteps(exercise: string, own: Exports): Steps<ModelCheck
     own,
     onlyOnce((name) => lent.push(name)),
   );
-  for (const [nth, world] of all.entries()) {
-    const space = spaceIn(surviving(world));
-    const { way, ...found } = yield* findShortestInSteps(space, mostSituations);
+  for (const [index, world] of all.entries()) {
+    const space = stateSpaceOf(catchLearnerErrors(world));
+    const { counterexample: path, ...found } = yield* findCounterexampleInSteps(space, maxStates);
     situations += found.situations;
     isComplete &&= found.isComplete;
-    if (way) return { of, within, situations, isComplete, lent, broken: yield* breaking(world, nth, way) };
+    if (path)
+      return {
+        of,
+        within,
+        situations,
+        isComplete,
+        lent,
+        broken: yield* buildCounterexample(world, index, path),
+      };
   }
   return { of, within, situations, isComplete, lent };
 }
 
-/** All situations of a world. Of two equal messages none is copied: the simulated world would copy both. */
-export function spaceIn(world: ModelInstance): StateSpace {
+/**
+ * Builds a model's state space. It never duplicates one of two equal messages in flight, because a replay in
+ * the simulator would duplicate both.
+ */
+export function stateSpaceOf(world: ModelInstance): StateSpace {
   const space = createStateSpace(world);
-  const isAlone = ({ packets }: GlobalState, packet: Packet) =>
+  const isUnique = ({ packets }: GlobalState, packet: Packet) =>
     packets.filter((each) => each === packet || JSON.stringify(each) === JSON.stringify(packet)).length === 1;
   return {
     ...space,
-    moves: (at) => space.moves(at).filter((move) => move.kind !== 'copy' || isAlone(at, move.packet)),
+    moves: (at) => space.moves(at).filter((move) => move.kind !== 'copy' || isUnique(at, move.packet)),
   };
 }
 
-type Way = NonNullable<SearchResult<ModelAction>['way']>;
+type ViolatingPath = NonNullable<CounterexampleSearchResult<ModelAction>['counterexample']>;
 
-function* breaking(world: ModelInstance, nth: number, first: Way): Steps<Counterexample> {
+function* buildCounterexample(
+  world: ModelInstance,
+  index: number,
+  first: ViolatingPath,
+): Steps<Counterexample> {
   const { damage } = world;
-  const damaged = spaceIn(surviving({ ...world, broken: damage ?? (() => null) }));
-  const worse = damage && (yield* findShortestInSteps(damaged, mostSearched)).way;
-  const space = worse ? damaged : spaceIn(surviving(world));
-  const { moves, broken: sentence } = worse ?? first;
-  const { trace, broke } = replay(world.nodes, space, moves);
-  const ways = countWays(space);
-  const again = { world: nth, script: trace.script, until: trace.events.at(-1)?.at ?? 0 };
+  const damageSpace = stateSpaceOf(catchLearnerErrors({ ...world, broken: damage ?? (() => null) }));
+  const damagePath =
+    damage && (yield* findCounterexampleInSteps(damageSpace, maxDamageStates)).counterexample;
+  const space = damagePath ? damageSpace : stateSpaceOf(catchLearnerErrors(world));
+  const { moves, broken: sentence } = damagePath ?? first;
+  const { trace, broke } = replayPath(world.nodes, space, moves);
+  const ways = countInterleavings(space);
+  const again = { world: index, script: trace.script, until: trace.events.at(-1)?.at ?? 0 };
   return { sentence: broke ?? sentence, trace, again, ...(ways && { ways }) };
 }
 
-/** Undefined if there are too many situations, or a way without an end. */
-function countWays(space: StateSpace): Counterexample['ways'] {
+/** Counts the interleavings. Returns undefined if there are too many states, or if a path never ends. */
+function countInterleavings(space: StateSpace): Counterexample['ways'] {
   const tooMany = new Error();
-  let left = mostCounted;
+  let left = maxCountedTransitions;
   const counting = {
     ...space,
     after(at: GlobalState, move: ModelAction) {

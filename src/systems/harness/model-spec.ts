@@ -1,35 +1,35 @@
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
-import type { Exports } from './exercise-system.ts';
+import type { SolutionExports } from './exercise-system.ts';
 
 export type { GlobalState };
 
-/** Small worlds in which the answer to an exercise does its part, and every order of what can happen is tried. */
-export interface ModelCheckSpec extends ExerciseOrders {
+/** An `ExerciseModelCheck` with the ID of its exercise, as listed in the registry. */
+export interface ModelCheckSpec extends ExerciseModelCheck {
   /** For example `raft/run-election`. */
   readonly exercise: string;
 }
 
-/** What `orders.ts` beside an exercise exports as `orders`. */
-export interface ExerciseOrders {
-  /** What happens in every order: “two elections”. */
+/** How to model check an exercise. Its `model-check.ts` exports one as `modelCheckSpec`. */
+export interface ExerciseModelCheck {
+  /** What's being interleaved, for display: “two elections”. */
   readonly of: string;
   /**
-   * The limits within which this is a proof: “one crash, one copied message”. Leave out what only some of the worlds try, so that the page never
-   * claims too much.
+   * The bounds of the check, for display: “one crash, one duplicated message”. List only what every model
+   * covers, so that the page never claims too much.
    */
   readonly within: string;
   /**
-   * The worlds, from the smallest. `broken` says in a sentence what went wrong: “n1 and n3 both lead term 1.” Functions that the answer
-   * lacks are taken from the reference, as in an `ExerciseSystem`.
+   * Builds the models, smallest first. Each one's `broken` returns a violation message: “n1 and n3 are both
+   * leaders of term 1.” Unimplemented functions fall back to the reference, as in an `ExerciseSystem`.
    */
-  worlds(own: Exports, lent: (name: string) => void): readonly ModelInstance[];
+  worlds(learnerExports: SolutionExports, onFallback: (name: string) => void): readonly ModelInstance[];
 }
 
-/** Everything that happens is a move of its own, so that the simulated world can repeat it. */
-export interface ModelInstance extends Omit<ModelSpec, 'impatient' | 'isSilent' | 'opening'> {
+/** A bounded model in which every event is an explicit action, so that the simulator can replay any path. */
+export interface ModelInstance extends Omit<ModelSpec, 'idleTimeoutNodes' | 'isSilent' | 'opening'> {
   /**
-   * The damage that `broken` leads to: two leaders, and not only a vote that was forgotten. If an answer can do it, the learner sees this, even
-   * if it takes more moves.
+   * Detects the consequence of a `broken` invariant, such as two leaders after a forgotten vote. If it's
+   * reachable, the learner sees that counterexample, even if it's longer.
    */
   readonly damage?: ModelSpec['broken'];
 }

@@ -1,30 +1,34 @@
-import { freeze, NotDeterministic, sealed } from '../events/determinism-guard.ts';
+/**
+ * Lets a partly written solution run: whatever it doesn't implement yet falls back to the reference solution.
+ */
+import { deepFreeze, NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
 import { describe } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
 import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
-import type { Exports } from './exercise-system.ts';
+import type { SolutionExports } from './exercise-system.ts';
 
 /**
- * The learner’s function. Where it is missing or still calls `unfinished`, the reference does its work, and `lent`
- * hears the name once. Each call tries the learner’s function first, so a run does not depend on earlier runs.
+ * Wraps a learner's function. If it's missing or calls `unfinished`, the reference runs instead, and
+ * `onFallback` is called once. Every call tries the learner's function first, so a run doesn't depend on
+ * earlier runs.
  */
-function lend<Args extends unknown[], Result>(
+function withFallback<Args extends unknown[], Result>(
   name: string,
   own: unknown,
   reference: (...args: Args) => Result,
-  lent: (name: string) => void,
+  onFallback: (name: string) => void,
 ): (...args: Args) => Result {
-  let isTold = false;
+  let isReported = false;
   return function (this: unknown, ...args) {
-    returned = undefined;
+    lastReturned = undefined;
     try {
-      if (typeof own === 'function') return usable(name, (own as typeof reference).apply(this, args));
+      if (typeof own === 'function') return recordResult(name, (own as typeof reference).apply(this, args));
     } catch (error) {
       if (!isUnfinished(error)) throw error;
     }
-    if (!isTold) lent(name);
-    isTold = true;
+    if (!isReported) onFallback(name);
+    isReported = true;
     return reference.apply(this, args);
   };
 }
@@ -32,71 +36,88 @@ function lend<Args extends unknown[], Result>(
 const toPlainData = createPlainDataConverter();
 
 /**
- * The functions of an answer, each with its reference. They are pure: an answer that changes its input, reads a clock or
- * draws a random number ends its run with a sentence.
+ * Returns an object shaped like `reference`, whose functions call the learner's and fall back to the
+ * reference.
+ *
+ * They must be pure. Inputs are frozen, and reading the clock or a random number throws a `WorldError`.
  */
 export const withReference = <Parts extends object>(
-  own: Exports,
+  own: SolutionExports,
   reference: Parts,
-  lent: (name: string) => void,
+  onFallback: (name: string) => void,
 ): Parts =>
   Object.fromEntries(
     Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, theirs]) => {
-      const part = lend(name, own[name], theirs, lent);
-      const ask = (...inputs: unknown[]) => alone(name, () => toPlainData(part(...freeze(inputs))));
+      const part = withFallback(name, own[name], theirs, onFallback);
+      const call = (...inputs: unknown[]) =>
+        runDeterministically(name, () => toPlainData(part(...deepFreeze(inputs))));
       return [
         name,
-        (...inputs: unknown[]) => compared(name, ask(...inputs), () => alone(name, () => theirs(...inputs))),
+        (...inputs: unknown[]) =>
+          compareWithReference(name, call(...inputs), () =>
+            runDeterministically(name, () => theirs(...inputs)),
+          ),
       ];
     }),
   ) as Parts;
 
-/** A call to which an answer gave another result than the reference. */
-export interface WrongCall {
+/** A call for which the solution's result differs from the reference's. */
+export interface ReferenceMismatch {
   readonly name: string;
   readonly result: unknown;
   readonly expected: unknown;
 }
 
-/** The first wrong call of a run, and null while none was found. Undefined while nobody asks, because it takes twice the time. */
-let wrong: WrongCall | null | undefined;
+/**
+ * The first mismatch of the run, or null if there's none yet. Undefined outside `firstWrongCall`, because
+ * comparing doubles the run time.
+ */
+let firstMismatch: ReferenceMismatch | null | undefined;
 
-/** The first call in a run to which the answer gave another result than the reference. Undefined if there is none, or if it is a method. */
-export function firstWrongCall(run: () => unknown): WrongCall | undefined {
-  wrong = null;
+/**
+ * Differential testing: executes `run`, and returns the first call whose result differs from the reference's.
+ * Methods aren't compared.
+ */
+export function firstWrongCall(run: () => unknown): ReferenceMismatch | undefined {
+  firstMismatch = null;
   try {
     run();
-    return wrong ?? undefined;
+    return firstMismatch ?? undefined;
   } finally {
-    wrong = undefined;
+    firstMismatch = undefined;
   }
 }
 
-function compared<Result>(name: string, result: Result, ask: () => unknown): Result {
-  if (wrong !== null) return result;
-  const expected = ask();
-  if (!sameState(result, expected)) wrong = { name, result, expected };
+function compareWithReference<Result>(name: string, result: Result, call: () => unknown): Result {
+  if (firstMismatch !== null) return result;
+  const expected = call();
+  if (!sameState(result, expected)) firstMismatch = { name, result, expected };
   return result;
 }
 
-/** Runs a function without a clock and random numbers. */
-function alone<Result>(name: string, run: () => Result): Result {
+/** Runs a function with the clock and random numbers disabled. */
+function runDeterministically<Result>(name: string, run: () => Result): Result {
   try {
-    return sealed(name, run, 'use only the function’s arguments');
+    return runDeterministic(name, run, 'use only the function’s arguments');
   } catch (error) {
     throw error instanceof NotDeterministic ? new WorldError(error.message, undefined, error) : error;
   }
 }
 
 /**
- * Lends an object the methods of another one, wherever its own are unfinished. Each method sees the learner’s fields.
+ * Patches a learner's object so that its unimplemented methods fall back to those of `reference`. They run on
+ * the learner's fields.
  */
-export function lendMethods<Of extends object>(own: Of, reference: Of, lent: (name: string) => void): Of {
+export function withReferenceMethods<Of extends object>(
+  own: Of,
+  reference: Of,
+  onFallback: (name: string) => void,
+): Of {
   const theirs = own as Record<string, unknown>;
   for (const name of methodsOf(reference)) {
-    // A method that the exercise does not have is only a help for the others.
-    const tell = name in own ? lent : () => {};
-    theirs[name] = lend(name, theirs[name], (reference as Record<string, never>)[name]!, tell);
+    // A method that only the reference has is a helper, so don't report it as unimplemented.
+    const report = name in own ? onFallback : () => {};
+    theirs[name] = withFallback(name, theirs[name], (reference as Record<string, never>)[name]!, report);
   }
   return own;
 }
@@ -108,43 +129,49 @@ function methodsOf(object: object): readonly string[] {
   return [...new Set([...names, ...methodsOf(prototype)])];
 }
 
-/** What an answer returned last. The world does one thing after the other, so this is what its system works with now. */
-let returned: { readonly name: string; readonly result: unknown } | undefined;
+/**
+ * The solution's latest return value. The simulator is single-threaded, so this is the value that the system
+ * is processing.
+ */
+let lastReturned: { readonly name: string; readonly result: unknown } | undefined;
 
-function usable<Result>(name: string, result: Result): Result {
+function recordResult<Result>(name: string, result: Result): Result {
   if (result instanceof Promise)
     throw new WorldError(`${name} returned a promise. Remove “async” from ${name}.`);
-  returned = { name, result };
+  lastReturned = { name, result };
   return result;
 }
 
 /**
- * A system that trusts the types of an answer, as the type checker has read them. An \`any\` can hide a wrong one: then the run ends with what
- * the answer returned, and not with the line of the course that stumbled over it.
+ * Wraps a system with `blameLastResult`. Systems rely on the solution's declared types, but an `any` can hide
+ * a wrong value. The run then fails with that value, not with an error from the course's code.
  */
-export function trusting(system: System): System {
+export function withResultDiagnostics(system: System): System {
   const { program, always, inTheEnd } = system;
-  returned = undefined;
+  lastReturned = undefined;
   return {
     ...system,
     program(node) {
       const { init, step } = program(node);
-      return { init: stumbling(init), step: stumbling(step) };
+      return { init: blameLastResult(init), step: blameLastResult(step) };
     },
-    always: always && stumbling(always),
-    inTheEnd: inTheEnd && stumbling(inTheEnd),
+    always: always && blameLastResult(always),
+    inTheEnd: inTheEnd && blameLastResult(inTheEnd),
   };
 }
 
-/** Explains an error that comes from what the answer returned last, and not from the answer itself. */
-export const stumbling =
+/**
+ * Wraps a function so that an error in the course's code is reported as a `WorldError` about the solution's
+ * latest return value.
+ */
+export const blameLastResult =
   <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Result) =>
   (...inputs: Inputs): Result => {
     try {
       return run(...inputs);
     } catch (error) {
-      if (returned === undefined || error instanceof WorldError) throw error;
-      const { name, result } = returned;
+      if (lastReturned === undefined || error instanceof WorldError) throw error;
+      const { name, result } = lastReturned;
       throw new WorldError(
         `${name} returned ${describe(result, 80)}, which the simulation can’t use. Check it against the return type of ${name}: an “any” can hide a mismatch.`,
         undefined,
@@ -153,14 +180,14 @@ export const stumbling =
     }
   };
 
-/** Passes on each name only the first time, for functions that are lent once to each member or process. */
-export function onlyOnce(lent: (name: string) => void): (name: string) => void {
-  const told = new Set<string>();
+/** Deduplicates fallback reports, for functions that are wrapped once per member or process. */
+export function onlyOnce(onFallback: (name: string) => void): (name: string) => void {
+  const reported = new Set<string>();
   return (name) => {
-    if (!told.has(name)) lent(name);
-    told.add(name);
+    if (!reported.has(name)) onFallback(name);
+    reported.add(name);
   };
 }
 
-/** By its name, because the learner’s program has its own copy of the class. */
+/** Compares by name, because the learner's program has its own copy of the class. */
 export const isUnfinished = (error: unknown): boolean => (error as Error | null)?.name === 'UnfinishedError';

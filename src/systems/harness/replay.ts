@@ -1,3 +1,4 @@
+/** Replays a path from the model checker in the simulator, to get a trace that can be drawn. */
 import type { ModelAction, Packet, ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { StateSpace } from '../../sim/model-check/state-space.ts';
 import {
@@ -10,42 +11,48 @@ import {
   type Time,
   type Trace,
 } from '../../sim/index.ts';
-import { stumbling } from './reference-fallback.ts';
+import { blameLastResult } from './reference-fallback.ts';
 
-/** From one move to the next. */
-const pace = 10;
-const latency = 5;
-/** How long a node is down after it crashed within a step. */
-const down = 5;
-const never = 1_000_000;
+/** Simulated time between two actions. */
+const actionIntervalMs = 10;
+const latencyMs = 5;
+/** How long a node stays down after a crash within a step. */
+const downtimeMs = 5;
+const neverMs = 1_000_000;
 
-interface Flight {
+interface MessageInFlight {
   readonly packet: string;
-  /** How the simulated world names this message. A copy has the same name. */
+  /** How the simulator identifies this message. A duplicate has the same identity. */
   readonly name: { readonly from: NodeId; readonly to: NodeId; readonly nth: number };
   readonly sent: Time;
   arrives: Time;
 }
 
-export interface Replayed {
+export interface PathReplay {
   readonly trace: Trace;
-  /** Why the run ended before its last move: a program threw an error, or returned what is not data. */
+  /** The error that ended the run early: a program threw, or returned something that isn't plain data. */
   readonly broke?: string;
 }
 
-/** Lets the simulated world make the moves of a way through a space, and records them. */
-export const replay = (
+/** Runs a path through a state space in the simulator, and returns its trace. */
+export const replayPath = (
   nodes: ModelSpec['nodes'],
   space: StateSpace,
   moves: readonly ModelAction[],
-): Replayed => repeat(nodes, scriptOf(nodes, space, moves), (moves.length + 1) * pace - 1);
+): PathReplay =>
+  replayScript(nodes, scriptOf(nodes, space, moves), (moves.length + 1) * actionIntervalMs - 1);
 
-/** Does the same to other programs. If they send something else, a move may find nothing to do. */
-export function repeat(nodes: ModelSpec['nodes'], script: Script, until: Time): Replayed {
+/**
+ * Runs a script made from a path. If the programs send different messages than the original ones, some lines
+ * have no effect.
+ */
+export function replayScript(nodes: ModelSpec['nodes'], script: Script, until: Time): PathReplay {
   const world = createWorld({
     seed: 1,
-    nodes: Object.fromEntries(Object.entries(nodes).map(([name, program]) => [name, stilled(program)])),
-    faults: { network: { latency: { kind: 'constant', ms: latency } } },
+    nodes: Object.fromEntries(
+      Object.entries(nodes).map(([name, program]) => [name, withFrozenTime(program)]),
+    ),
+    faults: { network: { latency: { kind: 'constant', ms: latencyMs } } },
     script,
   });
   let broke: string | undefined;
@@ -56,45 +63,45 @@ export function repeat(nodes: ModelSpec['nodes'], script: Script, until: Time): 
     broke = error.message;
   }
   const trace = world.trace();
-  // A delay is only the means to choose when a message arrives.
+  // Delays only schedule the deliveries. They aren't faults, so hide them.
   const events = trace.events.filter(({ kind }) => kind !== 'delay');
   return { trace: { ...trace, events }, ...(broke !== undefined && { broke }) };
 }
 
-/** Time stands still in a space: nothing happens by itself. */
-const stilled = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => ({
+/** A state space has no time, so the clock stays at 0 and timers fire only when the script says so. */
+const withFrozenTime = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => ({
   init,
   step(before, input) {
-    const { state, effects } = stumbling(step)(before, { ...input, clock: 0 });
+    const { state, effects } = blameLastResult(step)(before, { ...input, clock: 0 });
     return {
       state,
       effects: Array.isArray(effects)
-        ? effects.map((effect) => (effect.kind === 'setTimer' ? { ...effect, after: never } : effect))
+        ? effects.map((effect) => (effect.kind === 'setTimer' ? { ...effect, after: neverMs } : effect))
         : effects,
     };
   },
 });
 
-/** Says for each message when it arrives, and for each node when it crashes and when its timers fire. */
+/** Translates actions into a script that fixes every delivery time, crash and timeout. */
 function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly ModelAction[]): Script {
   const lines: { readonly at: Time; readonly do: Intervention }[] = [];
   const sentOn = new Map<string, number>();
-  const all: Flight[] = [];
-  const copies: { readonly at: Time; readonly from: Flight; readonly to: Flight }[] = [];
-  let inFlight: Flight[] = [];
+  const all: MessageInFlight[] = [];
+  const copies: { readonly at: Time; readonly from: MessageInFlight; readonly to: MessageInFlight }[] = [];
+  let inFlight: MessageInFlight[] = [];
 
   function send(packets: readonly Packet[], sent: Time): void {
     for (const packet of packets) {
       const { from, to } = packet;
       const nth = (sentOn.get(`${from} ${to}`) ?? 0) + 1;
       sentOn.set(`${from} ${to}`, nth);
-      const flight = { packet: JSON.stringify(packet), name: { from, to, nth }, sent, arrives: never };
+      const flight = { packet: JSON.stringify(packet), name: { from, to, nth }, sent, arrives: neverMs };
       all.push(flight);
       inFlight.push(flight);
     }
   }
 
-  function take(packet: Packet): Flight {
+  function take(packet: Packet): MessageInFlight {
     const text = JSON.stringify(packet);
     const flight = inFlight.find((each) => each.packet === text)!;
     inFlight = inFlight.filter((each) => each !== flight);
@@ -104,7 +111,7 @@ function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly 
   let before = space.start;
   send(before.packets, 0);
   moves.forEach((move, nth) => {
-    const at = (nth + 1) * pace;
+    const at = (nth + 1) * actionIntervalMs;
     const after = space.after(before, move);
     const script = (what: Intervention, later = 0) => lines.push({ at: at + later, do: what });
     const restart = { kind: 'restart', node: 'node' in move ? move.node : move.packet.to } as const;
@@ -118,10 +125,10 @@ function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly 
           break;
         }
         script({ kind: 'crash', node: move.packet.to, point: { after: move.effects } });
-        script(restart, down);
-        const first = sentBefore(nodes, before, move.packet, move.effects);
+        script(restart, downtimeMs);
+        const first = countSentBeforeCrash(nodes, before, move.packet, move.effects);
         send(sent.slice(0, first), at);
-        send(sent.slice(first), at + down);
+        send(sent.slice(first), at + downtimeMs);
         break;
       }
       case 'lose':
@@ -147,8 +154,8 @@ function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly 
   });
 
   for (const { name, sent, arrives } of all) {
-    const by = arrives - sent - latency;
-    // What a node tells itself arrives at once.
+    const by = arrives - sent - latencyMs;
+    // A message from a node to itself arrives immediately.
     if (by > 0 && name.from !== name.to) lines.push({ at: 0, do: { kind: 'delay', ...name, by } });
   }
   for (const { at, from, to } of copies)
@@ -156,8 +163,8 @@ function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly 
   return lines;
 }
 
-/** How many messages a node sends in a step before it crashes. */
-function sentBefore(
+/** Counts the messages that a node sends in a step before it crashes. */
+function countSentBeforeCrash(
   nodes: ModelSpec['nodes'],
   { nodes: now }: GlobalState,
   { from, to, message }: Packet,

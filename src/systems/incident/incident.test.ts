@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { tellDecision } from './incident.ts';
+import { describeDecisions } from './incident.ts';
 
-it('tells decisions in a sentence', () => {
-  expect(tellDecision('lead n2', 'lead n4', 'lead n5')).toBe('transferred leadership to n2, n4 or n5');
-  expect(tellDecision('wait')).toBe('waited');
+it('describes decisions in a sentence', () => {
+  expect(describeDecisions('lead n2', 'lead n4', 'lead n5')).toBe('transferred leadership to n2, n4 or n5');
+  expect(describeDecisions('wait')).toBe('waited');
 });

@@ -1,52 +1,58 @@
 import { formatList } from '../../lib/text/format-list.ts';
 
-/** Five servers store the payments of a bank, and something is wrong. A night is one file in `nights`. */
-export interface Incident extends Cause {
-  /** The name of its file, which is in the links that a team sends. Neither it nor the title may tell the cause. */
+/**
+ * A case for the team incident drill: five servers store a bank's payments, and something fails. Each case is
+ * a file in `cases/`.
+ */
+export interface Incident extends IncidentCause {
+  /** Its file name, which appears in shared links. Neither it nor the title may reveal the cause. */
   readonly id: string;
   readonly title: string;
-  /** When the phone rings, as `4:05`, and what the commander hears. */
+  /** The time of the page, such as `4:05`. `call` is what the incident commander is told. */
   readonly clock: string;
   readonly call: string;
-  /** What the runbook says about tonight, and what happened before. */
+  /** The runbook's notes: scheduled maintenance and recent events. */
   readonly planned: string;
-  /** What the team learns at the end. */
+  /** The root cause, revealed at the end. */
   readonly truth: string;
-  /** Everybody who had a part of it. */
-  readonly signs: readonly Sign[];
-  /** For the team’s own system. */
+  /** What each role could observe. */
+  readonly signs: readonly RoleObservation[];
+  /** Discussion questions about the team's own system. */
   readonly questions: readonly [string, string, string];
-  /** The addresses of lessons. */
+  /** The URL paths of related lessons. */
   readonly lessons: readonly string[];
 }
 
-/** What makes a night: the same cause and the same decisions give the same life. */
-export interface Cause {
-  /** Lines of a scenario. n1 leads when it begins, and the team decides for the first time after ten seconds. */
+/** The inputs of an incident's simulation. The same cause and decisions always give the same run. */
+export interface IncidentCause {
+  /** Scenario lines. n1 is the initial leader, and the team's first decision comes after ten seconds. */
   readonly faults: string;
-  /** Lines that count only until the team puts off what is planned. */
+  /** Scenario lines for scheduled maintenance, which are dropped if the team postpones it. */
   readonly plan?: string;
-  /** The server that a customer’s page asks first. Without an answer it asks the next one. The default is n1. */
-  readonly asksFirst?: ServerName;
-  /** Whether a server asks if it could win before it starts a term. The default is true. */
+  /** The server that clients try first, before they move on to the next. The default is n1. */
+  readonly firstServer?: ServerName;
+  /** Whether servers use pre-vote. The default is true. */
   readonly preVote?: boolean;
 }
 
-export interface Sign {
-  readonly role: Role;
+export interface RoleObservation {
+  readonly role: IncidentRole;
   /** The end of “Disks saw that …”. */
   readonly saw: string;
-  /** Why that was not enough. */
+  /** Why this observation alone wasn't enough for a diagnosis. */
   readonly but: string;
-  /** What differs in a night that looks the same to this role, and in which the best decision of this one saves nobody. */
-  readonly same: Partial<Cause>;
+  /**
+   * A variant of the cause that looks the same to this role, but in which this incident's best decision
+   * doesn't help.
+   */
+  readonly same: Partial<IncidentCause>;
 }
 
 export const roles = ['Customers', 'Disks', 'Cables', 'Servers', 'Runbook'] as const;
-export type Role = (typeof roles)[number];
+export type IncidentRole = (typeof roles)[number];
 
 /** Display names. The values of `roles` appear in shared links, so they can't change. */
-export const roleNames: Readonly<Record<Role, string>> = {
+export const roleNames: Readonly<Record<IncidentRole, string>> = {
   Customers: 'Customer support',
   Disks: 'Disks',
   Cables: 'Network',
@@ -57,8 +63,8 @@ export const roleNames: Readonly<Record<Role, string>> = {
 export const servers = ['n1', 'n2', 'n3', 'n4', 'n5'] as const;
 export type ServerName = (typeof servers)[number];
 
-/** What the commander can do. A decision on a server names it: `lead n2`. */
-export const deeds = {
+/** The commander's actions. A decision adds the target server, if any: `lead n2`. */
+export const incidentActions = {
   wait: { name: 'Wait and watch', told: 'waited', does: 'Takes no action.' },
   lead: {
     name: 'Transfer leadership',
@@ -91,21 +97,27 @@ export const deeds = {
     does: 'Cancels any scheduled work that hasn’t started yet.',
   },
 } as const;
-export type Deed = keyof typeof deeds;
-type Alone = 'wait' | 'postpone';
-export type Decision = Alone | `${Exclude<Deed, Alone>} ${ServerName}`;
+export type IncidentAction = keyof typeof incidentActions;
+type UntargetedAction = 'wait' | 'postpone';
+export type IncidentDecision =
+  | UntargetedAction
+  | `${Exclude<IncidentAction, UntargetedAction>} ${ServerName}`;
 
-export const deedOf = (decision: Decision): Deed => decision.split(' ')[0] as Deed;
-export const needsServer = (deed: Deed): deed is Exclude<Deed, Alone> => deeds[deed].told.includes('…');
+export const actionOf = (decision: IncidentDecision): IncidentAction =>
+  decision.split(' ')[0] as IncidentAction;
+export const needsServer = (action: IncidentAction): action is Exclude<IncidentAction, UntargetedAction> =>
+  incidentActions[action].told.includes('…');
 
-/** All of them, in the order of the buttons. */
-export const decisions: readonly Decision[] = (Object.keys(deeds) as Deed[]).flatMap((deed): Decision[] =>
-  needsServer(deed) ? servers.map((server): Decision => `${deed} ${server}`) : [deed],
+/** Every possible decision, in the order of the buttons. */
+export const decisions: readonly IncidentDecision[] = (
+  Object.keys(incidentActions) as IncidentAction[]
+).flatMap((action): IncidentDecision[] =>
+  needsServer(action) ? servers.map((server): IncidentDecision => `${action} ${server}`) : [action],
 );
 
-/** The end of “You …”: `restarted n2, n4 or n5`. All decisions have the same deed. */
-export const tellDecision = (...same: readonly Decision[]): string =>
-  deeds[deedOf(same[0]!)].told.replace(
+/** Describes decisions that share an action, to follow “You …”: `restarted n2, n4 or n5`. */
+export const describeDecisions = (...same: readonly IncidentDecision[]): string =>
+  incidentActions[actionOf(same[0]!)].told.replace(
     '…',
     formatList(
       same.map((decision) => decision.split(' ')[1] ?? ''),

@@ -7,7 +7,7 @@ import theFailureIsOver from './cases/the-failure-is-over.ts';
 import type { Incident } from './incident.ts';
 
 /** From the easiest to the hardest. */
-export const nights: readonly Incident[] = [
+export const incidents: readonly Incident[] = [
   everyLightIsGreen,
   noCustomerComplains,
   everyFewSeconds,

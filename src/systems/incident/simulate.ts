@@ -1,28 +1,27 @@
 import { parseScenario, startScenario, type NodeId, type Time, type World } from '../../sim/index.ts';
 import { lastIndex, retryingClients, raftSystem, type Server } from '../raft/index.ts';
 import { checksumWords } from './state-checksum-words.ts';
-import { servers, type Cause, type Decision, type ServerName } from './incident.ts';
+import { servers, type IncidentCause, type IncidentDecision, type ServerName } from './incident.ts';
 import {
   clientTimeout,
   roundSeconds,
-  type Life,
-  type Payment,
-  type Second,
-  type ServerSecond,
+  type IncidentRun,
+  type PaymentStatus,
+  type IncidentSample,
+  type ServerSample,
 } from './sample.ts';
 
-/** One customer pays every so many milliseconds. */
-const every = 200;
+const paymentIntervalMs = 200;
 
 /**
- * Lives a night to the end of a round. The same night and decisions give the same life on every device: nothing else connects the
- * phones of a team.
+ * Simulates an incident up to the end of round `until`. The same cause and decisions give the same run on
+ * every device, which is all that keeps a team's phones in sync.
  */
 export function simulateIncident(
-  cause: Cause,
-  decided: readonly Decision[],
+  cause: IncidentCause,
+  decided: readonly IncidentDecision[],
   until = decided.length + 1,
-): Life {
+): IncidentRun {
   const world = startScenario(
     {
       ...raftSystem({
@@ -36,24 +35,27 @@ export function simulateIncident(
     parseScenario(scriptOf(cause, decided, until)),
     { trace: Number.POSITIVE_INFINITY, checks: false },
   );
-  const look = watch(world);
-  const ends = Array.from({ length: until * roundSeconds }, (_, nth) => look(nth + 1));
+  const sampleAt = createSampler(world);
+  const ends = Array.from({ length: until * roundSeconds }, (_, index) => sampleAt(index + 1));
   const state = checksumWords([servers.map((server) => world.state(server)), decided]);
   const payments = paymentsIn(world);
   return {
     state,
-    seconds: ends.map((servers, nth) => ({
+    seconds: ends.map((servers, index) => ({
       servers,
-      asked: askedFirst(cause, decided, nth),
-      payments: payments.slice((nth * 1_000) / every, ((nth + 1) * 1_000) / every),
+      asked: firstServerAt(cause, decided, index),
+      payments: payments.slice(
+        (index * 1_000) / paymentIntervalMs,
+        ((index + 1) * 1_000) / paymentIntervalMs,
+      ),
     })),
   };
 }
 
-function scriptOf(cause: Cause, decided: readonly Decision[], until: number): string {
-  const payments = Array.from({ length: (until * roundSeconds * 1_000) / every }, (_, nth) => {
-    const at = nth * every;
-    return `at ${at}ms client c${nth} sends add paid 40 to ${askedFirst(cause, decided, at / 1_000)}`;
+function scriptOf(cause: IncidentCause, decided: readonly IncidentDecision[], until: number): string {
+  const payments = Array.from({ length: (until * roundSeconds * 1_000) / paymentIntervalMs }, (_, index) => {
+    const at = index * paymentIntervalMs;
+    return `at ${at}ms client c${index} sends add paid 40 to ${firstServerAt(cause, decided, at / 1_000)}`;
   });
   return [
     `seed 1
@@ -63,22 +65,30 @@ function scriptOf(cause: Cause, decided: readonly Decision[], until: number): st
     cause.faults,
     decided.includes('postpone') ? '' : (cause.plan ?? ''),
     ...payments,
-    ...decided.map((decision, nth) => linesOf(decision, momentOf(nth))),
+    ...decided.map((decision, index) => linesOf(decision, decisionSecond(index))),
   ].join('\n');
 }
 
-const momentOf = (nth: number) => (nth + 1) * roundSeconds;
+const decisionSecond = (index: number) => (index + 1) * roundSeconds;
 
-/** The server that a customer’s page asks first in this second. */
-const askedFirst = ({ asksFirst = 'n1' }: Cause, decided: readonly Decision[], second: number): ServerName =>
+/** The server that clients try first in this second. */
+const firstServerAt = (
+  { firstServer = 'n1' }: IncidentCause,
+  decided: readonly IncidentDecision[],
+  second: number,
+): ServerName =>
   (decided
-    .findLast((decision, nth) => decision.startsWith('ask ') && momentOf(nth) <= second)
-    ?.split(' ')[1] as ServerName | undefined) ?? asksFirst;
+    .findLast((decision, index) => decision.startsWith('ask ') && decisionSecond(index) <= second)
+    ?.split(' ')[1] as ServerName | undefined) ?? firstServer;
 
-/** What a decision does to the cluster, as lines of a scenario. @param at the second in which it is taken */
-function linesOf(decision: Decision, at: number): string {
-  const [deed, server] = decision.split(' ');
-  switch (deed) {
+/**
+ * Translates a decision into scenario lines.
+ *
+ * @param at the second in which it's made
+ */
+function linesOf(decision: IncidentDecision, at: number): string {
+  const [action, server] = decision.split(' ');
+  switch (action) {
     case 'lead':
       return `at ${at}s client admin${at} sends transfer to ${server} to n1`;
     case 'restart':
@@ -94,30 +104,30 @@ function linesOf(decision: Decision, at: number): string {
   }
 }
 
-/** What has become of each payment until now, in the order of the customers. */
-function paymentsIn(world: World): readonly Payment[] {
-  const asked = new Map<NodeId, Time>();
-  const took = new Map<NodeId, Time>();
+/** The status of each payment so far, in the order in which they began. */
+function paymentsIn(world: World): readonly PaymentStatus[] {
+  const startedAt = new Map<NodeId, Time>();
+  const latencies = new Map<NodeId, Time>();
   for (const event of world.trace().events) {
-    if (event.kind === 'invoke') asked.set(event.node, event.at);
-    else if (event.kind === 'return' && !took.has(event.node))
-      took.set(event.node, event.at - asked.get(event.node)!);
+    if (event.kind === 'invoke') startedAt.set(event.node, event.at);
+    else if (event.kind === 'return' && !latencies.has(event.node))
+      latencies.set(event.node, event.at - startedAt.get(event.node)!);
   }
-  return [...asked]
+  return [...startedAt]
     .filter(([client]) => client.startsWith('c'))
     .map(([client, at]) => {
-      if ((took.get(client) ?? world.now - at) > clientTimeout) return 'lost';
-      return took.has(client) ? 'paid' : 'waits';
+      if ((latencies.get(client) ?? world.now - at) > clientTimeout) return 'lost';
+      return latencies.has(client) ? 'paid' : 'waits';
     });
 }
 
-/** Follows the cluster second by second. @returns what the servers are like at the end of this second */
-function watch(world: World<Server<unknown, unknown>>) {
+/** Returns a function that runs the cluster to the end of a given second, and samples every server. */
+function createSampler(world: World<Server<unknown, unknown>>) {
   const syncBegan: Record<NodeId, Time> = {};
   const synced: Record<NodeId, Time> = {};
   const cuts = new Set<string>();
   let read = 0;
-  return (second: number): Second['servers'] => {
+  return (second: number): IncidentSample['servers'] => {
     world.run({ until: second * 1_000, budget: Number.POSITIVE_INFINITY });
     const { events } = world.trace();
     for (; read < events.length; read++) {
@@ -128,7 +138,7 @@ function watch(world: World<Server<unknown, unknown>>) {
       if (event.kind === 'heal') cuts.delete(`${event.node} ${event.to}`);
     }
     const committed = Math.max(...servers.map((server) => world.state(server).commitIndex));
-    const lookAt = (server: ServerName): ServerSecond => {
+    const sampleServer = (server: ServerName): ServerSample => {
       const { role, currentTerm: term, log } = world.state(server);
       return {
         isUp: world.status(server) === 'up',
@@ -139,6 +149,8 @@ function watch(world: World<Server<unknown, unknown>>) {
         unreached: servers.filter((other) => cuts.has(`${server} ${other}`)),
       };
     };
-    return Object.fromEntries(servers.map((server) => [server, lookAt(server)])) as Second['servers'];
+    return Object.fromEntries(
+      servers.map((server) => [server, sampleServer(server)]),
+    ) as IncidentSample['servers'];
   };
 }

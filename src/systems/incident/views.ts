@@ -1,22 +1,29 @@
-import { deeds, servers, type Decision, type Deed, type Incident, type Role } from './incident.ts';
-import { lostIn, roundSeconds, type Second } from './sample.ts';
+import {
+  incidentActions,
+  servers,
+  type IncidentDecision,
+  type IncidentAction,
+  type Incident,
+  type IncidentRole,
+} from './incident.ts';
+import { countFailedPayments, roundSeconds, type IncidentSample } from './sample.ts';
 
-/** What a role sees, and nobody else. */
-export interface View {
+/** The dashboard that only one role sees. */
+export interface RoleDashboard {
   /** Above the table, the most important one first. */
   readonly facts: readonly (readonly [value: string, about: string])[];
   readonly columns: readonly string[];
-  readonly rows: readonly (readonly [name: string, ...cells: readonly Cell[]])[];
+  readonly rows: readonly (readonly [name: string, ...cells: readonly DashboardCell[]])[];
   readonly note?: string;
 }
 
-/** `isOdd` if it is not as on a quiet night. */
-export interface Cell {
+/** `isOdd` marks an abnormal value. */
+export interface DashboardCell {
   readonly words: string;
   readonly isOdd?: boolean;
 }
 
-export const duties: Readonly<Record<Role, string>> = {
+export const roleDescriptions: Readonly<Record<IncidentRole, string>> = {
   Customers: 'You see which payments fail, and when.',
   Disks: 'You see each server’s disk latency.',
   Cables: 'You see which servers can reach each other.',
@@ -24,25 +31,29 @@ export const duties: Readonly<Record<Role, string>> = {
   Runbook: 'You know what each decision does, and what maintenance is scheduled.',
 };
 
-/** @param night only its clock and what is planned, because nobody may know the faults */
-export function viewOf(
-  role: Role,
-  night: Pick<Incident, 'clock' | 'planned'>,
-  seconds: readonly Second[],
-  decided: readonly Decision[],
-): View {
+/**
+ * Builds a role's dashboard.
+ *
+ * @param incident only its clock and runbook notes, so that the view can't leak the faults
+ */
+export function dashboardOf(
+  role: IncidentRole,
+  incident: Pick<Incident, 'clock' | 'planned'>,
+  seconds: readonly IncidentSample[],
+  decided: readonly IncidentDecision[],
+): RoleDashboard {
   const now = seconds.at(-1)!;
   const before = seconds.at(-1 - roundSeconds);
   switch (role) {
     case 'Customers': {
       const latest = seconds.slice(-roundSeconds);
       const failed = seconds.flatMap(({ payments }, second) =>
-        payments.includes('lost') ? [clockAt(night, second)] : [],
+        payments.includes('lost') ? [clockAt(incident, second)] : [],
       );
       return {
         facts: [
           [
-            `${lostIn(latest)} of ${latest.flatMap(({ payments }) => payments).length}`,
+            `${countFailedPayments(latest)} of ${latest.flatMap(({ payments }) => payments).length}`,
             'payments failed in the last ten seconds',
           ],
           ...(failed.length > 0
@@ -63,7 +74,7 @@ export function viewOf(
         columns: ['latest fsync', '10 s ago'],
         rows: servers.map((server) => [
           server,
-          ...[now, before].map((second): Cell => {
+          ...[now, before].map((second): DashboardCell => {
             if (!second?.servers[server].isUp) return { words: '–' };
             const took = second.servers[server].sync;
             return { words: `${took} ms`, isOdd: took > 50 };
@@ -76,7 +87,7 @@ export function viewOf(
         columns: servers.map((server) => `to ${server}`),
         rows: servers.map((server) => [
           server,
-          ...servers.map((to): Cell => {
+          ...servers.map((to): DashboardCell => {
             if (to === server) return { words: '' };
             if (!now.servers[server].isUp || !now.servers[to].isUp) return { words: '–' };
             const isOdd = now.servers[server].unreached.includes(to);
@@ -116,17 +127,20 @@ export function viewOf(
     case 'Runbook':
       return {
         facts: [
-          [night.planned, ''],
+          [incident.planned, ''],
           ...(decided.includes('postpone') ? ([['Postponed:', 'all scheduled maintenance']] as const) : []),
         ],
         columns: ['effect'],
-        rows: (Object.keys(deeds) as Deed[]).map((deed) => [deeds[deed].name, { words: deeds[deed].does }]),
+        rows: (Object.keys(incidentActions) as IncidentAction[]).map((deed) => [
+          incidentActions[deed].name,
+          { words: incidentActions[deed].does },
+        ]),
         note: 'After each decision, ten seconds pass.',
       };
   }
 }
 
-/** The time of night after so many seconds: `0:17:06`. */
+/** Formats the time of day, this many seconds into the incident: `0:17:06`. */
 export function clockAt({ clock }: Pick<Incident, 'clock'>, seconds: number): string {
   const [hour, minute] = clock.split(':').map(Number) as [number, number];
   const all = (hour * 60 + minute) * 60 + seconds;

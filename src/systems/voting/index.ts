@@ -8,4 +8,12 @@ export {
   type WrongValue,
 } from './replicas.ts';
 export { sameState } from '../../lib/data/deep-equal.ts';
-export { vote, type Decision, type Report } from './vote.ts';
+export {
+  vote,
+  type VoteDecision,
+  /** @deprecated Use `VoteDecision`. */
+  type VoteDecision as Decision,
+  type ReplicaReport,
+  /** @deprecated Use `ReplicaReport`. */
+  type ReplicaReport as Report,
+} from './vote.ts';

@@ -85,7 +85,7 @@ describe('reportsAfter', () => {
     expect(states(faults)[0]).toEqual([2, 9]);
   });
 
-  it('refuses invalid options, and says why', () => {
+  it('rejects invalid options, and says why', () => {
     expect(() => reportsAfter({ ...group, replicas: 0 })).toThrow(
       'A group needs at least 1 replica, but has 0.',
     );

@@ -1,5 +1,5 @@
 import type { StateMachine } from '../../sim/state-machine.ts';
-import type { Report } from './vote.ts';
+import type { ReplicaReport } from './vote.ts';
 
 /** A fault in one replica, or in `all` of them, such as a bug that they share. */
 export type ReplicaFault<State> = { readonly replica: number | 'all' } & (
@@ -39,7 +39,7 @@ export interface ReplicaGroup<State, Input, Output> {
 export function reportsAfter<State, Input, Output>(
   group: ReplicaGroup<State, Input, Output>,
   delivered: number = group.log.length,
-): readonly Report<State>[] {
+): readonly ReplicaReport<State>[] {
   const { log, replicas, faults = [] } = group;
   if (!Number.isInteger(replicas) || replicas < 1) {
     throw new RangeError(`A group needs at least 1 replica, but has ${replicas}.`);
@@ -47,7 +47,7 @@ export function reportsAfter<State, Input, Output>(
   if (!Number.isInteger(delivered) || delivered < 0 || delivered > log.length) {
     throw new RangeError(`The log holds ${log.length} entries, so the replicas cannot receive ${delivered}.`);
   }
-  for (const fault of faults) refuseNonsense(fault, replicas);
+  for (const fault of faults) validateFault(fault, replicas);
 
   return Array.from({ length: replicas }, (_, index) => {
     const replica = index + 1;
@@ -74,7 +74,7 @@ function stateAt<State, Input, Output>(
   }, machine.initial);
 }
 
-function refuseNonsense<State>(fault: ReplicaFault<State>, replicas: number): void {
+function validateFault<State>(fault: ReplicaFault<State>, replicas: number): void {
   const { replica, kind } = fault;
   if (replica !== 'all' && !(Number.isInteger(replica) && replica >= 1 && replica <= replicas)) {
     throw new RangeError(`A fault targets replica ${replica}, but the group has replicas 1 to ${replicas}.`);

@@ -5,16 +5,19 @@ import {
 } from '#solution/state-machines/majority-vote';
 import { sameState } from '../../lib/data/deep-equal.ts';
 
-/** What a replica reports, and what a voter concludes: as in the exercise, but its machine may have any kind of state. */
-export interface Report<State> extends WithState<ReportOfBalances, State> {}
-export type Decision<State> = WithState<DecisionOnBalances, State>;
+/** A replica's report. It's the exercise's type, generalized to any kind of state. */
+export interface ReplicaReport<State> extends WithState<ReportOfBalances, State> {}
+export type VoteDecision<State> = WithState<DecisionOnBalances, State>;
 
 type WithState<Type, State> = Type extends { readonly state: unknown }
   ? Omit<Type, 'state'> & { readonly state: State }
   : Type;
 
-/** The exercise’s voter. It only compares balances, so in place of each state it gets the number of the first equal one. */
-export function vote<State>(reports: readonly Report<State>[]): Decision<State> {
+/**
+ * Majority voting with the exercise's solution. That compares only balances, so each state is replaced by the
+ * index of the first equal one.
+ */
+export function vote<State>(reports: readonly ReplicaReport<State>[]): VoteDecision<State> {
   const firstLike = (state: State) => reports.findIndex((other) => sameState(other.state, state));
   const decision = voteOnBalances(
     reports.map((report) => ({ ...report, state: { first: firstLike(report.state) } })),

@@ -1,5 +1,5 @@
 import { reply, type NodeId, type Program, type Time } from '../../sim/index.ts';
-import { vote, type Decision, type Report } from './vote.ts';
+import { vote, type VoteDecision, type ReplicaReport } from './vote.ts';
 
 /** What a replica computed for a client's request, which is the log entry at `position`. */
 export interface ReplicaResult<Output> {
@@ -12,9 +12,9 @@ export interface ReplicaResult<Output> {
 
 export interface VoterState<Output> {
   /** The results for the latest position, by replica number. */
-  readonly reports: readonly Report<Output>[];
+  readonly reports: readonly ReplicaReport<Output>[];
   /** Null while these results have no majority. */
-  readonly decision: Extract<Decision<Output>, { outcome: 'agreed' }> | null;
+  readonly decision: Extract<VoteDecision<Output>, { outcome: 'agreed' }> | null;
   readonly repliedAt: Time | null;
 }
 

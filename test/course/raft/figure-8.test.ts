@@ -81,8 +81,8 @@ const sources = [
 
 it('finds Figure 8 by trying every order, and proves that the commit rule prevents it', () =>
   cachedTest('figure-8', sources, () => {
-    const { way } = findCounterexample(world(false));
+    const { counterexample: way } = findCounterexample(world(false));
     expect(way?.broken).toBe('a committed entry is lost');
     expect(way?.moves).toHaveLength(13);
-    expect(findCounterexample(world(true))).toMatchObject({ way: null, isComplete: true });
+    expect(findCounterexample(world(true))).toMatchObject({ counterexample: null, isComplete: true });
   }));

@@ -1,41 +1,48 @@
-import { clusterSystem, isMember, type Application, type ClusterState } from '../../aeron/cluster.ts';
+import { clusterSystem, isMember, type Application, type AeronNodeState } from '../../aeron/cluster.ts';
 import { clusterInvariants } from '../../aeron/invariants.ts';
 import { replay } from '../../aeron/replay.ts';
 import type { ClusteredService } from '../../aeron/index.ts';
 import type { Protocol } from '../../aeron/client.ts';
 import { keptUnless, WorldError, type System, type Trace, type World } from '../../../sim/index.ts';
-import { lendMethods, onlyOnce } from '../reference-fallback.ts';
-import type { Exports } from '../exercise-system.ts';
+import { withReferenceMethods, onlyOnce } from '../reference-fallback.ts';
+import type { SolutionExports } from '../exercise-system.ts';
 
-/** What is wrong at the end, if these are the fields of the reference after the log. */
-type FlawOfEnd = (fields: unknown, now: number) => string | undefined;
+/**
+ * Checks the reference service's fields after it has replayed the committed log. Returns a violation message,
+ * if any.
+ */
+type FinalStateCheck = (fields: unknown, now: number) => string | undefined;
 
-interface Answer<Service extends ClusteredService> {
+interface ServiceExercise<Service extends ClusteredService> {
   /** The name of the class that the learner exports. */
   readonly name: string;
-  /** The solution of the exercise. Each of its methods can be lent alone. */
+  /** The reference solution. Each unimplemented method falls back to it separately. */
   readonly Reference: new () => Service;
-  /** A field whose methods are the learner’s, too. */
+  /** The name of a field that holds an object whose methods the learner also implements. */
   readonly part?: string;
   readonly protocol: Protocol;
-  readonly flawOfEnd?: FlawOfEnd;
+  readonly checkFinalState?: FinalStateCheck;
 }
 
-/** Three members that run the learner’s service, and two clients, `c1` and `c2`. The reference says what it should have answered. */
-export function serviceOf<Service extends ClusteredService>(
-  own: Exports,
-  { name, Reference, part, protocol, flawOfEnd = () => undefined }: Answer<Service>,
-  lent: (name: string) => void,
+/**
+ * Builds a three-member cluster that runs the learner's service, with the clients `c1` and `c2`. At the end
+ * of a run, their responses are compared with the reference service's.
+ */
+export function clusteredServiceSystem<Service extends ClusteredService>(
+  learnerExports: SolutionExports,
+  { name, Reference, part, protocol, checkFinalState = () => undefined }: ServiceExercise<Service>,
+  onFallback: (name: string) => void,
 ): System {
-  const tell = onlyOnce(lent);
-  const Own = (own[name] ?? Reference) as typeof Reference;
-  if (Own === Reference) tell(name);
+  const reportFallback = onlyOnce(onFallback);
+  const LearnerService = (learnerExports[name] ?? Reference) as typeof Reference;
+  if (LearnerService === Reference) reportFallback(name);
   const service = () => {
-    if (typeof Own !== 'function' || !('prototype' in Own)) throw new WorldError(`${name} must be a class.`);
+    if (typeof LearnerService !== 'function' || !('prototype' in LearnerService))
+      throw new WorldError(`${name} must be a class.`);
     const reference = new Reference();
-    const service = lendMethods(new Own(), reference, tell);
+    const service = withReferenceMethods(new LearnerService(), reference, reportFallback);
     const partOf = (of: Service) => (of as unknown as Readonly<Record<string, object>>)[part!]!;
-    if (part) lendMethods(partOf(service), partOf(reference), tell);
+    if (part) withReferenceMethods(partOf(service), partOf(reference), reportFallback);
     return service;
   };
   const reference: Application = { service: () => new Reference(), protocol };
@@ -44,16 +51,19 @@ export function serviceOf<Service extends ClusteredService>(
     clients: { retryAfter: 1_000, insists: true },
     always: clusterInvariants(),
     inTheEnd: (trace, world) =>
-      keptUnless(flawOfAnswers(reference, flawOfEnd, trace, world as World<ClusterState, string>)),
+      keptUnless(checkResponses(reference, checkFinalState, trace, world as World<AeronNodeState, string>)),
   };
 }
 
-/** Compares each answer that a client has heard with that of the reference, which goes through the same log. */
-function flawOfAnswers(
+/**
+ * Replays the committed log on the reference service, and describes the first response that differs or is
+ * missing.
+ */
+function checkResponses(
   reference: Application,
-  flawOfEnd: FlawOfEnd,
+  checkFinalState: FinalStateCheck,
   { events }: Trace,
-  { nodes, state, now }: World<ClusterState, string>,
+  { nodes, state, now }: World<AeronNodeState, string>,
 ): string | undefined {
   const [longest] = nodes
     .map(state)
@@ -68,15 +78,15 @@ function flawOfAnswers(
   for (const event of events) {
     if (event.kind === 'invoke') open.set(`${event.node} ${event.request}`, String(event.command));
     if (event.kind !== 'return') continue;
-    const asked = open.get(`${event.node} ${event.request}`)!;
-    const heard = String(event.reply);
-    const right = answers.get(asked) ?? [];
-    if (!right.includes(heard))
-      return `“${asked}” received the response “${heard}”. ${right.length === 0 ? 'This request isn’t in the log, so the response belongs to a different one.' : `Expected “${right.join('” or “')}”.`}`;
+    const command = open.get(`${event.node} ${event.request}`)!;
+    const received = String(event.reply);
+    const expected = answers.get(command) ?? [];
+    if (!expected.includes(received))
+      return `“${command}” received the response “${received}”. ${expected.length === 0 ? 'This request isn’t in the log, so the response belongs to a different one.' : `Expected “${expected.join('” or “')}”.`}`;
     open.delete(`${event.node} ${event.request}`);
   }
   const [unanswered] = open.values();
-  return unanswered ? `“${unanswered}” never received a response.` : flawOfEnd(service, now);
+  return unanswered ? `“${unanswered}” never received a response.` : checkFinalState(service, now);
 }
 
 /** Faults that every clustered service must survive. They end before the run does. */

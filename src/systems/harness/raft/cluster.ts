@@ -28,38 +28,40 @@ import {
   type System,
 } from '../../../sim/index.ts';
 import type { RaftTiming } from '../../raft/slow-timing.ts';
-import type { FaultSwitch } from '../exercise-system.ts';
-import { unanswered } from '../liveness.ts';
+import type { FaultToggle } from '../exercise-system.ts';
+import { findUnansweredRequest } from '../liveness.ts';
 
-export const crashes: FaultSwitch = {
+export const rollingCrashes: FaultToggle = {
   name: 'Crash each server in turn',
   lines: 'at 0ms crashes every 300ms for 50ms to 200ms until 2s',
 };
 
-export type Server = AnyServer<KeyValues, KeyValueCommand>;
-export type Message = AnyMessage<KeyValues, KeyValueCommand>;
-export type Program = RaftServer<KeyValues, KeyValueCommand>;
-export type Entries = Server['log']['entries'];
-type Happening = Input<Message, KeyValueCommand | AdminCommand>;
+export type ExerciseRaftServer = AnyServer<KeyValues, KeyValueCommand>;
+export type KeyValueRaftMessage = AnyMessage<KeyValues, KeyValueCommand>;
+export type KeyValueRaftProgram = RaftServer<KeyValues, KeyValueCommand>;
+export type KeyValueEntries = ExerciseRaftServer['log']['entries'];
+type ServerInput = Input<KeyValueRaftMessage, KeyValueCommand | AdminCommand>;
 
-/** Functions of an exercise. Its entries hold texts, and here they hold commands of the key-value machine. */
+/**
+ * Adapts the types of an exercise, whose log entries hold strings, to entries that hold key-value commands.
+ */
 export type WithCommands<Type> = Type extends (...inputs: infer Inputs) => infer Result
   ? (...inputs: WithCommands<Inputs>) => WithCommands<Result>
   : Type extends readonly Entry[]
-    ? Entries
+    ? KeyValueEntries
     : Type extends object
       ? { [Name in keyof Type]: WithCommands<Type[Name]> }
       : Type;
 
 /**
- * The course's server, with some rules replaced. Without pre-votes, a server with a short log really stands for election. Without snapshots,
- * its log is the list that the exercises know.
+ * The reference Raft server with some rules replaced. Pre-vote is off, so that a server with a stale log
+ * really starts an election. Snapshots are off, so that the log is the plain array that the exercises use.
  */
 export const serverWith = (
   rules: Partial<Rules> = {},
   entriesPerMessage?: number,
   timing?: RaftTiming,
-): Program =>
+): KeyValueRaftProgram =>
   raftServer(keyValues, {
     ...timing,
     isRead,
@@ -70,23 +72,26 @@ export const serverWith = (
   });
 
 /** The log of a server without snapshots. */
-export const logOf = (entries: Entries): Server['log'] => ({ after: { index: 0, term: 0 }, entries });
+export const logOf = (entries: KeyValueEntries): ExerciseRaftServer['log'] => ({
+  after: { index: 0, term: 0 },
+  entries,
+});
 
-export interface Beginning {
+export interface InitialServerState {
   /** The terms of the entries on its disk. */
   readonly terms: readonly number[];
   readonly commitIndex?: number;
-  /** For whom it has voted in a term. */
+  /** Its current term and vote. */
   readonly vote?: TermAndVote;
-  /** It was elected in the last of these terms, and knows that these members have its log up to an index. */
+  /** If present, the server starts as leader of the last term, with this `matchIndex`. */
   readonly leads?: Readonly<Record<NodeId, number>>;
 }
 
-/** The same server, with a past when it starts for the first time. */
-export const beginningWith = (
-  program: Program,
-  { terms, commitIndex = 0, vote, leads }: Beginning,
-): Program => ({
+/** Wraps a server so that its first start gives it this log, vote and role. */
+export const withInitialState = (
+  program: KeyValueRaftProgram,
+  { terms, commitIndex = 0, vote, leads }: InitialServerState,
+): KeyValueRaftProgram => ({
   init: program.init,
   step(before, input) {
     const next = program.step(before, input);
@@ -95,18 +100,18 @@ export const beginningWith = (
       (term, at) =>
         ({ term, kind: 'command', client: 'Ana', request: at + 1, command: `set x ${term}` }) as const,
     );
-    const each = (value: number) => Object.fromEntries(before.members.map((name) => [name, value]));
-    const leader: Server['role'] = {
+    const forAllMembers = (value: number) => Object.fromEntries(before.members.map((name) => [name, value]));
+    const leader: ExerciseRaftServer['role'] = {
       kind: 'leader',
-      nextIndex: each(terms.length + 1),
-      matchIndex: { ...each(0), ...leads },
+      nextIndex: forAllMembers(terms.length + 1),
+      matchIndex: { ...forAllMembers(0), ...leads },
       round: 1,
-      acknowledged: each(0),
+      acknowledged: forAllMembers(0),
       checkedRound: 0,
       reads: [],
       handover: null,
     };
-    const state: Server = {
+    const state: ExerciseRaftServer = {
       ...next.state,
       currentTerm: Math.max(0, ...terms),
       log: logOf(entries),
@@ -119,38 +124,46 @@ export const beginningWith = (
   },
 });
 
-/** The five properties of Raft after every event, and in the end an answer for every client, as from a single machine. */
-export function clusterOf(servers: readonly NodeId[], program: (node: NodeId) => Program): System {
-  const promises = raftProperties();
+/**
+ * Builds a cluster that checks Raft's five safety properties after every event. At the end, every request
+ * must have a response, and the history must be linearizable.
+ */
+export function clusterOf(
+  servers: readonly NodeId[],
+  program: (node: NodeId) => KeyValueRaftProgram,
+): System {
+  const properties = raftProperties();
   return {
     nodes: servers,
     program,
     clients: retryingClients,
     readCommand,
-    ...promises,
-    inTheEnd: (trace, world) => together([promises.inTheEnd(trace, world), keptUnless(unanswered(trace))]),
+    ...properties,
+    inTheEnd: (trace, world) =>
+      together([properties.inTheEnd(trace, world), keptUnless(findUnansweredRequest(trace))]),
   };
 }
 
 /**
- * A step of the course's server in which an answer has decided. The server follows its rules for roles and timers. `correct` then puts the
- * answer's own results into the state and the effects, before anything is written to the disk.
+ * Runs one step of the reference server with a decision that the learner's code made. The server handles
+ * roles and timers as usual. `correct` and `reply` then put the learner's results into the state and the
+ * outgoing messages, before anything is persisted.
  */
-export function decidedStep(
-  before: Server,
-  input: Happening,
+export function stepWithOverrides(
+  before: ExerciseRaftServer,
+  input: ServerInput,
   rules: Partial<Rules>,
-  correct: (state: Server) => Server,
-  reply: (message: Message, to: NodeId, after: Server) => Message,
+  correct: (state: ExerciseRaftServer) => ExerciseRaftServer,
+  reply: (message: KeyValueRaftMessage, to: NodeId, after: ExerciseRaftServer) => KeyValueRaftMessage,
   timing?: RaftTiming,
-): ReturnType<Program['step']> {
+): ReturnType<KeyValueRaftProgram['step']> {
   const { state, effects } = serverWith(
     { ...rules, persistFirst: (_before, _after, all) => all },
     undefined,
     timing,
   ).step(before, input);
   const after = correct(state);
-  const sent = effects.map((effect): Effect<Message> =>
+  const sent = effects.map((effect): Effect<KeyValueRaftMessage> =>
     effect.kind === 'send' ? { ...effect, message: reply(effect.message, effect.to, after) } : effect,
   );
   return {

@@ -21,13 +21,13 @@ export default {
       role: 'Cables',
       saw: 'n1 and n2 could reach only each other',
       but: 'if clients had tried n3 first, nobody would have noticed.',
-      same: { asksFirst: 'n3' },
+      same: { firstServer: 'n3' },
     },
     {
       role: 'Servers',
       saw: 'n3 was the leader, and n1 and n2 had no leader',
       but: 'the cluster can tolerate losing two of five servers. If clients had tried n3 first, nobody would have noticed.',
-      same: { asksFirst: 'n3' },
+      same: { firstServer: 'n3' },
     },
   ],
   questions: [

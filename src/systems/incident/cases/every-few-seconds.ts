@@ -1,6 +1,6 @@
 import type { Incident } from '../incident.ts';
 
-const deaf = ['n1', 'n2', 'n3', 'n4'].map((from) => `at 5s cut ${from} -> n5`).join('\n');
+const inboundLinksCut = ['n1', 'n2', 'n3', 'n4'].map((from) => `at 5s cut ${from} -> n5`).join('\n');
 
 export default {
   id: 'every-few-seconds',
@@ -8,7 +8,7 @@ export default {
   clock: '4:05',
   call: 'Every few seconds a payment fails, and then the next one succeeds. Nobody knows why.',
   planned: 'No maintenance is scheduled. Yesterday, an electrician was working next to n5.',
-  faults: deaf,
+  faults: inboundLinksCut,
   preVote: false,
   truth:
     'n5 could send messages but not receive them. Because it got no heartbeats, it kept timing out and starting elections with higher terms. A server that sees a higher term must adopt it, so the healthy leader stepped down each time. The cluster was better off without n5.',
@@ -23,7 +23,7 @@ export default {
       role: 'Servers',
       saw: 'three elections had started, and n5 was missing payments',
       but: 'the cause could already have gone away.',
-      same: { faults: `${deaf}\nat 10100ms heal everything` },
+      same: { faults: `${inboundLinksCut}\nat 10100ms heal everything` },
     },
     {
       role: 'Cables',

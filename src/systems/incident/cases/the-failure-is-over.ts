@@ -8,7 +8,7 @@ export default {
   clock: '3:33',
   call: 'Payments stopped four seconds ago. Your network provider says, “We’ve replaced a switch, and the outage is over.”',
   planned: 'No maintenance is scheduled. Before the switch was replaced, n3 was isolated for four seconds.',
-  // Until the switch is replaced, n3 is alone. Then it is the only one that reaches others.
+  // n3 is isolated until the switch is replaced. After that, it's the only server that can reach the others.
   faults: `at 2s partition n3 | n1 n2 n4 n5
     at 6s heal n3 <-> n2
     at 6s heal n3 <-> n4

@@ -2,7 +2,7 @@ import { AuctionClusteredService } from '#solution/aeron-cluster/auction-service
 import type { Protocol } from '#systems/aeron/client';
 import { auctionProtocol } from '#systems/aeron/services/auction';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { memberFaults, serviceOf } from '#systems/harness/aeron-cluster/service';
+import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction, and the leader responds to each bidder.',
@@ -20,8 +20,8 @@ at 2500ms client ana sends bid 150 by 1 to c1
 client ben sends bid 160 by 2 to c2
 until 9s`,
   faults: [{ ...memberFaults.restartFromSnapshot, on: true }, memberFaults.crashEach, memberFaults.lossy],
-  build: (own, lent) =>
-    serviceOf(
+  build: (own, onFallback) =>
+    clusteredServiceSystem(
       own,
       {
         name: 'AuctionClusteredService',
@@ -29,11 +29,11 @@ until 9s`,
         part: 'auction',
         protocol,
       },
-      lent,
+      onFallback,
     ),
 };
 
-/** The bidder also sees since when the best bid leads. */
+/** Adds to each response the time at which the best bid was placed. */
 const protocol: Protocol = {
   encode: auctionProtocol.encode,
   decode(buffer, length) {

@@ -1,7 +1,7 @@
 import { AuctionHouse } from '#solution/aeron-cluster/auction-timers';
 import { timedAuctionProtocol as protocol } from '#systems/aeron/services/timed-auction';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { memberFaults, serviceOf } from '#systems/harness/aeron-cluster/service';
+import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',
@@ -29,12 +29,16 @@ until 9s`,
     { ...memberFaults.crashEach, on: true },
     memberFaults.lossy,
   ],
-  build: (own, lent) =>
-    serviceOf(own, { name: 'AuctionHouse', Reference: AuctionHouse, protocol, flawOfEnd }, lent),
+  build: (own, onFallback) =>
+    clusteredServiceSystem(
+      own,
+      { name: 'AuctionHouse', Reference: AuctionHouse, protocol, checkFinalState: checkTimersFired },
+      onFallback,
+    ),
 };
 
 /** A timer may fire late after a failover, but it must fire. */
-function flawOfEnd(fields: unknown, now: number): string | undefined {
+function checkTimersFired(fields: unknown, now: number): string | undefined {
   const { auctions } = fields as {
     readonly auctions: readonly (readonly [
       number,

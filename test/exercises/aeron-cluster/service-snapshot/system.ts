@@ -1,7 +1,7 @@
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
 import type { Protocol } from '#systems/aeron/client';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { memberFaults, serviceOf } from '#systems/harness/aeron-cluster/service';
+import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members sell seats. A member that restarts has only your snapshot, and the log after it.',
@@ -20,14 +20,18 @@ at 2500ms client ben sends reserve 60 for finn to c2
 at 4500ms client ana sends reserve 4 for gil to c1
 until 9s`,
   faults: [{ ...memberFaults.restartFromSnapshot, on: true }, memberFaults.crashEach, memberFaults.lossy],
-  build: (own, lent) =>
-    serviceOf(own, { name: 'BoxOfficeService', Reference: BoxOfficeService, protocol }, lent),
+  build: (own, onFallback) =>
+    clusteredServiceSystem(
+      own,
+      { name: 'BoxOfficeService', Reference: BoxOfficeService, protocol },
+      onFallback,
+    ),
 };
 
 /** Requests as text: `reserve 2 for ana`, `pay 1`. */
 const protocol: Protocol = {
-  encode(words, correlationId, buffer) {
-    const [verb, number, , customer = ''] = words.split(' ');
+  encode(text, correlationId, buffer) {
+    const [verb, number, , customer = ''] = text.split(' ');
     buffer.putLong(0, correlationId);
     buffer.putByte(8, verb === 'pay' ? 2 : 1);
     buffer.putLong(9, Number(number));

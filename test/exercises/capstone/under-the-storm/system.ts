@@ -44,10 +44,10 @@ until 4s`,
     },
     { name: 'Drop one message in ten', lines: 'at 300ms loss 10%\nat 2200ms loss 0%' },
   ],
-  build(own, lent) {
-    const { applyLine, entriesAfter } = withReference(own, lines, lent);
+  build(own, onFallback) {
+    const { applyLine, entriesAfter } = withReference(own, lines, onFallback);
     return bankSystem({
-      ...partsOf(own['parts'] as Partial<BankParts>, onlyOnce(lent)),
+      ...partsOf(own['parts'] as Partial<BankParts>, onlyOnce(onFallback)),
       applyLine,
       entriesAfter,
     });
@@ -58,19 +58,19 @@ const { applyLine, entriesAfter } = reference;
 const lines = { applyLine, entriesAfter };
 
 /**
- * The learner’s answers to earlier exercises. A server and a view have a state of their own, so the reference replaces a whole one if any of
- * its functions is not written yet.
+ * Collects the learner's solutions to earlier exercises. The Raft server and the read model each have their
+ * own state, so if any of their functions is unimplemented, the reference replaces the whole component.
  */
-function partsOf(own: Partial<BankParts> = {}, lent: (name: string) => void): BankParts {
+function partsOf(own: Partial<BankParts> = {}, onFallback: (name: string) => void): BankParts {
   const { createRaftNode, newView, take, statementOf } = own;
-  const serves = createRaftNode && isWritten(() => serve(createRaftNode)) && { createRaftNode };
-  const reads = newView &&
+  const raftPart = createRaftNode && isImplemented(() => smokeTest(createRaftNode)) && { createRaftNode };
+  const readModelPart = newView &&
     take &&
     statementOf &&
-    isWritten(() => statementOf(take(newView, [firstEntry]), 'Ana', 1)) && { newView, take, statementOf };
-  if (!serves) lent('createRaftNode');
-  if (!reads) lent('statementOf');
-  return { ...reference, ...serves, ...reads };
+    isImplemented(() => statementOf(take(newView, [firstEntry]), 'Ana', 1)) && { newView, take, statementOf };
+  if (!raftPart) onFallback('createRaftNode');
+  if (!readModelPart) onFallback('statementOf');
+  return { ...reference, ...raftPart, ...readModelPart };
 }
 
 const firstEntry = {
@@ -84,8 +84,8 @@ const firstEntry = {
   ],
 } as const;
 
-/** Every other error is the answer’s own, and shows in the run. */
-function isWritten(run: () => void): boolean {
+/** Any other error is a bug in the solution, which the real run will show. */
+function isImplemented(run: () => void): boolean {
   try {
     run();
     return true;
@@ -94,13 +94,13 @@ function isWritten(run: () => void): boolean {
   }
 }
 
-/** Lets a cluster of these servers answer two orders. */
-function serve(createRaftNode: BankParts['createRaftNode']): void {
+/** Smoke test: runs two orders through a cluster of these servers, and throws if that fails. */
+function smokeTest(createRaftNode: BankParts['createRaftNode']): void {
   const system = bankSystem({ ...reference, createRaftNode });
-  const { failure } = runScenario(system, parseScenario(calm, system));
+  const { failure } = runScenario(system, parseScenario(faultFreeScenario, system));
   if (failure) throw new Error(failure.sentence);
 }
 
-const calm = `at 400ms client Ana sends a1 on day 1: open Ana to n1
+const faultFreeScenario = `at 400ms client Ana sends a1 on day 1: open Ana to n1
 at 500ms client Ana sends a2 on day 1: deposit 1.00 to Ana to n1
 until 900ms`;

@@ -11,7 +11,7 @@ import {
   type Shop,
   type Step,
 } from '#solution/events/command-journal';
-import { firstDifference } from '#systems/aeron/difference';
+import { firstDifference } from '#systems/aeron/first-difference';
 import {
   append,
   keptUnless,
@@ -60,30 +60,30 @@ until 4s`,
     },
     { name: 'Deploy new rules that add 500 for shipping', lines: 'at 600ms fire install of shop' },
   ],
-  build(own, lent): System {
-    const functions = withReference(own, reference, lent);
+  build(own, onFallback): System {
+    const functions = withReference(own, reference, onFallback);
     return {
       nodes: ['shop', 'bank'],
       program: (node) => (node === 'bank' ? bank : shop(functions)),
       clients: { retryAfter: 300, insists: true, tries: 30 },
-      readCommand: (words) => words,
-      always: ({ state }) => flawOfCharges(state('bank') as Charged),
-      inTheEnd: (trace, world) => keptUnless(flawOf(trace, world)),
+      readCommand: (text) => text,
+      always: ({ state }) => findDoubleCharge(state('bank') as Charged),
+      inTheEnd: (trace, world) => keptUnless(checkAgainstJournal(trace, world)),
     };
   },
 };
 
 const reference = { receive, start };
 
-/** An order costs its price, the tax, and what the parcel costs under these rules. */
-const rulesWith = (parcel: number): Rules => ({
+/** An order's total is its price, plus tax, plus this version's shipping fee. */
+const rulesWith = (shippingFee: number): Rules => ({
   question: (_, command) => (command.kind === 'place-order' ? `tax in ${command.country}` : null),
   execute(orders, command, answer) {
     const { order } = command;
     const known = orders[order];
     if (command.kind === 'place-order') {
       if (known) return { kind: 'refused', sentence: `There is an order ${order} already.` };
-      const total = command.cents + (command.cents * answer!) / 100 + parcel;
+      const total = command.cents + (command.cents * answer!) / 100 + shippingFee;
       return { kind: 'done', orders: { ...orders, [order]: { total, paid: false } }, charges: [] };
     }
     if (!known) return { kind: 'refused', sentence: `There is no order ${order}.` };
@@ -94,33 +94,33 @@ const rulesWith = (parcel: number): Rules => ({
 });
 const rules = [rulesWith(0), rulesWith(500)];
 
-/** The rate rises during the run. */
+/** The tax rate rises during the run. */
 const taxAt =
   (clock: number): Outside =>
   () =>
     clock < 240 ? 20 : 25;
 
-function commandIn(words: string): Command {
-  const [verb, order, , cents] = words.split(' ');
+function parseCommand(text: string): Command {
+  const [verb, order, , cents] = text.split(' ');
   return verb === 'pay'
     ? { kind: 'pay-order', order: Number(order) }
     : { kind: 'place-order', order: Number(order), cents: Number(cents), country: 'DE' };
 }
 
-/** The shop without its book: functions are not plain data. */
-interface Running extends Omit<Shop, 'book'> {
+/** The shop's state without its rules, because functions aren't plain data. */
+interface ShopState extends Omit<Shop, 'book'> {
   readonly release: number;
 }
 
-const keptOn = (disk: Disk): Kept => ({
+const readStored = (disk: Disk): Kept => ({
   journal: (disk['journal'] ?? []) as readonly Entry[],
   marked: (disk['marked'] ?? 0) as number,
 });
 
-const shop = ({ receive, start }: typeof reference): Program<Running, unknown, string, Outcome> => ({
+const shop = ({ receive, start }: typeof reference): Program<ShopState, unknown, string, Outcome> => ({
   init: () => ({ release: 1, orders: {}, last: 0, outcomes: {} }),
   step(state, input) {
-    const carryOut = ({ shop: { book, ...after }, effects }: Step) => ({
+    const toStepResult = ({ shop: { book, ...after }, effects }: Step) => ({
       state: { ...after, release: book.length },
       effects: effects.map((effect) => {
         if (effect.kind === 'append') return append('journal', effect.entry);
@@ -132,20 +132,20 @@ const shop = ({ receive, start }: typeof reference): Program<Running, unknown, s
     });
     const outside = taxAt(input.clock);
     if (input.kind === 'start')
-      return carryOut(
-        start(rules.slice(0, (input.disk['release'] ?? 1) as number), keptOn(input.disk), outside),
+      return toStepResult(
+        start(rules.slice(0, (input.disk['release'] ?? 1) as number), readStored(input.disk), outside),
       );
     const { release, ...running } = state;
     if (input.kind === 'timer') return { state: { ...state, release: 2 }, effects: [persist('release', 2)] };
     if (input.kind !== 'request') return { state, effects: [] };
     const id = `${input.client}/${input.request}`;
-    return carryOut(
-      receive({ ...running, book: rules.slice(0, release) }, id, commandIn(input.command), outside),
+    return toStepResult(
+      receive({ ...running, book: rules.slice(0, release) }, id, parseCommand(input.command), outside),
     );
   },
 });
 
-/** By id, so that a repeated charge counts once. */
+/** Keyed by idempotency key, so that a repeated charge counts once. */
 type Charged = Readonly<Record<string, Charge>>;
 
 const bank: Program<Charged, { readonly id: string; readonly charge: Charge }> = {
@@ -156,45 +156,51 @@ const bank: Program<Charged, { readonly id: string; readonly charge: Charge }> =
   }),
 };
 
-function flawOfCharges(charged: Charged): string | undefined {
+function findDoubleCharge(charged: Charged): string | undefined {
   const all = Object.entries(charged);
-  const twice = all.find(([, { order }], nth) => all.findIndex(([, other]) => other.order === order) < nth);
+  const twice = all.find(
+    ([, { order }], index) => all.findIndex(([, other]) => other.order === order) < index,
+  );
   return twice && `The bank has charged order ${twice[1].order} twice, the second time as ${twice[0]}.`;
 }
 
-/** The journal says what the shop must know, what was charged, and what each client should have heard. */
-function flawOf({ events }: Trace, { state }: World): string | undefined {
+/**
+ * Replays the journal with the reference, and compares the shop's state, the charges and every response with
+ * the result.
+ */
+function checkAgainstJournal({ events }: Trace, { state }: World): string | undefined {
   const journal = events.flatMap((event) =>
     event.kind === 'write' && event.key === 'journal' ? [event.value as Entry] : [],
   );
-  const { shop: right, effects } = reference.start(rules, { journal, marked: 0 }, () => 0);
-  const { orders } = state('shop') as Running;
-  const differs = firstDifference({ orders: right.orders }, { orders });
+  const { shop: expected, effects } = reference.start(rules, { journal, marked: 0 }, () => 0);
+  const { orders } = state('shop') as ShopState;
+  const differs = firstDifference({ orders: expected.orders }, { orders });
   if (differs)
     return `According to the journal, ${differs.path} is ${differs.one}, but the shop has ${differs.other}.`;
   const charged = Object.values(state('bank') as Charged);
   for (const effect of effects) {
     if (effect.kind !== 'charge') continue;
     const { order, cents } = effect.charge;
-    const made = charged.find((charge) => charge.order === order);
-    if (!made) return `Order ${order} is paid, but the bank has never charged it.`;
-    if (made.cents !== cents)
-      return `The bank has charged ${made.cents} for order ${order}, which costs ${cents}.`;
+    const actual = charged.find((charge) => charge.order === order);
+    if (!actual) return `Order ${order} is paid, but the bank has never charged it.`;
+    if (actual.cents !== cents)
+      return `The bank has charged ${actual.cents} for order ${order}, which costs ${cents}.`;
   }
   const open = new Map<string, string>();
   for (const event of events) {
     if (event.kind === 'invoke') open.set(`${event.node}/${event.request}`, String(event.command));
     if (event.kind !== 'return') continue;
     const id = `${event.node}/${event.request}`;
-    const outcome = right.outcomes[id];
+    const outcome = expected.outcomes[id];
     if (!outcome)
       return `“${open.get(id)}” from ${event.node} received a response, but isn’t in the journal.`;
     if (firstDifference(outcome, event.reply))
-      return `“${open.get(id)}” from ${event.node} received “${told(event.reply as Outcome)}”, but replaying the journal gives “${told(outcome)}”.`;
+      return `“${open.get(id)}” from ${event.node} received “${describeOutcome(event.reply as Outcome)}”, but replaying the journal gives “${describeOutcome(outcome)}”.`;
     open.delete(id);
   }
   const [unanswered] = open.values();
   return unanswered && `“${unanswered}” never received a response.`;
 }
 
-const told = (outcome: Outcome): string => (outcome.kind === 'refused' ? outcome.sentence : 'done');
+const describeOutcome = (outcome: Outcome): string =>
+  outcome.kind === 'refused' ? outcome.sentence : 'done';

@@ -11,7 +11,12 @@ import {
 import { keptUnless, persist, send, type Program, type System } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { source, type FromSource, type Source, type ToSource } from '#systems/harness/events/source';
+import {
+  eventSource,
+  type FromSource,
+  type EventSourceState,
+  type ToSource,
+} from '#systems/harness/events/event-source';
 
 export const system: ExerciseSystem = {
   about:
@@ -52,22 +57,25 @@ until 3s`,
       lines: 'at 230ms crash shipping after persist\nat 350ms restart shipping\nat 1s restart shipping',
     },
   ],
-  build(own, lent): System {
-    const { onEvent: take } = withReference(own, { onEvent }, lent);
+  build(own, onFallback): System {
+    const { onEvent: take } = withReference(own, { onEvent }, onFallback);
     return {
       nodes: ['shop', 'shipping'],
-      program: (node) => (node === 'shop' ? source('shipping', eventIn) : shipping(take)),
-      readCommand: (words) => words,
+      program: (node) => (node === 'shop' ? eventSource('shipping', parseEvent) : shipping(take)),
+      readCommand: (text) => text,
       always: ({ state }) =>
-        flawOf((state('shop') as Source<Event>).events, (state('shipping') as Shipping).done),
+        findViolation(
+          (state('shop') as EventSourceState<Event>).events,
+          (state('shipping') as Shipping).done,
+        ),
       inTheEnd(_, { state }) {
         const { done } = state('shipping') as Shipping;
-        const late = ordersIn((state('shop') as Source<Event>).events).find(
+        const unhandled = ordersIn((state('shop') as EventSourceState<Event>).events).find(
           ({ order }) => !done.some((each) => each.order === order),
         );
         return keptUnless(
-          late &&
-            `Order ${late.order} from ${late.customer} and all other events were delivered, but the order was neither shipped nor refunded.`,
+          unhandled &&
+            `Order ${unhandled.order} from ${unhandled.customer} and all other events were delivered, but the order was neither shipped nor refunded.`,
         );
       },
     };
@@ -84,18 +92,18 @@ const copiesOf = (customer: string, events: readonly Event[]): readonly Copy[] =
     return [{ address: null, ...event.data }];
   });
 
-/** Reads “ana moves to Bonn” or “ana orders 4 for Rome”. */
-function eventIn(words: string, events: readonly Event[]): Event {
-  const [customer = '', verb, , place = null] = words.split(' ');
+/** Parses “ana moves to Bonn” or “ana orders 4 for Rome”. */
+function parseEvent(text: string, events: readonly Event[]): Event {
+  const [customer = '', verb, , place = null] = text.split(' ');
   const version = copiesOf(customer, events).length;
   if (verb === 'orders')
     return {
       type: 'OrderPaid',
       data: {
-        order: Number(words.split(' ')[2]),
+        order: Number(text.split(' ')[2]),
         customer,
         customerVersion: version,
-        deliverTo: words.split(' ')[4] ?? null,
+        deliverTo: text.split(' ')[4] ?? null,
       },
     };
   const type =
@@ -106,8 +114,8 @@ function eventIn(words: string, events: readonly Event[]): Event {
   } as Event;
 }
 
-/** An order has one end, and a parcel goes to where its customer lived when it was ordered, or later. */
-function flawOf(events: readonly Event[], done: readonly Fate[]): string | undefined {
+/** Each order is shipped or refunded once, and goes to an address no older than the order. */
+function findViolation(events: readonly Event[], done: readonly Fate[]): string | undefined {
   const last = done.at(-1);
   const paid = last && ordersIn(events).find(({ order }) => order === last.order);
   if (!paid) return undefined;
@@ -116,16 +124,18 @@ function flawOf(events: readonly Event[], done: readonly Fate[]): string | undef
     return `Order ${order} of ${customer} was shipped or refunded twice.`;
   const address = last.kind === 'ship' ? last.address : null;
   if (deliverTo !== null)
-    return address === deliverTo ? undefined : `Order ${order} must go to ${deliverTo}, but ${told(last)}.`;
-  const isRight = copiesOf(customer, events).some(
+    return address === deliverTo
+      ? undefined
+      : `Order ${order} must go to ${deliverTo}, but ${describeOutcome(last)}.`;
+  const isFresh = copiesOf(customer, events).some(
     (copy) => copy.version >= customerVersion && copy.address === address,
   );
-  return isRight
+  return isFresh
     ? undefined
-    : `Order ${order} from ${customer} ${told(last)}, based on data that was already stale when the order was placed.`;
+    : `Order ${order} from ${customer} ${describeOutcome(last)}, based on data that was already stale when the order was placed.`;
 }
 
-const told = (fate: Fate): string =>
+const describeOutcome = (fate: Fate): string =>
   fate.kind === 'ship' ? `was shipped to ${fate.address}` : 'was refunded';
 
 interface Shipping {
@@ -133,16 +143,16 @@ interface Shipping {
   readonly done: readonly Fate[];
 }
 
-const nothing: Shipping = { state: nothingHeard, done: [] };
+const initialShipping: Shipping = { state: nothingHeard, done: [] };
 
 /** Stores the new state and its effects in one write, and only then acknowledges the event. */
 const shipping = (
   take: (state: State, event: Event) => Step,
 ): Program<Shipping, FromSource<Event> | ToSource> => ({
-  init: () => nothing,
+  init: () => initialShipping,
   step(before, input) {
     if (input.kind === 'start')
-      return { state: (input.disk['shipping'] ?? nothing) as Shipping, effects: [] };
+      return { state: (input.disk['shipping'] ?? initialShipping) as Shipping, effects: [] };
     if (input.kind !== 'message' || input.message.kind !== 'event') return { state: before, effects: [] };
     const { id, event } = input.message;
     const { state, effects } = take(before.state, event);

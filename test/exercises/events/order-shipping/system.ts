@@ -7,8 +7,8 @@ import {
 } from '#solution/events/order-shipping';
 import { keptUnless, persist, reply, send, type Program, type System, type Trace } from '#course/sim';
 import { onlyOnce, withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
-import { source, type Source } from '#systems/harness/events/source';
+import type { ExerciseSystem, SolutionExports } from '#systems/harness/exercise-system';
+import { eventSource, type EventSourceState } from '#systems/harness/events/event-source';
 
 export const system: ExerciseSystem = {
   about: 'OrderPaid has only an order ID. Your shipping service queries two other services for the address.',
@@ -48,11 +48,13 @@ until 8s`,
       lines: 'at 80ms stop orders\nstop users\nat 900ms restart orders\nrestart users',
     },
   ],
-  build(own, lent): System {
-    const tell = onlyOnce(lent);
-    const shipping = withReference((own['shipping'] ?? {}) as Exports, reference, () => tell('shipping'));
+  build(own, onFallback): System {
+    const reportFallback = onlyOnce(onFallback);
+    const shipping = withReference((own['shipping'] ?? {}) as SolutionExports, reference, () =>
+      reportFallback('shipping'),
+    );
     const programs: Readonly<Record<string, Program<unknown, unknown>>> = {
-      bus: source('shipping', eventIn),
+      bus: eventSource('shipping', parseEvent),
       orders,
       users,
       shipping,
@@ -60,17 +62,18 @@ until 8s`,
     return {
       nodes: Object.keys(programs),
       program: (node) => programs[node]!,
-      readCommand: (words) => words,
-      inTheEnd: (trace, { state }) => keptUnless(flawOf(trace, state('bus') as Source<OrderEvent>)),
+      readCommand: (text) => text,
+      inTheEnd: (trace, { state }) =>
+        keptUnless(findViolation(trace, state('bus') as EventSourceState<OrderEvent>)),
     };
   },
 };
 
 const types = { place: 'OrderPlaced', pay: 'OrderPaid', cancel: 'OrderCancelled' } as const;
 
-/** Reads “pay 1”. */
-const eventIn = (words: string): OrderEvent => {
-  const [verb, order] = words.split(' ');
+/** Parses “pay 1”. */
+const parseEvent = (text: string): OrderEvent => {
+  const [verb, order] = text.split(' ');
   return { type: types[verb as keyof typeof types], data: { order: Number(order) } };
 };
 
@@ -84,7 +87,7 @@ const orders: Program<readonly number[], Heard | Said, string, string> = {
     if (input.kind === 'start')
       return { state: (input.disk['cancelled'] ?? []) as readonly number[], effects: [] };
     if (input.kind === 'request') {
-      const state = [...cancelled, eventIn(input.command).data.order];
+      const state = [...cancelled, parseEvent(input.command).data.order];
       return { state, effects: [persist('cancelled', state), reply(input, 'cancelled')] };
     }
     if (input.kind !== 'message' || input.message.kind !== 'ask-order')
@@ -109,16 +112,19 @@ const users: Program<null, Heard | Said> = {
   },
 };
 
-/** One parcel for each paid order, to the right address, and none for an order that shipping knows to be cancelled. */
-function flawOf({ events: happened }: Trace, { events, kept }: Source<OrderEvent>): string | undefined {
+/** Each paid order is shipped once, to the right address, unless shipping knows that it's canceled. */
+function findViolation(
+  { events: traceEvents }: Trace,
+  { events, kept }: EventSourceState<OrderEvent>,
+): string | undefined {
   const messages = new Map<number, Heard>();
   const cancelled = new Set<number>();
   const sent = new Set<number>();
-  for (const event of happened) {
+  for (const event of traceEvents) {
     if (event.kind === 'send') {
       messages.set(event.id, event.message as Heard);
-      const said = event.message as Said;
-      const order = said.kind === 'publish' ? Number(said.id.split('-')[1]) : undefined;
+      const outgoing = event.message as Said;
+      const order = outgoing.kind === 'publish' ? Number(outgoing.id.split('-')[1]) : undefined;
       if (order !== undefined && !sent.has(order))
         return `Shipping published OrderShipped for order ${order} before shipping it.`;
     }

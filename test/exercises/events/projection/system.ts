@@ -8,7 +8,7 @@ import {
   type Saved,
   type Taken,
 } from '#solution/events/projection';
-import { firstDifference } from '#systems/aeron/difference';
+import { firstDifference } from '#systems/aeron/first-difference';
 import {
   append,
   keptUnless,
@@ -59,15 +59,15 @@ until 3s`,
     },
     { name: 'Deploy a new version of the projection', lines: 'at 700ms fire install of list' },
   ],
-  build(own, lent): System {
-    const rowsBy = withReference(own, { project }, lent);
+  build(own, onFallback): System {
+    const rowsBy = withReference(own, { project }, onFallback);
     const reference = { ...solution, take: takeWith(rowsBy.project) };
-    const functions = withReference(own, reference, lent);
+    const functions = withReference(own, reference, onFallback);
     return {
       nodes: ['store', 'list'],
       program: (node) => (node === 'store' ? store : list(functions)),
-      readCommand: (words) => words,
-      always: ({ state }) => flawOf((state('store') as Store).events, (state('list') as List).saved),
+      readCommand: (text) => text,
+      always: ({ state }) => findViolation((state('store') as Store).events, (state('list') as List).saved),
       inTheEnd: (_, { state }) => {
         const { checkpoint } = (state('list') as List).saved;
         const { length } = (state('store') as Store).events;
@@ -81,10 +81,10 @@ until 3s`,
 
 const solution = { take, start };
 
-/** What the list must show after the events up to its checkpoint. */
-function flawOf(events: readonly RecordedEvent[], { checkpoint, rows }: Saved): string | undefined {
-  const right = events.slice(0, checkpoint).reduce<Rows>((all, { event }) => project(all, event), {});
-  const differs = firstDifference(right, rows);
+/** The rows must equal the projection of the events up to the checkpoint. */
+function findViolation(events: readonly RecordedEvent[], { checkpoint, rows }: Saved): string | undefined {
+  const expected = events.slice(0, checkpoint).reduce<Rows>((all, { event }) => project(all, event), {});
+  const differs = firstDifference(expected, rows);
   return (
     differs &&
     `The read model’s checkpoint is ${checkpoint}. At that point ${differs.path} should be ${differs.one}, but it’s ${differs.other}.`
@@ -97,7 +97,7 @@ interface Store {
 
 type Message = { readonly readFrom: number } | { readonly batch: readonly RecordedEvent[] };
 
-/** Announces each event, and gives as many as three to a reader that asks. */
+/** Pushes each new event to the read model, and serves reads in batches of up to three. */
 const store: Program<Store, Message, string, string> = {
   init: () => ({ events: [] }),
   step({ events }, input) {
@@ -107,7 +107,7 @@ const store: Program<Store, Message, string, string> = {
       return { state: { events }, effects: batch.length > 0 ? [send(input.from, { batch })] : [] };
     }
     if (input.kind !== 'request') return { state: { events }, effects: [] };
-    const recorded = { position: events.length + 1, event: eventIn(input.command, events.length) };
+    const recorded = { position: events.length + 1, event: parseEvent(input.command, events.length) };
     return {
       state: { events: [...events, recorded] },
       effects: [append('events', recorded), reply(input, 'recorded'), send('list', { batch: [recorded] })],
@@ -115,8 +115,8 @@ const store: Program<Store, Message, string, string> = {
   },
 };
 
-function eventIn(words: string, order: number): Event {
-  const [user = '', verb = '', ...rest] = words.split(' ');
+function parseEvent(text: string, order: number): Event {
+  const [user = '', verb = '', ...rest] = text.split(' ');
   const last = rest.at(-1) ?? '';
   const types: Readonly<Record<string, string>> = {
     joins: 'UserCreated',
@@ -134,41 +134,47 @@ interface List {
   readonly readFrom: number;
 }
 
-const pollEvery = 100;
-const nothing: Saved = { code: 1, checkpoint: 0, rows: {} };
+const pollIntervalMs = 100;
+const initialSaved: Saved = { code: 1, checkpoint: 0, rows: {} };
 
-/** Carries out what the learner’s functions want: writes one after the other, and then reads on. */
+/**
+ * The read model's node. It executes the writes that the learner's functions return, in order, and then reads
+ * on.
+ */
 function list({ take, start }: typeof solution): Program<List, Message> {
-  const carryOut = (before: Saved, { writes, readFrom }: Taken) => {
+  const toStepResult = (before: Saved, { writes, readFrom }: Taken) => {
     let saved = before;
     const effects = writes.map(({ fields }) => persist('saved', (saved = { ...saved, ...fields })));
     return {
       state: { saved, readFrom },
-      effects: [...effects, send('store', { readFrom }), setTimer('poll', pollEvery)],
+      effects: [...effects, send('store', { readFrom }), setTimer('poll', pollIntervalMs)],
     };
   };
   return {
-    init: () => ({ saved: nothing, readFrom: 1 }),
+    init: () => ({ saved: initialSaved, readFrom: 1 }),
     step(state, input) {
       if (input.kind === 'start') {
-        const saved = (input.disk['saved'] ?? nothing) as Saved;
-        return carryOut(saved, start(saved, saved.code));
+        const saved = (input.disk['saved'] ?? initialSaved) as Saved;
+        return toStepResult(saved, start(saved, saved.code));
       }
       if (input.kind === 'message' && 'batch' in input.message)
-        return carryOut(state.saved, take(state.saved, input.message.batch));
+        return toStepResult(state.saved, take(state.saved, input.message.batch));
       if (input.kind !== 'timer') return { state, effects: [] };
-      if (input.timer === 'poll') return carryOut(state.saved, { writes: [], readFrom: state.readFrom });
-      // The rows of the old code differ from those that the new code makes: it had counted every payment twice.
+      if (input.timer === 'poll') return toStepResult(state.saved, { writes: [], readFrom: state.readFrom });
+      // Simulate rows built by an old version, which counted every payment twice.
       const rows = Object.fromEntries(
         Object.entries(state.saved.rows).map(([user, row]) => [user, { ...row, cents: 2 * row.cents }]),
       );
-      const step = carryOut({ ...state.saved, rows }, start({ ...state.saved, rows }, state.saved.code + 1));
+      const step = toStepResult(
+        { ...state.saved, rows },
+        start({ ...state.saved, rows }, state.saved.code + 1),
+      );
       return { ...step, effects: [note('runs new code'), ...step.effects] };
     },
   };
 }
 
-/** The solution finds the events that come next, and the learner’s `project` makes the rows. */
+/** The reference selects the next events, and the learner's `project` computes the rows. */
 const takeWith =
   (ownProject: typeof project) =>
   (saved: Saved, batch: readonly RecordedEvent[]): Taken => {

@@ -46,13 +46,13 @@ until 5s`,
       lines: 'at 0s duplication 100% on ana -> view\nduplication 100% on bo -> view',
     },
   ],
-  build(own, lent): System {
-    const gate = withReference(own, reference, lent);
+  build(own, onFallback): System {
+    const gate = withReference(own, reference, onFallback);
     return {
       nodes: ['store', 'view'],
       program: (node) => (node === 'store' ? store : view(gate)),
-      readCommand: (words) => words,
-      inTheEnd: (trace) => keptUnless(flawOf(trace)),
+      readCommand: (text) => text,
+      inTheEnd: (trace) => keptUnless(findViolation(trace)),
     };
   },
 };
@@ -60,7 +60,10 @@ type Versions = Gate['versions'];
 
 const reference = { ask, advanced, tick, wakeAt };
 
-/** Counts the writes to each stream, and tells the view. It repeats itself, because a message may be lost. */
+/**
+ * Counts the writes to each stream, and sends the versions to the read model. It resends them periodically,
+ * in case a message is lost.
+ */
 const store: Program<Versions, Versions, string, number> = {
   init: () => ({}),
   step(versions, input) {
@@ -76,10 +79,10 @@ const store: Program<Versions, Versions, string, number> = {
   },
 };
 
-/** Reads “read ana 2 within 500ms”. */
-function queryIn(words: string, id: string): Query {
-  const [, stream = '', version, , patience = ''] = words.split(' ');
-  return { id, stream, version: Number(version), patience: Number.parseInt(patience) };
+/** Parses “read ana 2 within 500ms”. */
+function parseQuery(text: string, id: string): Query {
+  const [, stream = '', version, , timeout = ''] = text.split(' ');
+  return { id, stream, version: Number(version), patience: Number.parseInt(timeout) };
 }
 
 const view = ({ ask, advanced, tick, wakeAt }: typeof reference): Program<Gate, Versions, string, Reply> => ({
@@ -94,7 +97,8 @@ const view = ({ ask, advanced, tick, wakeAt }: typeof reference): Program<Gate, 
     if (input.kind === 'message')
       for (const [stream, version] of Object.entries(input.message)) take(advanced(gate, stream, version));
     take(tick(gate, input.clock));
-    if (input.kind === 'request') take(ask(gate, queryIn(input.command, `${input.client}/${input.request}`)));
+    if (input.kind === 'request')
+      take(ask(gate, parseQuery(input.command, `${input.client}/${input.request}`)));
     const wake = wakeAt(gate);
     return {
       state: gate,
@@ -109,8 +113,8 @@ const view = ({ ask, advanced, tick, wakeAt }: typeof reference): Program<Gate, 
   },
 });
 
-/** Each question gets one reply: as soon as the view shows the version, or when its patience ends. */
-function flawOf({ events }: Trace): string | undefined {
+/** Each query gets exactly one response: when the read model reaches the version, or at its timeout. */
+function findViolation({ events }: Trace): string | undefined {
   const sent = new Map<number, unknown>();
   const shown: Record<string, number> = {};
   const open = new Map<string, Query & { readonly since: number }>();
@@ -121,7 +125,7 @@ function flawOf({ events }: Trace): string | undefined {
         readonly id: string;
       };
       if (typeof message === 'string')
-        open.set(id, open.get(id) ?? { ...queryIn(message, id), since: event.at });
+        open.set(id, open.get(id) ?? { ...parseQuery(message, id), since: event.at });
       else
         for (const [stream, version] of Object.entries(message))
           shown[stream] = Math.max(version, shown[stream] ?? 0);
@@ -135,23 +139,23 @@ function flawOf({ events }: Trace): string | undefined {
     if (!query) return `${who} received two responses to one query.`;
     open.delete(id);
     const { stream } = query;
-    const isThere = (shown[stream] ?? 0) >= query.version;
+    const isCaughtUp = (shown[stream] ?? 0) >= query.version;
     const waited = event.at - query.since;
-    const patience = Math.min(query.patience, longest);
+    const timeout = Math.min(query.patience, longest);
     const about = `${who} requested version ${query.version} of ${stream}`;
-    if (kind === 'answer' && !isThere)
+    if (kind === 'answer' && !isCaughtUp)
       return `${about}, but received a response while the read model was at version ${shown[stream] ?? 0}.`;
     if (version !== (shown[stream] ?? 0))
       return `${about}, and the response reported version ${version}, but the read model is at version ${shown[stream] ?? 0}.`;
-    if (kind === 'not-yet' && isThere)
+    if (kind === 'not-yet' && isCaughtUp)
       return `${about}, but received “not yet” although the read model had that version.`;
-    if (kind === 'not-yet' && waited < patience)
-      return `${about}, but received “not yet” after ${waited} ms instead of ${patience} ms.`;
-    if (waited > patience) return `${about}, and waited for ${waited} ms instead of ${patience} ms.`;
+    if (kind === 'not-yet' && waited < timeout)
+      return `${about}, but received “not yet” after ${waited} ms instead of ${timeout} ms.`;
+    if (waited > timeout) return `${about}, and waited for ${waited} ms instead of ${timeout} ms.`;
   }
-  const [late] = open.values();
+  const [unanswered] = open.values();
   return (
-    late &&
-    `${late.id.split('/')[0]} requested version ${late.version} of ${late.stream}, but never received a response.`
+    unanswered &&
+    `${unanswered.id.split('/')[0]} requested version ${unanswered.version} of ${unanswered.stream}, but never received a response.`
   );
 }

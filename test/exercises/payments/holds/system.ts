@@ -7,16 +7,16 @@ const reference = { apply };
 
 interface Bank {
   readonly account: Account;
-  /** What the account was told, and what it answered. The answer does not see this list. */
+  /** Every command and its outcome, for the invariant. The solution doesn't see it. */
   readonly log: readonly { readonly command: Command; readonly outcome: Outcome }[];
 }
 
-/** A command before the server has written the time into it. */
-type Order = Omit<Command, 'at'>;
+/** A command before the server has added its timestamp. */
+type UntimedCommand = Omit<Command, 'at'>;
 
 const opened: Account = { now: 0, balance: 200, holds: [] };
 
-const serverWith = ({ apply }: typeof reference): Program<Bank, never, Order, Outcome> => ({
+const serverWith = ({ apply }: typeof reference): Program<Bank, never, UntimedCommand, Outcome> => ({
   init: () => ({ account: opened, log: [] }),
   step(before, input) {
     if (input.kind !== 'request') return { state: before, effects: [] };
@@ -51,14 +51,14 @@ until 1500ms`,
       lines: 'at 250ms clock of bank is 200ms behind',
     },
   ],
-  build(own, lent) {
-    const server = serverWith(withReference(own, reference, lent));
+  build(own, onFallback) {
+    const server = serverWith(withReference(own, reference, onFallback));
     return {
       nodes: ['bank'],
       program: () => server as Program<unknown, unknown>,
       clients: { retryAfter: 100, insists: true, tries: 40 },
-      readCommand(words) {
-        const [kind, first = '', cents, lasts] = words.split(' ');
+      readCommand(text) {
+        const [kind, first = '', cents, lasts] = text.split(' ');
         if (kind === 'pay') return { kind, cents: Number(first) };
         return {
           kind,
@@ -67,31 +67,34 @@ until 1500ms`,
           ...(lasts !== undefined && { lasts: Number(lasts) }),
         };
       },
-      always: wrong,
+      always: compareWithReference,
     } satisfies System;
   },
 };
 
-/** Compares the account with the right one, which is told the same. */
-function wrong(world: World): string | undefined {
+/** Replays the commands on the reference, and reports the first difference. */
+function compareWithReference(world: World): string | undefined {
   const { account, log } = world.state('bank') as Bank;
-  let right = opened;
+  let expected = opened;
   for (const { command, outcome } of log) {
-    const next = apply(right, command);
+    const next = apply(expected, command);
     if (next.outcome !== outcome)
-      return `For “${inWords(command)}”, expected “${next.outcome}” but received “${outcome}”.`;
-    right = next.account;
+      return `For “${formatCommand(command)}”, expected “${next.outcome}” but received “${outcome}”.`;
+    expected = next.account;
   }
-  if (account.balance !== right.balance)
-    return `After “${inWords(log.at(-1)!.command)}”, the account has ${account.balance} cents, and should have ${right.balance}.`;
-  if (account.now !== right.now)
-    return `The account’s time is ${account.now} ms, but the latest command timestamp is ${right.now} ms.`;
-  const late = right.holds.find(({ id, until, status }) => {
+  if (account.balance !== expected.balance)
+    return `After “${formatCommand(log.at(-1)!.command)}”, the account has ${account.balance} cents, and should have ${expected.balance}.`;
+  if (account.now !== expected.now)
+    return `The account’s time is ${account.now} ms, but the latest command timestamp is ${expected.now} ms.`;
+  const mismatch = expected.holds.find(({ id, until, status }) => {
     const own = account.holds.find((hold) => hold.id === id);
     return own?.until !== until || own.status !== status;
   });
-  return late && `The hold of the ${late.id} should be ${late.status}, and last until ${late.until} ms.`;
+  return (
+    mismatch &&
+    `The hold of the ${mismatch.id} should be ${mismatch.status}, and last until ${mismatch.until} ms.`
+  );
 }
 
 /** `capture hotel 150` */
-const inWords = ({ at: _, ...command }: Command): string => Object.values(command).join(' ');
+const formatCommand = ({ at: _, ...command }: Command): string => Object.values(command).join(' ');

@@ -3,7 +3,7 @@ import { lastIndex, type Rules } from '#course/raft';
 import type { NodeId } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { clusterOf, crashes, serverWith } from '#systems/harness/raft/cluster';
+import { clusterOf, rollingCrashes, serverWith } from '#systems/harness/raft/cluster';
 
 const reference = { advanceCommitIndex };
 
@@ -48,20 +48,20 @@ at 1s restart n5`,
       name: 'Partition the network repeatedly',
       lines: 'at 0ms partitions every 300ms for 50ms to 300ms until 2s',
     },
-    crashes,
+    rollingCrashes,
   ],
-  build(own, lent) {
-    const leader = withReference(own, reference, lent);
+  build(own, onFallback) {
+    const leader = withReference(own, reference, onFallback);
     const rulesOf = (self: NodeId): Partial<Rules> => ({
       advanceCommit(log, commitIndex, currentTerm, matchIndexes) {
-        const others = servers.flatMap((server, nth) =>
-          server === self ? [] : [[server, matchIndexes[nth]!] as const],
+        const others = servers.flatMap((server, index) =>
+          server === self ? [] : [[server, matchIndexes[index]!] as const],
         );
         const committed = leader.advanceCommitIndex({
           self,
           members: servers,
           currentTerm,
-          // An entry of the exercise has a text as its command. The answer only looks at the terms.
+          // The exercise's entries hold string commands, but the solution reads only their terms.
           log: log.entries as Leader['log'],
           matchIndex: Object.fromEntries(others),
           commitIndex,

@@ -1,13 +1,13 @@
 import { handleAppendEntries } from '#solution/raft/append-entries';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
+import type { ExerciseSystem, SolutionExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   clusterOf,
-  crashes,
-  decidedStep,
+  rollingCrashes,
+  stepWithOverrides,
   logOf,
-  type Program,
+  type KeyValueRaftProgram,
   serverWith,
   type WithCommands,
 } from '#systems/harness/raft/cluster';
@@ -46,17 +46,21 @@ at 700ms heal everything`,
       on: true,
     },
     { name: 'Drop one message in ten', lines: 'at 0ms loss 10%\nat 2s loss 0%' },
-    crashes,
+    rollingCrashes,
   ],
-  build(own, lent) {
-    const program = followerWith(own, lent);
+  build(own, onFallback) {
+    const program = followerWith(own, onFallback);
     return clusterOf(['n1', 'n2', 'n3'], () => program);
   },
 };
 
 /** A Raft server that handles AppendEntries with the learner's code. A live diagram runs it, too. */
-export function followerWith(own: Exports, lent: (name: string) => void, timing?: RaftTiming): Program {
-  const storing = withReference(own, reference, lent);
+export function followerWith(
+  own: SolutionExports,
+  onFallback: (name: string) => void,
+  timing?: RaftTiming,
+): KeyValueRaftProgram {
+  const storing = withReference(own, reference, onFallback);
   const server = serverWith({}, undefined, timing);
   return {
     init: server.init,
@@ -70,11 +74,11 @@ export function followerWith(own: Exports, lent: (name: string) => void, timing?
         request,
       );
       const after = follower.log === log.entries ? log : logOf(follower.log);
-      return decidedStep(
+      return stepWithOverrides(
         before,
         input,
         {
-          // An answer that accepts an older term follows its leader.
+          // If the solution accepts a stale term, the server follows that leader.
           isStale: (term, current) => term < current && !reply.success,
           appendEntries: () => (reply.success ? { ...reply, log: after } : reply) as never,
           // The machine cannot apply an entry that is missing. The invariants report such a commitIndex.

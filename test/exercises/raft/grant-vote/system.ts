@@ -1,13 +1,13 @@
 import { handleRequestVote } from '#solution/raft/grant-vote';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem, Exports } from '#systems/harness/exercise-system';
+import type { ExerciseSystem, SolutionExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   clusterOf,
-  crashes,
-  decidedStep,
+  rollingCrashes,
+  stepWithOverrides,
   logOf,
-  type Program,
+  type KeyValueRaftProgram,
   serverWith,
   type WithCommands,
 } from '#systems/harness/raft/cluster';
@@ -47,17 +47,21 @@ client Cleo sends set z 6 to n1
 at 1200ms heal everything
 fire election of n1`,
     },
-    crashes,
+    rollingCrashes,
   ],
-  build(own, lent) {
-    const program = voterWith(own, lent);
+  build(own, onFallback) {
+    const program = voterWith(own, onFallback);
     return clusterOf(['n1', 'n2', 'n3'], () => program);
   },
 };
 
 /** A Raft server that handles RequestVote with the learner's code. A live diagram runs it, too. */
-export function voterWith(own: Exports, lent: (name: string) => void, timing?: RaftTiming): Program {
-  const voting = withReference(own, reference, lent);
+export function voterWith(
+  own: SolutionExports,
+  onFallback: (name: string) => void,
+  timing?: RaftTiming,
+): KeyValueRaftProgram {
+  const voting = withReference(own, reference, onFallback);
   const server = serverWith({}, undefined, timing);
   return {
     init: server.init,
@@ -70,7 +74,7 @@ export function voterWith(own: Exports, lent: (name: string) => void, timing?: R
         input.from,
         { term, lastLogIndex, lastLogTerm },
       );
-      return decidedStep(
+      return stepWithOverrides(
         before,
         input,
         { grantVote: () => reply.voteGranted },

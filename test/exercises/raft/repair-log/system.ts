@@ -4,18 +4,18 @@ import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import {
   clusterOf,
-  crashes,
-  decidedStep,
+  rollingCrashes,
+  stepWithOverrides,
   logOf,
-  type Program,
-  type Server,
+  type KeyValueRaftProgram,
+  type ExerciseRaftServer,
   serverWith,
   type WithCommands,
 } from '#systems/harness/raft/cluster';
 
 const solution = { beginToLead, nextAppendEntries, handleAppendEntriesReply };
 const reference = solution as unknown as WithCommands<typeof solution>;
-type Known = ReturnType<typeof reference.beginToLead>;
+type FollowerProgress = ReturnType<typeof reference.beginToLead>;
 type Leader = Parameters<typeof reference.nextAppendEntries>[0];
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -48,32 +48,32 @@ at 700ms heal everything`,
     },
     { name: 'Drop one message in ten', lines: 'at 0ms loss 10%\nat 2s loss 0%', on: true },
     { name: 'Reorder messages', lines: 'at 0ms reordering 40%\nat 2s reordering 0%' },
-    crashes,
+    rollingCrashes,
   ],
-  build(own, lent) {
-    const repair = withReference(own, reference, lent);
+  build(own, onFallback) {
+    const repair = withReference(own, reference, onFallback);
     const server = serverWith();
 
-    const program: Program = {
+    const program: KeyValueRaftProgram = {
       init: server.init,
       step(before, input) {
         if (input.kind === 'start') return server.step(before, input);
         const leads = before.role.kind === 'leader' ? before.role : null;
-        const led = leads && repliedTo(leaderOf(before, leads), input);
-        return decidedStep(
+        const handled = leads && handleReply(leaderOf(before, leads), input);
+        return stepWithOverrides(
           before,
           input,
-          led?.rules ?? {},
+          handled?.rules ?? {},
           (state) => {
             if (state.role.kind !== 'leader') return state;
-            if (leads) return led ? withLeader(state, before, led.leader) : state;
+            if (leads) return handled ? withLeader(state, before, handled.leader) : state;
             const others = servers.filter((server) => server !== state.self);
             return { ...state, role: { ...state.role, ...repair.beginToLead(before.log.entries, others) } };
           },
           (message, to, after) => {
             const isNext = message.kind === 'AppendEntries' || message.kind === 'InstallSnapshot';
             if (!isNext || after.role.kind !== 'leader') return message;
-            // The course's leader has already counted a new entry as sent.
+            // The reference leader has already advanced `nextIndex` past the entries that it's sending.
             const isSent = leads && message.kind === 'AppendEntries';
             const next = isSent ? message.prevLogIndex + 1 : after.role.nextIndex[to]!;
             const nextIndex = { ...after.role.nextIndex, [to]: next };
@@ -88,8 +88,11 @@ at 700ms heal everything`,
       },
     };
 
-    /** What the answer makes of a reply, and the rules by which the course's server follows it. */
-    function repliedTo(before: Leader, input: Parameters<Program['step']>[1]) {
+    /**
+     * Passes a reply to the solution. Returns its result, and rule overrides that make the reference server
+     * follow it.
+     */
+    function handleReply(before: Leader, input: Parameters<KeyValueRaftProgram['step']>[1]) {
       if (input.kind !== 'message' || input.message.kind !== 'AppendEntriesReply') return null;
       const { from, message } = input;
       if (message.term > before.currentTerm) return null;
@@ -109,7 +112,10 @@ at 700ms heal everything`,
   },
 };
 
-const leaderOf = ({ currentTerm, log, commitIndex }: Server, { nextIndex, matchIndex }: Known): Leader => ({
+const leaderOf = (
+  { currentTerm, log, commitIndex }: ExerciseRaftServer,
+  { nextIndex, matchIndex }: FollowerProgress,
+): Leader => ({
   currentTerm,
   log: log.entries,
   commitIndex,
@@ -117,10 +123,18 @@ const leaderOf = ({ currentTerm, log, commitIndex }: Server, { nextIndex, matchI
   matchIndex,
 });
 
-/** Takes over what the answer changed. The server may have committed more in the same step. */
-const withLeader = (state: Server, before: Server, leader: Leader): Server => ({
+/** Adopts what the solution changed. The server may have committed more in the same step. */
+const withLeader = (
+  state: ExerciseRaftServer,
+  before: ExerciseRaftServer,
+  leader: Leader,
+): ExerciseRaftServer => ({
   ...state,
   log: leader.log === before.log.entries ? state.log : logOf(leader.log),
   commitIndex: leader.commitIndex === before.commitIndex ? state.commitIndex : leader.commitIndex,
-  role: { ...state.role, nextIndex: leader.nextIndex, matchIndex: leader.matchIndex } as Server['role'],
+  role: {
+    ...state.role,
+    nextIndex: leader.nextIndex,
+    matchIndex: leader.matchIndex,
+  } as ExerciseRaftServer['role'],
 });

@@ -4,15 +4,15 @@ import type { ReplicaState } from '#course/ordering';
 import type { System } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { votedSystem } from '#systems/harness/state-machines/voted';
+import { votingSystem } from '#systems/harness/state-machines/voting-system';
 
 const reference = { apply };
 
 const machineWith = ({ apply }: typeof reference): StateMachine<Account, string, string> => ({
   initial: { status: 'new' },
-  apply(before, words) {
-    const [kind, cents] = words.split(' ');
-    // Some of the commands are of no kind that the account knows.
+  apply(before, text) {
+    const [kind, cents] = text.split(' ');
+    // Some commands deliberately have an unknown kind.
     const command = (cents === undefined ? { kind } : { kind, cents: Number(cents) }) as Command;
     const { account, outcome } = apply(before, command);
     return { state: account, output: outcome };
@@ -44,12 +44,12 @@ until 1500ms`,
     { name: 'Restart r1 with empty memory', lines: 'at 400ms crash r1\nat 500ms restart r1' },
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%' },
   ],
-  build(own, lent) {
-    const yours = machineWith(withReference(own, reference, lent));
-    const right = machineWith(reference);
-    const system = votedSystem<Account>({
+  build(own, onFallback) {
+    const yours = machineWith(withReference(own, reference, onFallback));
+    const referenceMachine = machineWith(reference);
+    const system = votingSystem<Account>({
       replicas: ['r1', 'r2', 'r3'],
-      machineOf: (node) => (node === 'r1' ? yours : right),
+      machineOf: (node) => (node === 'r1' ? yours : referenceMachine),
       vote,
       flip: (account) => (account.status === 'open' ? { ...account, balance: account.balance + 8 } : account),
     });
@@ -58,19 +58,19 @@ until 1500ms`,
       always(world) {
         const { applied, machine } = world.state('r1') as ReplicaState<Account, string>;
         const expected = run(
-          right,
+          referenceMachine,
           applied.map(({ command }) => command),
         );
-        const at = expected.findIndex(({ output }, nth) => output !== applied[nth]!.output);
+        const at = expected.findIndex(({ output }, index) => output !== applied[index]!.output);
         if (at >= 0)
           return `For “${applied[at]!.command}”, r1 returned “${applied[at]!.output}”, but the other replicas returned “${expected[at]!.output}”.`;
-        const account = expected.at(-1)?.state ?? right.initial;
-        if (inWords(machine) === inWords(account)) return undefined;
-        return `After “${applied.at(-1)!.command}”, r1’s account is “${inWords(machine)}”, but the other replicas have “${inWords(account)}”.`;
+        const account = expected.at(-1)?.state ?? referenceMachine.initial;
+        if (formatValues(machine) === formatValues(account)) return undefined;
+        return `After “${applied.at(-1)!.command}”, r1’s account is “${formatValues(machine)}”, but the other replicas have “${formatValues(account)}”.`;
       },
     } satisfies System;
   },
 };
 
 /** `open 500` */
-const inWords = (data: object): string => Object.values(data).join(' ');
+const formatValues = (data: object): string => Object.values(data).join(' ');

@@ -3,9 +3,9 @@ import type { StateMachine } from '#course/machines';
 import type { System } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { votedSystem, type VoterState } from '#systems/harness/state-machines/voted';
+import { votingSystem, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
 
-/** A command names an account, and what it gets: `ana -200`. */
+/** A command is an account and an amount to add: `ana -200`. */
 const bank: StateMachine<Balances, string, number> = {
   initial: {},
   apply(balances, command) {
@@ -35,41 +35,42 @@ until 1500ms`,
     { name: 'Flip another bit in the memory of r4', lines: 'at 260ms fire bit-flip of r4' },
     { name: 'Flip a third bit in the memory of r1', lines: 'at 360ms fire bit-flip of r1' },
   ],
-  build(own, lent) {
-    const system = votedSystem<Balances>({
+  build(own, onFallback) {
+    const system = votingSystem<Balances>({
       replicas,
       machineOf: () => bank,
-      vote: withReference(own, { vote }, lent).vote,
+      vote: withReference(own, { vote }, onFallback).vote,
       flip: (balances, replica) => ({ ...balances, ana: (balances['ana'] ?? 0) + 2 ** replica }),
     });
     return {
       ...system,
       always(world) {
-        const { reports, decision } = world.state('voter') as VoterState<Balances>;
-        return decision === null ? undefined : wrong(decision, vote(reports));
+        const { reports, decision } = world.state('voter') as VoterNodeState<Balances>;
+        return decision === null ? undefined : describeDifference(decision, vote(reports));
       },
     } satisfies System;
   },
 };
 
-/** The first difference between a decision and the right one. */
-function wrong(own: Decision, right: Decision): string | undefined {
-  if (right.outcome === 'undecidable') {
+/** Describes the first difference between the solution's decision and the reference's. */
+function describeDifference(own: Decision, expected: Decision): string | undefined {
+  if (expected.outcome === 'undecidable') {
     if (own.outcome === 'agreed')
       return `The voter agreed on a state after entry ${own.position}, which only a minority of the replicas reports.`;
   } else {
-    const { position, state } = right;
+    const { position, state } = expected;
     if (own.outcome !== 'agreed')
       return `The voter cannot decide, although a majority reports the same state after entry ${position}.`;
     if (own.position !== position || !sameState(own.state, state))
       return `The voter chose a state after entry ${own.position}, but the majority reports another one after entry ${position}.`;
-    const unjust = own.suspects.find((replica) => !right.suspects.includes(replica));
-    if (unjust !== undefined) return `The voter flags r${unjust} as faulty, but its state is correct.`;
-    const missed = right.suspects.find((replica) => !own.suspects.includes(replica));
+    const falselyFlagged = own.suspects.find((replica) => !expected.suspects.includes(replica));
+    if (falselyFlagged !== undefined)
+      return `The voter flags r${falselyFlagged} as faulty, but its state is correct.`;
+    const missed = expected.suspects.find((replica) => !own.suspects.includes(replica));
     if (missed !== undefined) return `The voter doesn’t flag r${missed} as faulty, but its state is wrong.`;
   }
-  const late = right.lagging.find((replica) => !own.lagging.includes(replica));
+  const late = expected.lagging.find((replica) => !own.lagging.includes(replica));
   if (late !== undefined) return `The voter doesn’t report that r${late} is behind.`;
-  const onTime = own.lagging.find((replica) => !right.lagging.includes(replica));
+  const onTime = own.lagging.find((replica) => !expected.lagging.includes(replica));
   return onTime === undefined ? undefined : `The voter reports that r${onTime} is behind, but it isn’t.`;
 }

@@ -14,11 +14,11 @@ import { keptUnless, note, persist, send, type NodeId, type Program, type World 
 import type { Sequencer } from '#solution/total-ordering/sequencer';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { voterWith, type VoterState } from '#systems/harness/state-machines/voted';
+import { voterWith, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
 
 const replicas = ['r1', 'r2', 'r3'];
 
-/** A ledger as plain data, as the states of the simulated world have to be. */
+/** A ledger as plain data, which the simulator requires. */
 interface Saved {
   readonly position: number;
   readonly balances: readonly (readonly [string, number])[];
@@ -36,11 +36,11 @@ const load = ({ position, balances, seen }: Saved): Ledger => ({
   seen: new Set(seen),
 });
 
-/** The account decides about `2 withdraw 30`, and the ledger keeps the result under the number 2. */
+/** For `2 withdraw 30`, the account computes the new balance, and the ledger records it under ID 2. */
 const bankWith = (account: { applyOpen: typeof applyOpen }): StateMachine<Saved, string, number> => ({
   initial: save(newLedger()),
-  apply(saved, words) {
-    const [id, kind, cents] = words.split(' ');
+  apply(saved, text) {
+    const [id, kind, cents] = text.split(' ');
     const ledger = load(saved);
     const before = ledger.balances.get('ana') ?? 0;
     const { account: after } = account.applyOpen(before, { kind, cents: Number(cents) } as Command);
@@ -114,43 +114,43 @@ at 400ms ${replicas.map((name) => `restart ${name}`).join('\n')}`,
     { name: 'Restart r1 once more', lines: 'at 560ms crash r1\nat 660ms restart r1' },
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%' },
   ],
-  build(own, lent) {
+  build(own, onFallback) {
     const bank = bankWith(withReference(own, { applyOpen }, () => {}));
-    const parts = withReference(own, snapshots, lent);
+    const parts = withReference(own, snapshots, onFallback);
     const programs: Readonly<Record<NodeId, unknown>> = {
       sequencer: sequencer({ receivers: replicas }),
       voter: voterWith<Balances>(
         withReference(own, { vote }, () => {}).vote,
-        replicas.map((_, nth) => ({ replica: nth + 1, position: 0, state: {} })),
+        replicas.map((_, index) => ({ replica: index + 1, position: 0, state: {} })),
       ),
-      ...Object.fromEntries(replicas.map((name, nth) => [name, replicaWith(nth + 1, bank, parts)])),
+      ...Object.fromEntries(replicas.map((name, index) => [name, replicaWith(index + 1, bank, parts)])),
     };
     return {
       nodes: Object.keys(programs),
       program: (node) => programs[node] as Program<unknown, unknown>,
       clients: { retryAfter: 150, insists: true, tries: 40 },
-      readCommand: (words) => words,
+      readCommand: (text) => text,
       always: wrongBalance,
-      inTheEnd: (_, world) => keptUnless(notAtTheEnd(world)),
+      inTheEnd: (_, world) => keptUnless(findLaggingReplica(world)),
     };
   },
 };
 
-/** Compares what the voter says with a bank that never restarts. */
+/** Compares the voter's result with a bank that never restarts. */
 function wrongBalance(world: World): string | undefined {
-  const { decision } = world.state('voter') as VoterState<Balances>;
+  const { decision } = world.state('voter') as VoterNodeState<Balances>;
   if (decision?.outcome !== 'agreed' || decision.position === 0) return undefined;
   const commands = entriesIn(world)
     .slice(0, decision.position)
     .map(({ command }) => String(command));
-  const right = run(bankWith({ applyOpen }), commands).at(-1)!.output;
-  const said = decision.state['ana'];
-  return said === right
+  const expected = run(bankWith({ applyOpen }), commands).at(-1)!.output;
+  const reported = decision.state['ana'];
+  return reported === expected
     ? undefined
-    : `After “${commands.at(-1)}”, the voter reports that Ana has ${said} cents, but she should have ${right}.`;
+    : `After “${commands.at(-1)}”, the voter reports that Ana has ${reported} cents, but she should have ${expected}.`;
 }
 
-function notAtTheEnd(world: World): string | undefined {
+function findLaggingReplica(world: World): string | undefined {
   const { length } = entriesIn(world);
   const positionOf = (name: string) => (world.state(name) as Replica).machine.position;
   const wrong = replicas.find((name) => positionOf(name) !== length);

@@ -52,12 +52,12 @@ const log: Program<Log, Message, Payment, { readonly offset: number }> = {
 /** What is on the disk. */
 interface Consumer {
   readonly saved: Saved;
-  /** The payments that changed a balance, in order. The answer does not see this list. */
+  /** The payments that changed a balance, in order. The solution doesn't see this list. */
   readonly paid: readonly string[];
 }
 
-/** The disk after each save that the answer asks for. */
-function carryOut({ onRecord }: typeof reference, before: Consumer, record: PaymentRecord): Consumer[] {
+/** Returns the disk's contents after each save that the solution requests. */
+function applyRecord({ onRecord }: typeof reference, before: Consumer, record: PaymentRecord): Consumer[] {
   const { account, paymentId } = record;
   let { saved, paid } = before;
   return onRecord(saved, record).map(({ fields }) => {
@@ -89,7 +89,7 @@ const consumerWith = (part: typeof reference): Program<Consumer, Message, Paymen
         return { state: before, effects: fetch(before) };
       let state = before;
       const effects = input.message.records.flatMap((record) => {
-        const states = carryOut(part, state, record);
+        const states = applyRecord(part, state, record);
         state = states.at(-1) ?? state;
         return states.map((each) => persist('consumer', each));
       });
@@ -129,17 +129,17 @@ at 1s restart consumer`,
     },
     { name: 'Deliver records twice and late', lines: 'at 0ms duplication 50%\nreordering 50%' },
   ],
-  build(own, lent) {
+  build(own, onFallback) {
     const programs: Readonly<Record<NodeId, unknown>> = {
       log,
-      consumer: consumerWith(withReference(own, reference, lent)),
+      consumer: consumerWith(withReference(own, reference, onFallback)),
     };
     return {
       nodes: ['log', 'consumer'],
       program: (node) => programs[node] as Program<unknown, unknown>,
       clients: { retryAfter: 100, insists: true, tries: 40 },
-      readCommand(words) {
-        const [account = '', cents] = words.split(' ');
+      readCommand(text) {
+        const [account = '', cents] = text.split(' ');
         return { account, cents: Number(cents) };
       },
       always: wrongPayment,
@@ -159,15 +159,15 @@ function wrongPayment(world: World): string | undefined {
 /** Compares the consumer with one that reads the log without a crash. */
 function wrongBalance(world: World): string | undefined {
   const { saved, paid } = world.state('consumer') as Consumer;
-  const right = (world.state('log') as Log).reduce(
-    (before, record) => carryOut(reference, before, record).at(-1) ?? before,
+  const expected = (world.state('log') as Log).reduce(
+    (before, record) => applyRecord(reference, before, record).at(-1) ?? before,
     newConsumer,
   );
-  const lost = right.paid.find((payment) => !paid.includes(payment));
+  const lost = expected.paid.find((payment) => !paid.includes(payment));
   if (lost !== undefined) return `Payment ${lost} never took effect.`;
-  const wrong = accounts.find((account) => saved.balances[account] !== right.saved.balances[account]);
+  const wrong = accounts.find((account) => saved.balances[account] !== expected.saved.balances[account]);
   return (
     wrong &&
-    `${wrong} has ${saved.balances[wrong]} cents, but the payments add up to ${right.saved.balances[wrong]}.`
+    `${wrong} has ${saved.balances[wrong]} cents, but the payments add up to ${expected.saved.balances[wrong]}.`
   );
 }

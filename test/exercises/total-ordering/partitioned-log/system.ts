@@ -21,15 +21,18 @@ import {
 } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { unanswered } from '#systems/harness/liveness';
+import { findUnansweredRequest } from '#systems/harness/liveness';
 
 const partitioner = { partitionFor };
 
-/** The records need the partitions in which the producer counts them, also if only `partitionFor` is written. */
+/**
+ * The reference, using the given `partitionFor`. Records must go to the partition in which the producer
+ * numbered them, even if the learner has implemented only that function.
+ */
 const referenceWith = ({ partitionFor }: typeof partitioner) => ({
   append(topic: Topic, record: LogRecord): Appended {
     const partition = partitionFor(record.key, topic.length);
-    // The solution gets this partition alone, and cannot choose another one.
+    // Pass only this partition, so that the reference can't choose another.
     const appended = append([topic[partition]!], record);
     return { ...appended, partition, topic: topic.with(partition, appended.topic[0]!) };
   },
@@ -50,7 +53,7 @@ type Message =
   | { readonly kind: 'fetch'; readonly offsets: readonly number[] }
   | { readonly kind: 'fetched'; readonly offsets: readonly number[]; readonly records: Logs };
 type Logs = readonly (readonly LogRecord[])[];
-type Answer = { readonly partition: number; readonly offset: number };
+type ProduceResult = { readonly partition: number; readonly offset: number };
 type Command = Pick<LogRecord, 'key' | 'value'>;
 
 interface Producer {
@@ -62,7 +65,7 @@ const partitions = 2;
 const followers = ['f1', 'f2'];
 const none: Logs = Array.from({ length: partitions }, () => []);
 
-const producerWith = ({ partitionFor }: Part): Program<Producer, Message, Command, Answer> => ({
+const producerWith = ({ partitionFor }: Part): Program<Producer, Message, Command, ProduceResult> => ({
   init: () => ({ sequences: none.map(() => 0), open: [] }),
   step(state, input) {
     const { sequences, open } = state;
@@ -74,13 +77,13 @@ const producerWith = ({ partitionFor }: Part): Program<Producer, Message, Comman
       const { client, request, command } = input;
       const partition = partitionFor(command.key, partitions);
       const sequence = sequences[partition] ?? 0;
-      const made = { client, request, record: { ...command, producer: { id: 0, sequence } } };
+      const pending = { client, request, record: { ...command, producer: { id: 0, sequence } } };
       return {
         state: {
           sequences: sequences.map((next, at) => (at === partition ? next + 1 : next)),
-          open: [...open, made],
+          open: [...open, pending],
         },
-        effects: [produce(made)],
+        effects: [produce(pending)],
       };
     }
     if (input.message.kind !== 'produced') return { state, effects: [] };
@@ -93,7 +96,11 @@ const producerWith = ({ partitionFor }: Part): Program<Producer, Message, Comman
   },
 });
 
-const leaderWith = ({ append, onFollowerFetch, read }: Part): Program<Topic, Message, Command, Answer> => ({
+const leaderWith = ({
+  append,
+  onFollowerFetch,
+  read,
+}: Part): Program<Topic, Message, Command, ProduceResult> => ({
   init: (self) =>
     none.map((records) => ({
       leader: self,
@@ -110,7 +117,7 @@ const leaderWith = ({ append, onFollowerFetch, read }: Part): Program<Topic, Mes
     if (message.kind === 'produce') {
       const { record } = message;
       const { topic: after, partition, offset } = append(topic, record);
-      const effects: Effect<Message, Answer>[] = after === topic ? [] : [persist('topic', after)];
+      const effects: Effect<Message, ProduceResult>[] = after === topic ? [] : [persist('topic', after)];
       if (offset !== undefined) effects.push(send(from, { kind: 'produced', record, partition, offset }));
       return { state: after, effects };
     }
@@ -126,7 +133,7 @@ const leaderWith = ({ append, onFollowerFetch, read }: Part): Program<Topic, Mes
 });
 
 /** A follower or a consumer: it has all records below its offsets. */
-const reader: Program<Logs, Message, Command, Answer> = {
+const reader: Program<Logs, Message, Command, ProduceResult> = {
   init: () => none,
   step(logs, input) {
     const offsets = logs.map(({ length }) => length);
@@ -164,9 +171,9 @@ until 2s`,
     { name: 'Reorder messages', lines: 'at 0ms reordering 50%' },
     { name: 'Restart the leader', lines: 'at 300ms crash leader\nat 400ms restart leader' },
   ],
-  build(own, lent) {
-    const { partitionFor } = withReference(own, partitioner, lent);
-    const part = { partitionFor, ...withReference(own, referenceWith({ partitionFor }), lent) };
+  build(own, onFallback) {
+    const { partitionFor } = withReference(own, partitioner, onFallback);
+    const part = { partitionFor, ...withReference(own, referenceWith({ partitionFor }), onFallback) };
     const programs: Readonly<Record<NodeId, unknown>> = {
       producer: producerWith(part),
       leader: leaderWith(part),
@@ -174,57 +181,57 @@ until 2s`,
     return {
       nodes: ['producer', 'leader', ...followers, 'consumer'],
       program: (node) => (programs[node] ?? reader) as Program<unknown, unknown>,
-      readCommand(words) {
-        const [key = '', value = ''] = words.split(': ');
+      readCommand(text) {
+        const [key = '', value = ''] = text.split(': ');
         return { key, value };
       },
-      always: (world) => brokenLog(world) ?? seenTooEarly(world),
+      always: (world) => logViolation(world) ?? seenTooEarly(world),
       inTheEnd: (trace, world) =>
-        keptUnless(unanswered(trace) ?? wrongAnswer(trace, world) ?? neverSeen(world)),
+        keptUnless(findUnansweredRequest(trace) ?? wrongAcknowledgment(trace, world) ?? neverSeen(world)),
     };
   },
 };
 
 const isSame = (one: LogRecord, other: LogRecord): boolean =>
   one.key === other.key && one.producer?.sequence === other.producer?.sequence;
-const inWords = ({ key, value }: LogRecord): string => `“${key}: ${value}”`;
+const formatRecord = ({ key, value }: LogRecord): string => `“${key}: ${value}”`;
 
 /** There is one producer, so the sequence number of a record is also its offset. */
-function brokenLog(world: World): string | undefined {
+function logViolation(world: World): string | undefined {
   for (const [partition, { records }] of (world.state('leader') as Topic).entries()) {
     const at = records.findIndex(({ producer }, offset) => producer?.sequence !== offset);
     if (at < 0) continue;
     const record = records[at]!;
     const first = records.findIndex((other) => isSame(other, record));
     return first < at
-      ? `Partition ${partition} stores ${inWords(record)} twice, at offsets ${first} and ${at}.`
-      : `Partition ${partition} stores ${inWords(record)} at offset ${at}, but an earlier record is missing.`;
+      ? `Partition ${partition} stores ${formatRecord(record)} twice, at offsets ${first} and ${at}.`
+      : `Partition ${partition} stores ${formatRecord(record)} at offset ${at}, but an earlier record is missing.`;
   }
   return undefined;
 }
 
-/** If the leader dies, a follower takes over with what it has. */
+/** A consumer must not see an unreplicated record, because a failover would lose it. */
 function seenTooEarly(world: World): string | undefined {
   for (const [partition, seen] of (world.state('consumer') as Logs).entries())
     for (const follower of followers) {
       const record = seen[(world.state(follower) as Logs)[partition]!.length];
-      if (record) return `The consumer read ${inWords(record)} before ${follower} had replicated it.`;
+      if (record) return `The consumer read ${formatRecord(record)} before ${follower} had replicated it.`;
     }
   return undefined;
 }
 
-function wrongAnswer({ events }: Trace, world: World): string | undefined {
+function wrongAcknowledgment({ events }: Trace, world: World): string | undefined {
   const topic = world.state('leader') as Topic;
   for (const asked of events) {
     if (asked.kind !== 'invoke') continue;
     const answered = events.find(
       (event) => event.kind === 'return' && event.node === asked.node && event.request === asked.request,
-    ) as { readonly reply: Answer };
+    ) as { readonly reply: ProduceResult };
     const { partition, offset } = answered.reply;
     const record = asked.command as LogRecord;
     const held = topic[partition]?.records[offset];
-    if (held === undefined || inWords(held) !== inWords(record))
-      return `${asked.node} was told that ${inWords(record)} is at offset ${offset} of partition ${partition}, but it isn’t.`;
+    if (held === undefined || formatRecord(held) !== formatRecord(record))
+      return `${asked.node} was told that ${formatRecord(record)} is at offset ${offset} of partition ${partition}, but it isn’t.`;
   }
   return undefined;
 }
@@ -234,5 +241,5 @@ function neverSeen(world: World): string | undefined {
   const missing = (world.state('leader') as Topic)
     .flatMap(({ records }) => records)
     .find((record) => !seen.some((other) => isSame(other, record)));
-  return missing && `The consumer never received ${inWords(missing)}.`;
+  return missing && `The consumer never received ${formatRecord(missing)}.`;
 }

@@ -2,7 +2,7 @@ import { oneOrder, quorumSolution, quorumSystem } from '#course/ordering';
 import { keptUnless, together } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { unanswered } from '#systems/harness/liveness';
+import { findUnansweredRequest } from '#systems/harness/liveness';
 
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -34,10 +34,10 @@ until 4s`,
       lines: 'at 0ms crashes every 300ms for 50ms to 200ms until 2s',
     },
   ],
-  build(own, lent) {
+  build(own, onFallback) {
     return {
-      ...quorumSystem(members, { counting: withReference(own, quorumSolution, lent) }),
-      inTheEnd: (trace) => together([keptUnless(unanswered(trace)), oneOrder(members)(trace)]),
+      ...quorumSystem(members, { counting: withReference(own, quorumSolution, onFallback) }),
+      inTheEnd: (trace) => together([keptUnless(findUnansweredRequest(trace)), oneOrder(members)(trace)]),
     };
   },
 };

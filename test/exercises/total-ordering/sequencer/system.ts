@@ -1,5 +1,5 @@
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { requests, sequencedWith } from '#systems/harness/total-ordering/sequenced';
+import { requests, sequencedWith } from '#systems/harness/total-ordering/sequenced-system';
 
 export const system: ExerciseSystem = {
   also: ['total-ordering/in-order-delivery'],

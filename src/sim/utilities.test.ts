@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describe as inWords } from '../lib/text/describe-value.ts';
 import { hash32 } from '../lib/data/fnv1a.ts';
-import { nearest } from '../lib/text/did-you-mean.ts';
+import { closestMatch } from '../lib/text/did-you-mean.ts';
 import { randomStream } from './random-streams.ts';
 
 describe('hash32', () => {
@@ -16,19 +16,19 @@ describe('hash32', () => {
   });
 });
 
-describe('nearest', () => {
+describe('closestMatch', () => {
   it.each([
     ['sned', 'send'],
     ['Send', 'send'],
     ['cutt', 'cut'],
     ['persit', 'persist'],
   ])('takes %s for %s', (word, meant) => {
-    expect(nearest(word, ['send', 'cut', 'persist'])).toBe(meant);
+    expect(closestMatch(word, ['send', 'cut', 'persist'])).toBe(meant);
   });
 
   it('returns undefined if no known word is similar', () => {
-    expect(nearest('explode', ['send', 'cut', 'persist'])).toBeUndefined();
-    expect(nearest('x', [])).toBeUndefined();
+    expect(closestMatch('explode', ['send', 'cut', 'persist'])).toBeUndefined();
+    expect(closestMatch('x', [])).toBeUndefined();
   });
 });
 

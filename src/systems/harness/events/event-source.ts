@@ -1,9 +1,9 @@
 import { cancelTimer, reply, send, setTimer, type NodeId, type Program } from '../../../sim/index.ts';
 
-export interface Source<Event> {
-  /** Everything that has happened, in order. */
+export interface EventSourceState<Event> {
+  /** All recorded events, in order. */
   readonly events: readonly Event[];
-  /** The ids of the events that others have published. */
+  /** The IDs of the events that other nodes have published to this one. */
   readonly kept: readonly string[];
 }
 
@@ -15,21 +15,24 @@ export type ToSource =
   | { readonly kind: 'acknowledge'; readonly id: string }
   | { readonly kind: 'publish'; readonly id: string; readonly event: unknown };
 
-const redeliverAfter = 120;
+const redeliveryDelayMs = 120;
 
-/** Turns what a client says into an event, and delivers it until it is acknowledged: at least once, in any order. */
-export const source = <Event>(
+/**
+ * A node that turns each client command into an event, and redelivers it to `to` until it's acknowledged: at
+ * least once, in any order.
+ */
+export const eventSource = <Event>(
   to: NodeId,
-  eventIn: (words: string, events: readonly Event[]) => Event,
-): Program<Source<Event>, FromSource<Event> | ToSource, string, string> => ({
+  parseEvent: (command: string, events: readonly Event[]) => Event,
+): Program<EventSourceState<Event>, FromSource<Event> | ToSource, string, string> => ({
   init: () => ({ events: [], kept: [] }),
   step(state, input) {
     const deliver = (event: Event, id: string) => [
       send(to, { kind: 'event', id, event } as const),
-      setTimer(id, redeliverAfter),
+      setTimer(id, redeliveryDelayMs),
     ];
     if (input.kind === 'request') {
-      const event = eventIn(input.command, state.events);
+      const event = parseEvent(input.command, state.events);
       const events = [...state.events, event];
       return {
         state: { ...state, events },

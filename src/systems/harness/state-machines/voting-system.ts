@@ -1,4 +1,4 @@
-import type { Decision, Report, StateMachine } from '../../voting/index.ts';
+import type { VoteDecision, ReplicaReport, StateMachine } from '../../voting/index.ts';
 import {
   sequencedReplica,
   sequencer,
@@ -7,28 +7,28 @@ import {
 } from '../../ordering/index.ts';
 import { note, send, type Input, type NodeId, type Program, type System } from '../../../sim/index.ts';
 
-/** To the voter. */
-export interface Reporting<State> {
+/** A replica's message to the voter. */
+export interface ReportMessage<State> {
   readonly kind: 'report';
-  readonly report: Report<State>;
+  readonly report: ReplicaReport<State>;
 }
 
-export interface VoterState<State> {
+export interface VoterNodeState<State> {
   /** The latest report of each replica. */
-  readonly reports: readonly Report<State>[];
-  readonly decision: Decision<State> | null;
+  readonly reports: readonly ReplicaReport<State>[];
+  readonly decision: VoteDecision<State> | null;
 }
 
-export interface Voted<State> {
+export interface VotingSystemOptions<State> {
   readonly replicas: readonly NodeId[];
   machineOf(replica: NodeId): StateMachine<State, string, unknown>;
-  vote(reports: readonly Report<State>[]): Decision<State>;
-  /** What a wrong bit makes of a state, different for each replica. The timer `bit-flip` of a replica causes it. */
+  vote(reports: readonly ReplicaReport<State>[]): VoteDecision<State>;
+  /** Corrupts a state, differently for each replica. Called when a replica's `bit-flip` timer fires. */
   flip(state: State, replica: number): State;
 }
 
 /** Replicas apply the entries of a sequencer, and report each new state to a voter. */
-export function votedSystem<State>({ replicas, machineOf, vote, flip }: Voted<State>): System {
+export function votingSystem<State>({ replicas, machineOf, vote, flip }: VotingSystemOptions<State>): System {
   type Replica = ReplicaState<State, unknown>;
 
   const replicaOf = (node: NodeId) => {
@@ -45,13 +45,16 @@ export function votedSystem<State>({ replicas, machineOf, vote, flip }: Voted<St
         const position = state.applied.length;
         if (position === before.applied.length) return { state, effects };
         const report = { replica: number, position, state: state.machine };
-        return { state, effects: [...effects, send<Reporting<State>>('voter', { kind: 'report', report })] };
+        return {
+          state,
+          effects: [...effects, send<ReportMessage<State>>('voter', { kind: 'report', report })],
+        };
       },
     };
   };
 
-  const initial = replicas.map((node, nth) => ({
-    replica: nth + 1,
+  const initial = replicas.map((node, index) => ({
+    replica: index + 1,
     position: 0,
     state: machineOf(node).initial,
   }));
@@ -62,21 +65,25 @@ export function votedSystem<State>({ replicas, machineOf, vote, flip }: Voted<St
       return replicas.includes(node) ? replicaOf(node) : sequencer({ receivers: replicas });
     },
     clients: { retryAfter: 150, insists: true, tries: 40 },
-    readCommand: (words) => words,
+    readCommand: (command) => command,
   };
 }
 
-/** Decides anew with each report that is not older than the last one of the same replica. */
+/**
+ * The voter's program. It votes again after every report, and ignores one that's older than that replica's
+ * latest.
+ */
 export const voterWith = <State>(
-  vote: Voted<State>['vote'],
-  initial: readonly Report<State>[],
-): Program<VoterState<State>, Reporting<State>> => ({
+  vote: VotingSystemOptions<State>['vote'],
+  initial: readonly ReplicaReport<State>[],
+): Program<VoterNodeState<State>, ReportMessage<State>> => ({
   init: () => ({ reports: initial, decision: null }),
   step(before, input) {
     if (input.kind !== 'message') return { state: before, effects: [] };
     const { report } = input.message;
-    const isNews = (old: Report<State>) => old.replica === report.replica && old.position <= report.position;
-    const reports = before.reports.map((old) => (isNews(old) ? report : old));
+    const isSuperseded = (old: ReplicaReport<State>) =>
+      old.replica === report.replica && old.position <= report.position;
+    const reports = before.reports.map((old) => (isSuperseded(old) ? report : old));
     return { state: { reports, decision: vote(reports) }, effects: [] };
   },
 });

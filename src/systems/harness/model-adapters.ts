@@ -1,3 +1,4 @@
+/** Adapters that make simulator programs small enough to model check. */
 import type { GlobalState } from '../../sim/model-check/global-state.ts';
 import {
   persist,
@@ -9,8 +10,10 @@ import {
   type World,
 } from '../../sim/index.ts';
 
-/** The same program, of whose messages only some are sent. So a space is small enough to try every order in it. */
-export const muted = <State, Message, Command, Reply>(
+/**
+ * Wraps a program so that it sends only the messages that pass `sends`, which keeps the state space small.
+ */
+export const withMessageFilter = <State, Message, Command, Reply>(
   { init, step }: Program<State, Message, Command, Reply>,
   sends: (message: Message, to: NodeId) => boolean,
 ): Program<State, Message, Command, Reply> => ({
@@ -24,8 +27,8 @@ export const muted = <State, Message, Command, Reply>(
   },
 });
 
-/** A request as a message, because a small world has no clients: all that happens in it is a move. */
-export interface Asked<Command = unknown> {
+/** A client request as an ordinary message, because the model checker has no built-in clients. */
+export interface RequestMessage<Command = unknown> {
   readonly kind: 'request';
   readonly id: number;
   readonly command: Command;
@@ -35,7 +38,7 @@ export interface Asked<Command = unknown> {
 export const client = <Command>(
   to: NodeId,
   ...commands: readonly Command[]
-): Program<null, Asked<Command>> => ({
+): Program<null, RequestMessage<Command>> => ({
   init: () => null,
   step: (state, input) => ({
     state,
@@ -47,14 +50,14 @@ export const client = <Command>(
 });
 
 /**
- * The same program for the requests of such clients. They do not wait for replies.
+ * Wraps a program so that it handles each `RequestMessage` as a client request. Its replies are dropped.
  *
- * @param nodes all nodes but the clients
+ * @param nodes all nodes except the clients
  */
-export const served = <State, Message, Command, Reply>(
+export const withRequestMessages = <State, Message, Command, Reply>(
   { init, step }: Program<State, Message, Command, Reply>,
   nodes: readonly NodeId[],
-): Program<State, Message | Asked<Command>, never, never> => ({
+): Program<State, Message | RequestMessage<Command>, never, never> => ({
   init: (self) => init(self, nodes),
   step(before, input) {
     const { state, effects } = step(before, asInput<Message, Command>(input));
@@ -62,17 +65,19 @@ export const served = <State, Message, Command, Reply>(
   },
 });
 
-function asInput<Message, Command>(input: Input<Message | Asked<Command>, never>): Input<Message, Command> {
+function asInput<Message, Command>(
+  input: Input<Message | RequestMessage<Command>, never>,
+): Input<Message, Command> {
   if (input.kind !== 'message') return input;
   const { clock, from, message } = input;
-  const asked = message as Partial<Asked<Command>>;
-  return asked.kind === 'request'
-    ? { kind: 'request', clock, client: from, request: asked.id!, command: asked.command! }
+  const request = message as Partial<RequestMessage<Command>>;
+  return request.kind === 'request'
+    ? { kind: 'request', clock, client: from, request: request.id!, command: request.command! }
     : { ...input, message: message as Message };
 }
 
-/** The same program, which finds this on its disk when it starts for the first time. */
-export const startingFrom = <State, Message, Command, Reply>(
+/** Wraps a program so that its first start finds these contents on disk. */
+export const withInitialDisk = <State, Message, Command, Reply>(
   disk: Disk,
   { init, step }: Program<State, Message, Command, Reply>,
 ): Program<State, Message, Command, Reply> => ({
@@ -87,6 +92,6 @@ export const startingFrom = <State, Message, Command, Reply>(
   },
 });
 
-/** Looks at a system in one situation, for what it promises. */
-export const worldIn = ({ nodes }: GlobalState): World =>
+/** Adapts a global state for a system's invariants. The result supports only `state`. */
+export const asWorld = ({ nodes }: GlobalState): World =>
   ({ state: (name: NodeId) => nodes[name]!.state }) as World;

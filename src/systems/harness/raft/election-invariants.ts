@@ -1,43 +1,52 @@
+/** Election invariants for model checking Raft exercises. */
 import type { ModelSpec, GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
-/** What a server shows of itself, whether it is the course's or an answer's. */
-export interface Elector {
+/** The election state that the reference server and a learner's server have in common. */
+export interface ElectionState {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
   readonly role: { readonly kind: string; readonly leader?: NodeId | null };
 }
 
-/** What later moves can contradict. */
-interface Elected {
+/** The terms, votes and leaders observed so far. */
+interface ElectionHistory {
   readonly terms: Readonly<Record<NodeId, number>>;
-  /** In each term, the candidate of each server that has voted. */
+  /** Term → voter → candidate. */
   readonly votes: Readonly<Record<number, Readonly<Record<NodeId, NodeId>>>>;
   readonly leaders: Readonly<Record<number, NodeId>>;
-  /** The first rule that was broken, and two leaders of one term. */
+  /** The first violation of any rule. `rivals` is the first case of two leaders in one term. */
   readonly wrong: string | null;
   readonly rivals: string | null;
 }
 
-/** Remembers votes and leaders, because two of them can be wrong although neither is. */
-export const elected: NonNullable<ModelSpec['past']> = {
-  start: { terms: {}, votes: {}, leaders: {}, wrong: null, rivals: null } satisfies Elected,
+/**
+ * A history variable that records votes and leaders, because two states can conflict even though each is
+ * valid alone.
+ */
+export const electionHistory: NonNullable<ModelSpec['past']> = {
+  start: { terms: {}, votes: {}, leaders: {}, wrong: null, rivals: null } satisfies ElectionHistory,
   add: (past, nodes) =>
     Object.keys(nodes).reduce(
-      (before, name, _, servers) => see(before, name, nodes[name]!.state, servers),
-      past as Elected,
+      (before, name, _, servers) => recordServer(before, name, nodes[name]!.state, servers),
+      past as ElectionHistory,
     ),
 };
 
-function see(before: Elected, name: NodeId, state: unknown, servers: readonly NodeId[]): Elected {
-  if (!isElector(state)) return before;
+function recordServer(
+  before: ElectionHistory,
+  name: NodeId,
+  state: unknown,
+  servers: readonly NodeId[],
+): ElectionHistory {
+  if (!isElectionState(state)) return before;
   const { currentTerm: term, votedFor, role } = state;
   const last = before.terms[name] ?? 0;
   const ballots = before.votes[term] ?? {};
   const vote = ballots[name] ?? votedFor;
   const leader = before.leaders[term] ?? (role.kind === 'leader' ? name : undefined);
   const isNew = last !== term || (vote !== null && vote !== ballots[name]) || before.leaders[term] !== leader;
-  const after: Elected = isNew
+  const after: ElectionHistory = isNew
     ? {
         ...before,
         terms: { ...before.terms, [name]: term },
@@ -49,17 +58,17 @@ function see(before: Elected, name: NodeId, state: unknown, servers: readonly No
     role.kind === 'leader' && leader !== name
       ? `${leader} and ${name} are both leaders of term ${term}.`
       : null;
-  const wrong = before.wrong ?? rivals ?? flawOf(name, state, last, after, servers);
+  const wrong = before.wrong ?? rivals ?? findViolation(name, state, last, after, servers);
   return wrong === before.wrong && (rivals === null || before.rivals !== null)
     ? after
     : { ...after, wrong, rivals: before.rivals ?? rivals };
 }
 
-function flawOf(
+function findViolation(
   name: NodeId,
-  { currentTerm: term, votedFor, role }: Elector,
+  { currentTerm: term, votedFor, role }: ElectionState,
   last: number,
-  { votes, leaders }: Elected,
+  { votes, leaders }: ElectionHistory,
   servers: readonly NodeId[],
 ): string | null {
   if (!(term >= last)) return `${name}’s term decreased from ${last} to ${term}.`;
@@ -77,29 +86,31 @@ function flawOf(
     : null;
 }
 
-const isElector = (state: unknown): state is Elector =>
+const isElectionState = (state: unknown): state is ElectionState =>
   typeof state === 'object' && state !== null && 'currentTerm' in state;
 
-/** The first rule of an election that was broken, in a sentence. */
-export const wrongElection = ({ past }: Pick<GlobalState, 'past'>): string | null => (past as Elected).wrong;
+/** Describes the first violation of an election rule, or returns null. */
+export const electionViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
+  (past as ElectionHistory).wrong;
 
-/** What elections are there to prevent. */
-export const twoLeaders = ({ past }: Pick<GlobalState, 'past'>): string | null => (past as Elected).rivals;
+/** Describes the first violation of Election Safety (two leaders in one term), or returns null. */
+export const twoLeaders = ({ past }: Pick<GlobalState, 'past'>): string | null =>
+  (past as ElectionHistory).rivals;
 
-/** The latest election, and who won it. It may have stepped down since. */
+/** Returns the latest term with a vote, and its winner, which may have stepped down since. */
 export function latestElection({
   past,
 }: Pick<GlobalState, 'past'>): readonly [term: number, leader?: NodeId] {
-  const { leaders, votes } = past as Elected;
+  const { leaders, votes } = past as ElectionHistory;
   const latest = Math.max(0, ...Object.keys(votes).map(Number));
   return [latest, leaders[latest]];
 }
 
 /**
- * Whether all messages have arrived, and nobody was elected. It must not happen if nothing is lost, and two of three servers stand for election
- * with good logs: the third one decides.
+ * Reports that no leader was elected after all messages were delivered. Valid only without message loss, when
+ * two of three servers are candidates with up-to-date logs, so that the third breaks the tie.
  */
-export function nobodyLeads({ packets, past }: GlobalState): string | null {
+export function noLeaderElected({ packets, past }: GlobalState): string | null {
   const [latest, leader] = latestElection({ past });
   const isQuiet = packets.length === 0 && latest > 0;
   return isQuiet && leader === undefined
@@ -107,23 +118,26 @@ export function nobodyLeads({ packets, past }: GlobalState): string | null {
     : null;
 }
 
-/** Whether all messages have arrived, and a server does not know who leads. */
+/** Reports a server that doesn't recognize the leader after all messages were delivered. */
 export function unknownLeader({ nodes, packets, past }: GlobalState): string | null {
   const [latest, leader] = latestElection({ past });
-  const stranger = Object.keys(nodes).find((name) => {
-    const { role, currentTerm } = nodes[name]!.state as Elector;
+  const unaware = Object.keys(nodes).find((name) => {
+    const { role, currentTerm } = nodes[name]!.state as ElectionState;
     return name === leader ? role.kind !== 'leader' : role.leader !== leader || currentTerm !== latest;
   });
-  return packets.length > 0 || leader === undefined || stranger === undefined
+  return packets.length > 0 || leader === undefined || unaware === undefined
     ? null
-    : `${leader} was elected in term ${latest}, but ${stranger} doesn’t recognize it as leader.`;
+    : `${leader} was elected in term ${latest}, but ${unaware} doesn’t recognize it as leader.`;
 }
 
-/** A leader waits for messages from others. Only they can make it stand for election again. */
-export function deposedItself({ nodes, past }: GlobalState): string | null {
-  const { leaders } = past as Elected;
+/**
+ * Reports a leader that started a new election by itself. Only a message from another server can make it step
+ * down.
+ */
+export function leaderStartedElection({ nodes, past }: GlobalState): string | null {
+  const { leaders } = past as ElectionHistory;
   const name = Object.keys(nodes).find((name) => {
-    const { role, currentTerm } = nodes[name]!.state as Elector;
+    const { role, currentTerm } = nodes[name]!.state as ElectionState;
     return role.kind === 'candidate' && leaders[currentTerm - 1] === name;
   });
   return name === undefined ? null : `${name} is already the leader, but is still requesting votes.`;

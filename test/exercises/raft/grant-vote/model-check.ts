@@ -1,14 +1,18 @@
 import { isUpToDate } from '#solution/raft/grant-vote';
-import { muted } from '#systems/harness/small-model';
-import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
-import { beginningWith, type Program, type Server } from '#systems/harness/raft/cluster';
+import { withMessageFilter } from '#systems/harness/model-adapters';
+import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
-  elected,
+  withInitialState,
+  type KeyValueRaftProgram,
+  type ExerciseRaftServer,
+} from '#systems/harness/raft/cluster';
+import {
+  electionHistory,
   latestElection,
-  nobodyLeads,
+  noLeaderElected,
   twoLeaders,
-  wrongElection,
-} from '#systems/harness/raft/elections';
+  electionViolation,
+} from '#systems/harness/raft/election-invariants';
 import { system } from './system.ts';
 
 /** The terms of the entries in a log. */
@@ -16,7 +20,7 @@ type Terms = readonly number[];
 
 const nine = Array.from({ length: 9 }, () => 1);
 
-/** What one server has, and what all others have. Of the candidate and the voters, each is one of them in turn. */
+/** Pairs of logs. Each pair is checked both ways: one log for the candidate, and the other for the voters. */
 const logs: readonly (readonly [Terms, Terms])[] = [
   [[1], [1, 1]],
   [
@@ -30,17 +34,17 @@ const logs: readonly (readonly [Terms, Terms])[] = [
   [nine, [...nine, 1]],
 ];
 
-export const orders: ExerciseOrders = {
+export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
   within: 'three servers, one duplicated message or one crash of the voter',
-  worlds(own, lent) {
-    const { program } = system.build(own, lent);
+  worlds(own, onFallback) {
+    const { program } = system.build(own, onFallback);
     const world = (candidate: Terms, voters: Terms, rest: Partial<ModelInstance>): ModelInstance => ({
       nodes: Object.fromEntries(
         ['n1', 'n2', 'n3'].map((name) => [
           name,
-          muted(
-            beginningWith(program(name) as Program, {
+          withMessageFilter(
+            withInitialState(program(name) as KeyValueRaftProgram, {
               terms: name === 'n1' ? candidate : voters,
               commitIndex: 1,
             }),
@@ -48,24 +52,26 @@ export const orders: ExerciseOrders = {
           ),
         ]),
       ),
-      past: elected,
+      past: electionHistory,
       damage: twoLeaders,
-      broken: wrongElection,
+      broken: electionViolation,
       ...rest,
     });
-    const alone = (candidate: Terms, voters: Terms) =>
+    const oneCandidate = (candidate: Terms, voters: Terms) =>
       world(candidate, voters, {
         faults: { timeouts: { 'n1 election': 2 } },
         broken: (at) =>
-          wrongElection(at) ?? wrongLog(at, candidate, voters) ?? wrongWinner(at, canWin(candidate, voters)),
+          electionViolation(at) ??
+          wrongLog(at, candidate, voters) ??
+          wrongWinner(at, canWin(candidate, voters)),
       });
-    const together = (faults: ModelInstance['faults']) =>
-      world([1], [1], { faults, broken: (at) => wrongElection(at) ?? nobodyLeads(at) });
+    const twoCandidates = (faults: ModelInstance['faults']) =>
+      world([1], [1], { faults, broken: (at) => electionViolation(at) ?? noLeaderElected(at) });
     const both = { 'n1 election': 1, 'n3 election': 1 };
     return [
-      ...logs.flatMap(([one, other]) => [alone(one, other), alone(other, one)]),
-      together({ timeouts: both, crashes: { n2: 1 } }),
-      together({ timeouts: both, copies: 1 }),
+      ...logs.flatMap(([one, other]) => [oneCandidate(one, other), oneCandidate(other, one)]),
+      twoCandidates({ timeouts: both, crashes: { n2: 1 } }),
+      twoCandidates({ timeouts: both, copies: 1 }),
     ];
   },
 };
@@ -84,10 +90,10 @@ function wrongWinner(at: GlobalState, canWin: boolean): string | null {
     : null;
 }
 
-/** An election deletes nothing. Only a leader adds an entry. */
+/** Handling RequestVote must not shorten the log or change `commitIndex`. */
 function wrongLog({ nodes }: GlobalState, candidate: Terms, voters: Terms): string | null {
   const wrong = Object.keys(nodes).find((name) => {
-    const { log, commitIndex } = nodes[name]!.state as Server;
+    const { log, commitIndex } = nodes[name]!.state as ExerciseRaftServer;
     return log.entries.length < (name === 'n1' ? candidate : voters).length || commitIndex !== 1;
   });
   return wrong === undefined

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createQueue, type Entry } from './queue.ts';
+import { createQueue, type QueueEntry } from './event-queue.ts';
 
-const entry = (name: string): Entry & { readonly name: string } => ({ at: 0, sequence: 0, name });
+const entry = (name: string): QueueEntry & { readonly name: string } => ({ at: 0, sequence: 0, name });
 
 describe('createQueue', () => {
   it('returns the earliest entry first, and entries with the same time in the order in which they were pushed', () => {
@@ -28,16 +28,16 @@ describe('createQueue', () => {
   it('agrees with a sorted list for any sequence of pushes and pops', () => {
     const actions = fc.array(fc.oneof(fc.nat({ max: 20 }), fc.constant('pop' as const)), { maxLength: 200 });
     fc.assert(
-      fc.property(actions, (doings) => {
+      fc.property(actions, (operations) => {
         const queue = createQueue();
-        const sorted: Entry[] = [];
-        for (const doing of doings) {
-          if (doing === 'pop') {
+        const sorted: QueueEntry[] = [];
+        for (const operation of operations) {
+          if (operation === 'pop') {
             sorted.sort((one, other) => one.at - other.at || one.sequence - other.sequence);
             expect(queue.pop()).toBe(sorted.shift());
           } else {
             const item = entry('');
-            queue.push(item, doing);
+            queue.push(item, operation);
             sorted.push(item);
           }
           expect(queue.items()).toHaveLength(sorted.length);

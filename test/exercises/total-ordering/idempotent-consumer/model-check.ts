@@ -1,7 +1,7 @@
 import type { PaymentRecord, Saved } from '#solution/total-ordering/idempotent-consumer';
 import { WorldError, type Program } from '#course/sim';
-import type { ExerciseOrders, ModelInstance } from '#systems/harness/model-spec';
-import { worldIn } from '#systems/harness/small-model';
+import type { ExerciseModelCheck, ModelInstance } from '#systems/harness/model-spec';
+import { asWorld } from '#systems/harness/model-adapters';
 import { system } from './system.ts';
 
 const record = (partition: number, offset: number, paymentId: string, cents: number): PaymentRecord => ({
@@ -12,7 +12,7 @@ const record = (partition: number, offset: number, paymentId: string, cents: num
   cents,
 });
 
-/** One payment is refused, and two come again. */
+/** One payment is rejected, and two are redelivered as new records. */
 const records: readonly PaymentRecord[] = [
   record(1, 0, 'Bob 1', 300),
   record(0, 0, 'Ana 1', -900),
@@ -23,20 +23,23 @@ const records: readonly PaymentRecord[] = [
   record(1, 3, 'Bob 1', 300),
 ];
 
-export const orders: ExerciseOrders = {
+export const modelCheckSpec: ExerciseModelCheck = {
   of: 'seven log records',
   within: 'two partitions, four reads, one crash, one duplicated message',
-  worlds(own, lent) {
-    const { program, always, inTheEnd } = system.build(own, lent);
+  worlds(own, onFallback) {
+    const { program, always, inTheEnd } = system.build(own, onFallback);
     const world = (faults: ModelInstance['faults']): ModelInstance => ({
       nodes: {
         log: { ...program('log'), init: () => records },
-        consumer: judged(program('consumer') as Program<Consumer, Fetched>) as Program<unknown, unknown>,
+        consumer: withOffsetCheck(program('consumer') as Program<Consumer, Fetched>) as Program<
+          unknown,
+          unknown
+        >,
       },
-      isTorn: true,
+      canCrashMidStep: true,
       faults,
       broken(at) {
-        const world = worldIn(at);
+        const world = asWorld(at);
         const { offsets } = (at.nodes['consumer']!.state as Consumer).saved;
         const hasReadAll = records.every(({ partition, offset }) => offset < (offsets[partition] ?? 0));
         const end = hasReadAll ? inTheEnd!({} as never, world) : undefined;
@@ -55,19 +58,19 @@ interface Fetched {
   readonly records?: readonly PaymentRecord[];
 }
 
-/** After each record, the offset of the next one is saved. It never goes back. */
-const judged = ({ init, step }: Program<Consumer, Fetched>): Program<Consumer, Fetched> => ({
+/** Checks that the consumer saves the next offset after each record, and never moves it back. */
+const withOffsetCheck = ({ init, step }: Program<Consumer, Fetched>): Program<Consumer, Fetched> => ({
   init,
   step(before, input) {
     const next = step(before, input);
     const read = input.kind === 'message' ? (input.message.records ?? []) : [];
     for (const { partition } of read) {
       const offsets = read.flatMap((each) => (each.partition === partition ? [each.offset + 1] : []));
-      const due = Math.max(before.saved.offsets[partition] ?? 0, ...offsets);
+      const expected = Math.max(before.saved.offsets[partition] ?? 0, ...offsets);
       const saved = next.state.saved.offsets[partition];
-      if (saved !== due)
+      if (saved !== expected)
         throw new WorldError(
-          `The next offset of partition ${partition} is ${due}, but the consumer saved ${saved ?? 'none'}.`,
+          `The next offset of partition ${partition} is ${expected}, but the consumer saved ${saved ?? 'none'}.`,
         );
     }
     return next;

@@ -2,24 +2,33 @@ import type { CrashPoint } from '../intervention.ts';
 import type { Input, NodeId, StepResult } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { EffectCount, TraceEvent } from '../trace/trace.ts';
-import type { Core, SlowSync } from './core.ts';
-import type { AnyEffect, createEffects } from './effects.ts';
-import { inWords, notAStep, notPlain, threw, threwInInit } from './errors.ts';
+import type { WorldCore, SlowSync } from './core.ts';
+import type { AnyEffect, createEffectExecutor } from './effects.ts';
+import {
+  describeInput,
+  invalidStepError,
+  notPlainDataError,
+  stepThrewError,
+  initThrewError,
+} from './errors.ts';
 import type { Host } from './core.ts';
 import type { Network } from './network.ts';
 import { validateData } from '../../lib/data/validate-data.ts';
 
 /** Feeds inputs to nodes, and starts, stops and crashes them. */
-export function createSteps(
-  core: Core,
+export function createNodeRunner(
+  core: WorldCore,
   network: Network,
-  perform: ReturnType<typeof createEffects>,
+  perform: ReturnType<typeof createEffectExecutor>,
   nodes: readonly NodeId[],
   checks: boolean,
 ) {
   const { recorder } = core;
 
-  /** Runs a step of the node and carries out its effects. `message` is the id of the message or request, if the input is one. */
+  /**
+   * Runs a step of the node and executes its effects. `message` is the ID of the message or request, if the
+   * input is one.
+   */
   function feed(host: Host, input: Input<unknown>, message = 0): void {
     let step: StepResult<unknown, unknown> | undefined;
     let { state } = host;
@@ -30,11 +39,11 @@ export function createSteps(
       recorder?.push(inputEvent(core.now, host, input, message, state));
     }
     host.state = state;
-    if (waitsForDisk(host, step)) hold(host, step);
-    else carryOut(host, step.effects);
+    if (waitsForDisk(host, step)) holdUntilSynced(host, step);
+    else executeEffects(host, step.effects);
   }
 
-  function carryOut(
+  function executeEffects(
     host: Host,
     effects: readonly AnyEffect[],
     isDone?: (effect: AnyEffect) => boolean,
@@ -49,13 +58,13 @@ export function createSteps(
   }
 
   /**
-   * Writes what the step writes, and sets its timers. All else waits for the disk, and so does the new state, because a crash would undo it.
-   * One sync serves all steps of the same moment.
+   * Executes a step's writes and timer effects. The other effects and the new state wait for the sync,
+   * because a crash would undo them. All steps of the same instant share one sync.
    */
-  function hold(host: Host, step: StepResult<unknown, unknown>): void {
+  function holdUntilSynced(host: Host, step: StepResult<unknown, unknown>): void {
     for (const effect of step.effects)
       if (isWrite(effect)) perform(host, { ...effect, sync: false });
-      else if (isOfTimer(effect)) perform(host, effect);
+      else if (isTimerEffect(effect)) perform(host, effect);
     if (host.syncing) return void host.syncing.steps.push(step);
     const until = core.now + host.diskFaults.syncTakes;
     recorder?.push({ at: core.now, kind: 'syncing', node: host.id, until });
@@ -63,7 +72,7 @@ export function createSteps(
     core.queue.push(host.syncing, until);
   }
 
-  /** Continues the steps that waited for the disk, and then handles what has come up meanwhile. */
+  /** Completes the steps that waited for the sync, and then requeues the deferred events. */
   function endSync({ host, steps }: SlowSync): void {
     host.disk.sync();
     host.syncing = null;
@@ -71,24 +80,24 @@ export function createSteps(
     const { id: node, state: before } = host;
     recorder?.push({ at: core.now, kind: 'synced', node, ...(state !== before && { state }) });
     host.state = state;
-    for (const { effects } of steps) if (host.status === 'up') carryOut(host, effects, isDoneBefore);
+    for (const { effects } of steps) if (host.status === 'up') executeEffects(host, effects, isDoneBefore);
     core.queue.pushFirst(host.waiting.splice(0), core.now);
   }
 
   function crash(host: Host, effects: EffectCount | null): void {
     const lost = host.disk.crash(host.diskFaults);
     recorder?.push({ at: core.now, kind: 'crash', node: host.id, effects, lost });
-    forget(host);
+    markDown(host);
   }
 
   function stop(host: Host): void {
     host.disk.sync();
     recorder?.push({ at: core.now, kind: 'stop', node: host.id });
-    forget(host);
+    markDown(host);
   }
 
   /** Deletes the node's timers, and the messages that waited for it. Its last state remains visible until the node starts again. */
-  function forget(host: Host): void {
+  function markDown(host: Host): void {
     host.status = 'down';
     host.crashPoint = null;
     host.syncing = null;
@@ -104,10 +113,10 @@ export function createSteps(
     try {
       host.state = host.program.init(host.id, nodes);
     } catch (error) {
-      throw threwInInit(host.id, error);
+      throw initThrewError(host.id, error);
     }
-    const flaw = checks ? validateData(host.state, 'state') : undefined;
-    if (flaw !== undefined) throw notPlain(host.id, 'in init', flaw);
+    const problem = checks ? validateData(host.state, 'state') : undefined;
+    if (problem !== undefined) throw notPlainDataError(host.id, 'in init', problem);
   }
 
   function start(host: Host): void {
@@ -123,35 +132,36 @@ export function createSteps(
 }
 
 function takeStep(
-  { id, program, state: seen, syncing }: Host,
+  { id, program, state: visibleState, syncing }: Host,
   input: Input<unknown>,
   checks: boolean,
 ): StepResult<unknown, unknown> {
-  const state = syncing ? syncing.steps.at(-1)!.state : seen;
+  const state = syncing ? syncing.steps.at(-1)!.state : visibleState;
   let step: StepResult<unknown, unknown>;
   try {
     step = program.step(state, input);
   } catch (error) {
-    throw threw(id, input, error);
+    throw stepThrewError(id, input, error);
   }
   if (typeof step !== 'object' || step === null || step.state === undefined || !Array.isArray(step.effects))
-    throw notAStep(id, input, step);
+    throw invalidStepError(id, input, step);
   if (checks) {
-    const flaw = validateData(step.state, 'state') ?? validateData(step.effects, 'effects');
-    if (flaw !== undefined) throw notPlain(id, `while handling ${inWords(input)}`, flaw);
+    const problem = validateData(step.state, 'state') ?? validateData(step.effects, 'effects');
+    if (problem !== undefined) throw notPlainDataError(id, `while handling ${describeInput(input)}`, problem);
   }
   return step;
 }
 
-/** Whether others may not see this step yet, because it or an earlier one waits for a sync that takes time. */
+/** Whether this step must stay invisible, because it or an earlier one is waiting for a slow sync. */
 const waitsForDisk = ({ diskFaults, syncing }: Host, { effects }: StepResult<unknown, unknown>): boolean =>
   syncing !== null || (diskFaults.syncTakes > 0 && effects.some(isSynced));
 
 const isWrite = (effect: AnyEffect) => effect?.kind === 'persist' || effect?.kind === 'append';
-const isOfTimer = (effect: AnyEffect) => effect?.kind === 'setTimer' || effect?.kind === 'cancelTimer';
+const isTimerEffect = (effect: AnyEffect) => effect?.kind === 'setTimer' || effect?.kind === 'cancelTimer';
 const isSynced = (effect: AnyEffect) => effect?.kind === 'sync' || (isWrite(effect) && effect.sync !== false);
-/** Whether it was done before the sync, or by it. */
-const isDoneBefore = (effect: AnyEffect) => isWrite(effect) || isOfTimer(effect) || effect.kind === 'sync';
+/** Whether the effect was already executed before or by the sync. */
+const isDoneBefore = (effect: AnyEffect) =>
+  isWrite(effect) || isTimerEffect(effect) || effect.kind === 'sync';
 
 /** Whether the node crashes now, after `done` effects of this step. */
 const crashesHere = ({ crashPoint }: Host, effects: readonly AnyEffect[], done: number): boolean =>
@@ -162,7 +172,7 @@ function isReached(point: CrashPoint, effects: readonly AnyEffect[], done: numbe
   return typeof point.after === 'number' ? done === point.after : effects[done - 1]?.kind === point.after;
 }
 
-/** @param state what others see of the node from now on */
+/** @param state the node's externally visible state from now on */
 function inputEvent(
   at: Time,
   { id: node, state: before }: Host,

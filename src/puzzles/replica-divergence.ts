@@ -8,10 +8,15 @@ import type { Puzzle } from './puzzle.ts';
 /** What a replica does when a message arrives. */
 type Receive = typeof onMessage;
 
-const takesAll: Receive = (receiver, message) => ({ receiver, effects: [{ kind: 'deliver', message }] });
-const ignoresLate: Receive = (receiver, message) =>
-  message.sequence < receiver.next ? { receiver, effects: [] } : takesAll(joinAt(message.sequence), message);
-const waits = onMessage;
+const applyOnArrival: Receive = (receiver, message) => ({
+  receiver,
+  effects: [{ kind: 'deliver', message }],
+});
+const dropLate: Receive = (receiver, message) =>
+  message.sequence < receiver.next
+    ? { receiver, effects: [] }
+    : applyOnArrival(joinAt(message.sequence), message);
+const bufferEarly = onMessage;
 
 interface Bank {
   readonly balance: number;
@@ -21,7 +26,7 @@ interface Bank {
 }
 type Name = 'Replica 1' | 'Replica 2';
 type Nodes = { readonly sender: null } & Readonly<Record<Name, Bank>>;
-type AtBanks = GlobalState<Nodes, Message>;
+type ReplicasState = GlobalState<Nodes, Message>;
 
 const account: StateMachine<number, string, string> = {
   initial: 0,
@@ -56,21 +61,21 @@ const sender = (count: number, isNumbered: boolean): Program<null, Message> => (
     if (input.kind !== 'start') return { state, effects: [] };
     const messages = commands
       .slice(0, count)
-      .map((command, nth) => ({ sequence: isNumbered ? nth + 1 : 0, command }));
+      .map((command, index) => ({ sequence: isNumbered ? index + 1 : 0, command }));
     return { state, effects: messages.flatMap((each) => [send('Replica 1', each), send('Replica 2', each)]) };
   },
 });
 
 const banks = (receive: Receive, count = 3, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
-    sender: sender(count, receive !== takesAll),
+    sender: sender(count, receive !== applyOnArrival),
     'Replica 1': bank(receive),
     'Replica 2': bank(receive),
   },
   faults: { copies },
   broken: (at) => (at.packets.length === 0 && differ(at) ? 'two balances' : null),
 });
-const differ = ({ nodes }: AtBanks): boolean =>
+const differ = ({ nodes }: ReplicasState): boolean =>
   nodes['Replica 1'].state.balance !== nodes['Replica 2'].state.balance;
 
 const wonBy = (why: string) => () => ({ headline: 'The replicas have *diverged.*', why });
@@ -79,17 +84,17 @@ export const copies: Puzzle<Nodes, Message> = {
   goal: 'Make the two replicas disagree.',
   story:
     'Two replicas store Ana’s account, which starts with a zero balance. Both are sent the same commands, and you choose which message arrives next.',
-  seats: ['Replica 1', 'Replica 2'],
+  visibleNodes: ['Replica 1', 'Replica 2'],
   rounds: [
     {
-      rules: banks(takesAll, 2),
+      rules: banks(applyOnArrival, 2),
       won: wonBy(
         'No message was lost and nothing crashed. The replicas applied the same commands in different orders.',
       ),
       next: 'Add sequence numbers',
     },
     {
-      rules: banks(ignoresLate),
+      rules: banks(dropLate),
       rule: 'A replica drops any message that arrives after one with a higher sequence number.',
       power: 'A third command adds 10% interest. Is this rule enough?',
       won: wonBy(
@@ -98,23 +103,23 @@ export const copies: Puzzle<Nodes, Message> = {
       next: 'Try a better rule',
     },
     {
-      rules: banks(waits, 3, 1),
+      rules: banks(bufferEarly, 3, 1),
       rule: 'A replica buffers early messages until the gap is filled, and drops duplicates.',
       power: 'You can also duplicate one message.',
       proof: {
         claim: 'The replicas disagree in',
         why: 'You control when a message arrives, but not the order in which it’s applied: both replicas apply 1, 2 and then 3.',
         within: 'with three messages and one duplicate',
-        without: banks(ignoresLate, 3, 1),
+        without: banks(dropLate, 3, 1),
       },
     },
   ],
-  face(node, at) {
+  displayNode(node, at) {
     const { balance, receiver, done } = at.nodes[node as Name].state;
     const isOver = at.packets.length === 0;
     return {
       name: node,
-      stamps: [
+      badges: [
         {
           text: `€${balance}`,
           note: 'in Ana’s account',
@@ -127,21 +132,22 @@ export const copies: Puzzle<Nodes, Message> = {
       ],
     };
   },
-  card: ({ message: { sequence, command } }) => ({
+  labelPacket: ({ message: { sequence, command } }) => ({
     text: command,
     ...(sequence > 0 && { note: `#${sequence}` }),
     hue: commands.indexOf(command) + 1,
   }),
-  tell(before, move, after) {
+  describeMove(before, move, after) {
     if (move.kind !== 'deliver') return 'The message is now in flight twice.';
     const { to, message } = move.packet;
     const { command } = message;
     const was = before.nodes[to as Name].state;
     const { balance, receiver, done } = after.nodes[to as Name].state;
-    const news = done.slice(was.done.length);
-    if (news[0]?.endsWith('rejected'))
+    const newlyApplied = done.slice(was.done.length);
+    if (newlyApplied[0]?.endsWith('rejected'))
       return `${to} rejects ${command}, because its balance is only €${balance}.`;
-    if (news.length > 0) return `${to} applies ${formatList(news)}. Its balance is €${balance}.`;
+    if (newlyApplied.length > 0)
+      return `${to} applies ${formatList(newlyApplied)}. Its balance is €${balance}.`;
     if (receiver.waiting.length > was.receiver.waiting.length)
       return `${to} buffers ${command} until #${receiver.next} arrives.`;
     const isKnown = [...done, ...receiver.waiting.map(({ command }) => command)].some((text) =>

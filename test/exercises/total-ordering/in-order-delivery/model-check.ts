@@ -1,30 +1,30 @@
 import { WorldError, type Program } from '#course/sim';
 import type { ReplicaState, SequencerMessage } from '#course/ordering';
-import type { ExerciseOrders, ModelInstance } from '#systems/harness/model-spec';
-import { sequencedWith } from '#systems/harness/total-ordering/sequenced';
-import { neverApplied, sequencedOrders } from '#systems/harness/total-ordering/small';
-import { worldIn } from '#systems/harness/small-model';
+import type { ExerciseModelCheck, ModelInstance } from '#systems/harness/model-spec';
+import { sequencedWith } from '#systems/harness/total-ordering/sequenced-system';
+import { neverApplied, sequencerModel } from '#systems/harness/total-ordering/sequencer-model';
+import { asWorld } from '#systems/harness/model-adapters';
 
-export const orders: ExerciseOrders = {
+export const modelCheckSpec: ExerciseModelCheck = {
   of: 'three sequenced messages',
   within: 'one replica, one duplicated message',
   worlds(own, receiver) {
     const system = sequencedWith(own, { receiver }, ['r1']);
-    const asking = {
+    const checkedSystem = {
       ...system,
       program: (node: string) =>
-        node === 'r1' ? judged(system.program(node) as never) : system.program(node),
+        node === 'r1' ? withRetransmissionCheck(system.program(node) as never) : system.program(node),
     };
     const world = (
       journal: readonly number[],
       asks: Readonly<Record<string, number>>,
       faults: ModelInstance['faults'],
     ) =>
-      sequencedOrders(asking, {
+      sequencerModel(checkedSystem, {
         journal,
-        asks,
+        requestCounts: asks,
         faults,
-        broken: (at) => system.always!(worldIn(at)) ?? neverApplied(at, 'r1', asks),
+        broken: (at) => system.always!(asWorld(at)) ?? neverApplied(at, 'r1', asks),
       });
     return [
       world([], { Ana: 2, Bob: 1 }, { copies: 1 }),
@@ -34,32 +34,38 @@ export const orders: ExerciseOrders = {
   },
 };
 
-interface Asking extends ReplicaState<unknown, unknown> {
-  /** The last number that the replica has heard of. */
+interface CheckedReplica extends ReplicaState<unknown, unknown> {
+  /** The highest sequence number that the replica knows to exist. */
   readonly known?: number;
 }
 
-/** A replica asks for each missing number as soon as it knows of it, and again when its timer fires. */
-const judged = ({ init, step }: Program<Asking, SequencerMessage>): Program<Asking, SequencerMessage> => ({
+/**
+ * Checks that the replica requests each missing number as soon as it detects the gap, and again only when its
+ * timer fires.
+ */
+const withRetransmissionCheck = ({
+  init,
+  step,
+}: Program<CheckedReplica, SequencerMessage>): Program<CheckedReplica, SequencerMessage> => ({
   init,
   step(before, input) {
     const { state, effects } = step(before, input);
     const { known = 0 } = before;
     const latest = input.kind === 'message' ? Math.max(known, lastIn(input.message)) : known;
-    const asked = new Set(
+    const requested = new Set(
       effects.flatMap((effect) =>
         effect.kind === 'send' && effect.message.kind === 'ask' ? [...numbersIn(effect.message)] : [],
       ),
     );
-    const isThere = (number: number) => state.heard.some(({ sequence }) => sequence === number);
-    for (const number of asked) {
-      if (isThere(number))
+    const hasReceived = (number: number) => state.heard.some(({ sequence }) => sequence === number);
+    for (const number of requested) {
+      if (hasReceived(number))
         throw new WorldError(`The replica requested sequence number ${number}, which it already has.`);
       if (input.kind !== 'timer' && number <= known)
         throw new WorldError(`The replica requested sequence number ${number} again before its timer fired.`);
     }
     for (let number = input.kind === 'timer' ? 1 : known + 1; number <= latest; number++)
-      if (!isThere(number) && !asked.has(number))
+      if (!hasReceived(number) && !requested.has(number))
         throw new WorldError(
           `The replica knows that sequence number ${number} is missing, but doesn’t request it.`,
         );

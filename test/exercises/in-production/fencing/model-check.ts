@@ -11,7 +11,7 @@ import {
 } from '#solution/in-production/fencing';
 import { persist, send, WorldError, type NodeId, type Program, type StepResult } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { handle, begin, nextRequest, onReply };
 
@@ -25,55 +25,56 @@ type Message =
 
 type AnyProgram = Program<unknown, unknown>;
 
-export const orders: ExerciseOrders = {
+export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two leader changes',
   within: 'two members, three prices',
-  worlds(own, lent) {
-    const answer = withReference(own, reference, lent);
-    const member = memberWith(answer) as AnyProgram;
+  worlds(own, onFallback) {
+    const solution = withReference(own, reference, onFallback);
+    const member = memberWith(solution) as AnyProgram;
     const world = (
-      tells: readonly (readonly [NodeId, Message])[],
+      messages: readonly (readonly [NodeId, Message])[],
       rest: Partial<ModelInstance>,
     ): ModelInstance => ({
       nodes: {
         Ada: member,
-        database: databaseWith(answer) as AnyProgram,
+        database: databaseWith(solution) as AnyProgram,
         Bo: member,
-        others: telling(tells),
+        others: sendAtStart(messages),
       },
       past,
-      broken: (at) => (at.past as Past).wrong,
+      broken: (at) => (at.past as WriteHistory).wrong,
       ...rest,
     });
     const lamp = { kind: 'price', of: 'lamp' } as const;
     const desk = { kind: 'price', of: 'desk' } as const;
     const bo = ['Bo', { kind: 'elected', term: 10 }] as const;
     const again = ['Ada', { kind: 'elected', term: 11 }] as const;
-    const toEnd = (at: GlobalState) => (at.past as Past).wrong ?? unwritten(at);
+    const safetyAndCompletion = (at: GlobalState) =>
+      (at.past as WriteHistory).wrong ?? findUnwrittenPrice(at);
     return [
-      world([['Ada', lamp], ['Ada', desk], bo, ['Bo', lamp], ['Bo', desk]], { broken: toEnd }),
+      world([['Ada', lamp], ['Ada', desk], bo, ['Bo', lamp], ['Bo', desk]], { broken: safetyAndCompletion }),
       world(
         [
           ['Ada', lamp],
           ['Ada', lamp],
           ['Ada', lamp],
         ],
-        { broken: toEnd },
+        { broken: safetyAndCompletion },
       ),
-      world([['Ada', lamp], ['Ada', lamp], bo, ['Bo', desk], again], { broken: toEnd }),
+      world([['Ada', lamp], ['Ada', lamp], bo, ['Bo', desk], again], { broken: safetyAndCompletion }),
       world([['Ada', lamp], bo, ['Bo', lamp]], {
-        isTorn: true,
+        canCrashMidStep: true,
         faults: { crashes: { database: 1 }, copies: 1 },
       }),
     ];
   },
 };
 
-const telling = (tells: readonly (readonly [NodeId, Message])[]): AnyProgram => ({
+const sendAtStart = (messages: readonly (readonly [NodeId, Message])[]): AnyProgram => ({
   init: () => null,
   step: (state, { kind }) => ({
     state,
-    effects: kind === 'start' ? tells.map(([to, message]) => send(to, message)) : [],
+    effects: kind === 'start' ? messages.map(([to, message]) => send(to, message)) : [],
   }),
 });
 
@@ -99,24 +100,24 @@ const databaseWith = ({ handle }: typeof reference): Program<Database, Message> 
   },
 });
 
-interface AtWork {
+interface MemberNodeState {
   readonly name: NodeId;
   readonly member: Member;
-  /** What it waits for. */
+  /** The request that's awaiting a reply. */
   readonly asked: Request | null;
-  /** What the member should know: the latest term, and whether it leads. */
+  /** The expected term and leadership, against which the learner's `member` is checked. */
   readonly term: Term;
   readonly leads: boolean;
-  /** The last price that it has decided on for each thing, in its latest term as a leader. */
+  /** The latest price that it set for each item, in its latest term as leader. */
   readonly prices: Readonly<Record<string, string>>;
   readonly decided: number;
-  /** The latest term in which the database has answered it. */
+  /** The latest term in which the database accepted one of its requests. */
   readonly answered: Term;
 }
 
-/** Ada leads term 9. A new leader reads before it writes. */
-const memberWith = ({ begin, nextRequest, onReply }: typeof reference): Program<AtWork, Message> => {
-  const goOn = (state: AtWork): StepResult<AtWork, Message> => {
+/** A cluster member. Ada starts as leader of term 9. A new leader reads before it writes. */
+const memberWith = ({ begin, nextRequest, onReply }: typeof reference): Program<MemberNodeState, Message> => {
+  const sendNextRequest = (state: MemberNodeState): StepResult<MemberNodeState, Message> => {
     const request = state.asked ? null : nextRequest(state.member);
     return request === null
       ? { state, effects: [] }
@@ -144,12 +145,17 @@ const memberWith = ({ begin, nextRequest, onReply }: typeof reference): Program<
         const decided = before.decided + 1;
         const price = `€${decided}0 of term ${before.leads ? before.term : 0}`;
         const prices = before.leads ? { ...before.prices, [message.of]: price } : before.prices;
-        return goOn({ ...before, member: begin(before.member, message.of, price), prices, decided });
+        return sendNextRequest({
+          ...before,
+          member: begin(before.member, message.of, price),
+          prices,
+          decided,
+        });
       }
       if (message.kind !== 'reply') return { state: before, effects: [] };
       const { to, reply } = message;
-      const isNews = to.kind === 'read' || JSON.stringify(to) === JSON.stringify(before.asked);
-      if (!isNews) return { state: before, effects: [] };
+      const isExpected = to.kind === 'read' || JSON.stringify(to) === JSON.stringify(before.asked);
+      if (!isExpected) return { state: before, effects: [] };
       const token = reply.kind === 'refused' ? reply.token : 0;
       const known = {
         ...before,
@@ -169,14 +175,14 @@ const memberWith = ({ begin, nextRequest, onReply }: typeof reference): Program<
         );
       if (reply.kind === 'written' && member.jobs.some(({ value }) => value === to.value))
         throw new WorldError(`The database has written “${to.value}”, and ${before.name} writes it again.`);
-      return goOn({ ...known, member, asked: null });
+      return sendNextRequest({ ...known, member, asked: null });
     },
   };
 };
 
-interface Past {
+interface WriteHistory {
   readonly values: Stored['values'];
-  /** The latest term in which a leader has heard from the database, or written to it. */
+  /** The latest term in which a leader has read from or written to the database. */
   readonly latest: Term;
   readonly wrong: string | null;
 }
@@ -184,13 +190,13 @@ interface Past {
 const termOf = (price: string): Term => Number(price.split(' ').at(-1));
 
 const past: NonNullable<ModelInstance['past']> = {
-  start: { values: {}, latest: 0, wrong: null } satisfies Past,
+  start: { values: {}, latest: 0, wrong: null } satisfies WriteHistory,
   add(past, nodes) {
-    const before = past as Past;
+    const before = past as WriteHistory;
     const { values } = (nodes['database']!.state as Database).stored;
     const written = Object.keys(values).filter((key) => values[key] !== before.values[key]);
     const terms = written.map((key) => termOf(values[key]!));
-    const answered = ['Ada', 'Bo'].map((name) => (nodes[name]!.state as AtWork).answered);
+    const answered = ['Ada', 'Bo'].map((name) => (nodes[name]!.state as MemberNodeState).answered);
     const latest = Math.max(before.latest, ...terms, ...answered);
     const old = written.find((key) => termOf(values[key]!) < before.latest);
     const wrong = terms.includes(0)
@@ -204,11 +210,11 @@ const past: NonNullable<ModelInstance['past']> = {
   },
 };
 
-/** Whether all messages have arrived, and the latest leader’s prices are not in the database. */
-function unwritten({ nodes, packets }: GlobalState): string | null {
+/** Reports a price of the latest leader that isn't in the database after all messages were delivered. */
+function findUnwrittenPrice({ nodes, packets }: GlobalState): string | null {
   if (packets.length > 0) return null;
   const { values } = (nodes['database']!.state as Database).stored;
-  const members = ['Ada', 'Bo'].map((name) => nodes[name]!.state as AtWork);
+  const members = ['Ada', 'Bo'].map((name) => nodes[name]!.state as MemberNodeState);
   const latest = Math.max(...members.map(({ term }) => term));
   const leader = members.find(({ term, leads }) => leads && term === latest);
   const missing = Object.entries(leader?.prices ?? {}).find(([key, price]) => values[key] !== price);

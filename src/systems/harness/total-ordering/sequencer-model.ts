@@ -3,9 +3,9 @@ import type { ReplicaState, SequencerMessage, SequencerState } from '../../order
 import type { GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId, Program, System } from '../../../sim/index.ts';
 import type { ModelInstance } from '../model-spec.ts';
-import { client, served, startingFrom, worldIn } from '../small-model.ts';
+import { client, withRequestMessages, withInitialDisk, asWorld } from '../model-adapters.ts';
 
-type Sequencing = Program<SequencerState, SequencerMessage, string, never>;
+type SequencerProgram = Program<SequencerState, SequencerMessage, string, never>;
 
 const entry = (sequence: number): Entry => ({
   sequence,
@@ -14,38 +14,44 @@ const entry = (sequence: number): Entry => ({
   command: `deposit ${sequence}`,
 });
 
-/** Two of them are equal: these are different requests. */
+/** Two commands are equal on purpose: they're separate requests that must not be deduplicated. */
 const commands = ['deposit 5', 'deposit 5', 'withdraw 1'];
 
-interface SmallOrder extends Partial<ModelInstance> {
-  /** The numbers of the entries in the sequencer's journal, which nobody has heard yet. */
+interface SequencerModelOptions extends Partial<ModelInstance> {
+  /** The sequence numbers already in the sequencer's journal, which no replica has received yet. */
   readonly journal?: readonly number[];
   /** How many requests each client sends. */
-  readonly asks: Readonly<Record<NodeId, number>>;
+  readonly requestCounts: Readonly<Record<NodeId, number>>;
 }
 
-/** A sequencer with entries in its journal, which nobody has heard, and two clients with the same numbers of requests. */
-export function sequencedOrders(
+/**
+ * Builds a bounded model of a sequenced system, with an initial journal and clients whose request IDs
+ * overlap.
+ */
+export function sequencerModel(
   { nodes, program, always }: System,
-  { journal = [], asks, ...rest }: SmallOrder,
+  { journal = [], requestCounts: asks, ...rest }: SequencerModelOptions,
 ): ModelInstance {
   return {
     nodes: {
-      ...Object.fromEntries(nodes.map((name) => [name, served(program(name), nodes)])),
-      sequencer: served(
-        startingFrom({ journal: journal.map(entry) }, program('sequencer') as Sequencing),
+      ...Object.fromEntries(nodes.map((name) => [name, withRequestMessages(program(name), nodes)])),
+      sequencer: withRequestMessages(
+        withInitialDisk({ journal: journal.map(entry) }, program('sequencer') as SequencerProgram),
         nodes,
       ),
       ...Object.fromEntries(
-        Object.entries(asks).map(([name, many]) => [name, client('sequencer', ...commands.slice(0, many))]),
+        Object.entries(asks).map(([name, count]) => [name, client('sequencer', ...commands.slice(0, count))]),
       ),
     },
-    broken: (at) => always!(worldIn(at)) ?? null,
+    broken: (at) => always!(asWorld(at)) ?? null,
     ...rest,
   };
 }
 
-/** Whether all messages have arrived, and a replica has not applied every request. It must not happen if nothing is lost. */
+/**
+ * Reports a request that a replica hasn't applied after all messages were delivered. Valid only without
+ * message loss.
+ */
 export function neverApplied(
   { nodes, packets }: GlobalState,
   replica: NodeId,
@@ -62,8 +68,8 @@ export function neverApplied(
   return null;
 }
 
-/** Whether the sequencer has given a number that was taken. */
-export function takenNumber({ nodes }: GlobalState): string | null {
+/** Reports a sequence number that was assigned twice. */
+export function duplicateSequenceNumber({ nodes }: GlobalState): string | null {
   const { entries } = (nodes['sequencer']!.state as SequencerState).sequencer;
   const numbers = entries.map(({ sequence }) => sequence);
   const twice = numbers.find((number, at) => numbers.indexOf(number) < at);

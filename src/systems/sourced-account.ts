@@ -28,7 +28,7 @@ const account = (version: Version): Decider<number, AccountCommand, AccountEvent
 });
 
 /** `id` identifies the client's request, so that a retry isn't logged twice. */
-export type LogEntry = { readonly id: string } & (EventEntry | JournalEntry<AccountCommand>);
+export type AccountLogEntry = { readonly id: string } & (EventEntry | JournalEntry<AccountCommand>);
 interface EventEntry {
   readonly event: AccountEvent;
 }
@@ -80,7 +80,7 @@ export const commandSourcing: Sourcing<JournalEntry<AccountCommand>> = {
 
 export interface AccountState {
   readonly rules: Version;
-  readonly log: readonly LogEntry[];
+  readonly log: readonly AccountLogEntry[];
   readonly balance: number;
   /** One for each entry that has been applied. */
   readonly replies: readonly AccountReply[];
@@ -89,7 +89,7 @@ export interface AccountState {
 }
 
 /** In milliseconds. */
-const applyTakes = 10;
+const applyDurationMs = 10;
 
 /**
  * One node, `account`, that accepts commands such as `Withdraw 30`.
@@ -98,13 +98,13 @@ const applyTakes = 10;
  */
 export function accountService(sourcing: Sourcing<object>, rulesAfterRestart: Version = 1): System {
   const applyNext = ({ log, replies: { length } }: AccountState) =>
-    length < log.length ? [apply(length + 1, log[length]), setTimer('applied', applyTakes)] : [];
+    length < log.length ? [apply(length + 1, log[length]), setTimer('applied', applyDurationMs)] : [];
   const program: Program<AccountState, never, AccountCommand, AccountReply> = {
     init: () => ({ rules: 1, log: [], balance: 0, replies: [], waiting: null }),
     step(state, input) {
       const { log, replies, rules, waiting } = state;
       if (input.kind === 'start') {
-        const stored = (input.disk['log'] ?? []) as readonly LogEntry[];
+        const stored = (input.disk['log'] ?? []) as readonly AccountLogEntry[];
         const next = { ...state, log: stored, rules: input.clock > 0 ? rulesAfterRestart : rules };
         return { state: next, effects: applyNext(next) };
       }
@@ -121,7 +121,7 @@ export function accountService(sourcing: Sourcing<object>, rulesAfterRestart: Ve
       if (known) return { state, effects: [reply(input, known)] };
       const content = sourcing.entryFor(command, state);
       if (!content) return { state, effects: [reply(input, 'Rejected' as const)] };
-      const entry = { id, ...content } as LogEntry;
+      const entry = { id, ...content } as AccountLogEntry;
       const next = { ...state, log: [...log, entry], waiting: { client, request } };
       // A node receives no input during a sync, so this timer fires once the entry is on disk.
       return { state: next, effects: [append('log', entry), setTimer('logged', 1)] };
@@ -131,8 +131,8 @@ export function accountService(sourcing: Sourcing<object>, rulesAfterRestart: Ve
     nodes: ['account'],
     program: () => program,
     clients: { retryAfter: 150, insists: true, tries: 100 },
-    readCommand(words) {
-      const [kind, amount] = words.split(' ');
+    readCommand(text) {
+      const [kind, amount] = text.split(' ');
       return { kind, amount: Number(amount) };
     },
   };

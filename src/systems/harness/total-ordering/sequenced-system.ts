@@ -6,28 +6,32 @@ import {
 } from '../../ordering/index.ts';
 import { keptUnless, type NodeId, type System, type Trace, type World } from '../../../sim/index.ts';
 import { withReference } from '../reference-fallback.ts';
-import type { Exports } from '../exercise-system.ts';
-import { unanswered } from '../liveness.ts';
+import type { SolutionExports } from '../exercise-system.ts';
+import { findUnansweredRequest } from '../liveness.ts';
 
-type Lent = (name: string) => void;
+type FallbackListener = (name: string) => void;
 
-/** A sequencer and replicas that run both answers. Each `lent` hears what the reference does for one of them. */
+/**
+ * Builds a system that runs the learner's sequencer and receiver. Fallbacks to the reference are reported
+ * separately for each.
+ */
 export function sequencedWith(
-  own: Exports,
-  lent: { readonly sequencer?: Lent; readonly receiver?: Lent },
+  learnerExports: SolutionExports,
+  onFallback: { readonly sequencer?: FallbackListener; readonly receiver?: FallbackListener },
   replicas: readonly NodeId[] = ['r1', 'r2', 'r3'],
 ): System {
   return {
     ...sequencedSystem({
       replicas,
-      // With a single answer, clients often miss it, and repeat a request.
+      // Only one replica responds, so clients often miss the response and retry.
       answering: replicas.slice(0, 1),
-      sequencer: withReference(own, sequencerSolution, lent.sequencer ?? (() => {})),
-      receiver: withReference(own, receiverSolution, lent.receiver ?? (() => {})),
+      sequencer: withReference(learnerExports, sequencerSolution, onFallback.sequencer ?? (() => {})),
+      receiver: withReference(learnerExports, receiverSolution, onFallback.receiver ?? (() => {})),
     }),
     clients: { retryAfter: 150, insists: true, tries: 40 },
-    always: (world) => brokenNumbers(replicas, world) ?? brokenOrder(replicas, world),
-    inTheEnd: (trace, world) => keptUnless(neverApplied(replicas, trace, world) ?? unanswered(trace)),
+    always: (world) => sequencerViolation(replicas, world) ?? deliveryOrderViolation(replicas, world),
+    inTheEnd: (trace, world) =>
+      keptUnless(neverApplied(replicas, trace, world) ?? findUnansweredRequest(trace)),
   };
 }
 
@@ -37,8 +41,8 @@ const nameOf = (client: string, id: number): string => `request ${id} of ${clien
 
 const replicaIn = (world: World, name: string) => world.state(name) as Replica;
 
-/** What the sequencer promises: one number for each request, and one request for each number. */
-function brokenNumbers(replicas: readonly NodeId[], world: World): string | undefined {
+/** The sequencer's invariant: requests and sequence numbers correspond one to one. */
+function sequencerViolation(replicas: readonly NodeId[], world: World): string | undefined {
   const byNumber = new Map<number, string>();
   const byRequest = new Map<string, number>();
   for (const { sequence, client, id } of replicas.flatMap((name) => replicaIn(world, name).heard)) {
@@ -55,8 +59,8 @@ function brokenNumbers(replicas: readonly NodeId[], world: World): string | unde
   return undefined;
 }
 
-/** What a receiver promises: every number once, in order, without gaps. */
-export function brokenOrder(replicas: readonly NodeId[], world: World): string | undefined {
+/** The receiver's invariant: it applies every sequence number once, in order, without gaps. */
+export function deliveryOrderViolation(replicas: readonly NodeId[], world: World): string | undefined {
   for (const name of replicas) {
     const { applied } = replicaIn(world, name);
     const at = applied.findIndex(({ sequence }, index) => sequence !== index + 1);
@@ -72,17 +76,19 @@ export function brokenOrder(replicas: readonly NodeId[], world: World): string |
 function neverApplied(replicas: readonly NodeId[], { events }: Trace, world: World): string | undefined {
   for (const event of events) {
     if (event.kind !== 'invoke') continue;
-    const without = replicas.find((name) => {
+    const lagging = replicas.find((name) => {
       const { heard, applied } = replicaIn(world, name);
       const entry = heard.find(({ client, id }) => client === event.node && id === event.request);
       return !applied.some(({ sequence }) => sequence === entry?.sequence);
     });
-    if (without !== undefined) return `${without} never applied ${nameOf(event.node, event.request)}.`;
+    if (lagging !== undefined) return `${lagging} never applied ${nameOf(event.node, event.request)}.`;
   }
   return undefined;
 }
 
-/** Both clients send some commands twice: these are different requests. */
+/**
+ * The workload. Each client sends some commands twice, as separate requests that must not be deduplicated.
+ */
 export const requests = `
 at 10ms client Ana sends deposit 5 to sequencer
 at 15ms client Bob sends deposit 3 to sequencer

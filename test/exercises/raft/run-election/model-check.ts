@@ -11,16 +11,16 @@ import {
 } from '#solution/raft/run-election';
 import { send, setTimer, type Program } from '#course/sim';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseOrders, GlobalState } from '#systems/harness/model-spec';
-import { muted } from '#systems/harness/small-model';
+import type { ExerciseModelCheck, GlobalState } from '#systems/harness/model-spec';
+import { withMessageFilter } from '#systems/harness/model-adapters';
 import {
-  deposedItself,
-  elected,
-  nobodyLeads,
+  leaderStartedElection,
+  electionHistory,
+  noLeaderElected,
   twoLeaders,
   unknownLeader,
-  wrongElection,
-} from '#systems/harness/raft/elections';
+  electionViolation,
+} from '#systems/harness/raft/election-invariants';
 
 const reference = { observeTerm, countVotes, handleTimeout, handleRequestVoteReply, handleHeartbeat };
 
@@ -31,23 +31,30 @@ const empty: Logs = { n1: [], n2: [], n3: [] };
 /** n1 and n2 have committed an entry that n3 lacks. */
 const behind: Logs = { n1: [1], n2: [1], n3: [] };
 
-export const orders: ExerciseOrders = {
+export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
   within: 'three servers, and no message is lost or duplicated',
-  worlds(own, lent) {
-    const electing = withReference(own, reference, lent);
-    const world = (logs: Logs, elections: readonly [n1: number, n3: number], rest: Partial<World> = {}) => {
+  worlds(own, onFallback) {
+    const electing = withReference(own, reference, onFallback);
+    const world = (
+      logs: Logs,
+      elections: readonly [n1: number, n3: number],
+      rest: Partial<ModelOptions> = {},
+    ) => {
       const { apart = [], copies = 0, end = () => null } = rest;
       return {
         nodes: Object.fromEntries(
           Object.keys(logs).map((name) => [
             name,
-            muted(serverWith(electing, logs), (_, to) => !(apart.includes(name) && apart.includes(to))),
+            withMessageFilter(
+              serverWith(electing, logs),
+              (_, to) => !(apart.includes(name) && apart.includes(to)),
+            ),
           ]),
         ),
         faults: { copies, timeouts: { 'n1 election': elections[0], 'n3 election': elections[1] } },
-        past: elected,
-        broken: (at: GlobalState) => wrong(at) ?? end(at),
+        past: electionHistory,
+        broken: (at: GlobalState) => findViolation(at) ?? end(at),
         damage: twoLeaders,
       };
     };
@@ -63,19 +70,19 @@ export const orders: ExerciseOrders = {
             ? 'n3 is the leader, but lacks a committed entry.'
             : null,
       }),
-      world(empty, [1, 1], { end: (at) => nobodyLeads(at) ?? unknownLeader(at) }),
+      world(empty, [1, 1], { end: (at) => noLeaderElected(at) ?? unknownLeader(at) }),
     ];
   },
 };
 
-interface World {
-  /** Servers that do not hear each other, so that there are fewer orders. */
+interface ModelOptions {
+  /** Servers that can't reach each other, which reduces the number of interleavings. */
   readonly apart: readonly string[];
   readonly copies: number;
   readonly end: (at: GlobalState) => string | null;
 }
 
-function wrong(at: GlobalState): string | null {
+function findViolation(at: GlobalState): string | null {
   const { packets, nodes } = at;
   const toItself = packets.find(({ from, to }) => from === to);
   if (toItself) return `${toItself.from} sends a message to itself.`;
@@ -83,7 +90,7 @@ function wrong(at: GlobalState): string | null {
   if (silent !== undefined) return `The election timer of ${silent} is no longer running.`;
   if ((nodes['n2']!.state as Server).role.kind === 'candidate')
     return 'n2 requests votes, although its election timer hasn’t fired.';
-  return wrongElection(at) ?? deposedItself(at);
+  return electionViolation(at) ?? leaderStartedElection(at);
 }
 
 const serverWith = (electing: typeof reference, logs: Logs): Program<Server, Message> => ({
@@ -97,18 +104,18 @@ const serverWith = (electing: typeof reference, logs: Logs): Program<Server, Mes
     commitIndex: 0,
   }),
   step(server, input) {
-    const carriedOut = ({ server: state, effects }: Step) => ({
+    const toStepResult = ({ server: state, effects }: Step) => ({
       state,
       effects: effects.map((effect) => (effect.kind === 'send' ? effect : setTimer(effect.timer, 150))),
     });
-    if (input.kind === 'timer') return carriedOut(electing.handleTimeout(server));
+    if (input.kind === 'timer') return toStepResult(electing.handleTimeout(server));
     if (input.kind !== 'message') return { state: server, effects: [setTimer('election', 150)] };
     const { from, message } = input;
     switch (message.kind) {
       case 'RequestVoteReply':
-        return carriedOut(electing.handleRequestVoteReply(server, from, message));
+        return toStepResult(electing.handleRequestVoteReply(server, from, message));
       case 'AppendEntries':
-        return carriedOut(electing.handleHeartbeat(server, from, message));
+        return toStepResult(electing.handleHeartbeat(server, from, message));
       case 'AppendEntriesReply':
         return { state: electing.observeTerm(server, message.term), effects: [] };
       case 'RequestVote': {

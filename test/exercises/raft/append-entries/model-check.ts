@@ -1,36 +1,47 @@
-import type { ExerciseOrders, ModelInstance, GlobalState } from '#systems/harness/model-spec';
+import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
-  beginningWith,
+  withInitialState,
   serverWith,
-  type Beginning,
-  type Program,
-  type Server,
+  type InitialServerState,
+  type KeyValueRaftProgram,
+  type ExerciseRaftServer,
 } from '#systems/harness/raft/cluster';
-import { committed, lostEntry, missingEntry, wrongCommit } from '#systems/harness/raft/commits';
-import { client, muted, served } from '#systems/harness/small-model';
+import {
+  commitHistory,
+  lostEntry,
+  missingEntry,
+  commitViolation,
+} from '#systems/harness/raft/commit-invariants';
+import { client, withMessageFilter, withRequestMessages } from '#systems/harness/model-adapters';
 import { system } from './system.ts';
 
-/** n4 and n5 are not there: n3 was elected with their votes, and n4 has whatever n3 has. */
+/** n4 and n5 aren't modeled: they voted for n3, and n4 is assumed to have n3's whole log. */
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-export const orders: ExerciseOrders = {
+export const modelCheckSpec: ExerciseModelCheck = {
   of: 'AppendEntries from two leaders to one follower',
   within: 'one new entry, one heartbeat from each leader',
-  worlds(own, lent) {
-    const node = (program: Program, beginning: Beginning, ...hear: readonly string[]) =>
-      muted(served(beginningWith(program, beginning), members), (_, to) => hear.includes(to));
-    const world = (follower: Beginning, leader: Beginning, perMessage = 1): ModelInstance => {
+  worlds(own, onFallback) {
+    const node = (program: KeyValueRaftProgram, initial: InitialServerState, ...peers: readonly string[]) =>
+      withMessageFilter(withRequestMessages(withInitialState(program, initial), members), (_, to) =>
+        peers.includes(to),
+      );
+    const world = (
+      follower: InitialServerState,
+      leader: InitialServerState,
+      perMessage = 1,
+    ): ModelInstance => {
       const { currentTerm, votedFor } = follower.vote!;
       return {
         nodes: {
-          n2: node(system.build(own, lent).program('n2') as Program, follower, 'n1', 'n3'),
+          n2: node(system.build(own, onFallback).program('n2') as KeyValueRaftProgram, follower, 'n1', 'n3'),
           n3: node(serverWith({}, perMessage), { ...leader, leads: { n4: 99 } }, 'n2'),
           Ana: client('n3', 'set y 5'),
         },
         faults: { timeouts: { 'n3 heartbeat': 1 }, copies: 1 },
-        past: committed,
+        past: commitHistory,
         broken: (at) =>
-          wrongCommit(at) ??
+          commitViolation(at) ??
           lostEntry(at, 'n3', 'n2') ??
           missingEntry(at, 'n3', 'n2') ??
           wrongVote(at, currentTerm, votedFor),
@@ -55,9 +66,9 @@ export const orders: ExerciseOrders = {
   },
 };
 
-/** A leader's message brings a new term, and never a vote. */
+/** AppendEntries can advance the term, but never casts a vote. */
 function wrongVote({ nodes }: GlobalState, term: number, candidate: string | null): string | null {
-  const { currentTerm, votedFor } = nodes['n2']!.state as Server;
+  const { currentTerm, votedFor } = nodes['n2']!.state as ExerciseRaftServer;
   if (currentTerm === term)
     return votedFor === candidate
       ? null

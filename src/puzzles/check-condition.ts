@@ -1,0 +1,87 @@
+import { findCounterexample } from '../sim/model-check/bfs.ts';
+import type { ModelAction } from '../sim/model-check/global-state.ts';
+import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
+import { indexPaths } from '../sim/model-check/count-paths.ts';
+import { paymentBounds } from './payment-puzzle.ts';
+import {
+  euros,
+  paymentModel,
+  type PaymentState,
+  type DuplicateCheck,
+  type PaymentMessage,
+  type PaymentRequest,
+} from './payment.ts';
+
+export interface ConditionCheck {
+  /** One byte per path within the bounds: 1 if it has a violation. */
+  readonly violations: Uint8Array;
+  /** A counterexample: the reader's own game if it still fails, or else the shortest. */
+  readonly game?: PaymentCounterexample;
+}
+
+export interface PaymentCounterexample {
+  readonly is: 'own' | 'shortest' | 'third payment';
+  readonly moves: readonly ModelAction<PaymentMessage>[];
+  /** `twice` or `never`: how often Ben was paid. */
+  readonly broken: string;
+  /** The arguments for which the condition gave the wrong result. */
+  readonly asked: { readonly payment: PaymentRequest; readonly paid: readonly number[] };
+  /** A description of each move, and what Ben received. */
+  readonly story: readonly { readonly move: string; readonly result?: string }[];
+}
+
+/**
+ * Model checks the reader's condition.
+ *
+ * @param own the reader's earlier game, which is the preferred counterexample
+ * @throws Error if the condition throws in a reachable state
+ */
+export function checkCondition(
+  condition: DuplicateCheck,
+  own: readonly ModelAction<PaymentMessage>[],
+): ConditionCheck {
+  const space = createStateSpace(paymentModel(condition, paymentBounds));
+  const field = indexPaths(space).field();
+  const ownViolation = space.broken(own.reduce((at, move) => space.after(at, move), space.start));
+  if (ownViolation === 'twice')
+    return { violations: field, game: annotate(space, { is: 'own', moves: own, broken: ownViolation }) };
+  const { counterexample } = findCounterexample(space);
+  if (counterexample)
+    return { violations: field, game: annotate(space, { is: 'shortest', ...counterexample }) };
+  // With only two payments, a check of the first two IDs is indistinguishable from a check of all of them.
+  const larger = createStateSpace(paymentModel(condition, { ...paymentBounds, months: 3 }));
+  const third = findCounterexample(larger).counterexample;
+  return third
+    ? { violations: field, game: annotate(larger, { is: 'third payment', ...third }) }
+    : { violations: field };
+}
+
+type PaymentSpace = StateSpace<PaymentState, ModelAction<PaymentMessage>>;
+
+function annotate(
+  space: PaymentSpace,
+  game: Pick<PaymentCounterexample, 'is' | 'moves' | 'broken'>,
+): PaymentCounterexample {
+  let at = space.start;
+  let asked: PaymentCounterexample['asked'] = { payment: { id: 0, euros }, paid: [] };
+  const story = game.moves.map((move, index) => {
+    const { state: before } = at.nodes.bank;
+    at = space.after(at, move);
+    if (move.kind !== 'deliver' || move.packet.message.kind !== 'pay') return { move: describeMove(move) };
+    const { id } = move.packet.message;
+    asked = { payment: { id, euros }, paid: before.paid };
+    const isPaid = at.nodes.bank.state.books.length > before.books.length;
+    const isLast = index === game.moves.length - 1;
+    const end = isLast ? (isPaid ? ', again' : ', but the bank confirms the payment') : '';
+    return { move: describeMove(move), result: `Ben gets ${isPaid ? `€${euros}` : 'nothing'}${end}` };
+  });
+  return { ...game, asked, story };
+}
+
+const verbs = { deliver: 'Deliver', lose: 'Lose', copy: 'Copy' } as const;
+
+function describeMove(move: ModelAction<PaymentMessage>): string {
+  if (move.kind === 'crash' || move.kind === 'timeout') return 'Crash the bank';
+  const { kind, id } = move.packet.message;
+  return `${verbs[move.kind]} “${kind === 'pay' ? 'Pay' : 'Done'} ID ${id}”`;
+}
