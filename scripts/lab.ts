@@ -10,16 +10,18 @@ import { accountWorkload, bankWorkload } from '../src/labs/choose-workload.ts';
 import { installClientPackages } from '../src/labs/install-client-packages.ts';
 import { engines, listEngines, requirePrerequisites } from '../src/labs/engines.ts';
 import { runLab } from '../src/labs/lab.ts';
-import { mine } from '../src/labs/service-tester/cli.ts';
+import { runServiceTesterCli } from '../src/labs/service-tester/cli.ts';
 import { labCommand, readLabOptions } from '../src/labs/options.ts';
 import { setpriv, strace } from '../src/labs/prerequisites.ts';
 import { runSlowLeaderLab } from '../src/labs/slow-leader.ts';
-import { columns, printLine, warn } from '../src/lib/node/terminal.ts';
+import { terminalWidth, printLine, warn } from '../src/lib/node/terminal.ts';
 import { parseCommandLine, resolveUserPath } from './command-line.ts';
 
 if (process.argv[2] === 'mine') {
   process.chdir(resolveUserPath('.'));
-  process.exit(await mine(process.argv.slice(3), { command: 'npm run lab -- mine', extension: 'ts' }));
+  process.exit(
+    await runServiceTesterCli(process.argv.slice(3), { command: 'npm run lab -- mine', extension: 'ts' }),
+  );
 }
 const names = engines.map(({ name }) => name);
 const {
@@ -31,7 +33,7 @@ const {
 } = parseCommandLine(labCommand, () => readLabOptions(process.argv.slice(2), names));
 const engine = engines.find((each) => each.name === name);
 if (!engine) {
-  console.log(listEngines(columns()));
+  console.log(listEngines(terminalWidth()));
   process.exit(0);
 }
 try {

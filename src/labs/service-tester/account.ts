@@ -1,73 +1,72 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import { firstWords } from './http-proxy.ts';
-import type { ServiceUnderTest } from './service-process.ts';
+/** Test accounts, created and read through the functions in the config file. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServiceConfig } from './config.ts';
+import { summarizeResponse } from './http-proxy.ts';
+import type { ServiceUnderTest } from './service-process.ts';
 
-/** An account at the service. */
-export interface Account {
+export interface TestAccount {
   readonly id: string;
-  /** By how many cents its balance has changed since it was opened, or since `begin`. */
+  /** The change of the balance in cents, since the account was opened or since `resetBaseline`. */
   change(): Promise<number>;
-  begin(): Promise<void>;
+  resetBaseline(): Promise<void>;
 }
 
-const patience = 5_000;
-const opened = new Set<string>();
+const readTimeoutMs = 5_000;
+const usedIds = new Set<string>();
 
-/** @throws Error if the account is not new, or cannot be read */
+/** @throws Error if the account isn't new, or its balance can't be read */
 export async function openAccount(
-  service: ServiceConfig,
-  running: ServiceUnderTest,
+  config: ServiceConfig,
+  service: ServiceUnderTest,
   name: string,
-): Promise<Account> {
-  const id = service.open ? await service.open(running.url, name) : name;
+): Promise<TestAccount> {
+  const id = config.open ? await config.open(service.url, name) : name;
   if (!['string', 'number'].includes(typeof id) || id === '')
     throw new Error(
-      `“open” in your file returned ${describeValue(id)}. It must return the id of the new account, as a text or a number.`,
+      `“open” in your config returned ${describeValue(id)}. It must return the ID of the new account, as a string or a number.`,
     );
-  if (opened.has(id))
-    throw new Error(`“open” in your file returned ${id} again. It must open a new account each time.`);
-  opened.add(id);
-  const { starts } = running;
-  const first = await read();
-  if (first !== 0 && !service.open)
+  if (usedIds.has(id))
+    throw new Error(`“open” in your config returned ${id} again. It must create a new account each time.`);
+  usedIds.add(id);
+  const { starts } = service;
+  let baseline = await read();
+  if (baseline !== 0 && !config.open)
     throw new Error(
-      `The new account ${id} has ${money(first)} instead of 0, so this may not be test data. Write “open” in your file: it must open a new account each time.`,
+      `The new account ${id} has ${formatCents(baseline)} instead of 0, so this might not be test data. Add an “open” function to your config that creates a new account each time.`,
     );
-  let before = first;
   return {
     id,
-    change: async () => (await read(before)) - before,
-    async begin() {
-      before = await read();
+    change: async () => (await read(baseline)) - baseline,
+    async resetBaseline() {
+      baseline = await read();
     },
   };
 
   /**
-   * A service that has died is started again, so its client waits.
+   * Retries, because the service can be restarting.
    *
-   * @param forgotten what an account has that the service knew before it was killed
+   * @param fallback the balance to assume if the service has lost the whole account in a restart
    */
-  async function read(forgotten?: number): Promise<number> {
-    for (const end = performance.now() + patience; ; await pause(50)) {
-      await running.up();
+  async function read(fallback?: number): Promise<number> {
+    for (const deadline = performance.now() + readTimeoutMs; ; await sleep(50)) {
+      await service.ready();
       try {
-        const cents = await service.balance(running.url, id);
+        const cents = await config.balance(service.url, id);
         if (typeof cents === 'number' && Number.isFinite(cents)) return cents;
         throw new Error(`it returned ${describeValue(cents)} instead of a number`);
       } catch (error) {
-        const { method, path, answer } = running.front.seen.at(-1) ?? {};
-        const isGone = answer?.status === 404 && running.starts > starts;
-        if (isGone && forgotten !== undefined && performance.now() > end - 4_000) return forgotten;
-        if (performance.now() < end) continue;
-        const said = answer
-          ? ` The service answered ${method} ${path} with ${firstWords(answer)}.`
-          : ' It got no answer from the address that it gets as “url”.';
-        const hint = service.open
+        const { method, path, answer: response } = service.httpProxy.requests.at(-1) ?? {};
+        const isLost = response?.status === 404 && service.starts > starts;
+        if (isLost && fallback !== undefined && performance.now() > deadline - 4_000) return fallback;
+        if (performance.now() < deadline) continue;
+        const detail = response
+          ? ` The service responded to ${method} ${path} with ${summarizeResponse(response)}.`
+          : ' It got no response from “url”.';
+        const hint = config.open
           ? ''
-          : ' If an account must be opened before it is read, write “open” in your file.';
+          : ' If an account must be created first, add an “open” function to your config.';
         throw new Error(
-          `“balance” in your file fails for the account ${id}: ${(error as Error).message}.${said}${hint}\n${running.clues()}`,
+          `“balance” in your config failed for account ${id}: ${(error as Error).message}.${detail}${hint}\n${service.diagnostics()}`,
           { cause: error },
         );
       }
@@ -78,8 +77,9 @@ export async function openAccount(
 function describeValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (value instanceof Response) return 'the response of “fetch”';
-  if (typeof value === 'string') return `the text “${value}”`;
+  if (typeof value === 'string') return `the string “${value}”`;
   return typeof value === 'object' && value !== null ? `the object ${JSON.stringify(value)}` : String(value);
 }
 
-export const money = (cents: number): string => (Math.abs(cents) === 1 ? `${cents} cent` : `${cents} cents`);
+export const formatCents = (cents: number): string =>
+  Math.abs(cents) === 1 ? `${cents} cent` : `${cents} cents`;

@@ -1,4 +1,7 @@
-/** `npm run build` in this folder writes the whole lab into one file, which runs on Node 20 without any package. */
+/**
+ * `npm run build` in this folder bundles the service tester into one file, which runs on Node 20 without
+ * dependencies.
+ */
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { templates } from './templates.ts';

@@ -1,23 +1,29 @@
 import { expect, it } from 'vitest';
-import { findFault, type Sent } from './check-balance.ts';
-import type { Answer } from './config.ts';
+import { findViolation, type SentPayment } from './check-balance.ts';
+import type { PaymentOutcome } from './config.ts';
 
-const sent = (...answers: Answer[]): Sent[] =>
-  answers.map((answer, nth) => ({ id: `p${nth + 1}`, account: 'ana', to: 'bob', cents: 10 ** nth, answer }));
+const sent = (...outcomes: PaymentOutcome[]): SentPayment[] =>
+  outcomes.map((outcome, index) => ({
+    id: `p${index + 1}`,
+    account: 'ana',
+    to: 'bob',
+    cents: 10 ** index,
+    outcome,
+  }));
 
 it.each([
   [[], 0],
   [['done', 'known', 'done'], 111],
-] as const)('finds nothing if the balance has each acknowledged payment once', (answers, balance) => {
-  expect(findFault(sent(...answers), balance)).toBeUndefined();
+] as const)('finds nothing if the balance has each acknowledged payment once', (outcomes, balance) => {
+  expect(findViolation(sent(...outcomes), balance)).toBeUndefined();
 });
 
 it.each([
   [120, 'lost', 'p1', 0],
   [121, 'twice', 'p2', 2],
   [11, 'lost', 'p3', 0],
-] as const)('reads in a balance of %d that one is %s: %s', (balance, kind, id, times) => {
-  expect(findFault(sent('done', 'done', 'done'), balance)).toMatchObject({
+] as const)('decodes a balance of %d as the violation “%s” of %s', (balance, kind, id, times) => {
+  expect(findViolation(sent('done', 'done', 'done'), balance)).toMatchObject({
     kind,
     times,
     payment: { id },
@@ -25,17 +31,21 @@ it.each([
   });
 });
 
-it('tells “I know this payment” from money that has moved', () => {
-  expect(findFault(sent('known'), 0)?.kind).toBe('denied');
+it('reports a duplicate response for a payment that was never applied', () => {
+  expect(findViolation(sent('known'), 0)?.kind).toBe('denied');
 });
 
-it('lets a service refuse a payment only if it does not charge it', () => {
-  expect(findFault(sent('done', 'refused'), 1)).toBeUndefined();
-  expect(findFault(sent('done', 'refused'), 11)).toMatchObject({ kind: 'refused', times: 1, expected: 1 });
+it('allows a rejection only if the payment isn’t applied', () => {
+  expect(findViolation(sent('done', 'refused'), 1)).toBeUndefined();
+  expect(findViolation(sent('done', 'refused'), 11)).toMatchObject({
+    kind: 'refused',
+    times: 1,
+    expected: 1,
+  });
 });
 
-it('does not call a payment lost that nobody has acknowledged', () => {
-  expect(findFault(sent('unknown'), 0)?.kind).toBe('stuck');
-  expect(findFault(sent('unknown'), 1)?.kind).toBe('stuck');
-  expect(findFault(sent('unknown'), 2)?.kind).toBe('twice');
+it('reports an unacknowledged payment as stuck, not lost', () => {
+  expect(findViolation(sent('unknown'), 0)?.kind).toBe('stuck');
+  expect(findViolation(sent('unknown'), 1)?.kind).toBe('stuck');
+  expect(findViolation(sent('unknown'), 2)?.kind).toBe('twice');
 });

@@ -1,56 +1,72 @@
-import type { Answer, Payment } from './config.ts';
+/** The test oracle: checks the invariant that an acknowledged payment is applied exactly once. */
+import type { PaymentOutcome, TestPayment } from './config.ts';
 
-export interface Sent extends Payment {
-  answer: Answer;
+export interface SentPayment extends TestPayment {
+  /** The most definite outcome of all its attempts. */
+  outcome: PaymentOutcome;
 }
 
-/** What is wrong with a payment, in money. */
-export interface Fault {
+/** A violation of the invariant. Its fields are written to the JSON report, and `kind` is part of a name in `known`. */
+export interface BalanceViolation {
   /**
-   * - twice: it was charged more than once
-   * - lost: it was acknowledged, and the balance never has it
-   * - late: it was acknowledged, and the next balance did not have it
-   * - stuck: it was sent again and again, and never acknowledged
-   * - denied: the service says that it has the payment, and the balance never has it
-   * - refused: the service says that it does not take the payment, and the balance has it
-   * - uneven: what has left one account has not reached the other
+   * - twice: applied more than once
+   * - lost: acknowledged, but never applied
+   * - late: acknowledged, but missing from the next read (a stale read)
+   * - stuck: never acknowledged, despite retries
+   * - denied: reported as a duplicate, but never applied
+   * - refused: rejected, but applied
+   * - uneven: a transfer changed the total of its two accounts
+   * - shared-key: not applied, because another customer had used its idempotency key
    */
-  readonly kind: 'twice' | 'lost' | 'late' | 'stuck' | 'denied' | 'refused' | 'uneven';
-  readonly payment: Payment;
-  /** How often the balance has the payment. */
+  readonly kind: 'twice' | 'lost' | 'late' | 'stuck' | 'denied' | 'refused' | 'uneven' | 'shared-key';
+  readonly payment: TestPayment;
+  /** How many times the payment was applied. */
   readonly times: number;
+  /** The change of the balance, in cents. */
   readonly balance: number;
+  /** The correct change, in cents. */
   readonly expected: number;
+  /** For a stale read: how many milliseconds later the balance was correct. */
+  readonly lagMs?: number;
 }
 
 /**
- * Finds the first payment that the balance does not have once. The payments to an account are 1, 10, 100 and 1000 cents,
- * so that each digit of its balance counts one of them.
+ * Finds the first payment that wasn't applied as its outcome says. The payments to an account are 1, 10, 100, … cents,
+ * so each decimal digit of the balance counts one of them.
  */
-export function findFault(sent: readonly Sent[], balance: number): Fault | undefined {
-  const expected = sent.reduce((sum, { answer, cents }) => (answer === 'refused' ? sum : sum + cents), 0);
-  for (const { answer, ...payment } of sent) {
-    const times = timesIn(balance, payment);
-    const kind = times > 1 ? 'twice' : (times < 1 ? missing : there)[answer];
+export function findViolation(sent: readonly SentPayment[], balance: number): BalanceViolation | undefined {
+  const expected = sent.reduce((sum, { outcome, cents }) => (outcome === 'refused' ? sum : sum + cents), 0);
+  for (const { outcome, ...payment } of sent) {
+    const times = timesApplied(balance, payment);
+    const kind = times > 1 ? 'twice' : (times < 1 ? kindIfMissing : kindIfApplied)[outcome];
     if (kind) return { kind, payment, times, balance, expected };
   }
   return undefined;
 }
 
-const timesIn = (balance: number, { cents }: Payment): number => Math.floor(balance / cents) % 10;
+const timesApplied = (balance: number, { cents }: TestPayment): number => Math.floor(balance / cents) % 10;
 
-/** Finds the first payment that has changed the sum of two accounts. */
-export function findGap(sent: readonly Sent[], paid: number, received: number): Fault | undefined {
-  const payment = sent.find((each) => timesIn(paid, each) !== timesIn(received, each));
-  const times = payment && timesIn(received, payment);
-  return payment && { kind: 'uneven', payment, times: times!, balance: received, expected: paid };
+/** Finds the first transfer that changed the total of its two accounts. Amounts are in cents. */
+export function findUnbalancedTransfer(
+  sent: readonly SentPayment[],
+  debited: number,
+  credited: number,
+): BalanceViolation | undefined {
+  const payment = sent.find((other) => timesApplied(debited, other) !== timesApplied(credited, other));
+  if (!payment) return undefined;
+  return {
+    kind: 'uneven',
+    payment,
+    times: timesApplied(credited, payment),
+    balance: credited,
+    expected: debited,
+  };
 }
 
-type Kinds = Readonly<Partial<Record<Answer, Fault['kind']>>>;
+type KindByOutcome = Readonly<Partial<Record<PaymentOutcome, BalanceViolation['kind']>>>;
 
-/** What is wrong if the balance does not have a payment, and if it has it once. */
-const missing: Kinds = { done: 'lost', known: 'denied', unknown: 'stuck' };
-const there: Kinds = { unknown: 'stuck', refused: 'refused' };
+const kindIfMissing: KindByOutcome = { done: 'lost', known: 'denied', unknown: 'stuck' };
+const kindIfApplied: KindByOutcome = { unknown: 'stuck', refused: 'refused' };
 
-/** A lock that a request has left behind ends by itself, and then the payment goes through. */
-export const mayEnd = ({ kind }: Fault): boolean => kind === 'stuck' || kind === 'denied';
+/** Whether the cause can be a lock that a failed request left behind, and that will expire. */
+export const canBeLock = ({ kind }: BalanceViolation): boolean => kind === 'stuck' || kind === 'denied';

@@ -1,25 +1,26 @@
+/** The service tester's command line: parses the options, creates config files, and writes the reports. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { helpOf, readArguments } from '../../lib/node/arguments.ts';
-import { columns, printLine, printStatus, warn } from '../../lib/node/terminal.ts';
+import { formatHelp, readArguments } from '../../lib/node/arguments.ts';
+import { terminalWidth, printLine, printStatus, warn } from '../../lib/node/terminal.ts';
 import { experiments } from './experiments.ts';
 import { templates } from './templates.ts';
-import { describeService, type Question } from './init-wizard.ts';
-import { junitOf } from './reports.ts';
+import { runInitWizard, type WizardQuestion } from './init-wizard.ts';
+import { toJUnit } from './reports.ts';
 import { testService } from './test-service.ts';
 
-/** How this was called. */
-export interface Call {
-  /** What stands before the options, such as `npm run lab -- mine`. */
+/** How the CLI was started: from the course's repository, or from the standalone package. */
+export interface CliInvocation {
+  /** The command without its options, such as `npm run lab -- mine`. */
   readonly command: string;
-  /** Of a description that this writes: `ts` only where TypeScript can run. */
+  /** The extension of the config files that it creates: `ts` only where TypeScript can run. */
   readonly extension: 'ts' | 'mjs';
 }
 
-const names = experiments.flatMap(({ name, isRefund }) => (isRefund ? [] : [name]));
+const experimentNames = experiments.flatMap(({ name, isRefund }) => (isRefund ? [] : [name]));
 
-const mineCommand = ({ command, extension }: Call) =>
+const commandSpec = ({ command, extension }: CliInvocation) =>
   ({
     usage: [
       [command, `tests the service described in mine.${extension}, or helps you create that file`],
@@ -34,12 +35,12 @@ const mineCommand = ({ command, extension }: Call) =>
       example: {
         type: 'string',
         takes: 'provider',
-        about: `creates an example description for you to edit: ${examples.join(', ')}`,
+        about: `creates an example config for you to edit: ${examples.join(', ')}`,
       },
       only: {
         type: 'string',
         takes: 'cut',
-        about: `runs one experiment (${names.join(', ')}), or one injection point, as in cut:7`,
+        about: `runs one experiment (${experimentNames.join(', ')}), or one of its scenarios, as in cut:7`,
       },
       all: { type: 'boolean', default: false, about: 'continues after finding the first bug' },
       junit: { type: 'string', takes: 'mine.xml', about: 'also writes the result as JUnit XML' },
@@ -47,9 +48,14 @@ const mineCommand = ({ command, extension }: Call) =>
       artifacts: {
         type: 'string',
         takes: 'out',
-        about: 'a folder for the service’s log and the timeline',
+        about: 'a folder for the service’s log and the HTML report',
       },
-      minutes: { type: 'string', default: '10', takes: '20', about: 'the time limit, in minutes' },
+      minutes: {
+        type: 'string',
+        default: '10',
+        takes: '10',
+        about: 'the time limit, in minutes (default: 10)',
+      },
       unguarded: {
         type: 'boolean',
         default: false,
@@ -58,49 +64,55 @@ const mineCommand = ({ command, extension }: Call) =>
     },
   }) as const;
 
-/** The id of a payment is in a header or in the body, or a payment provider is called. */
+/**
+ * Config templates: the idempotency key is in a header or in the body, or the service calls a payment
+ * provider.
+ */
 const examples = ['header', 'body', 'provider'];
 
 /**
- * Does what the command line says.
+ * Runs the CLI.
  *
- * @returns the exit code: 0 if everything was tried and nothing was found, 1 if the service has a fault, 2 if the lab could
- * not test it, and 3 if nothing was found, but not everything was tried
+ * @returns the exit code: 0 if everything was tested and passed, 1 if a bug was found, 2 if the service
+ * couldn't be tested, and 3 if no bug was found but something wasn't tested
  */
-export async function mine(words: readonly string[], call: Call): Promise<number> {
-  const command = mineCommand(call);
-  if (words.includes('--help') || words.includes('-h')) {
-    console.log(helpOf(command, columns()));
+export async function runServiceTesterCli(
+  args: readonly string[],
+  invocation: CliInvocation,
+): Promise<number> {
+  const command = commandSpec(invocation);
+  if (args.includes('--help') || args.includes('-h')) {
+    console.log(formatHelp(command, terminalWidth()));
     return 0;
   }
   try {
-    const { values, positionals } = readArguments(command, words);
-    if (values.sample) return writeSample(call);
-    const [file = `mine.${call.extension}`, ...more] = positionals;
-    if (more.length > 0) throw new Error('The lab tests the service of one file at a time.');
-    if (values.example !== undefined) return writeExample(values.example, file, call);
+    const { values, positionals } = readArguments(command, args);
+    if (values.sample) return writeSample(invocation);
+    const [file = `mine.${invocation.extension}`, ...more] = positionals;
+    if (more.length > 0) throw new Error('Pass only one config file at a time.');
+    if (values.example !== undefined) return writeExample(values.example, file, invocation);
     if (positionals.length === 0 && !existsSync(file))
-      return write(file, await describeService(askInTerminal), call);
+      return writeConfig(file, await runInitWizard(askInTerminal), invocation);
     const minutes = Number(values.minutes);
     if (!(minutes > 0)) throw new Error(`--minutes takes a number, such as 10, not “${values.minutes}”.`);
-    const screen = {
-      say(text: string) {
+    const output = {
+      print(text: string) {
         printStatus('');
         console.log(text);
       },
-      sayNow: printStatus,
+      showStatus: printStatus,
     };
     const { only, all, unguarded } = values;
-    const repeat = `${call.command} ${file}${unguarded ? ' --unguarded' : ''}`;
-    const plan = { only, all, minutes, unguarded, artifacts: values.artifacts };
-    const result = await testService(file, plan, repeat, screen).catch((error: Error) => error);
-    if (values.junit) writeReport(values.junit, junitOf(result, file));
+    const repeat = `${invocation.command} ${file}${unguarded ? ' --unguarded' : ''}`;
+    const options = { only, all, minutes, unguarded, artifacts: values.artifacts };
+    const result = await testService(file, options, repeat, output).catch((error: Error) => error);
+    if (values.junit) writeReport(values.junit, toJUnit(result, file));
     if (values.json) {
-      const data = result instanceof Error ? { error: result.message } : result;
+      const data = result instanceof Error ? { status: 'error', error: result.message } : result;
       writeReport(values.json, `${JSON.stringify(data, null, 2)}\n`);
     }
     if (result instanceof Error) throw result;
-    return { right: 0, faulty: 1, untested: 3 }[result.ending];
+    return { passed: 0, failed: 1, incomplete: 3 }[result.status];
   } catch (error) {
     warn((error as Error).message);
     return 2;
@@ -112,36 +124,36 @@ function writeReport(file: string, text: string): void {
   writeFileSync(file, text);
 }
 
-function writeSample({ command, extension }: Call): number {
-  if (existsSync('wallet')) throw new Error('There is a folder “wallet” already. Rename it, or delete it.');
+function writeSample({ command, extension }: CliInvocation): number {
+  if (existsSync('wallet')) throw new Error('A folder named “wallet” already exists. Rename or delete it.');
   mkdirSync('wallet');
   writeFileSync('wallet/wallet.mjs', templates['wallet/wallet.mjs']!);
   writeFileSync(`wallet/mine.${extension}`, templates['wallet/mine.mjs']!);
   printLine(
-    `wallet/wallet.mjs is a small service with faults. Test it, and correct it until nothing is found:`,
+    `Created wallet/wallet.mjs, a small service with bugs. Test it, and fix it until the test passes:`,
   );
   printLine(`  ${command} wallet/mine.${extension}`);
   return 0;
 }
 
-function writeExample(name: string, file: string, call: Call): number {
+function writeExample(name: string, file: string, invocation: CliInvocation): number {
   if (!examples.includes(name))
-    throw new Error(`There is no example “${name}”. Choose one of ${examples.join(', ')}.`);
-  return write(file, templates[`${name}.mjs`]!, call);
+    throw new Error(`There’s no example “${name}”. Choose one of ${examples.join(', ')}.`);
+  return writeConfig(file, templates[`${name}.mjs`]!, invocation);
 }
 
-function write(file: string, text: string, { command }: Call): number {
-  if (existsSync(file)) throw new Error(`There is a file ${file} already. Write another name at the end.`);
+function writeConfig(file: string, text: string, { command }: CliInvocation): number {
+  if (existsSync(file)) throw new Error(`${file} already exists. Add another file name to the command.`);
   writeFileSync(file, text);
-  printLine(`${file} describes your service. Read it, correct it, and start the test:\n  ${command} ${file}`);
+  printLine(`Created ${file}. Adapt it to your service, and then run the test:\n  ${command} ${file}`);
   return 0;
 }
 
-/** Without a terminal, nobody answers. */
-async function askInTerminal({ question, usual }: Question): Promise<string> {
-  if (!process.stdin.isTTY) return usual;
+/** Returns the default if stdin isn't a terminal. */
+async function askInTerminal({ question, defaultAnswer }: WizardQuestion): Promise<string> {
+  if (!process.stdin.isTTY) return defaultAnswer;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  const answer = await terminal.question(`${question}\n  [${usual}] `);
+  const answer = await terminal.question(`${question}\n  [${defaultAnswer}] `);
   terminal.close();
-  return answer.trim() || usual;
+  return answer.trim() || defaultAnswer;
 }

@@ -1,128 +1,151 @@
-import type { Answered } from './http-proxy.ts';
+/** The config file that describes a service (`mine.mjs`), and how the responses to its `pay` function are classified. */
+import type { RecordedResponse } from './http-proxy.ts';
 
-/** What a team writes about its service, in one file. */
+/** The default export of the config file. */
 export interface ServiceConfig {
-  /** The command that starts the service in the foreground. It listens at the port in `PORT`. */
+  /** The shell command that runs the service in the foreground. It must listen on the port in `PORT`. */
   readonly start: string;
-  /** The folder in which it runs, as seen from the folder of this file. Usually the same folder. */
+  /** The working directory, relative to the config file. Defaults to the config file's folder. */
   readonly cwd?: string;
-  /** Only if the service ignores `PORT`. Then a second instance cannot run. */
+  /** A fixed port, if the service ignores `PORT`. A second instance can't be tested then. */
   readonly port?: number;
-  /** Only if the service never runs twice at the same time. Otherwise Lockstep also tests two instances together. */
+  /** Set to 1 if the service never has a second instance. */
   readonly instances?: 1;
-  /** The variables of the service. It gets no others from your shell. `{folder}` is an empty folder for this run. */
+  /** The service's environment. It inherits nothing from the shell. `{folder}` is an empty folder for this run. */
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * The variables with the addresses of its test database, and of other test servers on this machine. Lockstep listens in
-   * between. A variable whose name ends with `PORT` gets only the port.
+   * The addresses of local test servers, by environment variable. The service gets the address of a proxy instead, or
+   * only its port if the variable's name ends in `PORT`. Formerly `behind`.
    */
-  readonly behind?: Readonly<Record<string, string>>;
-  /** How long a balance may take to show a payment, in milliseconds. Usually 0. */
-  readonly settles?: number;
-  /** How long a payment may stay locked after its request has died, in milliseconds. Usually 100 seconds. */
-  readonly locks?: number;
-  /** Faults that do not count for now, by the names that the report gives them, such as “cut twice”. */
+  readonly dependencies?: Readonly<Record<string, string>>;
+  /** How long an acknowledged payment can take to appear in the balance. Defaults to 0. Formerly `settles`. */
+  readonly consistencyDelayMs?: number;
+  /** How long a failed request or job can keep its payment locked. Defaults to 100 seconds. Formerly `locks`. */
+  readonly lockTimeoutMs?: number;
+  /** `customer` fails the run if two customers can't use the same idempotency key. `global` turns the warning off. */
+  readonly keyScope?: 'customer' | 'global';
+  /** Expected failures, by the names that the report gives them, such as `cut twice`. */
   readonly known?: readonly string[];
-  /** Opens an account, and returns its id in the service. Left out if the first payment opens it. It may have money. */
+  /** Runs once, after the service has started and before the first payment. It can connect to the dependencies. */
+  setup?(url: string): unknown;
+  /** Creates an account, with any balance, and returns its ID. Optional if the first payment creates the account. */
   open?(url: string, name: string): Promise<string>;
-  /**
-   * Sends a payment, as your real client does. It returns the response of `fetch`, or one of the words of `Answer`. If it
-   * returns nothing, the payment is done. If it throws, that is not known.
-   */
-  pay(url: string, payment: Payment): Promise<Response | Answer | void>;
-  /** Takes a payment back, once for each id. Then Lockstep tests refunds like payments. */
-  refund?(url: string, payment: Payment): Promise<Response | Answer | void>;
-  /** What the account has or has spent, in cents. */
+  /** Sends a payment. Returning nothing means `done`, and throwing means `unknown` unless the service sent a 4xx. */
+  pay(url: string, payment: TestPayment): Promise<Response | PaymentOutcome | void>;
+  /** Refunds a payment, once per ID. If it's defined, refunds are tested like payments. */
+  refund?(url: string, payment: TestPayment): Promise<Response | PaymentOutcome | void>;
+  /** The account's balance, or its total spending, in cents. */
   balance(url: string, account: string): Promise<number>;
 }
 
-export interface Payment {
-  /** The same in every repetition of a payment. */
+export interface TestPayment {
+  /** The idempotency key: the same in every retry. */
   readonly id: string;
   readonly account: string;
-  /** Another account. If `pay` moves the money there, the sum of both must stay. */
+  /** A second account. If `pay` transfers the money there, the total of both must stay constant. */
   readonly to: string;
   readonly cents: number;
 }
 
 /**
- * - done: the service has acknowledged the payment
- * - known: it says that it already has this payment
- * - refused: it says that it does not take the payment
- * - unknown: there was no answer, or one that says nothing, such as 500. The payment is sent again.
+ * - done: the service acknowledged the payment
+ * - known: it reported a duplicate
+ * - refused: it rejected the payment
+ * - unknown: there was no response, or an inconclusive one such as 500, so the client retries
  */
-export type Answer = 'done' | 'known' | 'refused' | 'unknown';
+export type PaymentOutcome = 'done' | 'known' | 'refused' | 'unknown';
 
-const patience = 5_000;
+const requestTimeoutMs = 5_000;
 
 /**
- * Sends a payment once.
+ * Calls `pay` once and classifies the result. Never throws.
  *
- * @param seen the last answer of the service, which tells more than an error of the client
+ * @param lastResponse what the HTTP proxy recorded, which says more than a client library's exception
  */
-export async function send(
-  service: ServiceConfig,
+export async function sendPayment(
+  config: ServiceConfig,
   url: string,
-  payment: Payment,
-  seen: () => Answered | undefined = () => undefined,
-): Promise<Answer> {
-  let late: NodeJS.Timeout | undefined;
-  const silence = new Promise<Answer>((resolve) => (late = setTimeout(resolve, patience, 'unknown')));
+  payment: TestPayment,
+  lastResponse: () => RecordedResponse | undefined = () => undefined,
+): Promise<PaymentOutcome> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<PaymentOutcome>(
+    (resolve) => (timer = setTimeout(resolve, requestTimeoutMs, 'unknown')),
+  );
   try {
-    const said = await Promise.race([service.pay(url, payment), silence]);
-    if (!(said instanceof Response)) return said ?? 'done';
-    const { status, headers } = said;
-    return meaningOf({ status, headers: Object.fromEntries(headers), body: await said.text() });
+    const result = await Promise.race([config.pay(url, payment), timeout]);
+    if (!(result instanceof Response)) return result ?? 'done';
+    const { status, headers } = result;
+    return classify({ status, headers: Object.fromEntries(headers), body: await result.text() });
   } catch {
-    const answer = seen();
-    return answer && answer.status >= 400 ? meaningOf(answer) : 'unknown';
+    const response = lastResponse();
+    return response && response.status >= 400 ? classify(response) : 'unknown';
   } finally {
-    clearTimeout(late);
+    clearTimeout(timer);
   }
 }
 
-/** Says that another request with this payment still runs, as the IETF's draft about idempotency keys asks with 409. */
+/** The IETF's Idempotency-Key draft uses 409 for a request that's still in progress. Others use it for a duplicate. */
 const inProgress =
   /in[ _-]?(progress|flight)|processing|being processed|pending|locked|concurrent|try again|retry (later|after)/i;
-const alreadyThere = /duplicate|already (been )?(exists|paid|processed|completed|received|used)/i;
+const duplicate = /duplicate|already (been )?(exists|paid|processed|completed|received|used)/i;
 
-function meaningOf({ status, headers, body }: Answered): Answer {
+function classify({ status, headers, body }: RecordedResponse): PaymentOutcome {
   if (status >= 500 || [408, 423, 425, 429].includes(status)) return 'unknown';
   if (status < 400) return 'done';
   if (status === 409) return headers['retry-after'] || inProgress.test(body) ? 'unknown' : 'known';
-  return alreadyThere.test(body) ? 'known' : 'refused';
+  return duplicate.test(body) ? 'known' : 'refused';
 }
 
-const fields = 'start cwd port instances env behind settles locks known open pay refund balance'.split(' ');
+const options =
+  'start cwd port instances env dependencies consistencyDelayMs lockTimeoutMs keyScope known setup open pay refund balance'.split(
+    ' ',
+  );
 
-/** @throws Error with a sentence that says which field is wrong, and how to write it */
-export function requireService(value: unknown): ServiceConfig {
-  const service = (value ?? {}) as Record<string, unknown>;
-  const wrong = (what: string) => new Error(`${what} See the comments in the file that “mine” writes.`);
-  const unknown = Object.keys(service).find((name) => !fields.includes(name));
+const formerOptions = { behind: 'dependencies', settles: 'consistencyDelayMs', locks: 'lockTimeoutMs' };
+
+/**
+ * Validates a config file's default export, and translates former option names.
+ *
+ * @throws Error that names the invalid option and says how to write it
+ */
+export function parseConfig(value: unknown): ServiceConfig {
+  const config: Record<string, unknown> = { ...(value as object | undefined) };
+  const invalid = (problem: string) =>
+    new Error(`${problem} “--example header” creates a commented config file.`);
+  for (const [former, current] of Object.entries(formerOptions)) {
+    if (!(former in config)) continue;
+    if (current in config)
+      throw invalid(`“${former}” is the former name of “${current}”. Use only one of them.`);
+    config[current] = config[former];
+    delete config[former];
+  }
+  const unknown = Object.keys(config).find((name) => !options.includes(name));
   if (unknown !== undefined)
-    throw wrong(
-      `Your file exports “${unknown}”, which has no meaning here. The fields are ${fields.join(', ')}.`,
+    throw invalid(`Your config has an unknown option, “${unknown}”. The options are ${options.join(', ')}.`);
+  if (typeof config['start'] !== 'string')
+    throw invalid(
+      'The default export of your config must have “start”, the command that starts the service.',
     );
-  if (typeof service['start'] !== 'string')
-    throw wrong(
-      'Your file must export by default an object with “start”, the command that starts the service.',
-    );
-  if (!['undefined', 'string'].includes(typeof service['cwd']))
-    throw wrong('“cwd” must be a text, the folder in which the service runs.');
+  if (!['undefined', 'string'].includes(typeof config['cwd']))
+    throw invalid('“cwd” must be a string: the folder in which the service runs.');
   for (const name of ['pay', 'balance'])
-    if (typeof service[name] !== 'function') throw wrong(`“${name}” in your file must be a function.`);
-  for (const name of ['open', 'refund'])
-    if (!['undefined', 'function'].includes(typeof service[name]))
-      throw wrong(`“${name}” in your file must be a function, or left out.`);
-  for (const name of ['env', 'behind'])
-    for (const [variable, text] of Object.entries(service[name] ?? {}))
-      if (typeof text !== 'string') throw wrong(`${variable} in “${name}” must be a text, in quotes.`);
-  for (const name of ['port', 'settles', 'locks'])
-    if (!['undefined', 'number'].includes(typeof service[name])) throw wrong(`“${name}” must be a number.`);
-  if (!Array.isArray(service['known'] ?? []))
-    throw wrong("“known” must be a list of names, such as ['cut twice'].");
-  if (![undefined, 1].includes(service['instances'] as undefined))
-    throw wrong('“instances” can only be 1, for a service that never runs twice. Otherwise leave it out.');
-  return value as ServiceConfig;
+    if (typeof config[name] !== 'function') throw invalid(`“${name}” in your config must be a function.`);
+  for (const name of ['setup', 'open', 'refund'])
+    if (!['undefined', 'function'].includes(typeof config[name]))
+      throw invalid(`“${name}” in your config must be a function, or left out.`);
+  for (const name of ['env', 'dependencies'])
+    for (const [variable, text] of Object.entries(config[name] ?? {}))
+      if (typeof text !== 'string') throw invalid(`${variable} in “${name}” must be a string.`);
+  for (const name of ['port', 'consistencyDelayMs', 'lockTimeoutMs'])
+    if (!['undefined', 'number'].includes(typeof config[name])) throw invalid(`“${name}” must be a number.`);
+  if (!Array.isArray(config['known'] ?? []))
+    throw invalid("“known” must be an array of names, such as ['cut twice'].");
+  if (![undefined, 'customer', 'global'].includes(config['keyScope'] as undefined))
+    throw invalid("“keyScope” must be 'customer' or 'global', or left out.");
+  if (![undefined, 1].includes(config['instances'] as undefined))
+    throw invalid(
+      '“instances” can only be 1, for a service that never has a second instance. Otherwise leave it out.',
+    );
+  return config as unknown as ServiceConfig;
 }

@@ -1,37 +1,40 @@
+/** Lists TCP sockets by process, from /proc on Linux and from lsof on macOS. */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
-/** One end of a TCP connection, as the system sees it. */
-export interface Connection {
+/** A TCP socket, as the operating system reports it. */
+export interface TcpSocketInfo {
   readonly pid: number;
-  /** The process group. */
+  /** The process group ID. */
   readonly group: number;
   readonly program: string;
   readonly port: number;
-  /** The other end. Undefined if the program waits here for connections. */
-  readonly far: { readonly address: string; readonly port: number } | undefined;
+  /** The peer. Undefined for a listening socket. */
+  readonly remote: { readonly address: string; readonly port: number } | undefined;
 }
 
 /**
- * The connections of these process groups, or of all processes that this user may look into.
+ * Lists the sockets of these process groups, or of all processes that this user can inspect.
  *
- * @throws Error that says what to do if the system does not tell
+ * @throws Error that says what to do if the operating system doesn't provide them
  */
-export function connectionsOf(groups?: readonly number[], system: string = process.platform): Connection[] {
+export function listSockets(groups?: readonly number[], system: string = process.platform): TcpSocketInfo[] {
   if (system === 'linux') return fromProc(groups);
   if (system === 'darwin') return fromLsof(groups);
   throw new Error(
-    'Lockstep must see where your service connects to, and cannot see it on this system. Run it in a Linux container, or in WSL.',
+    'Lockstep can’t monitor your service’s connections on this system. Run it in a Linux container, or in WSL.',
   );
 }
 
-/** The ports at which anybody on this machine waits for connections, also other users. Only Linux tells. */
-export const takenPorts = (): number[] => [
-  ...new Set(['tcp', 'tcp6'].flatMap(readTable).flatMap(([, { port, far }]) => (far ? [] : [port]))),
+/** The listening ports of all users on this machine. Linux only. */
+export const listeningPorts = (): number[] => [
+  ...new Set(['tcp', 'tcp6'].flatMap(readTable).flatMap(([, { port, remote }]) => (remote ? [] : [port]))),
 ];
 
-/** The processes that were started with this folder as their home, whatever they have left since. Only Linux tells. */
-export const processesFrom = (home: string): number[] =>
+/**
+ * The processes whose `HOME` is this folder, even if they've left their process group. Empty except on Linux.
+ */
+export const processesWithHome = (home: string): number[] =>
   process.platform !== 'linux'
     ? []
     : readdirSync('/proc').flatMap((pid) => {
@@ -42,7 +45,7 @@ export const processesFrom = (home: string): number[] =>
         }
       });
 
-function fromProc(groups: readonly number[] | undefined): Connection[] {
+function fromProc(groups: readonly number[] | undefined): TcpSocketInfo[] {
   const ends = new Map(['tcp', 'tcp6'].flatMap(readTable));
   return readdirSync('/proc').flatMap((pid) => {
     if (!/^\d+$/.test(pid)) return [];
@@ -56,10 +59,10 @@ function fromProc(groups: readonly number[] | undefined): Connection[] {
         return end ? [{ pid: Number(pid), group, program: program!, ...end }] : [];
       });
     } catch (error) {
-      // It has ended. But a service into which nobody may look must not run.
+      // Usually the process has exited. But a service whose sockets can't be inspected must not run.
       if (groups && (error as NodeJS.ErrnoException).code === 'EACCES')
         throw new Error(
-          'Lockstep may not see where your service connects to. Start it as the same user as Lockstep.',
+          'Lockstep has no permission to monitor your service’s connections. Start the service as the same user as Lockstep.',
           { cause: error },
         );
       return [];
@@ -76,27 +79,30 @@ function linkOf(path: string): string {
   }
 }
 
-function readTable(name: string): (readonly [inode: string, end: Pick<Connection, 'port' | 'far'>])[] {
+function readTable(name: string): (readonly [inode: string, end: Pick<TcpSocketInfo, 'port' | 'remote'>])[] {
   return readFileSync(`/proc/net/${name}`, 'utf8')
     .split('\n')
     .slice(1, -1)
     .map((line) => {
-      const [, near, far, state, , , , , , inode] = line.trim().split(/\s+/);
-      return [inode!, { port: endOf(near!).port, far: state === '0A' ? undefined : endOf(far!) }] as const;
+      const [, local, remote, state, , , , , , inode] = line.trim().split(/\s+/);
+      return [
+        inode!,
+        { port: parseEndpoint(local!).port, remote: state === '0A' ? undefined : parseEndpoint(remote!) },
+      ] as const;
     });
 }
 
-function endOf(text: string) {
+function parseEndpoint(text: string) {
   const [address, port] = text.split(':');
-  return { address: addressOf(address!), port: parseInt(port!, 16) };
+  return { address: parseAddress(address!), port: parseInt(port!, 16) };
 }
 
-/** The kernel writes each group of four bytes in the order of the machine. */
-function addressOf(hex: string): string {
+/** Decodes an address in /proc/net/tcp, which has each 32-bit word in host byte order. */
+function parseAddress(hex: string): string {
   const words = hex.match(/.{8}/g)!.map((word) => word.match(/../g)!.toReversed().join(''));
   const [last = ''] = words.slice(-1);
-  const isOld = words.length === 1 || /^0{20}ffff$/i.test(words.slice(0, 3).join(''));
-  if (isOld)
+  const isIpv4 = words.length === 1 || /^0{20}ffff$/i.test(words.slice(0, 3).join(''));
+  if (isIpv4)
     return last
       .match(/../g)!
       .map((byte) => parseInt(byte, 16))
@@ -108,19 +114,19 @@ function addressOf(hex: string): string {
     .replace(/^(0000:){7}0001$/, '::1');
 }
 
-function fromLsof(groups: readonly number[] | undefined): Connection[] {
-  const chosen = groups ? ['-a', '-g', groups.join(',')] : [];
-  const { stdout, error } = spawnSync('lsof', ['-nP', '-iTCP', ...chosen, '-Fgcn'], { encoding: 'utf8' });
+function fromLsof(groups: readonly number[] | undefined): TcpSocketInfo[] {
+  const filter = groups ? ['-a', '-g', groups.join(',')] : [];
+  const { stdout, error } = spawnSync('lsof', ['-nP', '-iTCP', ...filter, '-Fgcn'], { encoding: 'utf8' });
   if (error)
-    throw new Error('Lockstep needs the program lsof to see where your service connects to. Install it.', {
+    throw new Error('Lockstep needs lsof to monitor your service’s connections. Install it.', {
       cause: error,
     });
-  return readLsof(stdout);
+  return parseLsof(stdout);
 }
 
-/** Reads what `lsof -Fgcn` prints: a line for each field, which begins with the letter of the field. */
-export function readLsof(text: string): Connection[] {
-  const found: Connection[] = [];
+/** Parses the output of `lsof -Fgcn`: one field per line, prefixed with the field's letter. */
+export function parseLsof(text: string): TcpSocketInfo[] {
+  const found: TcpSocketInfo[] = [];
   let pid = 0;
   let group = 0;
   let program = '';
@@ -130,11 +136,11 @@ export function readLsof(text: string): Connection[] {
     if (line.startsWith('g')) group = Number(value);
     if (line.startsWith('c')) program = value;
     if (!line.startsWith('n')) continue;
-    const [near, far] = value.split('->').map((end) => {
+    const [local, remote] = value.split('->').map((end) => {
       const [, address, port] = /^\[?(.*?)\]?:(\d+|\*)$/.exec(end)!;
       return { address: address!, port: Number(port) };
     });
-    found.push({ pid, group, program, port: near!.port, far });
+    found.push({ pid, group, program, port: local!.port, remote });
   }
   return found;
 }

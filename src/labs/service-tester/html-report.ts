@@ -1,29 +1,30 @@
-import { lanes, type Happening } from './attempt.ts';
+/** The HTML report: each finding with a sequence diagram of its trial. */
 import type { FaultFinding } from './run-experiments.ts';
-import { balanceInWords, causeOf, curlLines, headline } from './text-report.ts';
+import { describeBalance, headline, reproductionScript } from './text-report.ts';
+import type { TrialEvent } from './trial.ts';
 
 const laneWidth = 300;
 const rowHeight = 30;
 const left = 90;
 const top = 50;
-/** A payment that is repeated for seconds would make an endless picture. */
-const mostRows = 120;
+/** Seconds of retries would make the diagram too long to read. */
+const maxRows = 120;
 
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 
-/** Marks a page as one that the lab may delete. */
-const mark = '<meta name="generator" content="Lockstep">';
+/** Marks a file as a generated report, which the next run can delete. */
+const generatorTag = '<meta name="generator" content="Lockstep">';
 
-export const isPage = (text: string): boolean => text.includes(mark);
+export const isHtmlReport = (text: string): boolean => text.includes(generatorTag);
 
-/** One HTML file without scripts: each fault in words, and its run as a picture. */
-export const pageOf = (found: readonly FaultFinding[]): string => `<!doctype html>
+/** Renders a self-contained HTML page without scripts. */
+export const renderHtmlReport = (findings: readonly FaultFinding[]): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-${mark}
+${generatorTag}
 <meta name="viewport" content="width=device-width">
-<title>${escaped(headline(found[0]!))}</title>
+<title>${escapeHtml(headline(findings[0]!))}</title>
 <style>
   :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
   body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem; }
@@ -35,44 +36,50 @@ ${mark}
   svg .fault { fill: light-dark(#b3261e, #ff8a80); font-weight: 600; }
   pre { overflow-x: auto; }
 </style>
-${found.map(sectionOf).join('\n')}
+${findings.map(renderFinding).join('\n')}
 </html>
 `;
 
-function sectionOf(found: FaultFinding): string {
-  const { meaning, lesson } = causeOf(found);
-  return `<h1>${escaped(headline(found))}</h1>
-<p>${escaped(balanceInWords(found.fault))} The experiment: ${escaped(found.experiment.title)}.</p>
-${drawingOf(found.attempt.happenings)}
-<p>What it usually means: ${escaped(meaning)}</p>
-<p>The lesson with the repair: “${escaped(lesson.title)}”, <code>${lesson.path}</code></p>
-<pre>${escaped(curlLines(found.attempt).join('\n'))}</pre>
-<p>What the service has printed meanwhile:</p>
-<pre>${escaped(found.attempt.log)}</pre>`;
+function renderFinding(finding: FaultFinding): string {
+  const { violation, experiment, trial, diagnosis } = finding;
+  const block = (title: string, text: string) =>
+    text ? `<p>${title}</p>\n<pre>${escapeHtml(text)}</pre>` : '';
+  return `<h1>${escapeHtml(headline(finding))}</h1>
+<p>${escapeHtml(describeBalance(violation))} Experiment: ${escapeHtml(experiment.title)}.</p>
+${renderSequenceDiagram(trial.events)}
+<p><strong>Likely cause:</strong> ${escapeHtml(diagnosis.cause)}</p>
+<p><strong>Fix:</strong> ${escapeHtml(diagnosis.fix)}</p>
+<p>Background: the lesson “${escapeHtml(diagnosis.lesson.title)}” in the Lockstep course.</p>
+${block('To reproduce it by hand:', reproductionScript(finding).join('\n'))}
+${block('Service log:', trial.log)}`;
 }
 
-const xOf = (lane: Happening['from']): number => left + laneWidth * (lanes.indexOf(lane) + 0.5);
-
-/** A column for each of the three, and a row for each thing that happened. */
-export function drawingOf(all: readonly Happening[]): string {
-  // A packet without a word in it says nothing to a reader.
-  const rows = all.filter(({ to, text }) => to !== 'database' || text.startsWith('“')).slice(0, mostRows);
+/** An SVG with a lane for the client, the service and each dependency, and a row for each event. */
+export function renderSequenceDiagram(events: readonly TrialEvent[]): string {
+  // A binary message without readable text tells the reader nothing.
+  const rows = events.filter(({ to, text }) => to !== 'database' || text.startsWith('“')).slice(0, maxRows);
+  const lanes = [...new Set(['client', 'service', ...rows.flatMap(({ dependency }) => dependency ?? [])])];
+  const xOf = (lane: string) => left + laneWidth * (lanes.indexOf(lane) + 0.5);
   const height = top + rowHeight * (rows.length + 1);
   const width = left + laneWidth * lanes.length;
-  return `<svg viewBox="0 0 ${width} ${height}" role="img" aria-label="What the client, the service and the database did, from top to bottom">
+  return `<svg viewBox="0 0 ${width} ${height}" role="img" aria-label="Sequence diagram of the client, the service and its dependencies">
 <defs><marker id="head" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 8 4 0 8z" fill="currentColor"/></marker></defs>
-${lanes.map((lane) => `<text x="${xOf(lane)}" y="20" text-anchor="middle">${lane}</text><line class="lane" x1="${xOf(lane)}" x2="${xOf(lane)}" y1="28" y2="${height}"/>`).join('\n')}
-${rows.map((row, nth) => rowOf(row, top + rowHeight * (nth + 0.5))).join('\n')}
+${lanes.map((lane) => `<text x="${xOf(lane)}" y="20" text-anchor="middle">${escapeHtml(lane)}</text><line class="lane" x1="${xOf(lane)}" x2="${xOf(lane)}" y1="28" y2="${height}"/>`).join('\n')}
+${rows.map((row, index) => renderRow(row, top + rowHeight * (index + 0.5), xOf)).join('\n')}
 </svg>`;
 }
 
-function rowOf({ at, from, to, text }: Happening, y: number): string {
+function renderRow(
+  { at, from, to, dependency, text }: TrialEvent,
+  y: number,
+  xOf: (lane: string) => number,
+): string {
   const time = `<text class="time" x="${left - 20}" y="${y}" text-anchor="end">${at.toFixed(0)} ms</text>`;
-  // The rows above and below show where a fault came.
+  // The neighboring rows already show where the fault was injected, so that part of the text is left out.
   if (to === undefined)
-    return `${time}<text class="${/^[☠✂]/u.test(text) ? 'fault' : ''}" x="${xOf(from)}" y="${y}" text-anchor="middle">${escaped(text.replace(/,? after .*/, ''))}</text>`;
-  const middle = (xOf(from) + xOf(to)) / 2;
-  const most = 42;
-  const short = text.length > most ? `${text.slice(0, most)}…` : text;
-  return `${time}<text x="${middle}" y="${y - 5}" text-anchor="middle"><title>${escaped(text)}</title>${escaped(short)}</text><line x1="${xOf(from)}" x2="${xOf(to)}" y1="${y}" y2="${y}" marker-end="url(#head)"/>`;
+    return `${time}<text class="${/^[☠✂]/u.test(text) ? 'fault' : ''}" x="${xOf(from)}" y="${y}" text-anchor="middle">${escapeHtml(text.replace(/, (after|before) .*/, ''))}</text>`;
+  const middle = (xOf(from) + xOf(dependency ?? to)) / 2;
+  const maxLength = 42;
+  const short = text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
+  return `${time}<text x="${middle}" y="${y - 5}" text-anchor="middle"><title>${escapeHtml(text)}</title>${escapeHtml(short)}</text><line x1="${xOf(from)}" x2="${xOf(dependency ?? to)}" y1="${y}" y2="${y}" marker-end="url(#head)"/>`;
 }

@@ -1,3 +1,7 @@
+/**
+ * A reverse proxy in front of the service. It records all requests, and can delay them or drop their
+ * responses.
+ */
 import { once } from 'node:events';
 import {
   createServer,
@@ -8,103 +12,122 @@ import {
 } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-export interface Request {
+/** A request and its response. These fields are written to the JSON report. */
+export interface RecordedRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
-  /** Whether another request was on its way when this one came. */
+  /** Whether another request was in flight when this one arrived. */
   readonly during: boolean;
-  /** Undefined if the client got none. */
-  answer?: Answered;
+  /** The response. Undefined if the client didn't receive one. */
+  answer?: RecordedResponse;
 }
 
-/** All in which one request can differ from another. */
-export const textOf = ({ path, headers, body }: Request): string => JSON.stringify([path, headers, body]);
+/** A request's path, headers and body as one string, for comparing and searching. */
+export const serializeRequest = ({ path, headers, body }: RecordedRequest): string =>
+  JSON.stringify([path, headers, body]);
 
-export interface Answered {
+export interface RecordedResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
 }
 
-/** After how many milliseconds a client may send the same request again, if the answer asks it to wait. */
-export function waitIn({ status, headers }: Answered): number | undefined {
+/**
+ * How many milliseconds the response asks the client to wait before it retries. Undefined if it doesn't ask.
+ */
+export function retryDelayOf({ status, headers }: RecordedResponse): number | undefined {
   const after = headers['retry-after'];
   if (after === undefined) return [409, 423].includes(status) ? 1_000 : undefined;
-  // It is a number of seconds, or a date.
+  // Retry-After is either a number of seconds or a date.
   return Number(after) * 1_000 || Math.max(0, Date.parse(after) - Date.now()) || 0;
 }
 
-/** What may happen to a request on its way. */
-export interface FrontRules {
-  /** The service gets the request when this resolves. */
-  readonly before?: () => Promise<void> | void;
-  /** If it returns true, the client does not get the answer. */
-  readonly loses?: () => boolean;
+/** The faults to inject into requests. */
+export interface HttpFaultRules {
+  /** The request is forwarded when this resolves. */
+  readonly beforeRequest?: () => Promise<void> | void;
+  /** Returning true closes the client's connection instead of delivering the response. */
+  readonly dropsResponse?: () => boolean;
 }
 
-/** Stands between the clients and the service, and gives each request to the next instance. */
+/** The proxy between the test client and the service's instances. */
 export interface HttpProxy {
   readonly port: number;
-  rules: FrontRules;
-  /** All that the clients have sent since this was last emptied. */
-  seen: Request[];
+  rules: HttpFaultRules;
+  /** The requests received since this array was last replaced. */
+  requests: RecordedRequest[];
   close(): void;
 }
 
-/** Status and first words. Of a page with an error, only its title says something. */
-export function firstWords({ status, body }: Answered): string {
+/** The status code and the start of the body. For an HTML or empty body, the status text instead. */
+export function summarizeResponse({ status, body }: RecordedResponse): string {
   const text = /^\s*(<|$)/.test(body) ? (STATUS_CODES[status] ?? '') : body.replaceAll(/\s+/g, ' ').trim();
   return `${status} ${text.length > 100 ? `${text.slice(0, 100)}…` : text}`;
 }
 
-export async function openFront(nextPort: () => number | undefined): Promise<HttpProxy> {
-  let onTheirWay = 0;
+/**
+ * Listens on a free port of 127.0.0.1.
+ *
+ * @param nextPort picks the instance for a request, or returns undefined if none is running
+ */
+export async function startHttpProxy(nextPort: () => number | undefined): Promise<HttpProxy> {
+  let inFlight = 0;
   const server = createServer(async (incoming, outgoing) => {
-    onTheirWay += 1;
+    inFlight += 1;
     try {
-      const { rules } = front;
-      const body = await bytesOf(incoming);
+      const { rules } = proxy;
+      const body = await readBody(incoming);
       const { method = 'GET', url: path = '/', headers } = incoming;
-      const seen: Request = { method, path, headers, body: body.toString(), during: onTheirWay > 1 };
-      front.seen.push(seen);
-      await rules.before?.();
+      const recorded: RecordedRequest = {
+        method,
+        path,
+        headers,
+        body: body.toString(),
+        during: inFlight > 1,
+      };
+      proxy.requests.push(recorded);
+      await rules.beforeRequest?.();
       const port = nextPort();
-      if (port === undefined) throw new Error('nothing runs');
-      // A connection of its own: what happens to one request must not reach another.
-      const asking = request({ host: 'localhost', port, method, path, headers, agent: false });
-      asking.end(body);
-      const [answer] = (await once(asking, 'response')) as [IncomingMessage];
-      const content = await bytesOf(answer);
-      if (rules.loses?.()) throw new Error('lost');
-      seen.answer = { status: answer.statusCode!, headers: { ...answer.headers }, body: content.toString() };
-      // It arrives whole, and not in the pieces in which the service sent it.
+      if (port === undefined) throw new Error('No instance is running.');
+      // Each request gets its own connection, so that a fault can't affect another request.
+      const upstream = request({ host: 'localhost', port, method, path, headers, agent: false });
+      upstream.end(body);
+      const [answer] = (await once(upstream, 'response')) as [IncomingMessage];
+      const content = await readBody(answer);
+      if (rules.dropsResponse?.()) throw new Error('The response is dropped.');
+      recorded.answer = {
+        status: answer.statusCode!,
+        headers: { ...answer.headers },
+        body: content.toString(),
+      };
+      // The body was buffered, so it's no longer chunked.
       delete answer.headers['transfer-encoding'];
       outgoing.writeHead(answer.statusCode!, answer.headers);
       outgoing.end(content);
     } catch {
-      // No answer is what a client sees of a service that has died.
+      // This is what a client sees when a service crashes.
       incoming.socket.destroy();
     } finally {
-      onTheirWay -= 1;
+      inFlight -= 1;
     }
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const front: HttpProxy = {
+  const proxy: HttpProxy = {
     port: (server.address() as AddressInfo).port,
     rules: {},
-    seen: [],
+    requests: [],
     close() {
       server.close();
       server.closeAllConnections();
     },
   };
-  return front;
+  return proxy;
 }
 
-async function bytesOf(message: IncomingMessage): Promise<Buffer> {
+async function readBody(message: IncomingMessage): Promise<Buffer> {
   const parts: Buffer[] = [];
   for await (const part of message) parts.push(part as Buffer);
   return Buffer.concat(parts);

@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import { templates } from './templates.ts';
-import { describeService } from './init-wizard.ts';
+import { runInitWizard } from './init-wizard.ts';
 
-const answered = (...answers: string[]) => describeService(async ({ usual }) => answers.shift() ?? usual);
+const answered = (...answers: string[]) =>
+  runInitWizard(async ({ defaultAnswer }) => answers.shift() ?? defaultAnswer);
 
-it('writes the usual description if nobody answers', async () => {
+it('returns the template if every default is accepted', async () => {
   expect(await answered()).toBe(templates['header.mjs']);
 });
 
-it('puts each of the six answers into the description', async () => {
+it('puts each of the six answers into the config', async () => {
   const text = await answered(
     "sh -c 'run me'",
     '../shop',
@@ -18,7 +19,9 @@ it('puts each of the six answers into the description', async () => {
     '1',
   );
   expect(text).toContain(String.raw`start: 'sh -c \'run me\''`);
-  expect(text).toContain(`behind: { DB: 'mysql://me@127.0.0.1:3306/test', REDIS_ADDR: '127.0.0.1:6379' }`);
+  expect(text).toContain(
+    `dependencies: { DB: 'mysql://me@127.0.0.1:3306/test', REDIS_ADDR: '127.0.0.1:6379' }`,
+  );
   expect(text).toContain(`  cwd: '../shop',`);
   expect(text).toContain('fetch(`${url}/accounts/${account}`');
   expect(text).toContain('fetch(`${url}/v1/${account}/money`');
@@ -38,6 +41,6 @@ it('asks again if the answer is not a path', async () => {
   expect(text).toContain('fetch(`${url}/members/${account}`)');
 });
 
-it('knows a service without a database server', async () => {
-  expect(await answered('run', '.', '-')).toContain('behind: {},');
+it('supports a service without dependencies', async () => {
+  expect(await answered('run', '.', '-')).toContain('dependencies: {},');
 });

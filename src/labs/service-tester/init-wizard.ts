@@ -1,73 +1,88 @@
+/** The setup wizard, which fills in a config template from the user's answers. */
 import { templates } from './templates.ts';
 
-export interface Question {
+export interface WizardQuestion {
   readonly question: string;
-  /** What the template has, and the answer if there is none. */
-  readonly usual: string;
+  /** The value in the template, which is used if the user enters nothing. */
+  readonly defaultAnswer: string;
 }
 
 const questions = {
-  start: { question: 'Which command starts your service?', usual: 'node server.js' },
-  cwd: { question: 'In which folder, as seen from here?', usual: '.' },
-  behind: {
+  start: { question: 'Which command starts your service?', defaultAnswer: 'node server.js' },
+  cwd: { question: 'Which folder does it run in, relative to this one?', defaultAnswer: '.' },
+  dependencies: {
     question:
-      'Which variables have the addresses of its test database and of Redis? A “-” if there are none, or if it keeps its data in a file.',
-    usual: 'DATABASE_URL=postgres://me@127.0.0.1:5432/shop_test',
+      'Which environment variables hold the addresses of its test database and other dependencies? Enter “-” if there are none.',
+    defaultAnswer: 'DATABASE_URL=postgres://me@127.0.0.1:5432/shop_test',
   },
   pay: {
-    question: 'Which path takes payments? Write {account} where it has the account.',
-    usual: '/payments',
+    question: 'Which URL path accepts payments? Use {account} for the account ID.',
+    defaultAnswer: '/payments',
   },
-  balance: { question: 'Which path tells the balance of {account}?', usual: '/accounts/{account}' },
+  balance: {
+    question: 'Which URL path returns the balance of {account}?',
+    defaultAnswer: '/accounts/{account}',
+  },
   instances: {
-    question: 'How many instances of it run at the same time? A “1” if there is never a second.',
-    usual: '2 or more',
+    question: 'How many instances run at the same time? Enter “1” if there’s never a second one.',
+    defaultAnswer: '2 or more',
   },
-} satisfies Record<string, Question>;
+} satisfies Record<string, WizardQuestion>;
 
-/** Asks six questions, and returns the description of a service with the answers in it. */
-export async function describeService(ask: (question: Question) => Promise<string>): Promise<string> {
+/** Asks six questions, and returns the source code of a config file. */
+export async function runInitWizard(ask: (question: WizardQuestion) => Promise<string>): Promise<string> {
   const start = await ask(questions.start);
   const cwd = await ask(questions.cwd);
-  const behind = await ask(questions.behind);
+  const dependencies = await ask(questions.dependencies);
   const pay = await askPath(ask, questions.pay);
   const balance = await askPath(ask, questions.balance);
   const instances = await ask(questions.instances);
-  const servers = (/^\w+=/.test(behind) ? behind : `DATABASE_URL=${behind}`)
+  const servers = (/^\w+=/.test(dependencies) ? dependencies : `DATABASE_URL=${dependencies}`)
     .split(/ +(?=[A-Z]\w*=)/)
-    .map((each) => each.replace(/^(\w+)=(.*)$/, (_, name, address) => `${name}: ${inCode(address)}`));
-  const parts: readonly (readonly [old: string, now: string])[] = [
-    [`'node server.js'`, inCode(start)],
+    .map((each) =>
+      each.replace(/^(\w+)=(.*)$/, (_, name, address) => `${name}: ${toStringLiteral(address)}`),
+    );
+  const replacements: readonly (readonly [old: string, now: string])[] = [
+    [`'node server.js'`, toStringLiteral(start)],
     [
       `{ DATABASE_URL: 'postgres://me@127.0.0.1:5432/shop_test' }`,
-      behind === '-' ? '{}' : `{ ${servers.join(', ')} }`,
+      dependencies === '-' ? '{}' : `{ ${servers.join(', ')} }`,
     ],
-    // First: a payment may go to the same path.
-    ['${url}/accounts/${account}', inPath(balance)],
-    ['${url}/payments', inPath(pay)],
-    ...(cwd === '.' ? [] : [[`\n\n  // A test`, `\n  cwd: ${inCode(cwd)},\n\n  // A test`] as const]),
-    ...(instances === '1' ? [[onlyOne, '  instances: 1,'] as const] : []),
+    // Replaced first, because the payment path can be the same as this placeholder.
+    ['${url}/accounts/${account}', toUrlTemplate(balance)],
+    ['${url}/payments', toUrlTemplate(pay)],
+    ...(cwd === '.'
+      ? []
+      : [
+          [
+            `\n\n  // The test servers`,
+            `\n  cwd: ${toStringLiteral(cwd)},\n\n  // The test servers`,
+          ] as const,
+        ]),
+    ...(instances === '1' ? [[singleInstanceComment, '  instances: 1,'] as const] : []),
   ];
-  return parts.reduce((text, [old, now]) => text.replace(old, () => now), templates['header.mjs']!);
+  return replacements.reduce((text, [old, now]) => text.replace(old, () => now), templates['header.mjs']!);
 }
 
-/** Asks again until the answer is a path. */
+/** Repeats the question until the answer is a URL path. */
 async function askPath(
-  ask: (question: Question) => Promise<string>,
-  { question, usual }: Question,
+  ask: (question: WizardQuestion) => Promise<string>,
+  { question, defaultAnswer }: WizardQuestion,
 ): Promise<string> {
-  const read = async (text: string) => (await ask({ question: text, usual })).replace(/^[A-Z]+ +(?=\/)/, '');
+  const read = async (text: string) =>
+    (await ask({ question: text, defaultAnswer })).replace(/^[A-Z]+ +(?=\/)/, '');
   let answer = await read(question);
   while (!/^\/\S*$/.test(answer)) {
-    const wrong = `“${answer}” is not a path. Leave out host and body, as in /accounts/{account}/payments.`;
-    answer = await read(`${wrong}\n${question}`);
+    const problem = `“${answer}” isn’t a path. Leave out the host and the body, as in /accounts/{account}/payments.`;
+    answer = await read(`${problem}\n${question}`);
   }
   return answer;
 }
 
-const onlyOne = '  // If the service never runs twice at the same time: instances: 1,';
+const singleInstanceComment = '  // If the service never has a second instance: instances: 1,';
 
-const inCode = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;
+const toStringLiteral = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;
 
-/** Many write the place of the account as `{id}`, `:id` or `<id>`. */
-const inPath = (path: string): string => `\${url}${path.replaceAll(/\{\w+\}|<[\w:]+>|:\w+/g, '${account}')}`;
+/** Turns a route into a template literal. Accepts `{id}`, `:id` and `<id>` as the account's placeholder. */
+const toUrlTemplate = (path: string): string =>
+  `\${url}${path.replaceAll(/\{\w+\}|<[\w:]+>|:\w+/g, '${account}')}`;

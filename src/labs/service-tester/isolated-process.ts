@@ -1,127 +1,138 @@
-/** The process that reads a description and tests its service. Where the system can, it runs behind a wall. */
+/** The child process that loads the config and tests the service. Where possible, it runs in a network namespace. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type Socket } from 'node:net';
+import { createServer, type Server, type Socket } from 'node:net';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openProcesses } from '../processes.ts';
-import { connectLocal } from './database-proxy.ts';
-import type { Connection } from './connections.ts';
-import { experiments } from './experiments.ts';
-import { runExperiments, type Ending, type TestOptions } from './run-experiments.ts';
-import { isPage, pageOf } from './html-report.ts';
-import { resultOf, type Result } from './reports.ts';
-import { prepare, type Machine } from './service-process.ts';
-import { requireService } from './config.ts';
+import { parseConfig } from './config.ts';
+import type { TcpSocketInfo } from './connections.ts';
+import { connectLocal } from './dependency-proxy.ts';
+import { experiments, findExperiment } from './experiments.ts';
+import { isHtmlReport, renderHtmlReport } from './html-report.ts';
+import { createReport, type ServiceTestReport } from './reports.ts';
+import { runExperiments, type ServiceTestOptions } from './run-experiments.ts';
+import { prepareService, type HostNetwork } from './service-process.ts';
+import { formatFinding, formatOutcome, formatSummary } from './text-report.ts';
 
-export interface Order {
-  /** The path of the description. */
+/** The child's input, passed as JSON on its command line. */
+export interface IsolatedRunRequest {
+  /** The absolute path of the config file. */
   readonly path: string;
-  readonly plan: TestOptions;
-  /** What the user has written before the options. */
+  readonly options: ServiceTestOptions;
+  /** The command line that repeats the run. */
   readonly command: string;
   /** An empty folder for this run. */
   readonly scratch: string;
-  readonly listeners: readonly Connection[];
-  /** The ports on the other side of the wall at which somebody listens. Empty if there is no wall. */
-  readonly beyond: readonly number[];
+  /** The host's listening sockets, with their programs. */
+  readonly listeners: readonly TcpSocketInfo[];
+  /** The ports in use on the host. Empty without network isolation. */
+  readonly hostPorts: readonly number[];
 }
 
-/** To the lab. */
-export type Message =
-  | { readonly say: string }
-  /** What happens at the moment. */
-  | { readonly now: string }
-  /** Asks for a connection to a port beyond the wall. The answer has the same number. */
-  | { readonly port: number; readonly nth: number }
-  | LastMessage;
+/** An IPC message from the child to its parent. */
+export type IsolatedRunMessage =
+  | { readonly print: string }
+  | { readonly status: string }
+  /** Requests a socket that's connected to a port of the host. The reply has the same `id`. */
+  | { readonly connect: number; readonly id: number }
+  /** Comes with a listening server, whose connections the parent forwards to this dependency. */
+  | { readonly forward: number; readonly address: string }
+  | IsolatedRunResult;
 
-export type LastMessage = { readonly result: Result } | { readonly error: string };
+export type IsolatedRunResult = { readonly report: ServiceTestReport } | { readonly error: string };
 
-const tell = (message: Message) => void process.send!(message);
+const send = (message: IsolatedRunMessage) => void process.send!(message);
+const print = (text: string) => send({ print: text });
 
-/** What still runs behind the wall ends with this process. */
-const leave = (message: LastMessage) =>
-  void process.send!(message, undefined, undefined, () => process.exit());
+/** Everything else in the namespace ends with this process. */
+const exitWith = (result: IsolatedRunResult) =>
+  void process.send!(result, undefined, undefined, () => process.exit());
 
-export async function testInside(order: Order): Promise<void> {
-  // It never outlives the lab.
+/** Runs the test, sends the result to the parent, and exits. */
+export async function runIsolated(request: IsolatedRunRequest): Promise<void> {
   process.on('disconnect', () => process.exit());
-  process.on('uncaughtException', ({ stack = '' }) => leave({ error: stack }));
-  for (const port of order.beyond) standInFor(port);
-  await test(order).then(
-    (result) => leave({ result }),
-    (error: Error) => leave({ error: error.message }),
+  process.on('uncaughtException', ({ stack = '' }) => exitWith({ error: stack }));
+  const tripwires = new Map(request.hostPorts.map((port) => [port, startTripwire(port)]));
+  await run(request, tripwires).then(
+    (report) => exitWith({ report }),
+    (error: Error) => exitWith({ error: error.message }),
   );
 }
 
-/** Takes the place of a server beyond the wall, so that the lab can name it when somebody calls it. */
-const standInFor = (port: number) =>
+/** Listens on the port of one of the host's servers, so that an attempt to reach it gets a clear error. */
+const startTripwire = (port: number): Server =>
   createServer(({ localAddress = '' }) =>
-    leave({
-      error: `Your service or your file has called ${localAddress.replace('::ffff:', '')}:${port}, and Lockstep has sent nothing there. The service must take such an address from a variable, which you name in “behind”. The functions of your file may call only the address that they get as “url”.`,
+    exitWith({
+      error: `Network isolation blocked a connection to ${localAddress.replace('::ffff:', '')}:${port} from your service or your config. If that’s a test server, list its address in “dependencies”. The service must read the address from that variable. Your config can connect to it in “setup”, “open” and “balance”, but not while the file is loading.`,
     }),
   )
     .on('error', () => {})
     .listen(port);
 
-async function test({ path, plan, command, scratch, listeners, beyond }: Order): Promise<Result> {
-  if (plan.only !== undefined && !experiments.some(({ name }) => name === plan.only!.split(':')[0]))
+async function run(
+  { path, options, command, scratch, listeners, hostPorts }: IsolatedRunRequest,
+  tripwires: Map<number, Server>,
+): Promise<ServiceTestReport> {
+  if (options.only !== undefined && !findExperiment(options.only.split(':')[0]!))
     throw new Error(
-      `There is no experiment “${plan.only}”. Choose one of ${experiments.map(({ name }) => name).join(', ')}.`,
+      `There’s no experiment “${options.only}”. Choose one of ${experiments.map(({ name }) => name).join(', ')}.`,
     );
-  const service = requireService(await load(path));
-  const folder = resolve(dirname(path), service.cwd ?? '.');
-  if (!existsSync(folder)) throw new Error(`There is no folder ${folder}. Correct “cwd” in your file.`);
-  const picture = resolve(plan.artifacts ?? dirname(path), `${basename(path, extname(path))}.html`);
-  // It shows a fault of an earlier run.
-  if (existsSync(picture) && isPage(readFileSync(picture, 'utf8'))) rmSync(picture);
-  const say = (text: string) => tell({ say: text });
-  const began = performance.now();
+  const config = parseConfig(await load(path));
+  const folder = resolve(dirname(path), config.cwd ?? '.');
+  if (!existsSync(folder)) throw new Error(`There’s no folder ${folder}. Correct “cwd” in your config.`);
+  const htmlFile = resolve(options.artifacts ?? dirname(path), `${basename(path, extname(path))}.html`);
+  // The report of an earlier run would be misleading.
+  if (existsSync(htmlFile) && isHtmlReport(readFileSync(htmlFile, 'utf8'))) rmSync(htmlFile);
+  const startedAt = performance.now();
   const processes = openProcesses(undefined, () => {});
-  const running = await prepare(service, folder, scratch, processes, { listeners, reach: reachFrom(beyond) });
+  const host = { listeners, connect: createHostConnector(hostPorts) };
+  const service = await prepareService(config, folder, scratch, processes, host);
   try {
-    const report = await Promise.race([
-      runExperiments(service, running, plan, { tell: say, now: (text) => tell({ now: text }) }),
-      running.danger,
-    ]);
-    const { found, outcomes } = report;
-    const result = resultOf(report, command);
-    for (const { text } of result.faults) say(`\n${text}`);
-    if (found.length > 0) {
-      writeFileSync(picture, pageOf(found));
-      say(`\nThe run as a picture: ${relative('.', picture)}`);
+    // Let the config reach the dependencies at their real addresses, without faults. The parent does the forwarding,
+    // because a seed script that's run with execSync blocks this process.
+    for (const { port, address } of service.dependencies) {
+      const server = tripwires.get(port);
+      tripwires.delete(port);
+      if (!server?.listening) continue;
+      await new Promise((sent) => process.send!({ forward: port, address }, server, undefined, sent));
+      server.close();
     }
-    const seconds = ((performance.now() - began) / 1000).toFixed(0);
-    const missed = outcomes.filter(({ state }) => state === 'missed').length;
-    const left =
-      missed > 0 ? ` ${missed} of ${outcomes.length} experiments were not tried or not finished.` : '';
-    say(
-      `\n${heads[result.ending](found.length)}, after ${seconds} seconds and ${running.starts === 1 ? 'one start' : `${running.starts} starts`} of the service.${left}`,
-    );
-    return result;
+    const results = await Promise.race([
+      runExperiments(config, service, options, {
+        onStatus: (status) => send({ status }),
+        onOutcome: (outcome) => print(formatOutcome(outcome)),
+        onFinding: (finding) => print(`\n${formatFinding(finding, command)}\n`),
+      }),
+      service.aborted,
+    ]);
+    if (results.fixed.length > 0)
+      print(`No longer failing: ${results.fixed.join(', ')}. Remove that from “known” in your config.`);
+    if (results.findings.length > 0) {
+      writeFileSync(htmlFile, renderHtmlReport(results.findings));
+      print(`Sequence diagram: ${relative('.', htmlFile)}`);
+    }
+    const report = createReport(results, command);
+    print(`\n${formatSummary(report, (performance.now() - startedAt) / 1_000)}`);
+    return report;
   } finally {
-    await running.close();
+    await service.close();
     await processes.end();
   }
 }
 
-const heads: Readonly<Record<Ending, (count: number) => string>> = {
-  right: () => 'Nothing found',
-  faulty: (count) => `Faults found: ${count}`,
-  untested: () => 'Nothing found so far',
-};
-
-function reachFrom(beyond: readonly number[]): Machine['reach'] {
-  const waiting = new Map<number, (socket: Socket | undefined) => void>();
-  process.on('message', ({ nth }: { nth: number }, socket: Socket | undefined) => waiting.get(nth)!(socket));
-  let asked = 0;
-  const borrow = (port: number) =>
+/** A socket keeps its network when it's passed to another process, so the parent can connect on the child's behalf. */
+function createHostConnector(hostPorts: readonly number[]): HostNetwork['connect'] {
+  const pending = new Map<number, (socket: Socket | undefined) => void>();
+  process.on('message', ({ id }: { id: number }, socket: Socket | undefined) => pending.get(id)!(socket));
+  const connectThroughParent = (port: number) =>
     new Promise<Socket | undefined>((resolve) => {
-      waiting.set((asked += 1), resolve);
-      tell({ port, nth: asked });
+      const id = pending.size;
+      pending.set(id, resolve);
+      send({ connect: port, id });
     });
-  // A server that the description itself has opened is on this side.
-  return async (port) => (beyond.includes(port) ? undefined : await connectLocal(port)) ?? borrow(port);
+  // A server that the config itself has started is inside the namespace.
+  return async (port) =>
+    (hostPorts.includes(port) ? undefined : await connectLocal(port)) ?? connectThroughParent(port);
 }
 
 async function load(path: string): Promise<unknown> {
@@ -132,7 +143,7 @@ async function load(path: string): Promise<unknown> {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_UNKNOWN_FILE_EXTENSION') throw error;
     throw new Error(
-      `This version of Node cannot read TypeScript. Rename ${basename(path)} to ${basename(path, extname(path))}.mjs, or use Node 24.`,
+      `This version of Node can’t load TypeScript. Rename ${basename(path)} to ${basename(path, extname(path))}.mjs, or use Node 24.`,
       { cause: error },
     );
   }

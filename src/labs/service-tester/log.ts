@@ -1,24 +1,32 @@
 import { stripVTControlCharacters } from 'node:util';
 
-/** Frames of packages and of the platform, with the lines of code that Python prints below them, and empty fields of an error. */
-const foreign =
+/**
+ * Stack frames in libraries and runtimes (with the source lines that Python prints), and an error's undefined
+ * fields.
+ */
+const libraryFrames =
   /^\s+(\w+: undefined,?\n|File ".*(site-packages|dist-packages|\/lib\/python).*\n( {4}.*\n)*|at .*(node_modules|node:).*\n|at (java|javax|jakarta|jdk|sun|org\.(apache|springframework|postgresql|hibernate|eclipse)|com\.(sun|zaxxer|mysql))\..*\n)/gm;
 
-/** Times, dates and random ids, which differ in lines that say the same. */
-const clock = /\b[\da-f]{8}-[\da-f-]{27}\b|\d+([-:/.,]\d+)+|\d{9,}/g;
+/** Timestamps and random IDs, which are ignored when lines are compared. */
+const variableParts = /\b[\da-f]{8}-[\da-f-]{27}\b|\d+([-:/.,]\d+)+|\d{9,}/g;
 
-const half = 15;
+const linesPerEnd = 15;
 
-/** The lines of a log that lead to the code of the service, each of them once. */
-export function ownLines(log: string): readonly string[] {
-  const said = new Set<string>();
+/**
+ * Shortens a service's log: removes library frames and duplicate lines, and keeps the first and last 15
+ * lines.
+ */
+export function condenseLog(log: string): readonly string[] {
+  const seen = new Set<string>();
   const lines = stripVTControlCharacters(`${log}\n`)
-    .replaceAll(foreign, '')
+    .replaceAll(libraryFrames, '')
     .split('\n')
     .filter((line) => {
-      const words = line.replaceAll(clock, '').trimEnd();
-      return words !== '' && !said.has(words) && said.add(words);
+      const text = line.replaceAll(variableParts, '').trimEnd();
+      return text !== '' && !seen.has(text) && seen.add(text);
     });
-  const left = lines.length - 2 * half;
-  return left > 0 ? [...lines.slice(0, half), `… ${left} more lines …`, ...lines.slice(-half)] : lines;
+  const omitted = lines.length - 2 * linesPerEnd;
+  return omitted > 0
+    ? [...lines.slice(0, linesPerEnd), `… ${omitted} more lines …`, ...lines.slice(-linesPerEnd)]
+    : lines;
 }

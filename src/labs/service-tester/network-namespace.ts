@@ -1,17 +1,22 @@
-/** On Linux, a program can get a network of its own, in which it finds only what it starts itself. */
+/**
+ * Network isolation with Linux namespaces (`unshare`). An isolated process can reach only the servers that it
+ * starts.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-/** What stands before a command, so that it runs behind the wall. All that the command has started ends with it. */
+/**
+ * A command prefix that runs a program in new namespaces. Every process that the program starts ends with it.
+ */
 export type IsolationCommand = readonly string[];
 
 /**
- * The first process behind the wall, with which all others there end.
+ * The init process of the PID namespace. When it exits, the kernel kills all the others.
  *
- * - The ids of processes go on from those outside: a file that an earlier run has left may name one.
- * - Programs such as PostgreSQL and Docker also listen on a file, which can be reached without a network.
+ * PIDs continue from the host's, because a PID file from an earlier run could otherwise name a live process.
+ * Unix sockets, such as PostgreSQL's and Docker's, are masked, because they're reachable without a network.
  */
-const guard = `set -ef
+const initScript = `set -ef
 ip link set lo up
 echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start
 echo "$1" >/proc/sys/kernel/ns_last_pid || true
@@ -25,51 +30,51 @@ set +e
 "$@"
 exit $?`;
 
-/** @throws Error that says why this system has no wall, and what to do */
+/** @throws Error that says why isolation isn't available on this system, and what to do */
 export function isolationCommand(): IsolationCommand {
-  if (process.platform !== 'linux') throw lackOf('only Linux can do that');
-  const walled = (...rights: string[]): IsolationCommand => [
-    ...['unshare', ...rights, '--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'],
-    ...['sh', '-c', guard, 'sh', String(process.pid), socketFiles().join('\n')],
+  if (process.platform !== 'linux') throw isolationUnavailable('it requires Linux');
+  const unshare = (...flags: string[]): IsolationCommand => [
+    ...['unshare', ...flags, '--mount', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'],
+    ...['sh', '-c', initScript, 'sh', String(process.pid), socketFiles().join('\n')],
   ];
   const { uid, gid } = { uid: process.getuid!(), gid: process.getgid!() };
-  const walls = [
-    walled(),
-    // Without the rights of root, one becomes root of the new network, and then oneself again.
+  const candidates = [
+    unshare(),
+    // An unprivileged user becomes root in a user namespace to set up the network, and is then mapped back.
     [
-      ...walled('--user', '--map-root-user'),
+      ...unshare('--user', '--map-root-user'),
       ...['unshare', '--user', `--map-user=${uid}`, `--map-group=${gid}`],
     ],
   ];
   let reason = '';
-  for (const wall of walls) {
-    const [program, ...words] = [...wall, 'true'];
-    const { status, stderr, error } = spawnSync(program!, words, { encoding: 'utf8' });
-    if (status === 0) return wall;
+  for (const candidate of candidates) {
+    const [program, ...args] = [...candidate, 'true'];
+    const { status, stderr, error } = spawnSync(program!, args, { encoding: 'utf8' });
+    if (status === 0) return candidate;
     reason = error ? 'the program “unshare” is missing' : stderr.trim();
   }
-  throw lackOf(reason);
+  throw isolationUnavailable(reason);
 }
 
-function lackOf(reason: string): Error {
-  const remedy = remedies.find(([pattern]) => pattern.test(reason))?.[1] ?? '';
+function isolationUnavailable(reason: string): Error {
+  const fix = fixes.find(([pattern]) => pattern.test(reason))?.[1] ?? '';
   return new Error(
-    `Lockstep cannot close your service off from other servers here: ${reason}.${remedy}
-Without that, it looks only once a second where the service is connected to, and does not see a short connection. If your service and your file know nothing but test servers and test keys, go on with --unguarded.`,
+    `Network isolation isn’t available: ${reason}.${fix}
+Without it, Lockstep checks the service’s connections once a second, and can miss a short one. If your service and your config use only test servers and test credentials, continue with --unguarded.`,
   );
 }
 
-const remedies = [
+const fixes = [
   [/\bip: not found/, ' Install iproute2.'],
   [
     /permitted|denied/i,
-    '\nUbuntu allows it after “sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0”, and a container after “docker run --privileged”.',
+    '\nOn Ubuntu, run “sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0”. Start a container with “docker run --privileged”.',
   ],
 ] as const;
 
-/** The files on which servers listen, without those that only know the names of users. */
+/** The paths of the host's Unix sockets, except those for user name lookups. */
 const socketFiles = (): string[] =>
   readFileSync('/proc/net/unix', 'utf8')
     .split('\n')
     .flatMap((line) => /\s(\/.*)$/.exec(line)?.[1] ?? [])
-    .filter((path, nth, all) => all.indexOf(path) === nth && !/nscd|sss|userdb|authd/.test(path));
+    .filter((path, index, all) => all.indexOf(path) === index && !/nscd|sss|userdb|authd/.test(path));

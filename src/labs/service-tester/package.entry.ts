@@ -1,11 +1,14 @@
-/** The command of the package, for a team's own repository, and the process that it starts to test a service. */
+/**
+ * The entry point of the standalone package's CLI, and of the isolated child process (whose argument is
+ * JSON).
+ */
 import { relative } from 'node:path';
-import { mine } from './cli.ts';
-import { testInside, type Order } from './isolated-process.ts';
+import { runServiceTesterCli } from './cli.ts';
+import { runIsolated, type IsolatedRunRequest } from './isolated-process.ts';
 
-const [, file = '', ...words] = process.argv;
-if (words[0]?.startsWith('{')) await testInside(JSON.parse(words[0]) as Order);
+const [, file = '', ...args] = process.argv;
+if (args[0]?.startsWith('{')) await runIsolated(JSON.parse(args[0]) as IsolatedRunRequest);
 else {
   const command = file.includes('node_modules') ? 'npx lockstep-mine' : `node ${relative('.', file)}`;
-  process.exit(await mine(words, { command, extension: 'mjs' }));
+  process.exit(await runServiceTesterCli(args, { command, extension: 'mjs' }));
 }

@@ -1,11 +1,11 @@
-/** What a CI server learns from a run. */
+/** Exit codes, and the JSON and JUnit reports. */
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { mine } from './cli.ts';
+import { runServiceTesterCli } from './cli.ts';
 import { templates } from './templates.ts';
-import type { Result } from './reports.ts';
-import { obstacle } from './testing.ts';
+import type { ServiceTestReport } from './reports.ts';
+import { isolationError } from './testing.ts';
 
 const lines: string[] = [];
 beforeEach(() => {
@@ -15,48 +15,80 @@ beforeEach(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-/** @param more fields of the description */
-async function test(more: string, ...words: string[]) {
+/** @param more extra config options */
+async function test(more: string, ...args: string[]) {
   const folder = mkdtempSync(`${tmpdir()}/lockstep-reports-`);
   writeFileSync(`${folder}/wallet.mjs`, templates['wallet/wallet.mjs']!);
-  const described = templates['wallet/mine.mjs']!.replace('export default {', `export default { ${more}`);
-  writeFileSync(`${folder}/mine.mjs`, described);
+  const config = templates['wallet/mine.mjs']!.replace('export default {', `export default { ${more}`);
+  writeFileSync(`${folder}/mine.mjs`, config);
   const out = `${folder}/out`;
   const files = ['--junit', `${out}/mine.xml`, '--json', `${out}/mine.json`, '--artifacts', out];
-  const wall = obstacle ? ['--unguarded'] : [];
-  const code = await mine([`${folder}/mine.mjs`, ...files, ...wall, ...words], {
+  const isolation = isolationError ? ['--unguarded'] : [];
+  const code = await runServiceTesterCli([`${folder}/mine.mjs`, ...files, ...isolation, ...args], {
     command: 'mine',
     extension: 'mjs',
   });
-  const json = JSON.parse(readFileSync(`${out}/mine.json`, 'utf8')) as Result & { error: string };
+  const json = JSON.parse(readFileSync(`${out}/mine.json`, 'utf8')) as ServiceTestReport & { error: string };
   return { code, out, json, xml: readFileSync(`${out}/mine.xml`, 'utf8') };
 }
 
-const onlyHere = it.skipIf(process.platform === 'win32');
+const itOnUnix = it.skipIf(process.platform === 'win32');
 
-onlyHere('fails the test of an experiment that finds a fault, and repeats exactly its place', async () => {
+itOnUnix('reports a bug as a failed test case, and can repeat its scenario', async () => {
   const { code, xml, json, out } = await test('', '--only', 'restart');
   expect(code).toBe(1);
   expect(xml).toMatch(/tests="1" failures="1" errors="0" skipped="0"/);
   expect(xml).toMatch(/<failure message="Payment \S+ was charged twice\.">/);
   expect(json).toMatchObject({
+    status: 'failed',
+    experiments: [{ id: 'restart', status: 'failed' }],
+    faults: [
+      { experimentId: 'restart', knownName: 'restart twice', kind: 'twice', scenario: 1, reproduced: 3 },
+    ],
+  });
+  // The fields of the first version.
+  expect(json).toMatchObject({
     ending: 'faulty',
-    faults: [{ experiment: 'restart', kind: 'twice', place: 1 }],
+    experiments: [{ name: 'restart', state: 'tried' }],
+    faults: [
+      {
+        experiment: 'restart',
+        name: 'restart',
+        place: 1,
+        again: 3,
+        tries: 3,
+        happenings: json.faults[0]!['timeline'],
+      },
+    ],
   });
   expect(existsSync(`${out}/mine.html`) && existsSync(`${out}/service.log`)).toBe(true);
   expect(lines.join('\n')).toContain('--only restart:1');
   expect((await test('', '--only', 'restart:1')).code).toBe(1);
-  expect((await test('', '--only', 'restart:99')).json.error).toContain('has the places 1 to 2 now');
+  expect((await test('', '--only', 'restart:99')).json.error).toContain('has scenarios 1 to 2');
 });
 
-onlyHere('goes on after a known fault, and says when it is gone', async () => {
-  expect((await test(`known: ['restart twice'],`, '--only', 'restart')).code).toBe(0);
-  expect(lines.join('\n')).toContain('but for a known fault: restart twice');
-  expect((await test(`known: ['again twice'],`, '--only', 'again')).code).toBe(0);
-  expect(lines.join('\n')).toContain('Not found any more: again twice.');
+itOnUnix('reports a known fault as an expected failure, and says when it’s fixed', async () => {
+  const { code, json, xml } = await test(`known: ['restart twice'],`, '--only', 'restart');
+  expect(code).toBe(0);
+  expect(lines.join('\n')).toContain('no new bugs found, 1 known fault');
+  expect(json).toMatchObject({ status: 'passed', faults: [], known: [{ knownName: 'restart twice' }] });
+  expect(xml).toContain('failures="0" errors="0" skipped="1"');
+  expect(xml).toContain('<skipped message="Known fault “restart twice”');
+  // “again” is the former name of “retry”.
+  const fixed = await test(`known: ['again twice'],`, '--only', 'again');
+  expect(fixed.code).toBe(0);
+  expect(fixed.json).toMatchObject({ ending: 'right', experiments: [{ id: 'retry', name: 'again' }] });
+  expect(lines.join('\n')).toContain('No longer failing: retry twice.');
 });
 
-onlyHere('also reports a service that cannot be tested', async () => {
+itOnUnix('writes warnings to both reports', async () => {
+  const { code, json, xml } = await test('', '--only', 'reuse');
+  expect(code).toBe(0);
+  expect(json.warnings.map(({ kind }) => kind)).toEqual(['key-reuse-ignored', 'key-shared-across-customers']);
+  expect(xml).toMatch(/<system-out>Warning: .*\nWarning: Idempotency keys are shared across customers/);
+});
+
+itOnUnix('also reports a service that cannot be tested', async () => {
   const { code, xml, json } = await test(`port: 'none',`);
   expect(code).toBe(2);
   expect(xml).toContain('<error message="“port” must be a number.');

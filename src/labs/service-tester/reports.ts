@@ -1,79 +1,146 @@
-import { causeOf, headline, inWords } from './text-report.ts';
-import { endingOf, type Ending, type Report } from './run-experiments.ts';
+/** The machine-readable reports: JSON and JUnit XML. */
+import { formerNameOf } from './experiments.ts';
+import {
+  knownNameOf,
+  type ExperimentOutcome,
+  type ExperimentResults,
+  type FaultFinding,
+} from './run-experiments.ts';
+import { formatFinding, headline, warningMessages } from './text-report.ts';
+import type { ServiceWarningKind } from './trial.ts';
 
-/** What a run has shown, as plain data: this is what `--json` writes. */
-export interface Result {
-  readonly ending: Ending;
+/** A finding in the JSON report. It also has the fields of its `BalanceViolation`, its timeline and its requests. */
+export interface ReportedFault {
+  /** Its name in the `known` option, such as `cut twice`. */
+  readonly knownName: string;
+  /** The `id` of the experiment that was running. */
+  readonly experimentId: string;
+  readonly headline: string;
+  readonly cause: string;
+  readonly fix: string;
+  /** The whole finding, as printed in the terminal. */
+  readonly text: string;
+  readonly [detail: string]: unknown;
+}
+
+/** What `--json` writes. The deprecated fields keep the names and values of the first version. */
+export interface ServiceTestReport {
+  /** `incomplete` if no bug was found, but something wasn't tested. */
+  readonly status: 'passed' | 'failed' | 'incomplete';
+  /** @deprecated Use `status`. */
+  readonly ending: 'right' | 'faulty' | 'untested';
   readonly experiments: readonly {
-    readonly name: string;
+    readonly id: string;
     readonly title: string;
-    readonly state: 'tried' | 'spared' | 'missed';
-    /** Why it was not tried, or not to its end. */
-    readonly why?: string;
+    readonly status: ExperimentOutcome['status'];
+    /** Why it was skipped or is incomplete. */
+    readonly reason?: string;
     readonly seconds: number;
+    /** @deprecated Use `id`. */
+    readonly name: string;
+    /** @deprecated Use `status`. */
+    readonly state: 'tried' | 'spared' | 'missed';
+    /** @deprecated Use `reason`. */
+    readonly why?: string;
   }[];
-  readonly faults: readonly {
-    readonly experiment: string;
-    readonly headline: string;
-    /** As in the terminal. */
-    readonly text: string;
-    readonly [detail: string]: unknown;
+  readonly faults: readonly ReportedFault[];
+  /** Expected failures: the findings that the config lists in `known`. */
+  readonly known: readonly ReportedFault[];
+  readonly warnings: readonly {
+    readonly experimentId: string;
+    readonly kind: ServiceWarningKind;
+    readonly message: string;
   }[];
 }
 
-/** @param repeat the command that repeats the run */
-export const resultOf = (report: Report, repeat: string): Result => ({
-  ending: endingOf(report),
-  experiments: report.outcomes.map(({ experiment: { name, title }, ...rest }) => ({ name, title, ...rest })),
-  faults: report.found.map((found) => {
-    const { experiment, attempt, fault, place, again, tries } = found;
-    const { happenings, requests, log } = attempt;
-    return {
-      ...{ experiment: experiment.name, headline: headline(found) },
-      ...{ text: inWords(found, { doubt: report.doubt, repeat }), ...fault, ...causeOf(found) },
-      ...{ place, again, tries, happenings, requests, log },
-    };
-  }),
-});
+const formerEndings = { passed: 'right', failed: 'faulty', incomplete: 'untested' } as const;
+const formerStates = { passed: 'tried', failed: 'tried', skipped: 'spared', incomplete: 'missed' } as const;
 
-/** For a CI server: each experiment is a test. The whole run is one if the service could not be tested. */
-export function junitOf(result: Result | Error, file: string): string {
-  const test = (name: string, seconds: number, inside = '') =>
-    `<testcase classname="${escaped(file)}" name="${escaped(name)}" time="${seconds.toFixed(3)}">${inside}</testcase>`;
-  const tests =
-    result instanceof Error
+/** @param command the command line that repeats the run */
+export function createReport({ findings, outcomes }: ExperimentResults, command: string): ServiceTestReport {
+  const isIncomplete = outcomes.some((outcome) => outcome.status === 'incomplete');
+  const overall = findings.length > 0 ? 'failed' : isIncomplete ? 'incomplete' : 'passed';
+  return {
+    status: overall,
+    ending: formerEndings[overall],
+    experiments: outcomes.map(({ experiment, status, reason, seconds }) => ({
+      ...{ id: experiment.name, title: experiment.title, status, reason, seconds },
+      ...{ name: formerNameOf(experiment), state: formerStates[status], why: reason },
+    })),
+    faults: findings.map((finding) => toReportedFault(finding, command)),
+    known: outcomes.flatMap(({ known }) => known.map((finding) => toReportedFault(finding, command))),
+    warnings: outcomes.flatMap(({ experiment, warnings }) =>
+      warnings.map((kind) => ({ experimentId: experiment.name, kind, message: warningMessages[kind] })),
+    ),
+  };
+}
+
+function toReportedFault(finding: FaultFinding, command: string): ReportedFault {
+  const { experiment, foundBy, trial, violation, diagnosis, scenario, reproduced, reruns } = finding;
+  return {
+    knownName: knownNameOf(finding),
+    experimentId: foundBy.name,
+    headline: headline(finding),
+    text: formatFinding(finding, command),
+    ...violation,
+    ...diagnosis,
+    ...{ scenario, reproduced, reruns, timeline: trial.events, requests: trial.requests, log: trial.log },
+    // The fields of the first version.
+    ...{ experiment: formerNameOf(experiment), meaning: `${diagnosis.cause} ${diagnosis.fix}` },
+    ...{ name: formerNameOf(experiment), title: experiment.title, instances: experiment.instances },
+    ...{ place: scenario, again: reproduced, tries: reruns, happenings: trial.events },
+  };
+}
+
+/**
+ * Each experiment is a test case. A known fault makes it skipped, as pytest reports an expected failure, and warnings
+ * are its output. If the service couldn't be tested, there's a single test case with that error.
+ */
+export function toJUnit(report: ServiceTestReport | Error, file: string): string {
+  const testCase = (name: string, seconds: number, children: readonly string[]) =>
+    `<testcase classname="${escapeXml(file)}" name="${escapeXml(name)}" time="${seconds.toFixed(3)}">${children.join('')}</testcase>`;
+  const cases =
+    report instanceof Error
       ? [
-          test(
-            'the service can be tested',
-            0,
-            failure('error', result.message.split('\n')[0]!, result.message),
-          ),
+          testCase('the service can be tested', 0, [
+            element('error', report.message.split('\n')[0]!, report.message),
+          ]),
         ]
-      : result.experiments.map(({ name, title, state, why = '', seconds }) => {
-          const faults = result.faults.filter(({ experiment }) => experiment === name);
-          const inside = faults.map((fault) => failure('failure', fault.headline, fault.text));
-          if (state === 'missed') inside.push(failure('error', why, why));
-          if (state === 'spared') inside.push(`<skipped message="${escaped(why)}"/>`);
-          return test(title, seconds, inside.join(''));
+      : report.experiments.map(({ id, title, status, reason = '', seconds }) => {
+          const own = <Item extends { experimentId: string }>(items: readonly Item[]) =>
+            items.filter(({ experimentId }) => experimentId === id);
+          const children = own(report.faults).map((fault) => element('failure', fault.headline, fault.text));
+          const known = own(report.known);
+          const knownLines = known.map((fault) => `Known fault “${fault.knownName}”: ${fault.headline}`);
+          if (status === 'incomplete') children.push(element('error', reason, reason));
+          if (status === 'skipped') children.push(element('skipped', reason, ''));
+          if (status === 'passed' && known.length > 0)
+            children.push(
+              element('skipped', knownLines.join(' '), known.map(({ text }) => text).join('\n\n')),
+            );
+          const output = [...knownLines, ...own(report.warnings).map(({ message }) => `Warning: ${message}`)];
+          if (output.length > 0) children.push(`<system-out>${escapeXml(output.join('\n'))}</system-out>`);
+          return testCase(title, seconds, children);
         });
-  const count = (kind: string) => tests.filter((each) => each.includes(`<${kind} `)).length;
+  const count = (tag: string) => cases.filter((xml) => xml.includes(`<${tag} `)).length;
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
-<testsuite name="lockstep-mine" tests="${tests.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}">
-${tests.join('\n')}
+<testsuite name="lockstep-mine" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}">
+${cases.join('\n')}
 </testsuite>
 </testsuites>
 `;
 }
 
-const failure = (kind: 'failure' | 'error', message: string, text: string): string =>
-  `<${kind} message="${escaped(message)}">${escaped(text)}</${kind}>`;
+const element = (tag: 'failure' | 'error' | 'skipped', message: string, text: string): string =>
+  `<${tag} message="${escapeXml(message)}">${escapeXml(text)}</${tag}>`;
 
-/** XML allows no other control characters, not even escaped ones. */
-const escaped = (text: string): string =>
+/** Also removes the control characters that XML forbids even when they're escaped. */
+const escapeXml = (text: string): string =>
   text
     // oxlint-disable-next-line no-control-regex
     .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '')
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;');

@@ -1,13 +1,14 @@
-/** The faults between two statements, with a database of a few lines in this process. */
+/** Fault injection between statements, against a minimal in-process database. */
 import { once } from 'node:events';
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { mine } from './cli.ts';
-import { obstacle, testFolder as test } from './testing.ts';
+import { causes } from './causes.ts';
+import { runServiceTesterCli } from './cli.ts';
+import { isolationError, testFolder as test } from './testing.ts';
 
-/** It answers each line. `insert` adds an id with its cents, unless it is there, and `select` adds up an account. */
+/** `insert` adds a row unless its ID exists, `find` checks for an ID, and `select` sums an account. */
 const rows = new Map<string, readonly [account: string, cents: number]>();
 const database = createServer((socket) => {
   socket.on('error', () => {});
@@ -21,16 +22,20 @@ const database = createServer((socket) => {
 beforeAll(() => once(database.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => void database.close());
 
-/** @param pay the body of a function that pays, with `ask` for a statement */
-function writeWallet(pay: string): string {
-  const folder = mkdtempSync(`${tmpdir()}/lockstep-hunt-`);
+/**
+ * @param pay the body of the payment handler. It can call `query`, and `respond` to send the response early.
+ * @param options extra config options, as code
+ * @param startup code that the service runs when it starts
+ */
+function writeWallet(pay: string, { options = '', startup = '' } = {}): string {
+  const folder = mkdtempSync(`${tmpdir()}/lockstep-experiments-`);
   const { port } = database.address() as AddressInfo;
   writeFileSync(
     `${folder}/wallet.mjs`,
     `import { once } from 'node:events';
     import { createServer } from 'node:http';
     import { connect } from 'node:net';
-    async function ask(text) {
+    async function query(text) {
       const socket = connect(process.env.DB_PORT, '127.0.0.1');
       socket.write(text);
       const answer = await Promise.race([once(socket, 'data'), once(socket, 'close').then(() => { throw new Error('cut'); })]);
@@ -38,15 +43,16 @@ function writeWallet(pay: string): string {
       return String(answer);
     }
     const locks = new Map();
-    const refuse = (status, text, headers) => { throw Object.assign(new Error(text), { status, headers }); };
-    async function pay(id, account, cents) { ${pay} }
+    const reject = (status, text, headers) => { throw Object.assign(new Error(text), { status, headers }); };
+    async function pay(id, account, cents, respond) { ${pay} }
+    ${startup}
     createServer(async (request, response) => {
       const [, account, id, cents] = request.url.split('/');
       try {
-        if (request.method === 'POST') await pay(id, account, cents);
-        response.end(await ask('select ' + account));
+        if (request.method === 'POST') await pay(id, account, cents, (status) => response.writeHead(status).end());
+        if (!response.writableEnded) response.end(await query('select ' + account));
       } catch (error) {
-        response.writeHead(error.status ?? 500, error.headers).end(error.message);
+        if (!response.writableEnded) response.writeHead(error.status ?? 500, error.headers).end(error.message);
       }
     }).listen(process.env.PORT, '127.0.0.1');`,
   );
@@ -54,130 +60,200 @@ function writeWallet(pay: string): string {
     `${folder}/mine.mjs`,
     `export default {
       start: 'node wallet.mjs',
-      behind: { DB_PORT: 'lines://127.0.0.1:${port}/test' },
+      dependencies: { DB_PORT: 'lines://127.0.0.1:${port}/test' },
       pay: (url, { id, account, cents }) => fetch(url + '/' + account + '/' + id + '/' + cents, { method: 'POST' }),
       balance: async (url, account) => Number(await (await fetch(url + '/' + account)).text()),
+      ${options}
     };`,
   );
   return folder;
 }
 
-const inTwoSteps = `
-  if ((await ask('find ' + id)) === 'true') return;
-  await ask('insert ' + id + '-money-' + Math.random() + ' ' + account + ' ' + cents);
-  await ask('insert ' + id + ' noted 0');`;
-const inOne = `await ask('insert ' + id + ' ' + account + ' ' + cents);`;
+const itOnUnix = it.skipIf(process.platform === 'win32');
 
-it.skipIf(process.platform === 'win32').each([
-  ['cut', '✂ the connection to DB_PORT breaks after “insert'],
+const inTwoSteps = `
+  if ((await query('find ' + id)) === 'true') return;
+  await query('insert ' + id + '-money-' + Math.random() + ' ' + account + ' ' + cents);
+  await query('insert ' + id + ' noted 0');`;
+const inOne = `await query('insert ' + id + ' ' + account + ' ' + cents);`;
+
+itOnUnix.each([
+  ['cut', '✂ the connection to DB_PORT drops, after “insert'],
   ['kill', '☠ kill -9, after “insert'],
-])('finds money and id in two steps by “%s”, and says between which statements', async (only, where) => {
+])('finds a non-atomic write with “%s”, and names the statement', async (only, where) => {
   const folder = writeWallet(inTwoSteps);
-  const { ending, text } = await test(folder, only);
-  expect(ending).toBe('faulty');
+  const { status, text } = await test(folder, only);
+  expect(status).toBe('failed');
   expect(text).toMatch(/^Payment \S+ was charged twice\.$/m);
   expect(text).toContain(where);
-  expect(text).toContain('It happened again in 3 of 3 tries.');
+  expect(text).toContain('Reproduced in 3 of 3 reruns.');
   expect(text).toContain(`--only ${only}`);
-  expect(text).toMatch(
-    /^ {2}curl -X POST .*\/1"\n {2}# [☠✂] .*\n( {2}# up again\n)? {2}curl -X POST .*\/1"$/mu,
-  );
+  // curl can't inject the fault, so a script would be misleading.
+  expect(text).not.toContain('curl');
   expect(readFileSync(`${folder}/mine.html`, 'utf8')).toContain('<svg');
 });
 
-it.skipIf(process.platform === 'win32')(
-  'deletes the picture of an earlier fault, but no other page',
-  async () => {
-    const folder = writeWallet(`await ask('insert ' + id + Math.random() + ' ' + account + ' ' + cents);`);
-    await test(folder, 'again');
-    expect(existsSync(`${folder}/mine.html`)).toBe(true);
-    copyFileSync(`${writeWallet(inOne)}/wallet.mjs`, `${folder}/wallet.mjs`);
-    await test(folder, 'again');
-    expect(existsSync(`${folder}/mine.html`)).toBe(false);
-    writeFileSync(`${folder}/mine.html`, '<h1>My shop</h1>');
-    await test(folder, 'again');
-    expect(existsSync(`${folder}/mine.html`)).toBe(true);
-  },
-);
+itOnUnix('deletes the HTML report of an earlier run, but no other file', async () => {
+  const folder = writeWallet(`await query('insert ' + id + Math.random() + ' ' + account + ' ' + cents);`);
+  await test(folder, 'retry');
+  expect(existsSync(`${folder}/mine.html`)).toBe(true);
+  copyFileSync(`${writeWallet(inOne)}/wallet.mjs`, `${folder}/wallet.mjs`);
+  await test(folder, 'retry');
+  expect(existsSync(`${folder}/mine.html`)).toBe(false);
+  writeFileSync(`${folder}/mine.html`, '<h1>My shop</h1>');
+  await test(folder, 'retry');
+  expect(existsSync(`${folder}/mine.html`)).toBe(true);
+});
 
-it.skipIf(process.platform === 'win32')('finds nothing if one statement does both', async () => {
+itOnUnix('finds nothing if one statement does both', async () => {
   const folder = writeWallet(inOne);
-  expect((await test(folder, 'cut')).text).toContain('Nothing found');
-  expect((await test(folder, 'kill')).ending).toBe('right');
+  expect((await test(folder, 'cut')).text).toContain('Passed: no bugs found');
+  expect((await test(folder, 'kill')).status).toBe('passed');
   expect(existsSync(`${folder}/mine.html`)).toBe(false);
 });
 
-/** What the IETF's draft about idempotency keys asks for. A lock that a request has left behind ends by itself. */
+/** Locks the key during a request, as the IETF's Idempotency-Key draft describes. An abandoned lock expires. */
 const locking = (answer: string, milliseconds: number) => `
-  if ((await ask('find ' + id)) === 'true') return;
-  if (locks.get(id) > Date.now()) refuse(${answer});
+  if ((await query('find ' + id)) === 'true') return;
+  if (locks.get(id) > Date.now()) reject(${answer});
   locks.set(id, Date.now() + ${milliseconds});
-  await ask('find 0');
+  await query('find 0');
   ${inOne}`;
 
-it
-  .skipIf(process.platform === 'win32')
-  .each([`409, 'in progress', { 'retry-after': '1' }`, `409, 'conflict'`, `503, 'try again'`])(
-  'sends a payment again until a lock ends: %s',
+itOnUnix.each([`409, 'in progress', { 'retry-after': '1' }`, `409, 'conflict'`, `503, 'try again'`])(
+  'retries until a lock expires: %s',
   async (answer) => {
-    expect((await test(writeWallet(locking(answer, 3_000)), 'cut')).text).toContain('Nothing found');
+    expect((await test(writeWallet(locking(answer, 3_000)), 'cut')).text).toContain('Passed: no bugs found');
   },
 );
 
-it.skipIf(process.platform === 'win32')('says how long it has waited for the end of a lock', async () => {
+itOnUnix('reports how long it waited for a lock to expire', async () => {
   const folder = writeWallet(locking(`409, 'in progress'`, 1e9));
-  const described = readFileSync(`${folder}/mine.mjs`, 'utf8');
-  writeFileSync(`${folder}/mine.mjs`, described.replace('behind:', 'locks: 2_000, behind:'));
+  const config = readFileSync(`${folder}/mine.mjs`, 'utf8');
+  writeFileSync(`${folder}/mine.mjs`, config.replace('dependencies:', 'lockTimeoutMs: 2_000, dependencies:'));
   const { text } = await test(folder, 'cut');
-  expect(text).toMatch(/^Payment \S+ was never acknowledged, though it was sent again and again\.$/m);
-  expect(text).toMatch(/Nothing has ended this state in \d+ seconds\./);
+  expect(text).toMatch(/^Payment \S+ was never acknowledged, despite retries\.$/m);
+  expect(text).toMatch(/still stuck after \d+ seconds\./);
 });
 
-it.skipIf(process.platform === 'win32')(
-  'lets a service refuse only what the client knows to be paid',
-  async () => {
-    const folder = writeWallet(`
-    if ((await ask('find ' + id)) === 'true') refuse(422, 'the reference must be unique');
+itOnUnix('allows a service to reject a retry only after it has acknowledged the payment', async () => {
+  const folder = writeWallet(`
+    if ((await query('find ' + id)) === 'true') reject(422, 'the reference must be unique');
     ${inOne}`);
-    expect((await test(folder, 'again')).ending).toBe('right');
-    const { text } = await test(folder, 'lost-answer');
-    expect(text).toMatch(/^Payment \S+ was refused, but charged\.$/m);
-    expect(text).toContain('The service refuses a payment that it already has.');
-  },
-);
-
-it.skipIf(process.platform === 'win32')('reads the balance after a refusal', async () => {
-  const declining = `await (async () => { ${inOne} })().catch(() => refuse(402, 'declined'));`;
-  const { text } = await test(writeWallet(declining), 'cut');
-  expect(text).toMatch(/^Payment \S+ was refused, but charged\.$/m);
-  expect(text).toContain('The balance is 1 cent. It should be 0.');
-  const careful = `if ((await ask('find 0').catch(() => 'cut')) === 'cut') refuse(402, 'declined'); ${inOne}`;
-  expect((await test(writeWallet(careful), 'cut')).text).toContain('Nothing found');
+  expect((await test(folder, 'retry')).status).toBe('passed');
+  const { text } = await test(folder, 'lost-response');
+  expect(text).toMatch(/^Payment \S+ was rejected, but charged\.$/m);
+  expect(text).toContain('The service rejects the retry of a payment that it has applied.');
 });
 
-it.skipIf(process.platform === 'win32').each([
-  [0, 'everything was tried', '--only again'],
+itOnUnix('reads the balance after a rejection', async () => {
+  const declining = `await (async () => { ${inOne} })().catch(() => reject(402, 'declined'));`;
+  const { text } = await test(writeWallet(declining), 'cut');
+  expect(text).toMatch(/^Payment \S+ was rejected, but charged\.$/m);
+  expect(text).toContain('The balance changed by 1 cent instead of 0.');
+  expect(text).toContain('An unknown commit outcome');
+  const careful = `if ((await query('find 0').catch(() => 'cut')) === 'cut') reject(402, 'declined'); ${inOne}`;
+  expect((await test(writeWallet(careful), 'cut')).text).toContain('Passed: no bugs found');
+});
+
+itOnUnix.each([
+  [0, 'everything passed', '--only retry'],
   [2, 'the service could not be tested', '--only nothing'],
-  [3, 'something was not tried', '--minutes 0.000001'],
-])('ends with code %d if %s', async (code, _, options) => {
+  [3, 'something wasn’t tested', '--minutes 0.000001'],
+])('exits with code %d if %s', async (code, _, options) => {
   for (const name of ['log', 'error'] as const) vi.spyOn(console, name).mockImplementation(() => {});
-  const words = [...options.split(' '), ...(obstacle ? ['--unguarded'] : [])];
+  const words = [...options.split(' '), ...(isolationError ? ['--unguarded'] : [])];
   const call = { command: 'mine', extension: 'mjs' } as const;
-  expect(await mine([`${writeWallet(inOne)}/mine.mjs`, ...words], call)).toBe(code);
+  expect(await runServiceTesterCli([`${writeWallet(inOne)}/mine.mjs`, ...words], call)).toBe(code);
   vi.restoreAllMocks();
 });
 
-it.skipIf(process.platform === 'win32').each([
+itOnUnix.each([
   ["'/' + cents", "'/' + cents * 100", 'A payment of 1 cent changed the balance by 100.'],
-  ["method: 'POST'", "method: 'PUT'", 'A payment of 1 cent did not change the balance.'],
-  ['+ id +', '+ id + Math.random() +', 'repeated a payment with a different request'],
-])('doubts the description before the service: %s', async (right, wrong, sentence) => {
+  ["method: 'POST'", "method: 'PUT'", 'A payment of 1 cent didn’t change the balance.'],
+  ['+ id +', '+ id + Math.random() +', 'retried a payment with a different request'],
+])('blames the config before the service: %s', async (right, wrong, sentence) => {
   const folder = writeWallet(inOne);
-  const described = readFileSync(`${folder}/mine.mjs`, 'utf8');
-  writeFileSync(`${folder}/mine.mjs`, described.replace(right, wrong));
-  const told = await test(folder, 'again').then(
+  const config = readFileSync(`${folder}/mine.mjs`, 'utf8');
+  writeFileSync(`${folder}/mine.mjs`, config.replace(right, wrong));
+  const output = await test(folder, 'retry').then(
     ({ text }) => text,
     (error: Error) => error.message,
   );
-  expect(told).toContain(sentence);
+  expect(output).toContain(sentence);
+});
+
+itOnUnix.each(['cut', 'kill'])('finds a response that is sent before the commit with “%s”', async (only) => {
+  // Reads wait for the write, so that only an injected fault can reveal the bug.
+  const startup = `let write; const send = query; query = async (text) => (await write?.catch(() => {}), send(text));`;
+  const pay = `respond(200); await (write = send('insert ' + id + ' ' + account + ' ' + cents));`;
+  const { faults } = await test(writeWallet(pay, { startup }), only);
+  expect(faults).toMatchObject([{ kind: 'lost', reproduced: 3, cause: causes.earlyResponse.cause }]);
+});
+
+itOnUnix('finds the same fault point despite a background poller', async () => {
+  const startup = `setInterval(() => query('select jobs').catch(() => {}), 10);`;
+  const { faults, text } = await test(writeWallet(inTwoSteps, { startup }), 'cut');
+  // The fourth point loses the reply to the second statement.
+  expect(faults).toMatchObject([{ kind: 'twice', scenario: 4, reproduced: 3 }]);
+  expect(text).not.toContain('jobs');
+});
+
+itOnUnix('reports a fault point that no payment reaches as not tested', async () => {
+  // Calibration sends three payments and profiling four. After those, the first statement disappears.
+  const pay = `if (++count <= 7) await query('find ' + id); ${inOne}`;
+  const { status, text } = await test(writeWallet(pay, { startup: 'let count = 0;' }), 'cut');
+  expect(status).toBe('incomplete');
+  expect(text).toMatch(/^\? .* no payment reached them: cut:1 \(before “find/m);
+});
+
+itOnUnix('diagnoses an unknown commit outcome that is recorded as a failure', async () => {
+  const pay = `if (failed.has(id)) reject(400, 'failed earlier');
+    try { ${inOne} } catch (error) { failed.add(id); throw error; }`;
+  const { faults } = await test(writeWallet(pay, { startup: 'const failed = new Set();' }), 'cut:2');
+  expect(faults).toMatchObject([{ kind: 'refused', cause: causes.unknownOutcome.cause }]);
+});
+
+itOnUnix('suggests consistencyDelayMs for an asynchronous service, which then passes', async () => {
+  // A payment appears in the second read after it, so the result doesn't depend on timing.
+  const startup = `const pending = new Set(); const send = query;
+    query = (text) => pending.delete(text) ? send(text).then((cents) => cents.replace(/^1$/, '0')) : send(text);`;
+  const pay = `${inOne} pending.add('select ' + account); respond(202);`;
+  const { faults } = await test(writeWallet(pay, { startup }), 'read');
+  expect(faults).toMatchObject([{ kind: 'late' }]);
+  expect(faults[0]!.cause).toMatch(/^The service is asynchronous\..* became correct \d+ ms later\.$/);
+  expect(faults[0]!.fix).toMatch(/set “consistencyDelayMs: \d+”/);
+
+  // This one applies a payment after a delay that starts before the response, and reads wait for the write.
+  const delayed = `const send = query; let write; query = async (text) => (await write, send(text));`;
+  const later = `setTimeout(() => (write = send('insert ' + id + ' ' + account + ' ' + cents)), 50); respond(202);`;
+  const folder = writeWallet(later, { startup: delayed, options: 'consistencyDelayMs: 300,' });
+  expect((await test(folder, 'read')).status).toBe('passed');
+});
+
+itOnUnix('lets “setup” and “open” seed the database, even from a blocking script', async () => {
+  const { port } = database.address() as AddressInfo;
+  const script = `require('net').connect(${port}, '127.0.0.1').end('insert from-setup seeded 7').resume()`;
+  const options = `
+    setup: async () => (await import('node:child_process')).execFileSync(process.execPath, ['-e', "${script}"]),
+    async open(url, name) {
+      const socket = (await import('node:net')).connect(${port}, '127.0.0.1');
+      await new Promise((resolve) => socket.on('data', resolve).end('insert opened-' + name + ' ' + name + ' 1000000'));
+      return name;
+    },`;
+  const pay = `if ((await query('find from-setup')) !== 'true' || (await query('find opened-' + account)) !== 'true') reject(404, 'not seeded'); ${inOne}`;
+  expect((await test(writeWallet(pay, { options }), 'retry')).status).toBe('passed');
+});
+
+itOnUnix.each([
+  ['shared', undefined, 'passed', true],
+  ['shared', 'global', 'passed', false],
+  ['shared', 'customer', 'failed', false],
+  ['separate', 'customer', 'passed', false],
+])('judges %s keys with keyScope %s as %s', async (keys, keyScope, status, isWarning) => {
+  const pay = keys === 'shared' ? `${inOne} respond(200);` : `id += account; ${inOne} respond(200);`;
+  const report = await test(writeWallet(pay, { options: `keyScope: ${JSON.stringify(keyScope)},` }), 'reuse');
+  expect(report.status).toBe(status);
+  expect(report.faults.map(({ kind }) => kind)).toEqual(status === 'failed' ? ['shared-key'] : []);
+  expect(report.warnings.some(({ kind }) => kind === 'key-shared-across-customers')).toBe(isWarning);
 });

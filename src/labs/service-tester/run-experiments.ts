@@ -1,343 +1,462 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import { money } from './account.ts';
-import { openAttempt, type Attempt, type Bank } from './attempt.ts';
-import { experiments, type Experiment, type FaultPoint } from './experiments.ts';
-import { firstWords, textOf } from './http-proxy.ts';
-import { mayEnd, type Fault } from './check-balance.ts';
-import type { ServiceUnderTest } from './service-process.ts';
+/** The test runner: calibrates against the config, runs each experiment's scenarios, and confirms what they find. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { formatCents } from './account.ts';
+import { diagnose, type LikelyCause } from './causes.ts';
+import { canBeLock, type BalanceViolation } from './check-balance.ts';
 import type { ServiceConfig } from './config.ts';
+import { experiments, findExperiment, type FaultExperiment, type FaultScenario } from './experiments.ts';
+import { serializeRequest, summarizeResponse } from './http-proxy.ts';
+import type { ServiceUnderTest } from './service-process.ts';
+import {
+  hasInjectedFault,
+  startTrial,
+  type PaymentContext,
+  type ServiceWarningKind,
+  type Trial,
+} from './trial.ts';
 
+/** A bug, with the trial that shows it. */
 export interface FaultFinding {
-  readonly experiment: Experiment;
-  readonly attempt: Attempt;
-  readonly fault: Fault;
-  /** Which way of the experiment found it, from 1 on. Undefined if the balance changed only later. */
-  readonly place: number | undefined;
-  /** How many of the next tries failed in the same way. */
-  readonly again: number;
-  readonly tries: number;
+  /** The experiment that reproduces it. */
+  readonly experiment: FaultExperiment;
+  /** The experiment that was running. It differs from `experiment` if a symptom led to a clearer reproduction. */
+  readonly foundBy: FaultExperiment;
+  readonly trial: Trial;
+  readonly violation: BalanceViolation;
+  readonly diagnosis: LikelyCause;
+  /** The number of the scenario, from 1. Undefined if the balance was correct at first and changed later. */
+  readonly scenario: number | undefined;
+  /** How many of the `reruns` failed too. */
+  readonly reproduced: number;
+  readonly reruns: number;
+  /** Set if the config, not the service, is the likely cause. */
+  readonly configHint: string | undefined;
 }
 
-export interface TestOptions {
-  /** The name of the only experiment, and perhaps the number of its only way, as in “cut:7”. */
+export interface ServiceTestOptions {
+  /** Runs only this experiment, or only one of its scenarios, as in `cut:7`. */
   readonly only: string | undefined;
-  /** Whether it goes on after the first fault. */
+  /** Continues after the first finding. */
   readonly all: boolean;
-  /** When no further experiment begins. */
+  /** No scenario starts after this many minutes. */
   readonly minutes: number;
-  /** Whether it also runs where the system cannot keep the service away from other servers. */
+  /** Runs without network isolation. */
   readonly unguarded: boolean;
-  /** The folder for the log of the service and the picture. By default, the picture lies beside the file. */
+  /** The folder for the service's log and the HTML report. By default, the report is written next to the config. */
   readonly artifacts?: string | undefined;
 }
 
-/** What became of an experiment. */
-export interface Outcome {
-  readonly experiment: Experiment;
+export interface ExperimentOutcome {
+  readonly experiment: FaultExperiment;
   /**
-   * - tried: it ran to its end
-   * - spared: the file says that such a fault cannot come
-   * - missed: it did not run, or only in part, and may hide a fault
+   * - passed, failed: it found no new bug, or it found one
+   * - skipped: it doesn't apply to this service
+   * - incomplete: some or all of it didn't run, so it can hide a bug
    */
-  readonly state: 'tried' | 'spared' | 'missed';
-  /** Why it was not tried, or not to its end. */
-  readonly why?: string;
+  readonly status: 'passed' | 'failed' | 'skipped' | 'incomplete';
+  /** Why it was skipped or is incomplete. */
+  readonly reason?: string | undefined;
   readonly seconds: number;
+  readonly warnings: readonly ServiceWarningKind[];
+  /** The findings that the config lists in `known`, one per name. */
+  readonly known: readonly FaultFinding[];
 }
 
-export interface Report {
-  readonly found: readonly FaultFinding[];
-  /** Of all experiments before the first fault, or of those that were asked for. */
-  readonly outcomes: readonly Outcome[];
-  /** A reason to doubt the description, if something was charged twice. */
-  readonly doubt: string | undefined;
+export interface ExperimentResults {
+  readonly findings: readonly FaultFinding[];
+  /** One for each selected experiment, up to the first finding unless `all` is set. */
+  readonly outcomes: readonly ExperimentOutcome[];
+  /** The entries of `known` that no longer fail. */
+  readonly fixed: readonly string[];
 }
 
-/** “untested” if nothing was found, but something was missed. */
-export type Ending = 'right' | 'faulty' | 'untested';
-
-export function endingOf({ found, outcomes }: Report): Ending {
-  if (found.length > 0) return 'faulty';
-  return outcomes.some(({ state }) => state === 'missed') ? 'untested' : 'right';
+/** Receives results as soon as they're known. */
+export interface ExperimentListener {
+  onStatus(text: string): void;
+  onOutcome(outcome: ExperimentOutcome): void;
+  onFinding(finding: FaultFinding): void;
 }
 
-const confirmations = 3;
-/** A race does not happen each time. */
-const repetitions = 10;
+const confirmationRuns = 3;
+/** How often `--only cut:7` repeats its scenario, since a race doesn't happen every time. */
+const singleScenarioRuns = 10;
+/** How many payments get the chance to reach a fault point before it counts as not tested. */
+const maxInjectionAttempts = 4;
+const outOfTime = 'the time limit was reached. Raise it with --minutes';
 
-/** Under this name, a team can list a fault as known. */
-export const nameOf = ({ experiment, fault }: Pick<FaultFinding, 'experiment' | 'fault'>): string =>
-  `${experiment.name} ${fault.kind}`;
+/** The name under which `known` lists a finding. */
+export const knownNameOf = ({
+  experiment,
+  violation,
+}: Pick<FaultFinding, 'experiment' | 'violation'>): string => `${experiment.name} ${violation.kind}`;
 
 /**
- * Does one experiment after the other with a service that runs, until one finds a fault.
+ * Starts the service and runs the experiments in order.
  *
- * @param tell gets a line about each experiment, and `now` what happens at the moment
+ * @throws Error if the service can't be tested, with a message that says what to change
  */
 export async function runExperiments(
-  service: ServiceConfig,
-  running: ServiceUnderTest,
-  { only, all, minutes }: TestOptions,
-  { tell, now }: { readonly tell: (line: string) => void; readonly now: (text: string) => void },
-): Promise<Report> {
+  config: ServiceConfig,
+  service: ServiceUnderTest,
+  { only, all, minutes }: ServiceTestOptions,
+  listener: ExperimentListener,
+): Promise<ExperimentResults> {
   const deadline = performance.now() + minutes * 60_000;
-  const found: FaultFinding[] = [];
-  const right: { readonly experiment: Experiment; readonly attempt: Attempt }[] = [];
-  const outcomes: Outcome[] = [];
-  const known = new Set(service.known);
-  const seen = new Set<string>();
-  const [onlyName, onlyPlace] = only?.split(':') ?? [];
-  now('Starting the service');
-  await running.start(1);
-  now('Checking your file');
-  const payments = await checkDescription(service, running, undefined);
+  const findings: FaultFinding[] = [];
+  const outcomes: (ExperimentOutcome & { known: FaultFinding[] })[] = [];
+  const passedTrials: { readonly experiment: FaultExperiment; readonly trial: Trial }[] = [];
+  const knownNames = new Set(
+    config.known?.map((entry) => entry.replace(/^\S+/, (name) => findExperiment(name)?.name ?? name)),
+  );
+  const [onlyName, onlyScenario] = only?.split(':') ?? [];
+  listener.onStatus('Starting the service');
+  await service.start(1);
+  listener.onStatus('Checking your config');
+  try {
+    await config.setup?.(service.url);
+  } catch (cause) {
+    throw new Error(`“setup” in your config failed: ${(cause as Error).message}`, { cause });
+  }
+  const payments = await calibrate(config, service, undefined);
   const refunds =
-    service.refund &&
-    (await checkDescription({ ...service, pay: service.refund }, running, service.pay).catch(
-      (cause: Error) => {
-        throw new Error(`“refund” in your file was tested like “pay”, after a payment.\n${cause.message}`, {
-          cause,
-        });
-      },
-    ));
-  const { doubt } = payments;
+    config.refund &&
+    (await calibrate({ ...config, pay: config.refund }, service, config.pay).catch((cause: Error) => {
+      throw new Error(`“refund” in your config was checked like “pay”, after a payment.\n${cause.message}`, {
+        cause,
+      });
+    }));
+  const contextOf = ({ isRefund }: FaultExperiment) => (isRefund ? refunds! : payments);
   let instances = 1;
-  let areStrangers = false;
+  let instancesShareState = true;
+  // These two collect for the experiment that's running.
+  let warnings = new Set<ServiceWarningKind>();
+  let known: FaultFinding[] = [];
 
   for (const experiment of experiments) {
-    const { name, title, isRefund } = experiment;
-    if (onlyName === undefined ? isRefund && !refunds : onlyName !== name) continue;
-    const began = performance.now();
-    const note = (state: Outcome['state'], why?: string) =>
-      outcomes.push({ experiment, state, why, seconds: (performance.now() - began) / 1_000 });
-    const needless = reasonAgainst(experiment);
-    const obstacle = needless ?? obstacleTo(experiment);
-    if (obstacle !== undefined) {
-      // What was asked for by its name should have run.
-      note(needless && only === undefined ? 'spared' : 'missed', obstacle);
-      tell(`– ${title}: not tried, because ${obstacle}`);
+    if (onlyName === undefined ? experiment.isRefund && !refunds : findExperiment(onlyName) !== experiment)
+      continue;
+    const startedAt = performance.now();
+    warnings = new Set();
+    known = [];
+    const finish = (status: ExperimentOutcome['status'], reason?: string) => {
+      const seconds = (performance.now() - startedAt) / 1_000;
+      outcomes.push({ experiment, status, reason, seconds, warnings: [...warnings], known });
+      listener.onOutcome(outcomes.at(-1)!);
+    };
+    const skipReason = reasonToSkip(experiment);
+    const blocker = skipReason ?? reasonBlocked(experiment);
+    if (blocker !== undefined) {
+      // An experiment that was requested by name should have run.
+      finish(skipReason && only === undefined ? 'skipped' : 'incomplete', blocker);
       continue;
     }
     if (experiment.instances !== instances) {
-      await running.kill();
-      await running.start((instances = experiment.instances));
+      await service.kill();
+      await service.start((instances = experiment.instances));
     }
-    const result = await tryOut(experiment).catch((error: Error) => error);
-    running.check();
+    const result = await runExperiment(experiment).catch((error: Error) => error);
+    service.checkConnections();
     if (result instanceof Error) {
-      // If the lab had to stop the service, only that reason counts.
-      await Promise.race([running.danger, undefined]);
-      if (onlyPlace !== undefined) throw result;
-      if (instances === 1 && found.length === 0) throw errorIn(experiment, result);
-      note('missed', result.message);
-      if (instances === 1) {
-        tell(errorIn(experiment, result).message);
-        break;
+      // If a safety check stopped the service, report that instead.
+      await Promise.race([service.aborted, undefined]);
+      if (onlyScenario !== undefined) throw result;
+      if (instances === 1 && findings.length === 0) throw errorDuring(experiment, result);
+      finish('incomplete', instances === 1 ? errorDuring(experiment, result).message : unsharedState(result));
+      if (instances === 1) break;
+      instancesShareState = false;
+    } else if (result.finding) {
+      finish('failed');
+      report(result.finding);
+      if (!all) break;
+    } else finish(result.untested ? 'incomplete' : 'passed', result.untested);
+  }
+  if (findings.length === 0) await recheckBalances();
+  const stillFailing = outcomes.flatMap((outcome) => outcome.known.map(knownNameOf));
+  const fixed = [...knownNames].filter(
+    (name) =>
+      findings.length === 0 &&
+      onlyScenario === undefined &&
+      !stillFailing.includes(name) &&
+      outcomes.some(
+        ({ experiment, status }) => status === 'passed' && name.startsWith(`${experiment.name} `),
+      ),
+  );
+  return { findings, outcomes, fixed };
+
+  function report(finding: FaultFinding): void {
+    findings.push(finding);
+    listener.onFinding(finding);
+  }
+
+  /** The outcome of the same experiment with one instance, if this one has two. */
+  function singleInstanceOutcome({ name }: FaultExperiment): ExperimentOutcome | undefined {
+    return outcomes.find(({ experiment }) => `${experiment.name}-2` === name);
+  }
+
+  function reasonToSkip(experiment: FaultExperiment): string | undefined {
+    if (experiment.isRefund && !refunds) return 'your config has no “refund”';
+    if (experiment.instances > 1 && config.instances === 1) return 'your config says “instances: 1”';
+    if (experiment.needsDependency && !service.hasDependencies) return 'your config has no “dependencies”';
+    if (singleInstanceOutcome(experiment)?.status === 'failed') return 'it already fails with one instance';
+    return undefined;
+  }
+
+  function reasonBlocked(experiment: FaultExperiment): string | undefined {
+    if (performance.now() > deadline) return outOfTime;
+    if (experiment.instances === 1) return undefined;
+    if (config.port !== undefined)
+      return 'a service with a fixed “port” can’t run twice. If there’s never a second instance, set “instances: 1”';
+    return instancesShareState ? undefined : 'the second instance doesn’t see the first one’s data';
+  }
+
+  /** Stops at the first new finding. `untested` says what couldn't be tested. */
+  async function runExperiment(
+    experiment: FaultExperiment,
+  ): Promise<{ finding?: FaultFinding; untested?: string }> {
+    const scenarios = await experiment.scenarios(contextOf(experiment));
+    if (scenarios.length === 0)
+      return {
+        untested:
+          'no statement of a payment was seen. Check that the service uses the addresses in “dependencies”',
+      };
+    if (onlyScenario !== undefined && !scenarios[Number(onlyScenario) - 1])
+      throw new Error(
+        `“${experiment.name}” has scenarios 1 to ${scenarios.length}, so there’s no ${onlyScenario}.`,
+      );
+    const indexes =
+      onlyScenario === undefined
+        ? [...scenarios.keys()]
+        : Array.from({ length: singleScenarioRuns }, () => Number(onlyScenario) - 1);
+    const locked: { readonly index: number; readonly trial: Trial }[] = [];
+    const unreached = new Set<string>();
+    for (const [position, index] of indexes.entries()) {
+      if (performance.now() > deadline) return { untested: outOfTime };
+      listener.onStatus(`${experiment.title}: ${position + 1} of ${indexes.length}`);
+      const scenario = scenarios[index]!;
+      const result = await runScenario(experiment, scenario);
+      if (!result) unreached.add(`${experiment.name}:${index + 1} (${scenario.point?.description})`);
+      else if (result.violation && canBeLock(result.violation)) locked.push({ index, trial: result.trial });
+      else if (result.violation) {
+        const finding = await confirm(experiment, scenarios, index, result.trial, result.violation);
+        if (finding) return { finding };
       }
-      areStrangers = true;
-      tell(aboutStrangers(experiment, result));
-      continue;
     }
-    const { fault, isWhole, endedItself, isSilent } = result;
-    if (fault) found.push(fault);
-    note(isWhole ? 'tried' : 'missed', isWhole ? undefined : 'the time is up');
-    const accepted = [...seen].filter((each) => each.startsWith(`${name} `));
-    const remark = isWhole
-      ? accepted.map((each) => `, but for a known fault: ${each}`).join('')
-      : ': not finished, because the time is up';
-    tell(`${fault ? '✗' : isWhole ? '✓' : '–'} ${title}${remark}`);
-    if (endedItself)
-      tell(
-        '  The service ended by itself, and had to be started again. Handle the errors of its connections.',
-      );
-    if (isSilent && !fault)
-      tell(
-        '  The service answers “done” to another amount under the same id, and charges nothing. Stripe answers with an error instead.',
-      );
-    if (fault && !all) break;
+    // Waiting for locks comes last, so that they all expire during the same wait.
+    for (const { index, trial } of locked) {
+      listener.onStatus(`${experiment.title}: waiting for a lock to expire`);
+      const violation = await trial.verifyAfterLockTimeout();
+      const finding = violation && (await confirm(experiment, scenarios, index, trial, violation));
+      if (finding) return { finding };
+      if (!violation) passedTrials.push({ experiment, trial });
+    }
+    if (unreached.size === 0) return {};
+    return {
+      untested: `these fault points weren’t tested, because no payment reached them: ${[...unreached].join('; ')}`,
+    };
   }
-  if (found.length === 0) found.push(...(await findLateCharge()));
-  const tried = outcomes.flatMap(({ experiment, state }) => (state === 'tried' ? [experiment.name] : []));
-  const gone = [...known].filter((each) => !seen.has(each) && tried.includes(each.split(' ')[0]!));
-  if (gone.length > 0 && found.length === 0 && onlyPlace === undefined)
-    tell(`Not found any more: ${gone.join(', ')}. Delete that from “known” in your file.`);
-  return { found, outcomes, doubt };
 
-  function reasonAgainst({ instances, needsBack, isRefund }: Experiment): string | undefined {
-    if (isRefund && !refunds) return 'your file has no “refund”';
-    if (instances > 1 && service.instances === 1) return 'your file says “instances: 1”';
-    if (needsBack && !running.hasBack) return '“behind” names no database';
+  /** Returns undefined if no payment reached the scenario's fault point. */
+  async function runScenario(experiment: FaultExperiment, scenario: FaultScenario) {
+    const context = contextOf(experiment);
+    for (let attempt = 0; attempt < maxInjectionAttempts; attempt++) {
+      // A warm-up payment, so that the service has reconnected after the previous fault.
+      if (service.hasDependencies) await (await startTrial(context)).payWithRetries();
+      const trial = await startTrial(context);
+      const early = await scenario(trial, context);
+      service.httpProxy.rules = {};
+      if (early === 'not reached') continue;
+      const violation = early ?? (await trial.verify());
+      for (const warning of trial.warnings) warnings.add(warning);
+      // After a fault, a service can reject a payment, as long as it doesn't apply it.
+      if (!violation && trial.rejection && !hasInjectedFault(trial))
+        throw new Error(`The service rejected a payment: ${trial.rejection}`);
+      if (!violation) passedTrials.push({ experiment, trial });
+      return { trial, violation };
+    }
     return undefined;
   }
 
-  function obstacleTo({ instances }: Experiment): string | undefined {
-    if (performance.now() > deadline) return 'the time is up. Give it more with --minutes';
-    if (instances > 1 && service.port !== undefined)
-      return 'a service with its own “port” can run only once. If there is never a second, write “instances: 1”';
-    if (instances > 1 && areStrangers) return 'the second instance does not know what the first has stored';
+  function toFinding(experiment: FaultExperiment, trial: Trial, violation: BalanceViolation): FaultFinding {
+    // If one instance has the same bug, a second instance isn't the cause.
+    const single = singleInstanceOutcome(experiment);
+    const { usualCause } = single?.known.length ? single.experiment : experiment;
+    return {
+      ...{ experiment, foundBy: experiment, trial, violation, scenario: undefined, reproduced: 0, reruns: 0 },
+      diagnosis: diagnose(violation, trial, usualCause),
+      configHint: violation.kind === 'twice' ? contextOf(experiment).configHint : undefined,
+    };
+  }
+
+  /** Adds a finding to `list` if the config lists it as known. */
+  function acceptIfKnown(finding: FaultFinding, list: FaultFinding[]): boolean {
+    const name = knownNameOf(finding);
+    if (knownNames.has(name) && !list.some((other) => knownNameOf(other) === name)) list.push(finding);
+    return knownNames.has(name);
+  }
+
+  /** Reruns a scenario that failed. Returns undefined if the failure is a known one. */
+  async function confirm(
+    experiment: FaultExperiment,
+    scenarios: readonly FaultScenario[],
+    index: number,
+    trial: Trial,
+    violation: BalanceViolation,
+  ): Promise<FaultFinding | undefined> {
+    let finding: FaultFinding = { ...toFinding(experiment, trial, violation), scenario: index + 1 };
+    if (acceptIfKnown(finding, known)) return undefined;
+    let scenario = scenarios[index]!;
+    const isAmbiguous =
+      violation.kind === 'late' || (violation.kind === 'lost' && /restart/.test(experiment.name));
+    const clearer = isAmbiguous && service.hasDependencies ? await probeEarlyResponse(experiment) : undefined;
+    if (clearer) ({ finding, scenario } = clearer);
+    if (acceptIfKnown(finding, known)) return undefined;
+    let reproduced = 0;
+    for (let run = 0; run < confirmationRuns; run++)
+      if ((await runScenario(finding.experiment, scenario))?.violation) reproduced += 1;
+    return { ...finding, reproduced, reruns: confirmationRuns };
+  }
+
+  /**
+   * A service that responds before it commits can show a stale read, or lose a payment in a restart, by chance.
+   * Dropping its last statements tells this apart from a cache or in-memory state, and reproduces it reliably.
+   */
+  async function probeEarlyResponse(foundBy: FaultExperiment) {
+    const cut = findExperiment(foundBy.isRefund ? 'refund-cut' : 'cut')!;
+    const scenarios = await cut.scenarios(contextOf(cut));
+    for (const [index, scenario] of [...scenarios.entries()].toReversed()) {
+      if (scenario.point?.lose !== 'request') continue;
+      const result = await runScenario(cut, scenario);
+      if (!result) continue;
+      // The service waits for this statement, so it waits for the earlier ones too.
+      if (!result.trial.wasAcknowledgedBeforeFault) break;
+      if (result.violation?.kind !== 'lost') continue;
+      return {
+        scenario,
+        finding: { ...toFinding(cut, result.trial, result.violation), foundBy, scenario: index + 1 },
+      };
+    }
     return undefined;
   }
 
-  async function tryOut(experiment: Experiment) {
-    const bank = bankOf(experiment);
-    const places = await experiment.ways(bank);
-    const place = onlyPlace === undefined ? undefined : Number(onlyPlace);
-    if (place !== undefined && !places[place - 1])
-      throw new Error(`“${experiment.name}” has the places 1 to ${places.length} now, and not ${onlyPlace}.`);
-    const ways = place === undefined ? places : Array.from({ length: repetitions }, () => places[place - 1]!);
-    const end = (fault: FaultFinding | undefined, isWhole = true) => ({
-      fault,
-      isWhole,
-      endedItself,
-      isSilent,
-    });
-    let endedItself = false;
-    let isSilent = false;
-    const once = async (way: FaultPoint) => {
-      const { attempt, fault } = await tryOnce(experiment, way);
-      endedItself ||= attempt.endedItself;
-      isSilent ||= attempt.isSilent;
-      return { attempt, fault };
-    };
-    /** @returns nothing if the team knows this fault */
-    const confirm = async (nth: number, attempt: Attempt, fault: Fault) => {
-      const name = nameOf({ experiment, fault });
-      if (known.has(name)) return void seen.add(name);
-      let again = 0;
-      for (let tries = 0; tries < confirmations; tries++) if ((await once(ways[nth]!)).fault) again += 1;
-      return end({ experiment, attempt, fault, place: place ?? nth + 1, again, tries: confirmations });
-    };
-    const locked: { readonly nth: number; readonly attempt: Attempt }[] = [];
-    for (const [nth, way] of ways.entries()) {
-      if (performance.now() > deadline) return end(undefined, false);
-      now(`${experiment.title}: ${nth + 1} of ${ways.length}`);
-      const { attempt, fault } = await once(way);
-      if (fault && mayEnd(fault)) locked.push({ nth, attempt });
-      const found = fault && !mayEnd(fault) && (await confirm(nth, attempt, fault));
-      if (found) return found;
+  /** A retry inside the service can apply a payment again long after the response. */
+  async function recheckBalances(): Promise<void> {
+    listener.onStatus('Checking all balances again');
+    for (const { experiment, trial } of passedTrials) {
+      // Instances that don't share their state can have overwritten these accounts.
+      if (!instancesShareState && experiment.instances > 1) continue;
+      const position = outcomes.findIndex((outcome) => outcome.experiment === experiment);
+      if (position < 0) continue;
+      trial.resume();
+      const restarts = service.starts - trial.starts;
+      if (restarts > 0) trial.record(`☠ restarts since then: ${restarts}`, 'service');
+      const violation = await trial.verify(0);
+      if (!violation) continue;
+      const cause = restarts > 0 && violation.kind === 'lost' ? findExperiment('restart')! : experiment;
+      const finding = { ...toFinding(cause, trial, violation), foundBy: experiment };
+      const listed = outcomes.some((outcome) =>
+        outcome.known.map(knownNameOf).includes(knownNameOf(finding)),
+      );
+      if (listed || acceptIfKnown(finding, outcomes[position]!.known)) continue;
+      outcomes[position] = { ...outcomes[position]!, status: 'failed' };
+      return report(finding);
     }
-    // All locks end in the time of one.
-    for (const { nth, attempt } of locked) {
-      now(`${experiment.title}: waiting for the end of a lock`);
-      const fault = await attempt.outlast();
-      const found = fault && (await confirm(nth, attempt, fault));
-      if (found) return found;
-      if (!fault) right.push({ experiment, attempt });
-    }
-    return end(undefined);
-  }
-
-  function bankOf({ isRefund }: Experiment): Bank {
-    return isRefund ? refunds! : payments;
-  }
-
-  async function tryOnce(experiment: Experiment, way: FaultPoint) {
-    const bank = bankOf(experiment);
-    // The service has a connection to its database now, and does not open one inside the next payment.
-    if (running.hasBack) await (await openAttempt(bank)).insist();
-    const attempt = await openAttempt(bank);
-    const early = await way(attempt, running);
-    running.front.rules = {};
-    const fault = early ?? (await attempt.judge());
-    // When something breaks, a service may refuse a payment, as long as it does not charge it.
-    if (!fault && attempt.refusal && attempt.happenings.every(({ to }) => to))
-      throw new Error(`The service refuses a payment: ${attempt.refusal}`);
-    if (!fault) right.push({ experiment, attempt });
-    return { attempt, fault };
-  }
-
-  /** A retry inside the service may charge again long after its answer. */
-  async function findLateCharge(): Promise<readonly FaultFinding[]> {
-    now('Reading all balances once more');
-    for (const { experiment, attempt } of right) {
-      // Two instances that do not know each other may have overwritten these accounts.
-      if (areStrangers && experiment.instances > 1) continue;
-      attempt.resume();
-      const restarts = running.starts - attempt.starts;
-      if (restarts > 0) attempt.tell(`☠ killed and started again, ${restarts} times since then`, 'service');
-      const fault = await attempt.judge(0);
-      if (!fault) continue;
-      const isForgotten = restarts > 0 && fault.kind === 'lost';
-      const cause = isForgotten ? experiments.find(({ name }) => name === 'restart')! : experiment;
-      const name = nameOf({ experiment: cause, fault });
-      if (known.has(name)) seen.add(name);
-      else return [{ experiment: cause, attempt, fault, place: undefined, again: 0, tries: 0 }];
-    }
-    return [];
   }
 }
 
-/** The file was right before the experiment, so it is not the first suspect. */
-const errorIn = ({ title }: Experiment, cause: Error): Error =>
+/** The config worked before this experiment, so it isn't the first suspect. */
+const errorDuring = ({ title }: FaultExperiment, cause: Error): Error =>
   new Error(
-    `${cause.message}\nThis happened in the experiment “${title}”, and not before. Either the service has forgotten the account, or “pay” must return 'unknown' for this answer, so that the client tries again.`,
+    `${cause.message}\nThis first happened in the experiment “${title}”. Either the service has lost the account, or “pay” must return 'unknown' for this response, so that the client retries.`,
     { cause },
   );
 
-const aboutStrangers = ({ title }: Experiment, { message }: Error): string =>
-  `– ${title}: not finished
-  The lab had started a second instance. ${message}
-  One instance alone takes payments, so the second does not seem to know what the first has stored.
-  If your service never runs twice at the same time, write “instances: 1” in your file. Otherwise let both use one database.`;
+const unsharedState = ({ message }: Error): string =>
+  `the second instance doesn’t seem to see the first one’s data.
+  ${message}
+  If there’s never a second instance, set “instances: 1” in your config. Otherwise, let both use the same database`;
 
 /**
- * Makes sure that the description is right, before the service is accused.
+ * Sends two payments without faults, to check the config before the service is blamed for anything.
  *
- * @param paid only for refunds: makes the payments before them
- * @returns how to pay, and a reason to doubt the file
+ * @param prepay only for refunds: makes the payments to refund
+ * @throws Error if a payment isn't acknowledged, or doesn't change the balance by its amount
  */
-async function checkDescription(
-  service: ServiceConfig,
-  running: ServiceUnderTest,
-  paid: ServiceConfig['pay'] | undefined,
-) {
-  const bank = { service, running, sign: 1, other: undefined, paid };
-  const attempt = await openAttempt(bank);
-  // Many services connect to their database only when they need it. Nothing has been written yet.
-  running.check();
-  const sent = attempt.requests.length;
-  const first = await attempt.pay();
-  // Whatever “pay” says: it has paid somebody else, and must not do so again.
-  if (attempt.requests.length === sent)
-    throw new Error('“pay” in your file sent no request to the address that it gets as “url”.');
-  if (first === 'unknown') await attempt.insist();
-  const last = attempt.happenings.findLast(({ from }) => from === 'service');
-  if (!last?.text.startsWith('done')) {
-    const { method, path, answer } =
-      attempt.requests.findLast((each) => each.method !== 'GET') ?? attempt.requests[sent]!;
+async function calibrate(
+  config: ServiceConfig,
+  service: ServiceUnderTest,
+  prepay: ServiceConfig['pay'] | undefined,
+): Promise<PaymentContext & { readonly configHint: string | undefined }> {
+  const context = {
+    config,
+    service,
+    prepay,
+    sign: 1,
+    otherAccount: undefined,
+    observedLagMs: 0,
+    background: new Set<string>(),
+  };
+  const trial = await startTrial(context);
+  // Many services connect to their database lazily. Nothing has been written yet.
+  service.checkConnections();
+  const firstRequest = trial.requests.length;
+  const outcome = await trial.pay();
+  // Whatever `pay` returned, it has paid somewhere else and must not be called again.
+  if (trial.requests.length === firstRequest)
+    throw new Error('“pay” in your config sent no request to “url”.');
+  if (outcome === 'unknown') await trial.payWithRetries();
+  if (trial.results.at(-1)!.outcome !== 'done') {
+    const {
+      method,
+      path,
+      answer: response,
+    } = trial.requests.findLast((request) => request.method !== 'GET') ?? trial.requests[firstRequest]!;
     throw new Error(
-      `The first payment was not acknowledged. The service answered ${method} ${path} with ${answer ? firstWords(answer) : 'nothing'}.\n${running.clues()}`,
+      `The first payment wasn’t acknowledged. The service responded to ${method} ${path} with ${response ? summarizeResponse(response) : 'nothing'}.\n${service.diagnostics()}`,
     );
   }
-  const sign = await changeAfter(attempt, 0, 1, service);
-  await attempt.insist(1);
-  await changeAfter(attempt, sign, 10, service);
-  const before = attempt.requests.length;
-  await attempt.pay(1);
-  const other = (await attempt.other.change()) === 0 ? attempt.other : undefined;
-  return { ...bank, sign, other, doubt: doubtAbout(attempt, before) };
+  const first = await waitForChange(trial, 0, 1, config);
+  await trial.payWithRetries(1);
+  const second = await waitForChange(trial, first.sign, 10, config);
+  const retryOffset = trial.requests.length;
+  await trial.pay(1);
+  return {
+    ...context,
+    sign: first.sign,
+    observedLagMs: Math.max(first.lagMs, second.lagMs),
+    otherAccount: (await trial.otherAccount.change()) === 0 ? trial.otherAccount : undefined,
+    configHint: checkRetryIsIdentical(trial, retryOffset),
+  };
 }
 
-/** @returns 1 or -1 */
-async function changeAfter(attempt: Attempt, before: number, cents: number, { settles = 0 }: ServiceConfig) {
+/** Waits until the balance differs from `previous` by `cents`. The sign of the change is 1 or -1. */
+async function waitForChange(
+  trial: Trial,
+  previous: number,
+  cents: number,
+  { consistencyDelayMs = 0 }: ServiceConfig,
+) {
   let change = 0;
-  for (const end = performance.now() + 3_000 + settles; performance.now() < end; await pause(20)) {
-    change = (await attempt.balance()) - before;
-    if (Math.abs(change) === cents) return Math.sign(change);
+  const startedAt = performance.now();
+  for (let lagMs = 0; lagMs < 3_000 + consistencyDelayMs; lagMs = performance.now() - startedAt) {
+    change = (await trial.balance()) - previous;
+    if (Math.abs(change) === cents) return { sign: Math.sign(change), lagMs };
     if (change !== 0) break;
+    await sleep(20);
   }
-  const what = change === 0 ? 'did not change the balance' : `changed the balance by ${change}`;
-  const { answer } = attempt.requests.findLast(({ method }) => method === 'GET') ?? {};
-  const said = answer ? ` The balance was read from: ${firstWords(answer)}.` : '';
+  const effect = change === 0 ? 'didn’t change the balance' : `changed the balance by ${change}`;
+  const response = trial.requests.findLast(({ method }) => method === 'GET')?.answer;
+  const source = response ? ` The balance was read from: ${summarizeResponse(response)}.` : '';
+  const hint =
+    change === 0 ? ' If the service applies payments asynchronously, set “consistencyDelayMs”.' : '';
   throw new Error(
-    `A payment of ${money(cents)} ${what}.${said} Check that “pay” sends each payment once, and that “balance” answers in cents.`,
+    `A payment of ${formatCents(cents)} ${effect}.${source} Check that “pay” sends each payment once, and that “balance” returns cents.${hint}`,
   );
 }
 
-/** A client that makes a new id for each try turns every repetition into a new payment. */
-function doubtAbout({ requests }: Attempt, before: number): string | undefined {
-  const first = requests.slice(0, before).map(textOf);
-  return requests.slice(before).every((request) => first.includes(textOf(request)))
+/** A client that generates a new key for each attempt turns every retry into a new payment. */
+function checkRetryIsIdentical({ requests }: Trial, retryOffset: number): string | undefined {
+  const earlier = requests.slice(0, retryOffset).map(serializeRequest);
+  return requests.slice(retryOffset).every((request) => earlier.includes(serializeRequest(request)))
     ? undefined
-    : 'Look at “pay” first: it repeated a payment with a different request. If its id is new, the service cannot know that it has the payment.';
+    : 'Check “pay” first: it retried a payment with a different request. If the idempotency key changes, the service can’t recognize the retry.';
 }

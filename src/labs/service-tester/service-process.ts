@@ -1,267 +1,297 @@
+/**
+ * Supervises the service under test: starts, kills and restarts its instances, and monitors their
+ * connections.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Processes } from '../processes.ts';
-import { startDatabaseProxy, connectLocal, type DatabaseProxy, type BackRules } from './database-proxy.ts';
-import { connectionsOf, processesFrom, type Connection } from './connections.ts';
-import { openFront, type HttpProxy } from './http-proxy.ts';
-import { ownLines } from './log.ts';
 import {
-  insistsOnTls,
+  connectLocal,
+  startDependencyProxy,
+  type DependencyProxy,
+  type StatementListener,
+} from './dependency-proxy.ts';
+import { listSockets, processesWithHome, type TcpSocketInfo } from './connections.ts';
+import { startHttpProxy, type HttpProxy } from './http-proxy.ts';
+import { condenseLog } from './log.ts';
+import {
+  tlsRequiredMessage,
   isHost,
   isRedis,
-  portOfTest,
-  requireHere,
-  requireTestIn,
+  testServerPort,
+  productOf,
+  requireLocal,
+  requireTestDatabase,
   requireTestRedis,
-  strayIn,
+  describeStrayConnection,
   withPort,
 } from './safety.ts';
 import type { ServiceConfig } from './config.ts';
 
-/** The service as it runs, between its clients and the servers that it needs. */
+/** The running service, with a proxy in front of it and one in front of each dependency. */
 export interface ServiceUnderTest {
-  readonly front: HttpProxy;
+  readonly httpProxy: HttpProxy;
+  /** The address of the HTTP proxy. */
   readonly url: string;
-  /** Whether Lockstep stands between the service and a server that it needs. */
-  readonly hasBack: boolean;
-  /** How often an instance was started. */
+  readonly hasDependencies: boolean;
+  /** The validated dependencies: the real port of each, and its address as written in the config. */
+  readonly dependencies: readonly { readonly port: number; readonly address: string }[];
+  /** How many times an instance has been started. */
   readonly starts: number;
-  /** Rejects when the service does something that it must not do, such as a connection to another machine. */
-  readonly danger: Promise<never>;
-  /** Is called when the service ends by itself. It is then started again, as a supervisor would do. */
-  onEnd: (how: string) => void;
-  /** Is called with the first words of what the service sends to its database. */
-  onStatement: (text: string) => void;
-  /** All that the service has printed in this run. */
-  printed(): Buffer;
-  /** For everything behind the service. */
-  rule(rules: BackRules): void;
-  /** Requests go to the instances in turn. */
+  /** Rejects when a safety check stops the service, for example because it connected to another machine. */
+  readonly aborted: Promise<never>;
+  /** Called when the service exits without being killed. It's then restarted, as a supervisor would do. */
+  onCrash: (reason: string) => void;
+  /** Records the statements to all dependencies. */
+  onStatement: StatementListener;
+  /** Injects faults at statements. Starting the service clears it. */
+  interceptor: StatementListener | undefined;
+  /** The service's stdout and stderr since the start of the run. */
+  output(): Buffer;
+  /**
+   * Starts this many instances, which get requests round-robin.
+   *
+   * @throws Error if one exits, or doesn't listen within two minutes
+   */
   start(instances: number): Promise<void>;
-  /** Resolves when the service is up again, after it has ended by itself. */
-  up(): Promise<void>;
-  /** `kill -9` to all instances, now. */
-  strike(): void;
-  /** The same, and waits until nothing is left of them. */
+  /** Resolves when a restart after a crash has finished. */
+  ready(): Promise<void>;
+  /** Sends SIGKILL to all instances, synchronously. */
+  killNow(): void;
+  /** Kills all instances, and waits until their ports are free. */
   kill(): Promise<void>;
-  /** @throws Error if the service is connected to what is not a test server on this machine. It is then killed. */
-  check(): void;
-  /** What may explain a failure: the last lines that the service has printed, and what Lockstep knows. */
-  clues(): string;
+  /** @throws Error if the service is connected to anything but the proxies. It's then killed. */
+  checkConnections(): void;
+  /** The last lines of the service's output, with hints about common setup problems. */
+  diagnostics(): string;
   close(): Promise<void>;
 }
 
-/** The machine on which the lab runs, as seen from beside the service. */
-export interface Machine {
-  /** Who listens there. */
-  readonly listeners: readonly Connection[];
-  /** Opens a connection to a port of this machine, if somebody listens there. */
-  reach(port: number): Promise<Socket | undefined>;
+/** The host's network, as seen from inside the network namespace. */
+export interface HostNetwork {
+  readonly listeners: readonly TcpSocketInfo[];
+  /** Connects to a port of the host. Resolves with undefined if nothing listens there. */
+  connect(port: number): Promise<Socket | undefined>;
 }
 
-/** How often Lockstep looks where the service is connected to. This takes some 30 ms, in which it can do nothing else. */
-const watchEvery = 1_000;
-const checkStartEvery = 30;
-/** A Java service on a busy machine may need this long. */
-const longestStart = 120_000;
+/** A connection check blocks the event loop for about 30 ms. */
+const connectionCheckIntervalMs = 1_000;
+const startupPollsPerCheck = 30;
+/** A Java service on a busy machine can need this long. */
+const startTimeoutMs = 120_000;
 
-/** @param folder in which the service runs, and `scratch` an empty one for this run */
-export async function prepare(
-  service: ServiceConfig,
+/**
+ * Validates the dependencies and starts the proxies, but not yet the service.
+ *
+ * @param folder the service's working directory
+ * @param scratch an empty folder for this run
+ * @throws Error if a dependency isn't a local test server, or isn't running
+ */
+export async function prepareService(
+  config: ServiceConfig,
   folder: string,
   scratch: string,
   processes: Processes,
-  machine: Machine,
+  host: HostNetwork,
 ): Promise<ServiceUnderTest> {
   const home = `${scratch}/home`;
   mkdirSync(home, { recursive: true });
   const env: Record<string, string> = {};
-  const back: DatabaseProxy[] = [];
-  for (const [name, value] of Object.entries(service.env ?? {})) {
-    requireHere(name, value);
+  const proxies: DependencyProxy[] = [];
+  for (const [name, value] of Object.entries(config.env ?? {})) {
+    requireLocal(name, value);
     env[name] = value.replaceAll('{folder}', scratch);
   }
-  let panic: (error: Error) => void = () => {};
-  const danger = new Promise<never>((_, reject) => (panic = reject));
-  danger.catch(() => {});
-  let isOver = false;
+  let rejectAborted: (error: Error) => void = () => {};
+  const aborted = new Promise<never>((_, reject) => (rejectAborted = reject));
+  aborted.catch(() => {});
+  let isClosed = false;
   const stop = (error: Error) => {
-    isOver = true;
-    strike();
-    panic(error);
+    isClosed = true;
+    killNow();
+    rejectAborted(error);
   };
-  const behind = Object.entries(service.behind ?? {});
-  for (const [name, value] of behind) {
-    if (isHost(value) && behind.some(([other]) => other.endsWith('PORT'))) {
-      requireHere(name, `tcp://${value}`);
+  const addresses = Object.entries(config.dependencies ?? {});
+  const dependencies: { port: number; address: string }[] = [];
+  for (const [name, value] of addresses) {
+    if (isHost(value) && addresses.some(([other]) => other.endsWith('PORT'))) {
+      requireLocal(name, `tcp://${value}`);
       env[name] = '127.0.0.1';
       continue;
     }
-    const port = portOfTest(name, value, () => machine.listeners);
-    const server = await machine.reach(port);
+    const port = testServerPort(name, value, () => host.listeners);
+    const server = await host.connect(port);
     if (!server)
-      throw new Error(
-        `${name} leads to port ${port}, where nothing listens. Start that server before the lab.`,
-      );
+      throw new Error(`${name} points to port ${port}, where nothing is listening. Start that server first.`);
     if (isRedis(name, value)) await requireTestRedis(name, value, server);
     else server.destroy();
-    const admits = (packet: Buffer, statement: string) => {
-      try {
-        requireTestIn(packet, value);
-        running.onStatement(statement);
-        return true;
-      } catch (error) {
-        stop(error as Error);
-        return false;
-      }
-    };
-    const proxy = await startDatabaseProxy(name, () => machine.reach(port), admits);
-    back.push(proxy);
+    dependencies.push({ port, address: value });
+    const proxy = await startDependencyProxy({
+      variable: name,
+      product: productOf(value, port),
+      connect: () => host.connect(port),
+      allows(bytes) {
+        try {
+          requireTestDatabase(bytes, value);
+          return true;
+        } catch (error) {
+          stop(error as Error);
+          return false;
+        }
+      },
+      onStatement(statement, connection) {
+        service.onStatement(statement, connection);
+        service.interceptor?.(statement, connection);
+      },
+    });
+    proxies.push(proxy);
     env[name] = name.endsWith('PORT') ? String(proxy.port) : withPort(value, proxy.port);
   }
 
   let instances: { readonly child: ChildProcess; readonly port: number }[] = [];
   let turn = 0;
   let restart = Promise.resolve();
-  const front = await openFront(() => instances[(turn += 1) % instances.length]?.port);
-  const ours = [front, ...back].map(({ port }) => port);
+  const httpProxy = await startHttpProxy(() => instances[(turn += 1) % instances.length]?.port);
+  const proxyPorts = [httpProxy, ...proxies].map(({ port }) => port);
 
-  let gone: Promise<unknown> = Promise.resolve();
-  const strike = () => {
-    const dying = instances;
+  let exited: Promise<unknown> = Promise.resolve();
+  const killNow = () => {
+    const killed = instances;
     instances = [];
-    for (const { child } of dying) sigkill(-child.pid!);
-    // They may have left the group, as “setsid” does.
-    for (const pid of processesFrom(home)) sigkill(pid);
-    gone = Promise.all([gone, ...dying.map(({ child, port }) => ended(child, port))]);
+    for (const { child } of killed) sigkill(-child.pid!);
+    // Processes can leave their group, for example with `setsid`.
+    for (const pid of processesWithHome(home)) sigkill(pid);
+    exited = Promise.all([exited, ...killed.map(({ child, port }) => waitForExit(child, port))]);
   };
-  const check = () => {
+  const checkConnections = () => {
     const groups = instances.map(({ child }) => child.pid!);
-    const stray = groups.length > 0 ? strayIn(connectionsOf(groups), ours) : undefined;
-    // A driver that only prefers TLS goes on without it at once.
-    const insists = back.some(({ insistedAt = Infinity }) => performance.now() - insistedAt > 1_000);
-    const wrong = stray ?? (insists ? insistsOnTls : undefined);
-    if (wrong === undefined) return;
-    strike();
-    throw new Error(wrong);
+    const stray = groups.length > 0 ? describeStrayConnection(listSockets(groups), proxyPorts) : undefined;
+    // A driver that only prefers TLS reconnects without it immediately.
+    const requiresTls = proxies.some(
+      ({ tlsRequiredAt = Infinity }) => performance.now() - tlsRequiredAt > 1_000,
+    );
+    const problem = stray ?? (requiresTls ? tlsRequiredMessage : undefined);
+    if (problem === undefined) return;
+    killNow();
+    throw new Error(problem);
   };
   const log = `${scratch}/service.log`;
-  const clues = () => {
-    const printed = ownLines(String(running.printed())).slice(-15);
+  const diagnostics = () => {
+    const printed = condenseLog(String(service.output())).slice(-15);
     return [
       ...printed,
-      ...(back.some(({ insistedAt }) => insistedAt) ? [insistsOnTls] : []),
-      ...([service.start, ...printed].some((line) => containers.test(line)) ? [aboutContainers] : []),
+      ...(proxies.some(({ tlsRequiredAt }) => tlsRequiredAt) ? [tlsRequiredMessage] : []),
+      ...([config.start, ...printed].some((line) => containers.test(line)) ? [containerHint] : []),
     ].join('\n');
   };
-  const watching = setInterval(() => {
+  const monitor = setInterval(() => {
     try {
-      check();
+      checkConnections();
     } catch (error) {
       stop(error as Error);
     }
-  }, watchEvery);
+  }, connectionCheckIntervalMs);
 
   async function startOne(): Promise<void> {
-    running.starts += 1;
-    // A new port for each start: the old one may still be taken.
-    const port = service.port ?? (await freePort());
-    if (await listens(port)) throw new Error(`Port ${port} is taken. End the program that listens there.`);
-    // An experiment may still run while the lab stops.
-    if (isOver) throw new Error('The lab has stopped.');
-    const child = launch(service.start, folder, scratch, { HOME: home, ...env, PORT: String(port) });
-    // What the command has started may outlive it.
+    service.starts += 1;
+    // Each start gets a new port, because the old one can still be in use.
+    const port = config.port ?? (await freePort());
+    if (await isListening(port))
+      throw new Error(`Port ${port} is in use. Stop the program that’s listening on it.`);
+    // An experiment can still be running during shutdown.
+    if (isClosed) throw new Error('The test has stopped.');
+    const child = launch(config.start, folder, scratch, { HOME: home, ...env, PORT: String(port) });
+    // The command's child processes can outlive it.
     child.once('exit', () => sigkill(-child.pid!));
     processes.guard(child);
     const instance = { child, port };
     instances.push(instance);
-    const end = performance.now() + longestStart;
-    for (let round = 1; !(await listens(port)); round++) {
-      await pause(5);
+    const end = performance.now() + startTimeoutMs;
+    for (let round = 1; !(await isListening(port)); round++) {
+      await sleep(5);
       if (!instances.includes(instance)) return;
-      // Many services change their database before they listen.
-      if (round % checkStartEvery === 0) check();
+      // Many services run migrations before they listen.
+      if (round % startupPollsPerCheck === 0) checkConnections();
       const hasEnded = child.exitCode !== null || child.signalCode !== null;
       if (hasEnded || performance.now() > end)
         throw new Error(
-          `The service ${hasEnded ? 'ended' : `did not listen at port ${port}`} instead of starting: ${service.start}\n${clues()}`,
+          `The service ${hasEnded ? 'exited during startup' : `didn’t listen on port ${port} within two minutes`}: ${config.start}\n${diagnostics()}`,
         );
     }
-    if (!connectionsOf([child.pid!]).some((each) => !each.far && each.port === port)) {
-      if (!(await listens(port)))
-        throw new Error(`The service ended right after its start: ${service.start}\n${clues()}`);
+    if (!listSockets([child.pid!]).some((each) => !each.remote && each.port === port)) {
+      if (!(await isListening(port)))
+        throw new Error(`The service exited right after startup: ${config.start}\n${diagnostics()}`);
       throw new Error(
-        `The service left the foreground: another program listens at port ${port}, and Lockstep cannot see where it connects to. Let “start” run the service in the foreground, and not in a container.\n${clues()}`,
+        `The service left the foreground: another process is listening on port ${port}, and Lockstep can’t monitor its connections. Make “start” run the service in the foreground, outside a container.\n${diagnostics()}`,
       );
     }
     child.once('exit', (code, signal) => {
-      // Lockstep removes an instance before it kills it.
+      // An instance that was killed on purpose has already been removed.
       if (!instances.includes(instance)) return;
       instances = instances.filter((other) => other !== instance);
-      running.onEnd(signal ?? `exit code ${code}`);
+      service.onCrash(signal ?? `exit code ${code}`);
       restart = restart.then(startOne);
       restart.catch(stop);
     });
   }
 
-  const running = {
-    front,
-    url: `http://127.0.0.1:${front.port}`,
-    hasBack: back.length > 0,
+  const service = {
+    httpProxy,
+    url: `http://127.0.0.1:${httpProxy.port}`,
+    hasDependencies: proxies.length > 0,
+    dependencies,
     starts: 0,
-    danger,
-    onEnd: (_how: string) => {},
-    onStatement: (_text: string) => {},
-    printed: () => (existsSync(log) ? readFileSync(log) : Buffer.alloc(0)),
-    rule(rules: BackRules) {
-      for (const each of back) each.rules = rules;
-    },
+    aborted,
+    onCrash: (_reason: string) => {},
+    onStatement: (() => {}) as StatementListener,
+    interceptor: undefined as StatementListener | undefined,
+    output: () => (existsSync(log) ? readFileSync(log) : Buffer.alloc(0)),
     async start(count: number) {
-      front.rules = {};
-      running.rule({});
-      for (let nth = 0; nth < count; nth++) await startOne();
-      check();
+      httpProxy.rules = {};
+      service.interceptor = undefined;
+      for (let index = 0; index < count; index++) await startOne();
+      checkConnections();
     },
-    up: () => restart,
-    strike,
+    ready: () => restart,
+    killNow,
     async kill() {
       await restart;
-      strike();
-      await gone;
+      killNow();
+      await exited;
     },
-    check,
-    clues,
+    checkConnections,
+    diagnostics,
     async close() {
-      clearInterval(watching);
-      isOver = true;
-      strike();
-      await gone;
-      front.close();
-      for (const each of back) each.close();
+      clearInterval(monitor);
+      isClosed = true;
+      killNow();
+      await exited;
+      httpProxy.close();
+      for (const each of proxies) each.close();
     },
   };
-  return running;
+  return service;
 }
 
-async function ended(child: ChildProcess, port: number): Promise<void> {
+async function waitForExit(child: ChildProcess, port: number): Promise<void> {
   if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
-  // The rest of its group may live a moment longer.
-  while (await listens(port)) await pause(2);
+  // Other processes in its group can hold the port a moment longer.
+  while (await isListening(port)) await sleep(2);
 }
 
 const containers = /\b(docker|podman)([ -]compose| daemon| run| start)\b/i;
-const aboutContainers =
-  'Docker runs containers where Lockstep can neither see their connections nor end them. Let “start” run the service itself. Start what it needs in containers, such as its database, before the lab, and name it in “behind”.';
+const containerHint =
+  'Lockstep can’t monitor or kill a container, so “start” must run the service directly. Its dependencies, such as a database, can run in containers: start them first, and list them in “dependencies”.';
 
-/** @param pid negative for a whole group: `npm start` is three processes */
+/** @param pid negative for a whole process group, since a command like `npm start` runs several processes */
 function sigkill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It has ended.
+    // It has already exited.
   }
 }
 
@@ -287,7 +317,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-async function listens(port: number): Promise<boolean> {
+async function isListening(port: number): Promise<boolean> {
   const socket = await connectLocal(port);
   socket?.destroy();
   return socket !== undefined;

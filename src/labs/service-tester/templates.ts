@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** In the package, the build puts the templates here: it is a single file. */
+/** Inlined by the build, because the package is a single file. */
 declare const LOCKSTEP_TEMPLATES: Readonly<Record<string, string>> | undefined;
 
-/** What `mine` can write for its user, by path. */
+/** The contents of the files that the CLI can create, by their path in `templates/`. */
 export const templates: Readonly<Record<string, string>> =
   typeof LOCKSTEP_TEMPLATES === 'undefined' ? readTemplates() : LOCKSTEP_TEMPLATES;
 

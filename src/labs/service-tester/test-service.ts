@@ -1,82 +1,102 @@
+/** The parent process: starts the isolated child, relays its output, and connects it to the dependencies. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { openProcesses } from '../processes.ts';
-import { connectLocal } from './database-proxy.ts';
-import { connectionsOf, takenPorts } from './connections.ts';
-import type { TestOptions } from './run-experiments.ts';
-import type { LastMessage, Message, Order } from './isolated-process.ts';
-import type { Result } from './reports.ts';
+import { connectLocal, startDependencyProxy, type DependencyProxy } from './dependency-proxy.ts';
+import { requireTestDatabase } from './safety.ts';
+import { listSockets, listeningPorts } from './connections.ts';
+import type { ServiceTestOptions } from './run-experiments.ts';
+import type { IsolatedRunResult, IsolatedRunMessage, IsolatedRunRequest } from './isolated-process.ts';
+import type { ServiceTestReport } from './reports.ts';
 import { isolationCommand } from './network-namespace.ts';
 
-export interface Screen {
-  /** Prints lines that stay. */
-  readonly say: (text: string) => void;
-  /** Shows what happens at the moment. */
-  readonly sayNow: (text: string) => void;
+export interface TesterOutput {
+  readonly print: (text: string) => void;
+  /** Shows a progress line, which the next output replaces. */
+  readonly showStatus: (text: string) => void;
 }
 
 /**
- * Tests the service that a file describes, and writes a picture of each fault beside the file. This happens in a process
- * of its own, which reaches nothing but the servers in “behind”.
+ * Tests the service that a config file describes, in a child process that can reach only the service's dependencies.
+ * If it finds a bug, it writes an HTML report.
  *
- * @param command what the user has written before the options
- * @throws Error with a sentence for the user
+ * @param command the command line that repeats the run, for the report
+ * @throws Error if the service can't be tested, with a message for the user
  */
 export async function testService(
   file: string,
-  plan: TestOptions,
+  options: ServiceTestOptions,
   command: string,
-  { say, sayNow }: Screen,
-): Promise<Result> {
+  { print, showStatus }: TesterOutput,
+): Promise<ServiceTestReport> {
   const path = resolve(file);
   if (!existsSync(path))
-    throw new Error(`There is no file ${path}. Without a file, “mine” helps you to write one.`);
-  // A system that does not tell is refused, with and without a wall.
-  const listeners = connectionsOf().filter(({ far }) => !far);
-  const wall = plan.unguarded ? [] : isolationCommand();
-  if (plan.artifacts) mkdirSync(plan.artifacts, { recursive: true });
+    throw new Error(`There’s no file ${path}. Run the command without a file name to create a config.`);
+  // This throws on a system whose sockets can't be inspected, even with --unguarded.
+  const listeners = listSockets().filter(({ remote }) => !remote);
+  const isolation = options.unguarded ? [] : isolationCommand();
+  if (options.artifacts) mkdirSync(options.artifacts, { recursive: true });
   const scratch = mkdtempSync(`${tmpdir()}/lockstep-mine-`);
   const processes = openProcesses(scratch, () => {});
-  const beyond = plan.unguarded ? [] : takenPorts();
-  const order: Order = { path, plan, command, scratch, listeners, beyond };
-  say(plan.unguarded ? unguarded : guarded);
-  const [program, ...words] = [...wall, process.execPath, ...entry, JSON.stringify(order)];
-  const child = spawn(program!, words, {
-    // Ctrl+C in a terminal reaches only this process, which then ends the other.
+  const hostPorts = options.unguarded ? [] : listeningPorts();
+  const request: IsolatedRunRequest = { path, options, command, scratch, listeners, hostPorts };
+  print(options.unguarded ? isolationOff : 'Network isolation: on');
+  const [program, ...args] = [...isolation, process.execPath, ...entry, JSON.stringify(request)];
+  const child = spawn(program!, args, {
+    // Ctrl+C then reaches only this process, which shuts the child down.
     detached: true,
     env: { PATH: process.env['PATH'], HOME: scratch, ...variablesIn(path) },
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   processes.guard(child);
+  const forwarders: Promise<DependencyProxy>[] = [];
   try {
-    let last = { error: 'Your file, or what it imports, has ended the test.' } as LastMessage;
-    child.on('message', async (message: Message) => {
-      if ('say' in message) say(message.say);
-      else if ('now' in message) sayNow(message.now);
-      else if ('port' in message)
-        child.send({ nth: message.nth }, await connectLocal(message.port), () => {});
-      else last = message;
+    let result = {
+      error: 'Your config, or a module that it imports, exited the process.',
+    } as IsolatedRunResult;
+    let unsafe: Error | undefined;
+    const forward = (port: number, address: string, server: Server) => {
+      const allows = (bytes: Buffer) => {
+        try {
+          requireTestDatabase(bytes, address);
+          return true;
+        } catch (error) {
+          unsafe = error as Error;
+          return false;
+        }
+      };
+      forwarders.push(
+        startDependencyProxy({ variable: address, connect: () => connectLocal(port), allows }, server),
+      );
+    };
+    child.on('message', async (message: IsolatedRunMessage, handle) => {
+      if ('print' in message) print(message.print);
+      else if ('status' in message) showStatus(message.status);
+      else if ('connect' in message)
+        child.send({ id: message.id }, await connectLocal(message.connect), () => {});
+      else if ('forward' in message) forward(message.forward, message.address, handle as Server);
+      else result = message;
     });
-    // Nothing runs behind the wall any more.
     await once(child, 'close');
-    if ('result' in last) return last.result;
-    throw new Error(last.error);
+    if (unsafe) throw unsafe;
+    if ('report' in result) return result.report;
+    throw new Error(result.error);
   } finally {
+    for (const forwarder of await Promise.all(forwarders)) forwarder.close();
     const log = `${scratch}/service.log`;
-    if (plan.artifacts && existsSync(log)) copyFileSync(log, `${plan.artifacts}/service.log`);
+    if (options.artifacts && existsSync(log)) copyFileSync(log, `${options.artifacts}/service.log`);
     await processes.end();
   }
 }
 
-const guarded =
-  'Your service reaches only the servers in “behind”, and the functions of your file reach only your service.';
-const unguarded =
-  'Unguarded: Lockstep looks once a second where your service is connected to, and does not see a short connection.';
+const isolationOff =
+  'Network isolation: off. Connections are checked once a second, so a short one can go unnoticed.';
 
 /** The package is a single file, and runs without tsx. */
 const entry = import.meta.url.endsWith('.ts')
@@ -86,7 +106,10 @@ const entry = import.meta.url.endsWith('.ts')
     ]
   : [fileURLToPath(import.meta.url)];
 
-/** Those of the shell that the file itself reads. What it imports, such as a client, must not find the keys of others. */
+/**
+ * The environment variables that the config file itself names. The modules that it imports must not see other
+ * credentials.
+ */
 const variablesIn = (path: string): NodeJS.ProcessEnv =>
   Object.fromEntries(
     [...readFileSync(path, 'utf8').matchAll(/process\.env(?:\.|\[['"])(\w+)/g)].map(([, name]) => [

@@ -1,8 +1,9 @@
+/** Helpers for this folder's tests. */
 import { testService } from './test-service.ts';
 import { isolationCommand } from './network-namespace.ts';
 
-/** Why this system cannot keep a service away from other servers. Undefined if it can. */
-export const obstacle = (() => {
+/** Why network isolation isn't available on this system. Undefined if it is. */
+export const isolationError = (() => {
   try {
     return void isolationCommand();
   } catch (error) {
@@ -10,14 +11,14 @@ export const obstacle = (() => {
   }
 })();
 
-/** Tests the service that `mine.mjs` in a folder describes, behind a wall if there is one. */
-export async function testFolder(folder: string, only?: string, unguarded = obstacle !== undefined) {
+/** Tests the service in a folder's `mine.mjs`, isolated if possible. `text` is the terminal output. */
+export async function testFolder(folder: string, only?: string, unguarded = isolationError !== undefined) {
   const lines: string[] = [];
-  const { ending } = await testService(
+  const report = await testService(
     `${folder}/mine.mjs`,
     { only, all: false, minutes: 10, unguarded },
     'mine',
-    { say: (line) => void lines.push(line), sayNow: () => {} },
+    { print: (line) => void lines.push(line), showStatus: () => {} },
   );
-  return { ending, text: lines.join('\n') };
+  return { ...report, text: lines.join('\n') };
 }

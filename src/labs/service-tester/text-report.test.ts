@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Attempt } from './attempt.ts';
+import type { Trial } from './trial.ts';
 import { curlLines } from './text-report.ts';
 
 const request = (method: string, path: string, during = false, body = '') => ({
@@ -7,7 +7,7 @@ const request = (method: string, path: string, during = false, body = '') => ({
   headers: {},
 });
 
-it('runs requests together that came together, and sends repeated ones as often', () => {
+it('runs concurrent requests as background jobs, and repeated ones in a loop', () => {
   const requests = [
     request('GET', '/k3x9a-7'),
     ...[false, true, true].map((during) => request('POST', '/pay', during, '{"id":"k3x9a-7-p1"}')),
@@ -17,8 +17,8 @@ it('runs requests together that came together, and sends repeated ones as often'
     request('GET', '/k3x9a-7'),
     request('GET', '/k3x9a-7'),
   ];
-  const attempt = { name: 'k3x9a-7', requests, happenings: [], accounts: {} } as unknown as Attempt;
-  expect(curlLines(attempt).slice(2)).toEqual([
+  const trial = { name: 'k3x9a-7', requests, accounts: {} } as unknown as Trial;
+  expect(curlLines(trial).slice(2)).toEqual([
     'curl "$URL/${ID}"',
     `for n in 1 2 3; do curl -X POST -d '{"id":"'$ID'-p1"}' "$URL/pay" & done`,
     'wait',

@@ -1,176 +1,182 @@
-import { money } from './account.ts';
-import type { Attempt, Happening } from './attempt.ts';
-import { experiments, type Experiment } from './experiments.ts';
-import { textOf, type Request } from './http-proxy.ts';
-import { nameOf, type FaultFinding } from './run-experiments.ts';
-import { ownLines } from './log.ts';
-import { mayEnd, type Fault } from './check-balance.ts';
+/** The terminal report: progress lines, and each finding with its timeline, likely cause and fix. */
+import { formatCents } from './account.ts';
+import type { BalanceViolation } from './check-balance.ts';
+import { serializeRequest, type RecordedRequest } from './http-proxy.ts';
+import { condenseLog } from './log.ts';
+import type { ServiceTestReport } from './reports.ts';
+import { knownNameOf, type ExperimentOutcome, type FaultFinding } from './run-experiments.ts';
+import { hasInjectedFault, type ServiceWarningKind, type Trial, type TrialEvent } from './trial.ts';
 
-/** What happened, in money. */
-export function headline({ fault, experiment }: FaultFinding): string {
-  const { kind, payment, times } = fault;
-  const what = {
+export const warningMessages: Readonly<Record<ServiceWarningKind, string>> = {
+  crash: 'The service crashed and had to be restarted. Handle errors on its connections.',
+  'key-reuse-ignored':
+    'The service acknowledged a different amount with the same idempotency key, and didn’t apply it. Respond with an error such as 422, as Stripe does.',
+  'key-shared-across-customers':
+    "Idempotency keys are shared across customers: a second customer’s payment with the same key was treated as a duplicate and never applied. That’s safe only if keys are globally unique. Set keyScope: 'customer' in your config to make this a failure, or keyScope: 'global' to accept it.",
+};
+
+/** One line for an experiment, and one for each of its known faults and warnings. */
+export function formatOutcome({ experiment, status, reason, known, warnings }: ExperimentOutcome): string {
+  const notes = [
+    ...known.map((finding) => `  Known fault “${knownNameOf(finding)}”: ${headline(finding)}`),
+    ...warnings.map((kind) => `  Warning: ${warningMessages[kind]}`),
+  ];
+  const symbol = { passed: notes.length > 0 ? '!' : '✓', failed: '✗', skipped: '–', incomplete: '?' }[status];
+  return [`${symbol} ${experiment.title}${reason ? ` (${status}): ${reason}` : ''}`, ...notes].join('\n');
+}
+
+/** The last line of a run. */
+export function formatSummary(report: ServiceTestReport, seconds: number): string {
+  const count = ({ length }: readonly unknown[], noun: string) =>
+    length === 0 ? [] : [`${length} ${noun}${length === 1 ? '' : 's'}`];
+  const { status, faults, known, warnings, experiments } = report;
+  const incomplete = experiments.filter((experiment) => experiment.status === 'incomplete');
+  const parts = [
+    `${count(faults, 'bug')[0] ?? (known.length > 0 ? 'no new bugs' : 'no bugs')} found`,
+    ...count(known, 'known fault'),
+    ...count(warnings, 'warning'),
+    ...count(incomplete, 'incomplete experiment'),
+  ];
+  const verdict = { passed: 'Passed', failed: 'Failed', incomplete: 'Incomplete' }[status];
+  return `${verdict}: ${parts.join(', ')} (${seconds.toFixed(0)} s).`;
+}
+
+/** What happened to the customer's money, in one sentence. */
+export function headline({ violation, experiment }: FaultFinding): string {
+  const { kind, payment, times } = violation;
+  const effect = {
     twice: `was charged ${times === 2 ? 'twice' : `${times} times`}`,
-    lost: 'was acknowledged, but the balance does not have it',
-    late: 'was acknowledged, but the next balance did not have it',
-    stuck: `was ${times > 0 ? 'charged, but ' : ''}never acknowledged, though it was sent again and again`,
-    denied: 'is known to the service, but the balance does not have it',
-    refused: 'was refused, but charged',
-    uneven: 'has changed the sum of the two accounts',
+    lost: 'was acknowledged, but never applied',
+    late: 'was acknowledged, but missing from the next balance read',
+    stuck: `was ${times > 0 ? 'charged, but ' : ''}never acknowledged, despite retries`,
+    denied: 'was reported as a duplicate, but never applied',
+    refused: 'was rejected, but charged',
+    uneven: 'changed the total of the two accounts',
+    'shared-key': 'wasn’t applied, because another customer had used the same key',
   }[kind];
   return experiment.isRefund
-    ? `The refund of ${payment.id} ${what.replaceAll('charged', 'paid out')}.`
-    : `Payment ${payment.id} ${what}.`;
+    ? `The refund of ${payment.id} ${effect.replaceAll('charged', 'paid out')}.`
+    : `Payment ${payment.id} ${effect}.`;
 }
 
-export function balanceInWords({ kind, balance, expected }: Fault): string {
-  if (kind === 'uneven') return `${money(expected)} left one account, and ${balance} reached the other.`;
-  return `The balance is ${money(balance)}.${balance === expected ? '' : ` It should be ${expected}.`}`;
+export function describeBalance({ kind, balance, expected }: BalanceViolation): string {
+  if (kind === 'uneven')
+    return `${formatCents(expected)} left one account, and ${balance} reached the other.`;
+  return `The balance changed by ${formatCents(balance)}${balance === expected ? '' : ` instead of ${expected}`}.`;
 }
 
-/** What a fault usually means, and the lesson with the repair. */
-export function causeOf({
-  experiment,
-  fault,
-  attempt,
-}: FaultFinding): Pick<Experiment, 'meaning' | 'lesson'> {
-  if (fault.kind === 'late') return experiments.find(({ name }) => name === 'read')!;
-  if (fault.kind === 'uneven') return { ...experiment, meaning: halfWay };
-  if (fault.kind === 'refused') {
-    const first = attempt.happenings.find(({ to }) => to === 'client');
-    return { ...experiment, meaning: first?.text.startsWith('refused') ? tooEarly : repeated };
-  }
-  if (!mayEnd(fault)) return experiment;
-  const seconds = (attempt.happenings.at(-1)!.at / 1_000).toFixed(0);
-  const { status = 500 } = attempt.requests.findLast(({ method }) => method !== 'GET')?.answer ?? {};
-  const meaning = status < 500 ? begun : failing;
-  return { ...experiment, meaning: `${meaning} Nothing has ended this state in ${seconds} seconds.` };
-}
-
-const halfWay =
-  'The service takes the money from one account, and gives it to the other in a second step. Put both into one transaction.';
-const tooEarly =
-  'The service takes a timeout, or a broken connection, for a “no”. The money may have moved all the same. It must find out before it answers, or say that it does not know yet.';
-const repeated =
-  'The service refuses a payment that it already has. A client that has not heard the first answer believes that nothing was paid. Give the first answer again, or 409.';
-const begun =
-  'The service has noted that it began the payment, and refuses to begin again. If your locks last longer than the lab has waited, write for example “locks: 200_000” in your file.';
-const failing =
-  'What the first try has left behind makes the next ones fail. The log of the service may name the line.';
-
-/** A finding as text, for the terminal. */
-export function inWords(
-  found: FaultFinding,
-  { doubt, repeat }: { doubt: string | undefined; repeat: string },
-): string {
-  const { attempt, fault, place, again, tries, experiment } = found;
-  const { meaning, lesson } = causeOf(found);
-  const told = withoutRepeats(
-    attempt.happenings.filter(({ to }) => to !== 'database'),
+/** @param command the command line that repeats the run */
+export function formatFinding(finding: FaultFinding, command: string): string {
+  const { trial, violation, diagnosis, scenario, reproduced, reruns, experiment, configHint } = finding;
+  const timeline = collapseRepeats(
+    trial.events.filter(({ to }) => to !== 'database'),
     ({ text }) => text,
   );
-  const printed = ownLines(attempt.log);
-  const width = Math.max(...told.map(({ at }) => at.toFixed(0).length));
+  const width = Math.max(...timeline.map(({ at }) => at.toFixed(0).length));
+  const section = (title: string, lines: readonly string[]) =>
+    lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
+  const rerunCount = reruns > 0 ? `Reproduced in ${reproduced} of ${reruns} reruns. ` : '';
   return [
-    headline(found),
+    headline(finding),
     '',
-    ...told.map(({ at, ...rest }) => `  ${at.toFixed(0).padStart(width)} ms  ${lineOf(rest)}`),
+    ...timeline.map((event) => `  ${event.at.toFixed(0).padStart(width)} ms  ${formatEvent(event)}`),
     '',
-    `  ${balanceInWords(fault)}`,
+    `  ${describeBalance(violation)}`,
     '',
-    ...(printed.length > 0
-      ? ['What the service has printed meanwhile:', ...printed.map((line) => `  ${line}`), '']
-      : []),
-    ...(doubt && fault.kind === 'twice' ? [doubt, ''] : []),
-    `What it usually means: ${meaning}`,
-    `The lesson with the repair: “${lesson.title}”, ${lesson.path}`,
+    ...section('Service log:', condenseLog(trial.log)),
+    ...(configHint ? [configHint, ''] : []),
+    `Likely cause: ${diagnosis.cause}`,
+    `Fix: ${diagnosis.fix}`,
+    `Background: the lesson “${diagnosis.lesson.title}” in the Lockstep course.`,
     '',
-    'The same requests by hand, if your service listens at port 3000:',
-    ...curlLines(attempt).map((line) => `  ${line}`),
-    '',
-    tries > 0
-      ? `It happened again in ${again} of ${tries} tries. To repeat it:`
-      : 'The balance was right at first, and changed later. The whole run may repeat it:',
-    `  ${repeat}${place === undefined ? '' : ` --only ${experiment.name}:${place}`}`,
-    `To accept it for now, write in your file: known: ['${nameOf(found)}'],`,
+    ...section('To reproduce it by hand, with your service on port 3000:', reproductionScript(finding)),
+    scenario === undefined
+      ? 'The balance was correct at first and changed later. To repeat the whole run:'
+      : `${rerunCount}To run only this scenario:`,
+    `  ${command}${scenario === undefined ? '' : ` --only ${experiment.name}:${scenario}`}`,
+    `To accept it as a known fault, add this to your config: known: ['${knownNameOf(finding)}'],`,
   ].join('\n');
 }
 
-const lineOf = ({ from, to, text }: Pick<Happening, 'from' | 'to' | 'text'>): string =>
+/** The lines of a shell script. Empty if the finding needs an injected fault or a second instance, which curl can't provide. */
+export const reproductionScript = ({ trial, experiment }: FaultFinding): readonly string[] =>
+  hasInjectedFault(trial) || experiment.instances > 1 ? [] : curlLines(trial);
+
+const formatEvent = ({ from, to, text }: TrialEvent): string =>
   to === undefined ? `  ${text}` : `${from === 'client' ? '→' : '←'} ${text}`;
 
-/** Leaves out what repeats itself: of three equal tries, the second. A try has two lines, or four with a balance. */
-function withoutRepeats<Line>(all: readonly Line[], textOf: (line: Line) => string): readonly Line[] {
-  const kept: Line[] = [];
+/**
+ * Keeps only the first two of a run of identical attempts. An attempt has two lines, or four with a balance
+ * read.
+ */
+function collapseRepeats<Line>(all: readonly Line[], textOf: (line: Line) => string): readonly Line[] {
+  const result: Line[] = [];
   for (const line of all) {
-    kept.push(line);
+    result.push(line);
     for (const length of [2, 4]) {
-      const texts = kept.slice(-3 * length).map(textOf);
-      const repeats = texts.every((text, nth) => text === texts[nth % length]);
-      if (repeats && texts.length === 3 * length) kept.splice(-length, length);
+      const texts = result.slice(-3 * length).map(textOf);
+      const repeats = texts.every((text, index) => text === texts[index % length]);
+      if (repeats && texts.length === 3 * length) result.splice(-length, length);
     }
   }
-  return kept;
+  return result;
 }
 
-const unimportant =
+const omittedHeaders =
   /^(host|connection|accept.*|user-agent|content-length|transfer-encoding|sec-fetch-.*|traceparent)$/;
 
-/** The requests of the clients as a script, with comments where something else happened. Each run of it pays anew. */
-export function curlLines({ requests, accounts, happenings, name }: Attempt): readonly string[] {
-  const lines = (some: readonly Request[]) =>
+/** A trial's requests as a shell script. It uses new IDs each time it runs. */
+export function curlLines({ requests, accounts, name }: Trial): readonly string[] {
+  const lines = (some: readonly RecordedRequest[]) =>
     linesOf(some).map((line) => withVariables(line, { ID: name, ...accounts }));
-  // The first request that names an account follows the one that has opened it.
+  // An account's ID is assigned just before the first request that uses it.
   const opened = Object.entries(accounts).flatMap(([variable, id]) => {
-    const sent = requests.findIndex((request) => textOf(request).includes(id));
-    const text = `${variable}=${id}   # Write the id that the service has answered now.`;
+    const sent = requests.findIndex((request) => serializeRequest(request).includes(id));
+    const text = `${variable}=${id}   # Replace this with the ID from the response above.`;
     return sent < 0 ? [] : [{ sent, text }];
   });
-  const broken = happenings.flatMap(({ to, sent, text }) =>
-    to === undefined ? [{ sent, text: `# ${text}` }] : [],
-  );
   let begin = 0;
   return [
     'URL=http://127.0.0.1:3000',
     'ID=$(date +%s)',
-    ...[...opened, ...broken]
+    ...opened
       .toSorted((one, other) => one.sent - other.sent)
       .flatMap(({ sent, text }) => [...lines(requests.slice(begin, (begin = sent))), text]),
     ...lines(requests.slice(begin)),
   ];
 }
 
-/** Requests that were on their way together run together in a shell, too. */
-function linesOf(requests: readonly Request[]): readonly string[] {
+/** Requests that were concurrent become background jobs. */
+function linesOf(requests: readonly RecordedRequest[]): readonly string[] {
   const groups: { readonly line: string; readonly joins: boolean; times: number; isParallel: boolean }[] = [];
   for (const request of requests) {
-    const line = curlOf(request);
+    const line = curlCommand(request);
     const last = groups.at(-1);
     if (last && request.during) last.isParallel = true;
     if (last?.line === line && last.isParallel === request.during) last.times += 1;
     else groups.push({ line, joins: request.during, times: 1, isParallel: request.during });
   }
-  const lines = groups.flatMap(({ line, times, isParallel }, nth) => {
-    // To read a balance once is enough.
+  const lines = groups.flatMap(({ line, times, isParallel }, index) => {
+    // Repeating a read adds nothing.
     const count = line.includes(' -X ') ? times : 1;
     const end = isParallel ? ' &' : '';
-    const numbers = Array.from({ length: count }, (_, nth) => nth + 1).join(' ');
+    const numbers = Array.from({ length: count }, (_, index) => index + 1).join(' ');
     const text = count > 1 ? `for n in ${numbers}; do ${line}${end || ';'} done` : line + end;
-    return isParallel && !groups[nth + 1]?.joins ? [text, 'wait'] : [text];
+    return isParallel && !groups[index + 1]?.joins ? [text, 'wait'] : [text];
   });
-  return withoutRepeats(lines, (line) => line);
+  return collapseRepeats(lines, (line) => line);
 }
 
-/** The service has seen the old ids. */
+/** Replaces IDs with shell variables, because the service would deduplicate the original ones. */
 function withVariables(line: string, variables: Readonly<Record<string, string>>): string {
   let script = line;
   for (const [variable, id] of Object.entries(variables)) {
-    // An account “10” could be an amount.
+    // An account ID such as 10 can't be told apart from an amount.
     if (/^10*$/.test(id)) continue;
     const text = id.replaceAll(/\W/g, '\\$&');
-    // A number may be a part of something else.
+    // A numeric ID must not match part of a longer token.
     const old = new RegExp(/^\d+$/.test(id) ? `(?<![\\w$-])${text}(?![\\w-])` : text, 'g');
-    // Between single quotes, a shell knows no variables, and JSON needs its own double quotes.
+    // Variables aren't expanded in single quotes, and JSON needs its own double quotes.
     script = script.replaceAll(/'[^']*'|[^']+/g, (part) => {
       const fresh = part.replaceAll(old, `\${${variable}}`);
       if (fresh === part || !part.startsWith("'")) return fresh;
@@ -180,16 +186,16 @@ function withVariables(line: string, variables: Readonly<Record<string, string>>
   return script;
 }
 
-function curlOf({ method, path, headers, body }: Request): string {
+function curlCommand({ method, path, headers, body }: RecordedRequest): string {
   const options = [
     ...(method === 'GET' ? [] : [`-X ${method}`]),
     ...Object.entries(headers).flatMap(([name, value]) =>
-      unimportant.test(name) ? [] : [`-H ${quoted(`${name}: ${String(value)}`)}`],
+      omittedHeaders.test(name) ? [] : [`-H ${shellQuote(`${name}: ${String(value)}`)}`],
     ),
-    ...(body === '' ? [] : [`-d ${quoted(body)}`]),
+    ...(body === '' ? [] : [`-d ${shellQuote(body)}`]),
   ];
   return ['curl', ...options, `"$URL${path}"`].join(' ');
 }
 
-/** For a shell. */
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+/** Quotes a string for a POSIX shell. */
+const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;

@@ -1,4 +1,4 @@
-/** A bank with two accounts in each payment, which can also take payments back. */
+/** Transfers, refunds and reused idempotency keys, against an in-memory bank. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
@@ -49,7 +49,7 @@ function test(fault: string, only: string) {
   writeFileSync(`${folder}/bank.mjs`, bank);
   writeFileSync(
     `${folder}/mine.mjs`,
-    `// As many clients do, this one throws if the answer is an error.
+    `// Like many clients, this one throws on an error response.
     const post = async (url, body) => {
       const response = await fetch(url, { method: 'POST', body: JSON.stringify(body) });
       if (!response.ok) throw new Error(response.statusText);
@@ -66,32 +66,35 @@ function test(fault: string, only: string) {
   return testFolder(folder, only);
 }
 
-const onlyHere = it.skipIf(process.platform === 'win32');
+const itOnUnix = it.skipIf(process.platform === 'win32');
 
-onlyHere.each(['many', 'reuse', 'refund-again'])('finds nothing in a right bank: %s', async (only) => {
-  const { ending, text } = await test('none', only);
-  expect(ending).toBe('right');
-  // A repeated answer claims nothing, but a team may want to know.
-  expect(text.includes('Stripe answers with an error')).toBe(only === 'reuse');
+itOnUnix.each(['concurrent-payments', 'reuse', 'refund-retry'])(
+  'finds nothing in a correct bank: %s',
+  async (only) => {
+    const { status, text } = await test('none', only);
+    expect(status).toBe('passed');
+    // Replaying the first response doesn't confirm the new amount, so it's only a warning.
+    expect(text.includes('Respond with an error such as 422')).toBe(only === 'reuse');
+  },
+);
+
+itOnUnix('allows a bank to reject a reused key', async () => {
+  expect((await test('strict', 'reuse')).status).toBe('passed');
 });
 
-onlyHere('lets a bank refuse an id that is used again', async () => {
-  expect((await test('strict', 'reuse')).ending).toBe('right');
-});
-
-onlyHere('finds money that has left one account, and has not reached the other', async () => {
-  const { text } = await test('gap', 'many');
-  expect(text).toMatch(/^Payment \S+-p2 has changed the sum of the two accounts\.$/m);
+itOnUnix('finds a transfer that debits one account without crediting the other', async () => {
+  const { text } = await test('gap', 'concurrent-payments');
+  expect(text).toMatch(/^Payment \S+-p2 changed the total of the two accounts\.$/m);
   expect(text).toContain('11 cents left one account, and 1 reached the other.');
 });
 
-onlyHere('finds a refund that is paid out twice', async () => {
-  const { text } = await test('refund', 'refund-again');
+itOnUnix('finds a refund that is paid out twice', async () => {
+  const { text } = await test('refund', 'refund-retry');
   expect(text).toMatch(/^The refund of \S+-p1 was paid out twice\.$/m);
 });
 
-onlyHere('finds an id that is used again with another amount, if the answer claims that amount', async () => {
+itOnUnix('finds a reused key whose response confirms the new amount', async () => {
   const { text } = await test('echo', 'reuse');
-  expect(text).toMatch(/^Payment \S+-p1 was acknowledged, but the balance does not have it\.$/m);
-  expect(text).toContain('answer 422');
+  expect(text).toMatch(/^Payment \S+-p1 was acknowledged, but never applied\.$/m);
+  expect(text).toContain('respond with 422');
 });

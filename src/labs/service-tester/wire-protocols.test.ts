@@ -1,32 +1,60 @@
 import { expect, it } from 'vitest';
-import { areAlike, openReader } from './wire-protocols.ts';
+import { createWireParser } from './wire-protocols.ts';
 
-/** A message of PostgreSQL. */
-function message(kind: string, ...texts: string[]): Buffer {
-  const packet = Buffer.concat([Buffer.from(`${kind}....`), Buffer.from(`${texts.join('\0')}\0`)]);
+/** Encodes a PostgreSQL message. */
+function message(type: string, ...fields: string[]): Buffer {
+  const packet = Buffer.from(`${type}....${fields.map((field) => `${field}\0`).join('')}`);
   packet.writeUInt32BE(packet.length - 1, 1);
   return packet;
 }
 
-it('reads the statement of a simple query, whatever its length', () => {
-  const wrong = Array.from({ length: 500 }, (_, spaces) =>
-    openReader()(message('Q', `UPDATE a${' '.repeat(spaces)}SET b = 1`)),
-  ).filter((text) => !text.startsWith('“UPDATE a'));
-  expect(wrong).toEqual([]);
+/** Returns a function that parses chunks of one connection, and returns their statements. */
+function connection(handshake?: Buffer) {
+  const parser = createWireParser();
+  if (handshake) parser.push(handshake);
+  return (...chunks: Buffer[]) =>
+    chunks.flatMap((chunk) => parser.push(chunk)).flatMap(({ statement }) => statement ?? []);
+}
+
+const postgres = () => connection(Buffer.from([0, 0, 0, 9, 0, 3, 0, 0, 0]));
+const labels = (statements: readonly { label: string }[]) => statements.map(({ label }) => label);
+const execute = (name: string) => Buffer.concat([message('B', '', name, 'values'), message('E', '')]);
+const bytewise = (bytes: Buffer) => [...bytes].map((byte) => Buffer.of(byte));
+
+it('parses a simple query of any length', () => {
+  const texts = Array.from({ length: 500 }, (_, spaces) => `UPDATE a ${' '.repeat(spaces)}SET b = 1`);
+  const parsed = texts.flatMap((text) => labels(postgres()(message('Q', text))));
+  expect(parsed).toEqual(texts.map(() => '“UPDATE a SET b = 1”'));
 });
 
-it('knows a prepared statement by its name', () => {
-  const read = openReader();
-  const bind = message('B', '', 's1', 'values');
-  read(Buffer.concat([message('P', 's1', 'INSERT INTO entries VALUES ($1)'), message('D', 'Ss1')]));
-  expect(read(Buffer.concat([bind, message('E', '')]))).toBe('“INSERT INTO entries VALUES ($1)”');
-  expect(openReader()(bind)).toBe(`${bind.length} bytes`);
+it('resolves a prepared statement by its name', () => {
+  const parse = postgres();
+  expect(
+    parse(message('P', 's1', 'INSERT INTO entries VALUES ($1)'), message('D', 'Ss1'), message('S')),
+  ).toEqual([]);
+  const run = Buffer.concat([execute('s1'), message('S')]);
+  expect(labels(parse(run))).toEqual(['“INSERT INTO entries VALUES ($1)”']);
+  expect(labels(postgres()(run))).toEqual([`${run.length} bytes`]);
 });
 
-it('says what a commit has written, because a payment may have several', () => {
-  const read = openReader();
+it('splits a pipeline into statements, however it is chunked', () => {
+  const pipeline = Buffer.concat([
+    ...[message('P', '', 'INSERT INTO a'), execute(''), message('S')],
+    ...[
+      message('P', '', 'INSERT INTO b'),
+      execute(''),
+      message('P', '', 'INSERT INTO c'),
+      execute(''),
+      message('S'),
+    ],
+  ]);
+  for (const chunks of [[pipeline], bytewise(pipeline)])
+    expect(labels(postgres()(...chunks))).toEqual(['“INSERT INTO a”', '“INSERT INTO b”', '“INSERT INTO c”']);
+});
+
+it('labels a commit with its last write, because a payment can have several', () => {
   const texts = ['BEGIN', 'INSERT INTO entries', 'SELECT 1', 'COMMIT', 'BEGIN', 'SELECT 1', 'COMMIT'];
-  const [, , , first, , , second] = texts.map((text) => read(message('Q', text)));
+  const [, , , first, , , second] = labels(postgres()(...texts.map((text) => message('Q', text))));
   expect(first).toBe('“COMMIT” of “INSERT INTO entries”');
   expect(second).toBe('“COMMIT”');
 });
@@ -35,13 +63,22 @@ it.each([
   ['*3\r\n$3\r\nSET\r\n$5\r\nkey:1\r\n$2\r\nNX\r\n', '“SET key:1 NX”'],
   ['POST /send HTTP/1.1\r\nhost: bank', '“POST /send”'],
   ['\u0000\u0001', '2 bytes'],
-])('reads other protocols: %j', (packet, text) => {
-  expect(openReader()(Buffer.from(packet))).toBe(text);
+])('parses other protocols: %j', (packet, label) => {
+  expect(labels(connection()(Buffer.from(packet)))).toEqual([label]);
 });
 
-it('finds the same statement in the next payment', () => {
-  const of = (id: string) => openReader()(message('Q', `INSERT INTO keys VALUES ('${id}', 201)`));
-  expect(of('k3x9a-7-p1')).toBe("“INSERT INTO keys VALUES ('…', 201)”");
-  expect(areAlike(of('k3x9a-7-p1'), of('k3x9a-12-p2').replace('201', '17'))).toBe(true);
-  expect(areAlike('“COMMIT”', '“BEGIN”')).toBe(false);
+it('splits a Redis pipeline, and leaves out the password', () => {
+  const parse = connection(Buffer.from('*2\r\n$4\r\nAUTH\r\n'));
+  const rest = Buffer.from(
+    '$6\r\nsecret\r\n*1\r\n$5\r\nMULTI\r\n*2\r\n$4\r\nINCR\r\n$1\r\na\r\n*1\r\n$4\r\nEXEC\r\n',
+  );
+  expect(labels(parse(...bytewise(rest)))).toEqual(['“MULTI”', '“INCR a”', '“EXEC”']);
+});
+
+it('gives a statement the same fingerprint in every payment', () => {
+  const parse = (text: string) => postgres()(message('Q', text))[0]!;
+  const first = parse(`INSERT INTO keys VALUES ('k3x9a-7-p1', 201)`);
+  expect(first.label).toBe("“INSERT INTO keys VALUES ('…', 201)”");
+  expect(parse(`INSERT INTO keys VALUES ('k3x9a-12-p2', 17)`).fingerprint).toBe(first.fingerprint);
+  expect(parse('COMMIT').fingerprint).not.toBe(parse('BEGIN').fingerprint);
 });

@@ -1,4 +1,4 @@
-// Right, with Express: balances are the sum of all payments, and a unique index keeps each payment once.
+// Correct, with Express: a balance is the sum of its payments, and a unique index rejects duplicates.
 import express from 'express';
 import pg from 'pg';
 

@@ -1,9 +1,9 @@
-// Describes each of the samples. The variable SAMPLE has the name of one, such as “postgres right”.
+// The config for all samples. The SAMPLE variable selects one, such as “postgres right”.
 const name = process.env.SAMPLE;
 const [kind, wallet] = name.split(' ');
 const database = process.env.DATABASE_URL ?? 'postgres://mine@127.0.0.1:55432/mine_test';
 const file = { env: { DATABASE: '{folder}/test.db' } };
-const server = { behind: { DATABASE_URL: database } };
+const server = { dependencies: { DATABASE_URL: database } };
 
 const samples = {
   wallet: { start: 'node ../templates/wallet/wallet.mjs', ...file },
@@ -12,7 +12,7 @@ const samples = {
   postgres: {
     start: `node_modules/.bin/node postgres.mjs ${wallet}`,
     ...server,
-    settles: wallet?.startsWith('worker') ? 300 : 0,
+    consistencyDelayMs: wallet?.startsWith('worker') ? 300 : 0,
   },
   python: { start: `python3 service.py ${wallet}`, ...file },
   flask: { start: 'python/bin/python wallet.py', ...file },
@@ -20,13 +20,13 @@ const samples = {
   go: { start: 'go/wallet', ...server },
   java: {
     start: 'java -XX:TieredStopAtLevel=1 -cp java/target/classes:java/target/dependency/* Wallet',
-    behind: {
+    dependencies: {
       DATABASE_URL: `jdbc:${database.replace('postgres:', 'postgresql:').replace('mine@', '')}?user=mine`,
     },
   },
 };
 
-const usual = {
+const defaults = {
   pay: (url, { id, account, cents }) =>
     fetch(`${url}/accounts/${account}`, {
       method: 'POST',
@@ -41,10 +41,10 @@ const usual = {
 
 const { default: provider } = name.startsWith('postgres provider')
   ? await import('../templates/provider.mjs')
-  : { default: usual };
+  : { default: defaults };
 
 export default {
   ...provider,
   ...samples[kind],
-  behind: { ...provider.behind, ...samples[kind].behind },
+  dependencies: { ...provider.dependencies, ...samples[kind].dependencies },
 };

@@ -1,4 +1,4 @@
-// Wallets over PostgreSQL. The name of one follows on the command line.
+// Wallets that use PostgreSQL. The first argument selects one.
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 import { serve } from './serve.mjs';
@@ -17,7 +17,7 @@ await pool
     CREATE TABLE IF NOT EXISTS orders (id TEXT PRIMARY KEY, account TEXT, cents BIGINT, done BOOLEAN DEFAULT false);
     CREATE TABLE IF NOT EXISTS seen (id TEXT PRIMARY KEY);`,
   )
-  // Another instance creates them at the same moment.
+  // Another instance can be creating them concurrently.
   .catch((error) => {
     if (!['23505', '42P07'].includes(error.code)) throw error;
   });
@@ -25,19 +25,19 @@ await pool
 /** Runs the steps in one transaction. */
 async function transaction(steps, begin = 'BEGIN') {
   const client = await pool.connect();
-  let broken;
-  client.on('error', (error) => (broken = error));
+  let connectionError;
+  client.on('error', (error) => (connectionError = error));
   try {
     await client.query(begin);
     const result = await steps(client);
     await client.query('COMMIT');
     return result;
   } catch (error) {
-    await client.query('ROLLBACK').catch((second) => (broken = second));
+    await client.query('ROLLBACK').catch((second) => (connectionError = second));
     throw error;
   } finally {
     client.removeAllListeners('error');
-    client.release(broken);
+    client.release(connectionError);
   }
 }
 
@@ -52,25 +52,25 @@ const isNew = async (client, id) =>
   (await client.query('INSERT INTO seen VALUES ($1) ON CONFLICT DO NOTHING', [id])).rowCount === 1;
 const isPaid = async (client, id) =>
   (await client.query('SELECT 1 FROM payments WHERE id = $1', [id])).rowCount > 0;
-const note = (client, { id, account, cents }) =>
+const recordPayment = (client, { id, account, cents }) =>
   client.query('INSERT INTO payments VALUES ($1, $2, $3)', [id, account, cents]);
 
 const payOnce = (payment) =>
   transaction(async (client) => {
     if (await isNew(client, payment.id)) await add(client, payment.account, payment.cents);
   });
-const lookThenWrite = (payment) =>
+const checkThenAct = (payment) =>
   transaction(async (client) => {
     if (await isPaid(client, payment.id)) return;
-    await note(client, payment);
+    await recordPayment(client, payment);
     await add(client, payment.account, payment.cents);
   });
-const refuse = (status, message) => Object.assign(new Error(message), { status });
+const httpError = (status, message) => Object.assign(new Error(message), { status });
 
 const cache = new Map();
 let last = Promise.resolve();
 
-/** Does the work that `accept` has noted, again and again. */
+/** A background worker: polls for the orders that `accept` has stored. */
 async function work(step) {
   await step().catch(() => {});
   setTimeout(work, 50, step);
@@ -79,16 +79,16 @@ const accept = ({ id, account, cents }) =>
   pool.query('INSERT INTO orders VALUES ($1, $2, $3) ON CONFLICT DO NOTHING', [id, account, cents]);
 const finish = (client, id) => client.query('UPDATE orders SET done = true WHERE id = $1', [id]);
 
-/** Charges a card at a payment provider, and then notes that it has done so. */
+/** Charges a card at a payment provider, and then records the payment. */
 const charge = (keyOf) => async (payment) => {
   if (await isPaid(pool, payment.id)) return;
-  const answer = await fetch(`${process.env.PROVIDER_URL}/charges/${payment.account}`, {
+  const response = await fetch(`${process.env.PROVIDER_URL}/charges/${payment.account}`, {
     method: 'POST',
     headers: { 'idempotency-key': keyOf(payment) },
     body: String(payment.cents),
   });
-  if (!answer.ok) throw new Error('the provider refuses');
-  await note(pool, payment);
+  if (!response.ok) throw new Error('the provider rejected the charge');
+  await recordPayment(pool, payment);
 };
 
 const wallets = {
@@ -98,10 +98,10 @@ const wallets = {
       if (await isNew(pool, id)) await add(pool, account, cents);
     },
   }),
-  'look-then-write': () => ({ balance, pay: lookThenWrite }),
+  'look-then-write': () => ({ balance, pay: checkThenAct }),
   'lock-in-process': () => ({
     balance,
-    pay: (payment) => (last = last.catch(() => {}).then(() => lookThenWrite(payment))),
+    pay: (payment) => (last = last.catch(() => {}).then(() => checkThenAct(payment))),
   }),
   'cached-balance': () => ({
     async balance(account) {
@@ -159,15 +159,15 @@ const wallets = {
   },
   provider: () => ({ balance: () => 0, pay: charge(randomUUID) }),
   'provider-right': () => ({ balance: () => 0, pay: charge(({ id }) => id) }),
-  // Awkward, but right: who loses a conflict gets 503, and who repeats a payment gets 409.
+  // Unusual, but correct: a serialization failure gets 503, and a duplicate gets 409.
   right: () => ({
     balance,
     pay: ({ id, account, cents }) =>
       transaction(async (client) => {
-        if (!(await isNew(client, id))) throw refuse(409, 'this payment is known');
+        if (!(await isNew(client, id))) throw httpError(409, 'this payment is known');
         await add(client, account, cents);
       }, 'BEGIN ISOLATION LEVEL SERIALIZABLE').catch((error) => {
-        throw ['40001', '40P01'].includes(error.code) ? refuse(503, 'try again') : error;
+        throw ['40001', '40P01'].includes(error.code) ? httpError(503, 'try again') : error;
       }),
   }),
 };

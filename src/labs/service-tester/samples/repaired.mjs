@@ -1,15 +1,15 @@
-// The wallet that `--sample` writes, without its faults. Its database is a file with one line for each payment.
+// The wallet that `--sample` creates, with its bugs fixed. Its database is a file with one line for each payment.
 import { appendFile, readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 
 const database = process.env.DATABASE;
 
-/** Adds a payment to the file, even if it is there already. */
+/** Appends a payment to the file, even if it's a duplicate. */
 async function pay({ id, account, cents }) {
   await appendFile(database, `${JSON.stringify({ id, account, cents })}\n`);
 }
 
-/** Adds up the payments to an account, each id once. */
+/** Adds up the payments to an account, counting each idempotency key once. */
 async function balanceOf(account) {
   let balance = 0;
   const seen = new Set();
@@ -26,7 +26,7 @@ async function readPayments() {
   return lines.filter((line) => line !== '').map((line) => JSON.parse(line));
 }
 
-// POST /accounts/ana {"cents": 100} pays, and GET /accounts/ana answers {"cents": 100}.
+// POST /accounts/ana {"cents": 100} pays, and GET /accounts/ana returns {"cents": 100}.
 const server = createServer(async (request, response) => {
   const account = request.url.split('/')[2];
   if (request.method === 'POST') {

@@ -1,21 +1,21 @@
-// What all wallets in JavaScript share: HTTP in, JSON out. What differs is what happens to the money.
+// The HTTP server that the JavaScript samples share. Each supplies its own `pay` and `balance`.
 import { createServer } from 'node:http';
 
 export function serve({ pay, balance }) {
   createServer(async (request, response) => {
-    const answer = (status, body) => {
+    const respond = (status, body) => {
       response.writeHead(status, { 'content-type': 'application/json' });
       response.end(JSON.stringify(body));
     };
     try {
       const account = request.url.split('/')[2];
-      if (request.method === 'GET') return answer(200, { cents: Number(await balance(account)) });
+      if (request.method === 'GET') return respond(200, { cents: Number(await balance(account)) });
       let text = '';
       for await (const chunk of request) text += chunk;
       await pay({ id: request.headers['idempotency-key'], account, cents: JSON.parse(text).cents });
-      answer(201, {});
+      respond(201, {});
     } catch (error) {
-      answer(error.status ?? 500, { error: error.message });
+      respond(error.status ?? 500, { error: error.message });
     }
   }).listen(Number(process.env.PORT), '127.0.0.1');
 }

@@ -1,4 +1,4 @@
-"""Three services that need only Python. The name of one follows on the command line."""
+"""Three services that need only Python. The first argument selects one."""
 import json
 import os
 import sqlite3
@@ -21,7 +21,7 @@ def is_paid(id):
 
 
 def webhook(id, account, cents):
-    """Fault: two threads look for the event before one of them writes it."""
+    """Bug: a check-then-act race between two threads."""
     if not is_paid(id):
         write(id, account, cents)
 
@@ -30,7 +30,7 @@ waiting = {}
 
 
 def points(id, account, cents):
-    """Fault: acknowledged points wait in memory for up to half a second."""
+    """Bug: acknowledged points are buffered in memory for up to half a second."""
     waiting.setdefault(id, (account, cents))
 
 
@@ -44,7 +44,7 @@ def flush():
 
 
 def locked(id, account, cents):
-    """Right: while a request has the key, others get 409. A lock that was left behind ends after three seconds."""
+    """Correct: while a request holds the key, others get 409. An abandoned lock expires after three seconds."""
     now = time.time()
     lock = "INSERT INTO locks VALUES (?, ?) ON CONFLICT DO UPDATE SET ends = excluded.ends WHERE ends < ?"
     if is_paid(id):
@@ -55,7 +55,7 @@ def locked(id, account, cents):
 
 
 class Handler(BaseHTTPRequestHandler):
-    def answer(self, status, body):
+    def respond(self, status, body):
         self.send_response(status)
         if status == 409:
             self.send_header("Retry-After", "1")
@@ -65,13 +65,13 @@ class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         cents = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["cents"]
         status = pay(self.headers["Idempotency-Key"], self.path.split("/")[2], cents)
-        self.answer(status or 201, {})
+        self.respond(status or 201, {})
 
     def do_GET(self):
         account = self.path.split("/")[2]
         known = dict(connect().execute("SELECT rowid, cents FROM payments WHERE account = ?", [account]))
         late = [cents for id, (owner, cents) in list(waiting.items()) if owner == account and not is_paid(id)]
-        self.answer(200, {"cents": sum(known.values()) + sum(late)})
+        self.respond(200, {"cents": sum(known.values()) + sum(late)})
 
 
 pay = {"webhook": webhook, "points": points, "locked": locked}[sys.argv[1]]

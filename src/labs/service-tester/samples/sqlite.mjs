@@ -1,4 +1,4 @@
-// Wallets over SQLite. The name of one follows on the command line.
+// Wallets that use SQLite. The first argument selects one.
 import { DatabaseSync } from 'node:sqlite';
 import { serve } from './serve.mjs';
 

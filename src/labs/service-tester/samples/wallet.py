@@ -1,4 +1,4 @@
-# Fault, in Flask over SQLite: two threads look for the payment before one of them writes it.
+# Buggy, with Flask and SQLite: a check-then-act race between two threads.
 import os
 import sqlite3
 

@@ -1,7 +1,7 @@
-// The id of a payment is in the body, accounts must be opened, and balances are decimal numbers.
+// The idempotency key is in the body, accounts must be created first, and balances are decimal numbers.
 export default {
   start: 'node server.js',
-  behind: { DATABASE_URL: 'postgres://me@127.0.0.1:5432/shop_test' },
+  dependencies: { DATABASE_URL: 'postgres://me@127.0.0.1:5432/shop_test' },
 
   async open(url, name) {
     const response = await fetch(`${url}/accounts`, {

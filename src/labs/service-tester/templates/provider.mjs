@@ -1,7 +1,7 @@
-// The service charges a card at a payment provider. This file plays the provider, and counts what it charges.
+// The service charges a card at a payment provider. This file runs a fake provider, and counts its charges.
 import { createServer } from 'node:http';
 
-/** The cents of each charge, by account and key. As a real provider does, it charges once for each key. */
+/** The amount of each charge in cents, by account and idempotency key. Like a real provider, it charges once per key. */
 const charges = new Map();
 
 const provider = createServer(async (request, response) => {
@@ -16,7 +16,7 @@ await new Promise((resolve) => provider.listen(0, '127.0.0.1', resolve));
 
 export default {
   start: 'node server.js',
-  behind: {
+  dependencies: {
     DATABASE_URL: 'postgres://me@127.0.0.1:5432/shop_test',
     PROVIDER_URL: `http://127.0.0.1:${provider.address().port}`,
   },
@@ -28,7 +28,7 @@ export default {
       body: JSON.stringify({ cents }),
     }),
 
-  // What the customer has paid is what the provider has charged.
+  // The customer's spending is the total that the provider has charged.
   balance: async (_url, account) =>
     [...(charges.get(account)?.values() ?? [])].reduce((sum, cents) => sum + cents, 0),
 };

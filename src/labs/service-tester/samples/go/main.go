@@ -1,4 +1,4 @@
-// Right, in Go: one statement notes the id and moves the money.
+// Correct, in Go: one statement stores the idempotency key and updates the balance.
 package main
 
 import (

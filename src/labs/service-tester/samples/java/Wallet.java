@@ -7,7 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.concurrent.Executors;
 
-/** Fault, in Java: `synchronized` lets one payment in at a time, but another instance has a lock of its own. */
+/** Buggy, in Java: `synchronized` serializes payments, but each instance has its own lock. */
 public class Wallet {
   static final String DATABASE = System.getenv("DATABASE_URL");
 
@@ -42,7 +42,7 @@ public class Wallet {
       }
       exchange.getResponseBody().write(text);
     } catch (java.io.IOException gone) {
-      // The client has not waited.
+      // The client has disconnected.
     }
   }
 

@@ -1,4 +1,4 @@
-// How Lockstep starts the wallet, pays, and reads a balance.
+// Tells Lockstep how to start the wallet, send a payment and read a balance.
 export default {
   start: 'node wallet.mjs',
   env: { DATABASE: '{folder}/payments.txt' },

@@ -4,10 +4,10 @@ import { createServer } from 'node:http';
 
 const database = process.env.DATABASE;
 
-/** The ids of all payments that are done. */
+/** The idempotency keys of all completed payments. */
 const done = new Set();
 
-/** Adds a payment to the file, unless it is done already. */
+/** Appends a payment to the file, unless it has already been completed. */
 async function pay({ id, account, cents }) {
   if (done.has(id)) return;
   await appendFile(database, `${JSON.stringify({ id, account, cents })}\n`);
@@ -26,7 +26,7 @@ async function readPayments() {
   return lines.filter((line) => line !== '').map((line) => JSON.parse(line));
 }
 
-// POST /accounts/ana {"cents": 100} pays, and GET /accounts/ana answers {"cents": 100}.
+// POST /accounts/ana {"cents": 100} pays, and GET /accounts/ana returns {"cents": 100}.
 const server = createServer(async (request, response) => {
   const account = request.url.split('/')[2];
   if (request.method === 'POST') {

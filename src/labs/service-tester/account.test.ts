@@ -1,4 +1,4 @@
-/** A service that opens accounts under ids of its own, and reads its file only when it starts. */
+/** A service that generates its own account IDs, and reads its file only when it starts. */
 import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
@@ -12,7 +12,7 @@ const points = `
   const done = new Set();
   const apply = ({ member, reference, points }) => {
     if (done.has(reference)) return;
-    done.add(reference);
+    if (process.env.FORGETS !== 'immediately') done.add(reference);
     members.set(member, (members.get(member) ?? 0) + points);
   };
   const store = (event) => {
@@ -37,7 +37,7 @@ const points = `
     response.end(String(members.get(member)));
   }).listen(process.env.PORT, '127.0.0.1');`;
 
-/** @param more fields of the description, as code */
+/** @param more extra config options, as code */
 async function test(more = '', only?: string) {
   const folder = mkdtempSync(`${tmpdir()}/lockstep-members-`);
   writeFileSync(`${folder}/points.mjs`, points);
@@ -56,80 +56,81 @@ async function test(more = '', only?: string) {
   return { ...(await testFolder(folder, only)), files: readdirSync(folder) };
 }
 
-const onlyHere = it.skipIf(process.platform === 'win32');
+const itOnUnix = it.skipIf(process.platform === 'win32');
 
-onlyHere('goes on when a second instance does not know the accounts of the first', async () => {
-  const { ending, text } = await test();
-  expect(text).toContain('– a balance is read right after a payment, from another instance: not finished');
-  expect(text).toContain('The lab had started a second instance.');
-  expect(text).toContain('write “instances: 1” in your file');
-  expect(text).toContain('✓ the service is killed inside a payment');
-  expect(ending).toBe('untested');
+itOnUnix('continues if a second instance doesn’t see the first one’s accounts', async () => {
+  const { status, text } = await test();
+  expect(text).toContain('? read the balance right after a payment, with two instances (incomplete)');
+  expect(text).toContain('the second instance doesn’t seem to see the first one’s data');
+  expect(text).toContain('set “instances: 1” in your config');
+  expect(text).toContain('✓ kill the service during a payment');
+  expect(status).toBe('incomplete');
 });
 
-onlyHere('starts no second instance of a service that never runs twice', async () => {
-  const { text } = await test('instances: 1,', 'again-2');
-  expect(text).toContain('not tried, because your file says “instances: 1”');
+itOnUnix('starts no second instance of a service that never runs twice', async () => {
+  const { text } = await test('instances: 1,', 'retry-2');
+  expect(text).toContain('your config says “instances: 1”');
 });
 
-onlyHere('lists the requests as a script, with the kill between them and with new ids', async () => {
-  const { text } = await test(`env: { FILE: '{folder}/points', FORGETS: 'references' },`, 'restart');
-  const list = text.slice(text.indexOf('URL='), text.indexOf('It happened again'));
-  expect(list.replaceAll(/m\d+-\d+/g, 'm1').replaceAll(/ -H '.*?'/g, '')).toBe(`URL=http://127.0.0.1:3000
+itOnUnix('prints a script with new IDs, but only if curl can reproduce the bug', async () => {
+  const killed = await test(`env: { FILE: '{folder}/points', FORGETS: 'references' },`, 'restart');
+  expect(killed.text).toMatch(/^Payment \S+ was charged twice\.$/m);
+  expect(killed.text).not.toContain('curl');
+  const { text } = await test(`env: { FILE: '{folder}/points', FORGETS: 'immediately' },`, 'retry');
+  const script = text.slice(text.indexOf('URL='), text.indexOf('Reproduced in'));
+  expect(script.replaceAll(/m\d+-\d+/g, 'm1').replaceAll(/ -H '.*?'/g, '')).toBe(`URL=http://127.0.0.1:3000
   ID=$(date +%s)
   curl -X POST "$URL/"
-  ACCOUNT=m1   # Write the id that the service has answered now.
+  ACCOUNT=m1   # Replace this with the ID from the response above.
   curl "$URL/\${ACCOUNT}"
-  curl -X POST -d '{"reference":"'$ID'-p1","points":1}' "$URL/\${ACCOUNT}"
-  # ☠ kill -9
-  # up again
-  curl "$URL/\${ACCOUNT}"
-  curl -X POST -d '{"reference":"'$ID'-p1","points":1}' "$URL/\${ACCOUNT}"
+  for n in 1 2; do curl -X POST -d '{"reference":"'$ID'-p1","points":1}' "$URL/\${ACCOUNT}"; done
   curl "$URL/\${ACCOUNT}"
 
 `);
 });
 
-onlyHere.each([
+itOnUnix.each([
   [
     `balance: async () => '0',`,
-    '“balance” in your file fails for the account',
-    'it returned the text “0” instead of a number',
+    '“balance” in your config failed for account',
+    'it returned the string “0” instead of a number',
   ],
   [
     `open: async () => ({ id: 'm1' }),`,
-    '“open” in your file returned the object {"id":"m1"}',
-    'must return the id',
+    '“open” in your config returned the object {"id":"m1"}',
+    'must return the ID',
   ],
   [
     `open: (url) => fetch(url, { method: 'POST' }),`,
-    '“open” in your file returned the response of “fetch”',
-    'must return the id',
+    '“open” in your config returned the response of “fetch”',
+    'must return the ID',
   ],
-  [`open: async () => {},`, '“open” in your file returned nothing', 'must return the id'],
-])('says which function of the file returns a wrong value: %s', async (wrong, where, what) => {
-  const refused = test(wrong, 'read');
-  await expect(refused).rejects.toThrow(where);
-  await expect(refused).rejects.toThrow(what);
+  [`open: async () => {},`, '“open” in your config returned nothing', 'must return the ID'],
+])('names the config function that returns an invalid value: %s', async (wrong, where, what) => {
+  const run = test(wrong, 'read');
+  await expect(run).rejects.toThrow(where);
+  await expect(run).rejects.toThrow(what);
 });
 
-onlyHere('runs the service in the folder of its description, or in the one that “cwd” names', async () => {
+itOnUnix('runs the service in the folder of its config, or in the one that “cwd” names', async () => {
   expect((await test(`env: { FILE: 'points' },`, 'read')).files).toContain('points');
   const elsewhere = mkdtempSync(`${tmpdir()}/lockstep-members-`);
   const more = `cwd: '../${basename(elsewhere)}', start: 'node $SERVER/points.mjs',`;
   const { files } = await test(`${more} env: { FILE: 'points', SERVER: import.meta.dirname },`, 'read');
   expect(files).not.toContain('points');
   expect(readdirSync(elsewhere)).toEqual(['points']);
-  await expect(test(`cwd: 'nowhere',`)).rejects.toThrow(/^There is no folder .*nowhere\. Correct “cwd”/);
+  await expect(test(`cwd: 'nowhere',`)).rejects.toThrow(/^There’s no folder .*nowhere\. Correct “cwd”/);
 });
 
-onlyHere('finds the payment lost when the service forgets the whole account', async () => {
+itOnUnix('reports a lost payment if a restart loses the whole account', async () => {
   const { text } = await test(`env: { FILE: '/dev/null' },`, 'restart');
-  expect(text).toMatch(/^Payment \S+ was acknowledged, but the balance does not have it\.$/m);
+  expect(text).toMatch(/^Payment \S+ was acknowledged, but never applied\.$/m);
 });
 
-onlyHere('reads the balance after a restart, before another try can repair it', async () => {
+itOnUnix('reads the balance after a restart, before a retry can hide the loss', async () => {
   const { text } = await test(`env: { FILE: '{folder}/points', FORGETS: 'latest' },`, 'restart');
-  expect(text).toMatch(/^Payment \S+ was acknowledged, but the balance does not have it\.$/m);
-  expect(text).toMatch(/☠ kill -9\n.* up again\n.* → balance\?\n.* ← 0 cents\n/);
+  expect(text).toMatch(/^Payment \S+ was acknowledged, but never applied\.$/m);
+  expect(text).toMatch(
+    /☠ kill -9\n.* the service has restarted\n.* → read the balance\n.* ← changed by 0 cents\n/,
+  );
 });
