@@ -1,7 +1,7 @@
 /**
  * `npm run maintain -- examples`: runs every demo, live example and scenario, and writes the results to the
  * files that the site and the tests read. Review the diff before you commit it. `npm run maintain -- examples
- * cqrs old-list` runs only those whose path contains one of the arguments.
+ * cqrs write-skew` runs only those whose path contains one of the arguments.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Demo } from '../src/demos/demo.ts';
@@ -22,12 +22,12 @@ const isSelected = (path: string) => filters.length === 0 || filters.some((part)
 
 const recorded = 'src/systems/alert-data/recorded.json';
 if (isSelected(recorded)) write(recorded, recordNights(), 'The data for the alert exercise');
-for (const { name, source, made } of demoFiles()) {
+for (const { name, source, json } of demoFiles()) {
   if (!isSelected(source)) continue;
   // A new demo imports this file before it has been written.
-  if (!existsSync(made)) writeFileSync(made, '{ "code": "", "line": -1, "nights": {} }\n');
+  if (!existsSync(json)) writeFileSync(json, '{ "code": "", "fixLine": -1, "failingSeeds": {} }\n');
   const { default: demo } = (await import(`../${source}`)) as { readonly default: Demo };
-  write(made, precompute(demo, readText(source)), `The demo ${name}`);
+  write(json, precompute(demo, readText(source)), `The demo ${name}`);
 }
 const lessons = lessonFiles(root).filter(isSelected);
 const workers = await openWorkers();

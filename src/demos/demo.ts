@@ -1,4 +1,4 @@
-import type { Lanes, Span } from '../figures/lanes/lanes.ts';
+import type { Lanes, TimeRange } from '../figures/lanes/lanes.ts';
 import type { Time } from '../sim/index.ts';
 
 /**
@@ -9,30 +9,30 @@ export interface Demo {
   /** The figure's title: what it shows, in standard terms. */
   readonly title?: string;
   /** Which part of the real algorithm the demo leaves out, in one sentence. Shown before the question. */
-  readonly removed?: string;
+  readonly simplification?: string;
   /** The situation, in one or two sentences that don't give the result away. Shown under the title. */
-  readonly story: string;
+  readonly description: string;
   /** The start and end of the time axis. */
-  readonly time: Span;
+  readonly time: TimeRange;
   /** Formats a time. By default `125 ms`, or `1.5 s` on an axis of several seconds. */
   readonly timeOf?: (at: Time) => string;
-  readonly legend?: Legend;
-  readonly bet?: PredictionPrompt;
-  readonly fork?: Fork;
-  readonly move?: DraggableFault;
+  readonly legend?: DemoLegend;
+  readonly prediction?: PredictionPrompt;
+  readonly choice?: IndistinguishableScenarios;
+  readonly fault?: DraggableFault;
   /** What varies in the 100 other runs: "In those runs, the event takes 20 to 100 ms." */
-  readonly nights?: string;
+  readonly seedVariation?: string;
   /** The JSON file of the same name, which `npm run maintain -- examples` writes. */
-  readonly made: Precomputed;
-  /** Pure: the same setting gives the same run. */
-  play(setting: DemoInput): DemoResult;
+  readonly precomputed: Precomputed;
+  /** Runs the demo. Must be pure: the same input gives the same run. */
+  play(input: DemoInput): DemoResult;
 }
 
 /** Replaces the legend's general wording with what the marks mean in one demo. */
-export interface Legend {
+export interface DemoLegend {
   /** Pale, dashed bands (`isUnsure`). By default "pending". */
   readonly pending?: string;
-  /** A check mark (`isSafeNow`). By default "committed". */
+  /** A check mark (`isNewlyDurable`). By default "committed". */
   readonly safe?: string;
   /** A dotted outline (`off`). By default "down", or "paused" if the lane says so. */
   readonly off?: string;
@@ -40,17 +40,19 @@ export interface Legend {
   readonly message?: string;
 }
 
+/** Selects one run of a demo. */
 export interface DemoInput {
-  /** The time to which the reader has dragged the fault. In a fork, the index of the chosen action. */
+  /** The time to which the reader has dragged the fault. With a `choice`, the index of the chosen action. */
   readonly at: Time;
   /** Whether the fix is applied. */
-  readonly hasLine: boolean;
+  readonly isFixed: boolean;
   /** 0 is the run that the demo starts with, and 1 to 100 are the others. It can serve as a seed. */
-  readonly night: number;
+  readonly seed: number;
 }
 
-/** Compute its sentences from the run, so that they're true for every setting. */
+/** The outcome of one run. Compute its sentences from the run, so that they're true for every input. */
 export interface DemoResult {
+  /** Whether the failure occurred in this run. */
   readonly isBroken: boolean;
   /** The outcome in at most 70 characters, shown above the lanes. */
   readonly headline: string;
@@ -67,10 +69,10 @@ export interface PredictionPrompt {
   readonly question: string;
   /** The run is paused at this time until the reader answers. */
   readonly at: Time;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly PredictionOption[];
 }
 
-export interface Answer {
+export interface PredictionOption {
   /** Stored in the learner's progress, so it never changes. See `answerId`. */
   readonly id: string;
   readonly answer: string;
@@ -81,16 +83,16 @@ export interface Answer {
 }
 
 /**
- * Two scenarios that one node can't tell apart, so it takes the same action in both. Without the fix, each action fails in one of them. A run
- * draws them with `beside` (figures/lanes).
+ * Two scenarios that one node can't tell apart, so it takes the same action in both. Without the fix, each
+ * action fails in one of them. The run draws both, one above the other (see src/figures/lanes).
  */
-export interface Fork {
+export interface IndistinguishableScenarios {
   /** Left out if the demo starts with a prediction. */
   readonly question?: string;
   /** The run is paused at this time until the reader chooses. Up to here, the node's two lanes are identical. */
   readonly at: Time;
   /** The labels of the two actions. */
-  readonly deeds: readonly [string, string];
+  readonly actions: readonly [string, string];
 }
 
 /** A fault or an action whose time the reader chooses by dragging a handle. */
@@ -98,22 +100,24 @@ export interface DraggableFault {
   /** The text on the handle: "n1 crashes". */
   readonly label: string;
   /** The task: "Drag the crash to a time at which Ana keeps her seat." */
-  readonly drag: string;
+  readonly instruction: string;
   /** The mark on the lane: a cross for `crash`, a slash for `cut`, and otherwise a dot. */
-  readonly sign: 'ask' | 'crash' | 'go on' | 'plug in' | 'cut';
+  readonly sign: 'request' | 'crash' | 'event' | 'reconnect' | 'cut';
   /** The name of a lane. */
   readonly on: string;
+  /** The handle's initial time. It moves between `from` and `to`, in multiples of `step`. */
   readonly start: Time;
   readonly from: Time;
   readonly to: Time;
   readonly step: Time;
 }
 
+/** The contents of a demo's generated JSON file. */
 export interface Precomputed {
-  /** The demo's own code between `BEGIN LINE` and `END LINE`; empty if there is none. */
+  /** The demo's own code between `BEGIN DISPLAYED CODE` and `END DISPLAYED CODE`; empty if there is none. */
   readonly code: string;
   /** The index of the line that is the fix. */
-  readonly line: number;
+  readonly fixLine: number;
   /** For each position of the handle, which of the other runs fail without the fix, as bits. With the fix, none does. */
-  readonly nights: Readonly<Record<string, string>>;
+  readonly failingSeeds: Readonly<Record<string, string>>;
 }

@@ -1,7 +1,8 @@
 import type { Time } from '../sim/index.ts';
 import type { Demo, Precomputed, DemoResult } from './demo.ts';
 
-export interface Told {
+/** The text around a figure: the outcome, its cause, and a suggested next step. */
+export interface OutcomeDescription {
   readonly headline: string;
   readonly sentence: string;
   /** What the reader can do next. */
@@ -9,38 +10,38 @@ export interface Told {
 }
 
 /** Describes a run and suggests the next step. @param fails how many of the other runs fail in the same setting */
-export function tell(
-  { fork, move, made, nights }: Demo,
+export function describeRun(
+  { choice, fault, precomputed, seedVariation }: Demo,
   run: DemoResult,
-  hasLine: boolean,
-  fails: number,
-): Told {
+  isFixed: boolean,
+  failureCount: number,
+): OutcomeDescription {
   const { headline, why, isBroken } = run;
-  const canFix = made.code !== '' && !hasLine;
+  const canFix = precomputed.code !== '' && !isFixed;
   const fix = canFix ? 'Now apply the fix.' : '';
   if (isBroken) {
-    const otherwise = fork ? `Try the other action${canFix ? ', then apply the fix' : ''}.` : fix;
-    return { headline, sentence: why, next: hasLine ? '' : (move?.drag ?? otherwise) };
+    const otherwise = choice ? `Try the other action${canFix ? ', then apply the fix' : ''}.` : fix;
+    return { headline, sentence: why, next: isFixed ? '' : (fault?.instruction ?? otherwise) };
   }
   const others =
-    nights !== undefined && fails > 0
-      ? ` This run passes, but ${fails} of 100 others still ${fails === 1 ? 'fails' : 'fail'}.`
+    seedVariation !== undefined && failureCount > 0
+      ? ` This run passes, but ${failureCount} of 100 others still ${failureCount === 1 ? 'fails' : 'fail'}.`
       : '';
   return {
     headline,
     sentence: why + others,
-    next: hasLine && move ? 'Drag the handle to try other timings.' : fix,
+    next: isFixed && fault ? 'Drag the handle to try other timings.' : fix,
   };
 }
 
 /** The text with a period at its end, unless it already ends like a sentence. */
-export const sentence = (text: string): string => (/[.?!]["”]?$/.test(text) ? text : `${text}.`);
+export const asSentence = (text: string): string => (/[.?!]["”]?$/.test(text) ? text : `${text}.`);
 
 /**
  * The code of a demo as a diff that applies the fix. A fix that would leave its neighbor unreachable or useless replaces that line: a `return`
  * above another `return`, or an assignment under the declaration whose value it discards.
  */
-export function diffOf({ code, line }: Pick<Precomputed, 'code' | 'line'>) {
+export function diffOf({ code, fixLine: line }: Pick<Precomputed, 'code' | 'fixLine'>) {
   const lines: { text: string; change?: 'ins' | 'del' }[] = code.split('\n').map((text) => ({ text }));
   const [before, fix, after] = [lines[line - 1], lines[line], lines[line + 1]];
   if (!fix) return lines;
@@ -57,7 +58,7 @@ export function diffOf({ code, line }: Pick<Precomputed, 'code' | 'line'>) {
 }
 
 /** `Tuesday 7:12`, for times in days. */
-export const inDays =
+export const weekdayFormatter =
   (days: readonly string[]) =>
   (at: Time): string => {
     if (at < 0) return 'the beginning';

@@ -1,32 +1,42 @@
 import { expect, it } from 'vitest';
 import type { Demo } from './demo.ts';
-import { codeIn, nightsAt, placesOf, runSeeds } from './seeds.ts';
+import { extractDisplayedCode, failingSeedsAt, handlePositions, runSeeds } from './seeds.ts';
 import { diffOf } from './describe.ts';
 
 it('the code of a demo is shown without the condition that applies the fix', () => {
   const source = `const x = 1;
-    // BEGIN LINE
+    // BEGIN DISPLAYED CODE
     function ask() {
-      if (hasLine) wait();
+      if (isFixed) wait();
       return x;
     }
-    // END LINE`;
-  expect(codeIn(source)).toEqual({ code: 'function ask() {\n  wait();\n  return x;\n}', line: 1 });
-  expect(codeIn('if (hasLine && isLate) return;')).toEqual({ code: '', line: -1 });
+    // END DISPLAYED CODE`;
+  expect(extractDisplayedCode(source)).toEqual({
+    code: 'function ask() {\n  wait();\n  return x;\n}',
+    fixLine: 1,
+  });
+  expect(extractDisplayedCode('if (isFixed && isLate) return;')).toEqual({ code: '', fixLine: -1 });
 });
 
 it('the other runs keep their order in the stored bits', () => {
   const run = { headline: '', why: '', draw: () => ({ lanes: [], messages: [] }) };
   const demo: Demo = {
-    ...{ story: '', time: [0, 10], nights: 'They differ.', made: { code: '', line: -1, nights: {} } },
-    move: { label: '', drag: '', sign: 'crash', on: '', start: 1, from: 1, to: 9, step: 4 },
-    play: ({ at, night }) => ({ ...run, isBroken: night % 10 === at }),
+    ...{
+      description: '',
+      time: [0, 10],
+      seedVariation: 'They differ.',
+      precomputed: { code: '', fixLine: -1, failingSeeds: {} },
+    },
+    fault: { label: '', instruction: '', sign: 'crash', on: '', start: 1, from: 1, to: 9, step: 4 },
+    play: ({ at, seed }) => ({ ...run, isBroken: seed % 10 === at }),
   };
-  expect(placesOf(demo)).toEqual([1, 5, 9]);
-  const made = { ...demo.made, nights: runSeeds(demo, false) };
-  const failing = [...nightsAt({ made }, 5, false)].flatMap((fails, nth) => (fails ? [nth + 1] : []));
+  expect(handlePositions(demo)).toEqual([1, 5, 9]);
+  const precomputed = { ...demo.precomputed, failingSeeds: runSeeds(demo, false) };
+  const failing = [...failingSeedsAt({ precomputed }, 5, false)].flatMap((fails, index) =>
+    fails ? [index + 1] : [],
+  );
   expect(failing).toEqual([5, 15, 25, 35, 45, 55, 65, 75, 85, 95]);
-  expect(nightsAt({ made }, 5, true).some(Boolean)).toBe(false);
+  expect(failingSeedsAt({ precomputed }, 5, true).some(Boolean)).toBe(false);
 });
 
 it.each([
@@ -40,7 +50,7 @@ it.each([
   ],
   ['an assignment that uses the old value is added', 'let x = 1;|x = x + 1;', 1, 'let x = 1;|+x = x + 1;'],
 ])('in the diff of a fix, %s', (_, code, line, diff) => {
-  const lines = diffOf({ code: code.replaceAll('|', '\n'), line });
+  const lines = diffOf({ code: code.replaceAll('|', '\n'), fixLine: line });
   expect(
     lines.map(({ text, change }) => (change ? { ins: '+', del: '-' }[change] : '') + text).join('|'),
   ).toBe(diff);

@@ -1,49 +1,74 @@
+/**
+ * Runs a demo with many seeds ahead of time, and stores which runs fail, so that the browser doesn't have to
+ * simulate them while the reader drags.
+ */
 import type { Demo, Precomputed } from './demo.ts';
 
 export const seedCount = 100;
 
-/** Every position of the handle, or the index of every action of a fork. */
-export function placesOf({ move, fork }: Pick<Demo, 'move' | 'fork'>): readonly number[] {
-  if (!move) return fork ? [...fork.deeds.keys()] : [0];
-  const { from, to, step } = move;
-  return Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, nth) => from + nth * step);
+/** Every position of the handle, or the index of every action if the demo offers a choice of actions. */
+export function handlePositions({ fault, choice }: Pick<Demo, 'fault' | 'choice'>): readonly number[] {
+  if (!fault) return choice ? [...choice.actions.keys()] : [0];
+  const { from, to, step } = fault;
+  return Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step);
 }
 
-/** Which of the other runs fail at each position, four to a hexadecimal digit. */
-export const runSeeds = (demo: Demo, hasLine: boolean, positions = placesOf(demo)): Precomputed['nights'] =>
-  demo.nights === undefined
+/**
+ * Runs seeds 1 to `seedCount` at each position. @returns for each position, a hexadecimal bitmap in which 1
+ * marks a failing seed
+ */
+export const runSeeds = (
+  demo: Demo,
+  isFixed: boolean,
+  positions = handlePositions(demo),
+): Precomputed['failingSeeds'] =>
+  demo.seedVariation === undefined
     ? {}
     : Object.fromEntries(
         positions.map((at) => {
-          const fails = Array.from({ length: seedCount }, (_, nth) =>
-            Number(demo.play({ at, hasLine, night: nth + 1 }).isBroken),
+          const fails = Array.from({ length: seedCount }, (_, index) =>
+            Number(demo.play({ at, isFixed, seed: index + 1 }).isBroken),
           );
           return [at, fails.join('').replace(/.{4}/g, (four) => parseInt(four, 2).toString(16))];
         }),
       );
 
-/** For each of the other runs, 1 if it fails. */
-export function nightsAt({ made }: Pick<Demo, 'made'>, at: number, hasLine: boolean): Uint8Array {
-  const digits = (!hasLine && made.nights[at]) || '';
+/**
+ * Decodes the stored bitmap. @returns one element per seed, starting with seed 1: 1 if the run fails,
+ * otherwise 0
+ */
+export function failingSeedsAt(
+  { precomputed }: Pick<Demo, 'precomputed'>,
+  at: number,
+  isFixed: boolean,
+): Uint8Array {
+  const digits = (!isFixed && precomputed.failingSeeds[at]) || '';
   return Uint8Array.from(
     { length: seedCount },
-    (_, nth) => (parseInt(digits[nth >> 2] ?? '0', 16) >> (3 - (nth & 3))) & 1,
+    (_, index) => (parseInt(digits[index >> 2] ?? '0', 16) >> (3 - (index & 3))) & 1,
   );
 }
 
 /** Marks the fix in the code of a demo. The reader sees it without this condition. */
-const condition = /if \(hasLine\) |hasLine && /;
+const fixCondition = /if \(isFixed\) |isFixed && /;
 
-/** @param source the file of a demo. What it runs is what the reader sees. */
-export function codeIn(source: string): Pick<Precomputed, 'code' | 'line'> {
-  const lines = (/\/\/ BEGIN LINE\n([\s\S]*?)\n *\/\/ END LINE/.exec(source)?.[1] ?? '').split('\n');
+/**
+ * Extracts the code that the reader sees from the demo's own source, so that the displayed code is the code
+ * that runs.
+ *
+ * @param source the text of the demo's file
+ */
+export function extractDisplayedCode(source: string): Pick<Precomputed, 'code' | 'fixLine'> {
+  const lines = (
+    /\/\/ BEGIN DISPLAYED CODE\n([\s\S]*?)\n *\/\/ END DISPLAYED CODE/.exec(source)?.[1] ?? ''
+  ).split('\n');
   const indent = /^ */.exec(lines[0]!)![0].length;
   return {
-    code: lines.map((line) => line.slice(indent).replace(condition, '')).join('\n'),
-    line: lines.findIndex((line) => condition.test(line)),
+    code: lines.map((line) => line.slice(indent).replace(fixCondition, '')).join('\n'),
+    fixLine: lines.findIndex((line) => fixCondition.test(line)),
   };
 }
 
 /** The text of the JSON file beside a demo. @param source the file of the demo */
 export const precompute = (demo: Demo, source: string): string =>
-  `${JSON.stringify({ ...codeIn(source), nights: runSeeds(demo, false) }, null, 2)}\n`;
+  `${JSON.stringify({ ...extractDisplayedCode(source), failingSeeds: runSeeds(demo, false) }, null, 2)}\n`;

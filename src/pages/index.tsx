@@ -5,7 +5,7 @@ import { MDXProvider } from '@mdx-js/react';
 import Example from '@site/docs/core-module/_home-example.mdx';
 import Layout from '@theme/Layout';
 import { Syllabus } from '../components/home/Syllabus.tsx';
-import { FirstMinute } from '../components/home/FirstMinute.tsx';
+import { InteractiveIntro } from '../components/home/InteractiveIntro.tsx';
 import { LiveDiagram } from '../components/lessons/LiveDiagram.tsx';
 import { LiveExample } from '../components/lessons/LiveExample/LiveExample.tsx';
 import { ButtonLink } from '../components/ui/ButtonLink.tsx';
@@ -33,7 +33,7 @@ export default function Home() {
           <Resume step={step} />
           <FiveCards map={map} />
         </div>
-        <FirstMinute />
+        <InteractiveIntro />
         <section className={styles.core}>
           <div>
             <h2>Replicated state machines and distributed consensus in one day</h2>

@@ -13,16 +13,16 @@ export async function readQuestions(): Promise<readonly CourseQuestion[]> {
   return lessonFiles(root).flatMap((file) => {
     const lesson = lessonOf(lessonPath(file));
     const text = readText(`${root}/${file}`);
-    const bets = [...text.matchAll(/<Demo name="([^"]+)"/g)].flatMap(([, name]): CourseQuestion[] => {
-      const bet = demos[name!]!.bet;
-      return bet
+    const inDemos = [...text.matchAll(/<Demo name="([^"]+)"/g)].flatMap(([, name]): CourseQuestion[] => {
+      const prediction = demos[name!]!.prediction;
+      return prediction
         ? [
             {
-              name: `${lesson}#${bet.id}`,
-              question: bet.question,
-              ids: bet.answers.map(({ id }) => id),
-              answers: bet.answers.map(({ answer }) => answer),
-              right: bet.answers.findIndex(({ isRight }) => isRight),
+              name: `${lesson}#${prediction.id}`,
+              question: prediction.question,
+              ids: prediction.answers.map(({ id }) => id),
+              answers: prediction.answers.map(({ answer }) => answer),
+              right: prediction.answers.findIndex(({ isRight }) => isRight),
             },
           ]
         : [];
@@ -39,7 +39,7 @@ export async function readQuestions(): Promise<readonly CourseQuestion[]> {
         right: choices.findIndex(([, , , correct]) => correct),
       };
     });
-    return [...bets, ...boxes];
+    return [...inDemos, ...boxes];
   });
 }
 

@@ -61,7 +61,8 @@ const attribute = ({ attributes }: Element, name: string) =>
 function predictionOf(demo: string): string | undefined {
   const source = readText(`${root}/src/demos/${demo}.ts`);
   return (
-    /^ {2}bet: \{\s*id: '([^']+)'/m.exec(source)?.[1] ?? (/^ {2}fork: /m.test(source) ? 'fork' : undefined)
+    /^ {2}prediction: \{\s*id: '([^']+)'/m.exec(source)?.[1] ??
+    (/^ {2}choice: /m.test(source) ? 'fork' : undefined)
   );
 }
 

@@ -1,29 +1,29 @@
 import type { Scene } from './scene.ts';
-import { everybodyWaits } from './everybody-waits.ts';
-import { firstNight } from './first-night.ts';
-import { forgottenBid } from './forgotten-bid.ts';
-import { fourDesigns } from './four-designs.ts';
-import { fullDisk } from './full-disk.ts';
-import { lateCopy } from './late-copy.ts';
-import { missingLamp } from './missing-lamp.ts';
-import { oneProcessCounts } from './one-process-counts.ts';
-import { sleepingLeader } from './sleeping-leader.ts';
-import { tunnel } from './tunnel.ts';
-import { twoEqualSums } from './two-equal-sums.ts';
-import { twoLeaders } from './two-leaders.ts';
+import { asynchronousReplication } from './asynchronous-replication.ts';
+import { auctionFailover } from './auction-failover.ts';
+import { doubleVote } from './double-vote.ts';
+import { electionTimerReset } from './election-timer-reset.ts';
+import { etcdDiskQuota } from './etcd-disk-quota.ts';
+import { eventInsteadOfCommand } from './event-instead-of-command.ts';
+import { hotAccountLock } from './hot-account-lock.ts';
+import { orderingDesigns } from './ordering-designs.ts';
+import { pausedLeader } from './paused-leader.ts';
+import { reconciliationTotals } from './reconciliation-totals.ts';
+import { retryFromSecondDevice } from './retry-from-second-device.ts';
+import { sequencer } from './sequencer.ts';
 
-/** Every scene, by the name that lessons give it. */
+/** Every scene, keyed by its file name, which lessons use in `<Scene name>`. */
 export const scenes: Readonly<Record<string, Scene>> = {
-  'everybody-waits': everybodyWaits,
-  'first-night': firstNight,
-  'forgotten-bid': forgottenBid,
-  'four-designs': fourDesigns,
-  'full-disk': fullDisk,
-  'late-copy': lateCopy,
-  'missing-lamp': missingLamp,
-  'one-process-counts': oneProcessCounts,
-  'sleeping-leader': sleepingLeader,
-  tunnel,
-  'two-equal-sums': twoEqualSums,
-  'two-leaders': twoLeaders,
+  'asynchronous-replication': asynchronousReplication,
+  'auction-failover': auctionFailover,
+  'double-vote': doubleVote,
+  'election-timer-reset': electionTimerReset,
+  'etcd-disk-quota': etcdDiskQuota,
+  'event-instead-of-command': eventInsteadOfCommand,
+  'hot-account-lock': hotAccountLock,
+  'ordering-designs': orderingDesigns,
+  'paused-leader': pausedLeader,
+  'reconciliation-totals': reconciliationTotals,
+  'retry-from-second-device': retryFromSecondDevice,
+  sequencer,
 };

@@ -1,24 +1,26 @@
 /**
- * What opens a lesson: a failure in the reader's hands, with one gesture and one large result. A small program says
- * what happens when the reader has moved its handles.
+ * A small interactive sequence diagram. The reader drags a handle or selects an option to cause a failure,
+ * and `play` computes the diagram for the current values. Unlike a demo, a scene doesn't run the simulator.
  */
 export interface Scene<Name extends string = string> {
-  /** What happens, and who the reader is: two sentences. */
-  readonly story: string;
-  /** What to achieve: “Make the two differ.” */
+  /** The situation, in at most three sentences. */
+  readonly description: string;
+  /** The reader's task: "Drag the crash to a time at which Ben wins." */
   readonly goal: string;
-  readonly handles: Readonly<Record<Name, Handle>>;
-  /** @param at the value of each handle: a time, or the place of the chosen option */
-  play(at: Readonly<Record<Name, number>>): Picture;
+  readonly handles: Readonly<Record<Name, SceneHandle>>;
+  /** Must be pure. @param at the value of each handle: a time, or the index of the selected option */
+  play(at: Readonly<Record<Name, number>>): SceneDiagram;
 }
 
-export type Handle = Moment | Choice;
+export type SceneHandle = TimeHandle | OptionHandle;
 
-/** A time that the reader drags up and down the line of an actor. */
-export interface Moment {
-  /** What happens then, for readers who cannot see it: “+100 reaches replica 1”. */
+/** A time that the reader sets by dragging a handle along an actor's lifeline. */
+export interface TimeHandle {
+  /** The slider's accessible name: "+100 reaches replica 1". */
   readonly label: string;
-  /** The same as a sign on the handle: scissors, a cross, a moon, a switch, a letter, an hourglass or a clock. */
+  /**
+   * The icon on the handle: scissors, a cross, a moon, a power switch, an envelope, an hourglass or a clock.
+   */
   readonly sign: 'cut' | 'crash' | 'wake' | 'start' | 'message' | 'wait' | 'time';
   readonly on: string;
   readonly start: number;
@@ -26,50 +28,51 @@ export interface Moment {
   readonly to: number;
 }
 
-export interface Choice {
-  /** What is chosen: “Orders says”. */
+/** A set of options, shown as buttons. `start` is the index of the initial one. */
+export interface OptionHandle {
+  /** The label of the button group: "Replicas apply commands". */
   readonly label: string;
   readonly start: number;
   readonly options: readonly string[];
 }
 
-/** A few actors side by side. Time runs down. */
-export interface Picture {
-  readonly actors: readonly Actor[];
+/** The sequence diagram and the outcome for one set of handle values. Time runs downward. */
+export interface SceneDiagram {
+  readonly actors: readonly SceneActor[];
   /** The times at the top and at the bottom. */
   readonly time: readonly [from: number, to: number];
-  readonly arrows?: readonly Arrow[];
-  readonly marks?: readonly Mark[];
-  /** What has come of it, in a few words, and why. */
+  readonly arrows?: readonly SceneArrow[];
+  readonly marks?: readonly SceneEvent[];
+  /** The outcome in a few words. `sentence` gives its cause. */
   readonly headline: string;
   readonly sentence: string;
   /** Whether the reader has achieved the goal. */
   readonly isReached: boolean;
 }
 
-export interface Actor {
+export interface SceneActor {
   readonly name: string;
-  /** What it has in the end, in large letters, and what that is: “20”, “euros in Ana’s account”. */
+  /** The actor's final value, shown in large type, above its `unit`: "€20", "in total". */
   readonly result?: string;
   readonly unit?: string;
   readonly is?: 'good' | 'wrong';
-  /** When it was down, cut off or asleep. */
+  /** The intervals during which it's down, partitioned or paused. */
   readonly off?: readonly (readonly [from: number, to: number])[];
 }
 
-export interface Arrow {
+export interface SceneArrow {
   readonly from: string;
   readonly to: string;
   readonly at: readonly [sent: number, arrives: number];
-  /** Stands at its beginning. */
+  /** A label at the arrow's start. */
   readonly text?: string;
-  /** Arrows about the same thing have the same colour, from 1. */
+  /** A palette index, from 1. Related arrows share a color. */
   readonly hue?: number;
   readonly isLost?: boolean;
 }
 
-/** What an actor does at one time, in a few words beside its line. */
-export interface Mark {
+/** A labeled event on an actor's lifeline. */
+export interface SceneEvent {
   readonly on: string;
   readonly at: number;
   readonly text: string;
@@ -77,11 +80,11 @@ export interface Mark {
   readonly is?: 'good' | 'wrong' | 'crash';
 }
 
-/** Lets TypeScript read the names of the handles. */
+/** Returns its argument, so that TypeScript infers the names of the handles. */
 export const scene = <Name extends string>(scene: Scene<Name>): Scene<Name> => scene;
 
-export const startOf = <Name extends string>({ handles }: Scene<Name>): Record<Name, number> =>
-  Object.fromEntries(Object.entries<Handle>(handles).map(([name, { start }]) => [name, start])) as Record<
-    Name,
-    number
-  >;
+/** The initial value of each handle. */
+export const initialValues = <Name extends string>({ handles }: Scene<Name>): Record<Name, number> =>
+  Object.fromEntries(
+    Object.entries<SceneHandle>(handles).map(([name, { start }]) => [name, start]),
+  ) as Record<Name, number>;

@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react';
 import MDXComponents from '@theme-original/MDXComponents';
-import { Begin } from '../components/lessons/Chapter/Begin.tsx';
+import { StartChapter } from '../components/lessons/Chapter/StartChapter.tsx';
 import { Lessons } from '../components/lessons/Chapter/Lessons.tsx';
 import { ClusterLab } from '../components/cluster-lab/ClusterLab.tsx';
 import { Exercise } from '../components/exercise/Exercise.tsx';
@@ -10,7 +10,7 @@ import { LogGrid } from '../components/lessons/LogGrid/LogGrid.tsx';
 import { Answer } from '../components/lessons/Answer.tsx';
 import { Demo } from '../components/lessons/Demo/Demo.tsx';
 import { Figure } from '../components/lessons/Figure.tsx';
-import { Correction, Hook, Recap, Sources, YouWillLearn } from '../components/lessons/parts.tsx';
+import { Correction, Hook, Recap, Sources, YouWillLearn } from '../components/lessons/sections.tsx';
 import { Table } from '../components/lessons/Table.tsx';
 import { Choice, Predict } from '../components/lessons/Predict.tsx';
 import { Term } from '../components/lessons/Term.tsx';
@@ -32,7 +32,7 @@ const Link = (props: ComponentProps<'a'>) =>
 export default {
   ...MDXComponents,
   Answer,
-  Begin,
+  StartChapter,
   Choice,
   ClusterLab,
   Correction,

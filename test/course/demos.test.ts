@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
-import { precompute, seedCount, nightsAt, placesOf, runSeeds } from '../../src/demos/seeds.ts';
-import { labelsOf, meet } from '../../src/figures/lanes/labels.ts';
-import { isAlike, partsOf, until, type Lane } from '../../src/figures/lanes/lanes.ts';
-import { placesOf as geometryOf, zoomedTo } from '../../src/figures/lanes/layout.ts';
+import { precompute, seedCount, failingSeedsAt, handlePositions, runSeeds } from '../../src/demos/seeds.ts';
+import { placeLabels, overlaps } from '../../src/figures/lanes/labels.ts';
+import { isObserverLane, splitBranches, truncateLanes, type Lane } from '../../src/figures/lanes/lanes.ts';
+import { layOutLanes as geometryOf, zoomedTo } from '../../src/figures/lanes/layout.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
@@ -16,21 +16,21 @@ it('every demo is in src/demos/index.ts', () => {
 });
 
 /** What a lane shows until then, without its name. */
-const seen = ({ holds, level, says = [], off = [] }: Lane, until: number) => ({
+const seen = ({ bands: holds, level, statuses: says = [], downtime: off = [] }: Lane, until: number) => ({
   holds: holds.flatMap((band) => (band.from < until ? [{ ...band, to: Math.min(band.to, until) }] : [])),
   level: level?.at.filter(([at]) => at <= until),
   says: says.filter(({ at }) => at < until),
   off: off.filter(([from]) => from < until),
 });
 
-describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
+describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   const demo = demos[name]!;
-  const { bet, fork, move, nights, time } = demo;
-  const places = placesOf(demo);
-  const start = move?.start ?? 0;
-  const firstRun = (at: number, hasLine = false) => demo.play({ at, hasLine, night: 0 });
-  const failsAt = (at: number) => nightsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
-  const hasCode = demo.made.code !== '';
+  const { prediction, choice, fault, seedVariation, time } = demo;
+  const places = handlePositions(demo);
+  const start = fault?.start ?? 0;
+  const firstRun = (at: number, isFixed = false) => demo.play({ at, isFixed, seed: 0 });
+  const failsAt = (at: number) => failingSeedsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
+  const hasCode = demo.precomputed.code !== '';
 
   it('fails at first, and passes with the fix', () => {
     expect(places).toContain(start);
@@ -38,27 +38,27 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
     if (hasCode) expect(places.filter((at) => firstRun(at, true).isBroken)).toEqual([]);
   });
 
-  it.runIf(move)('has a handle position at which this run passes, although other runs still fail', () => {
+  it.runIf(fault)('has a handle position at which this run passes, although other runs still fail', () => {
     const lucky = places.filter((at) => !firstRun(at).isBroken);
     expect(lucky).not.toEqual([]);
-    if (nights !== undefined) expect(Math.max(...lucky.map(failsAt))).toBeGreaterThan(10);
+    if (seedVariation !== undefined) expect(Math.max(...lucky.map(failsAt))).toBeGreaterThan(10);
   });
 
-  it.runIf(nights !== undefined)('never shows 100 passing runs while the bug is in place', () => {
+  it.runIf(seedVariation !== undefined)('never shows 100 passing runs while the bug is in place', () => {
     expect(
       places.filter((at) => failsAt(at) === 0),
       'No other run fails at these handle positions. Vary more between runs, then run npm run maintain -- examples',
     ).toEqual([]);
   });
 
-  it.runIf(fork)(
+  it.runIf(choice)(
     'has a node that cannot tell two scenarios apart, and each action fails in one of them',
     () => {
-      const fails = places.map((deed) => {
-        const { lanes, evenings } = firstRun(deed).draw();
+      const fails = places.map((action) => {
+        const { lanes, branches: evenings } = firstRun(action).draw();
         const [one, other] = lanes
-          .filter((_, nth) => isAlike(nth, lanes))
-          .map((lane) => seen(lane, fork!.at));
+          .filter((_, nth) => isObserverLane(nth, lanes))
+          .map((lane) => seen(lane, choice!.at));
         expect(one).toEqual(other);
         return evenings!.both.findIndex(({ isBroken }) => isBroken);
       });
@@ -68,13 +68,13 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
 
   it('has up-to-date stored runs, all of which pass with the fix', async () => {
     await cachedTest(
-      `nights-of-${name}`,
-      [source, made, 'src/demos/seeds.ts', 'src/systems', 'src/sim'],
+      `seeds-of-${name}`,
+      [source, json, 'src/demos/seeds.ts', 'src/systems', 'src/sim'],
       () => {
         expect(
           precompute(demo, read(source)),
           'Run npm run maintain -- examples, and read the difference',
-        ).toBe(read(made));
+        ).toBe(read(json));
         if (hasCode)
           for (const [at, fails] of Object.entries(runSeeds(demo, true, sampleOf(places, [source]))))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
@@ -83,13 +83,13 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
   });
 
   it('has a prediction with one right answer, and a reason for each', () => {
-    if (!bet) return;
+    if (!prediction) return;
     const names = firstRun(start)
       .draw()
       .lanes.map(({ name }) => name);
-    expect(bet.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
-    expect(bet.answers.length).toBeGreaterThan(1);
-    for (const { on, reason } of bet.answers) {
+    expect(prediction.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
+    expect(prediction.answers.length).toBeGreaterThan(1);
+    for (const { on, reason } of prediction.answers) {
       if (on !== undefined) expect(names).toContain(on);
       expect(reason).toMatch(/^\S.{15,}[.?!”"]$/);
     }
@@ -103,21 +103,21 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
 
   it.each([356, 756])('has room for every label, %i px wide', (width) => {
     const frames = [
-      { run: firstRun(start), now: (bet ?? fork)?.at ?? time[1] },
+      { run: firstRun(start), now: (prediction ?? choice)?.at ?? time[1] },
       ...[start, places[0]!, places.at(-1)!].flatMap((at) =>
-        [false, hasCode].map((hasLine) => ({ run: firstRun(at, hasLine), now: time[1] })),
+        [false, hasCode].map((isFixed) => ({ run: firstRun(at, isFixed), now: time[1] })),
       ),
     ];
     for (const { run, now } of frames)
-      for (const part of partsOf(run.draw())) {
-        const { labels, footnotes } = labelsOf(
-          until(part, now),
+      for (const part of splitBranches(run.draw())) {
+        const { labels, footnotes } = placeLabels(
+          truncateLanes(part, now),
           geometryOf(part, zoomedTo(time, now), width),
           now,
         );
         expect(footnotes, 'These labels have no room. Shorten them').toEqual([]);
         const misplaced = labels.filter(
-          (one) => one.x + one.width > width || labels.some((other) => one !== other && meet(one, other)),
+          (one) => one.x + one.width > width || labels.some((other) => one !== other && overlaps(one, other)),
         );
         expect(
           misplaced.map(({ words }) => words),
@@ -127,15 +127,15 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
   });
 
   it('has code and a handle label that fit their boxes', () => {
-    expect(demo.made.code.split('\n').filter((line) => line.length > 60)).toEqual([]);
-    expect(move?.label ?? '').toMatch(/^.{0,32}$/);
+    expect(demo.precomputed.code.split('\n').filter((line) => line.length > 60)).toEqual([]);
+    expect(fault?.label ?? '').toMatch(/^.{0,32}$/);
   });
 
   it('has short sentences and well-formed lanes at every handle position', () => {
-    for (const night of nights === undefined ? [0] : [0, 1, 50, seedCount])
-      for (const hasLine of hasCode ? [false, true] : [false])
+    for (const seed of seedVariation === undefined ? [0] : [0, 1, 50, seedCount])
+      for (const isFixed of hasCode ? [false, true] : [false])
         for (const at of places) {
-          const run = demo.play({ at, hasLine, night });
+          const run = demo.play({ at, isFixed, seed });
           // A longer headline would need a third line on a phone, and move the lanes while the reader drags.
           expect(run.headline).toMatch(/^\S.{5,68}[.?!”"]$/);
           expect(run.why.length, run.why).toBeLessThanOrEqual(260);
@@ -146,7 +146,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, made }) => {
             expect(names).toEqual(expect.arrayContaining([from, to]));
             expect(at[0]).toBeLessThanOrEqual(at[1]);
           }
-          for (const { holds } of lanes)
+          for (const { bands: holds } of lanes)
             for (const { from, to } of holds) {
               expect(from).toBeLessThan(to);
               expect(from).toBeGreaterThanOrEqual(time[0]);

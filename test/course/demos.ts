@@ -10,5 +10,5 @@ export const demoFiles = () =>
     const name = /^([\w-]+)\.ts$/.exec(file)?.[1];
     return name === undefined || library.has(name)
       ? []
-      : [{ name, source: `${folder}/${file}`, made: `${folder}/${name}.json` }];
+      : [{ name, source: `${folder}/${file}`, json: `${folder}/${name}.json` }];
   });

@@ -3,7 +3,12 @@ import { dirname, join } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
-import { frontMatterIn, lessonFiles, readAbout, readStub } from '../../src/grading/cli/catalogue.ts';
+import {
+  parseFrontMatter,
+  lessonFiles,
+  readExerciseMetadata,
+  readStub,
+} from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -35,7 +40,7 @@ const bulletsIn = (tag: string, text: string) =>
 
 describe.each(lessons)('the structure of %s', (file) => {
   const text = read(file);
-  const terms = frontMatterIn(text).term!.split(', ');
+  const terms = parseFrontMatter(text).term!.split(', ');
   const prose = withoutCode(text).replace(/^import .*$|<Sources>[\s\S]*|\]\([^)]*\)/gm, '');
 
   it('has the parts of a lesson, in order', () => {
@@ -78,7 +83,9 @@ describe.each(lessons)('%s', (file) => {
   const text = read(file);
 
   it('lets the reader predict or change something', () => {
-    expect(text).toMatch(/<(Demo|Scene|Puzzle|Places|Predict|LiveExample|ScenarioFigure|ClusterLab)\b/);
+    expect(text).toMatch(
+      /<(Demo|Scene|Puzzle|ReplicaPlacement|Predict|LiveExample|ScenarioFigure|ClusterLab)\b/,
+    );
   });
 
   it('explains every choice of a prediction, and has one right choice', () => {
@@ -124,7 +131,7 @@ describe('the hunts', () => {
     it('is short, has the title of its exercise, and leaves the incident report to the task', () => {
       const prose = withoutCode(text).replace(/<Sources>[\s\S]*|<[^>]*>/g, '');
       expect(prose.split(/\s+/).length, 'words before the sources').toBeLessThan(130);
-      expect(text).toContain(`\ntitle: '${readAbout(id, root).title}'\n`);
+      expect(text).toContain(`\ntitle: '${readExerciseMetadata(id, root).title}'\n`);
       expect(text).toMatch(/^description: \S.{20,}/m);
       expect(readStub(id, root)).toContain('# **Incident report.**');
     });

@@ -65,7 +65,7 @@ it('an <Answer> belongs to the question before it, and needs one', async () => {
   const answer = '<Answer>\n\nIt is lost.\n\n</Answer>';
   const predict = '<Predict id="lost" question="?">\n</Predict>';
   expect((await compiled(`${predict}\n\n${answer}`)).match(/answers: "lost"/g)).toHaveLength(1);
-  expect(await compiled(`<Demo name="old-list" />\n\n${answer}`)).toContain('answers: "one-database"');
+  expect(await compiled(`<Demo name="read-model-lag" />\n\n${answer}`)).toContain('answers: "one-database"');
   await expect(compiled(answer)).rejects.toThrow('<Answer> needs a <Predict>');
 });
 

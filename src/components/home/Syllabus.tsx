@@ -1,7 +1,7 @@
 import Link from '@docusaurus/Link';
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import type { CourseHours } from '../../features/course/catalogue.ts';
-import type { ChapterOnMap } from '../../features/course/progress-overview.ts';
+import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { Bar } from '../progress/Bar.tsx';
 import styles from './Syllabus.module.css';
 
@@ -39,7 +39,7 @@ const summaries: Readonly<Record<string, readonly [goal: string, topics: string]
 };
 
 /** The chapters, each with what it teaches, its duration and the learner's progress. */
-export const Syllabus = ({ chapters }: { readonly chapters: readonly ChapterOnMap[] }) => (
+export const Syllabus = ({ chapters }: { readonly chapters: readonly ChapterOverview[] }) => (
   <ol className={styles.syllabus}>
     {chapters.map((chapter, index) => {
       const [goal, topics] = summaries[chapter.id] ?? [];

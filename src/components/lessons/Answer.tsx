@@ -1,43 +1,44 @@
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from '@docusaurus/router';
-import { isVoting, namesIn } from '../../features/team/vote.ts';
-import { lessonOf, reading } from '../../features/progress/read-progress.ts';
+import { isVoting, questionNamesIn } from '../../features/team/vote-link.ts';
+import { lessonOf, progressReader } from '../../features/progress/read-progress.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './Answer.module.css';
 
 /** Whether the reader may see the answer to a prediction in this lesson. */
-export function useAnswer(prediction: string | undefined) {
+export function useAnswerVisibility(prediction: string | undefined) {
   const { pathname, hash } = useLocation();
   const lesson = lessonOf(pathname);
   const chosen = useSyncExternalStore(
     subscribe,
-    () => prediction !== undefined && reading().readPrediction(lesson, prediction) !== undefined,
+    () => prediction !== undefined && progressReader().readPrediction(lesson, prediction) !== undefined,
     () => false,
   );
-  const [asked, setAsked] = useState(false);
-  const open = useCallback(() => setAsked(true), []);
+  const [isRevealed, setRevealed] = useState(false);
+  const open = useCallback(() => setRevealed(true), []);
   const name = prediction && `${lesson}#${prediction}`;
   // A reader who opens a link to a run wants to see it. A team sees only the answer on which it has voted.
-  const [asks] = namesIn(hash);
-  const isLinked = asks === undefined ? hash.includes('=') : asks === name && !isVoting(hash);
+  const [linkedQuestion] = questionNamesIn(hash);
+  const isLinked =
+    linkedQuestion === undefined ? hash.includes('=') : linkedQuestion === name && !isVoting(hash);
   useEffect(() => {
     if (isLinked) open();
   }, [isLinked, open]);
   return {
     name,
-    isOpen: prediction === undefined || chosen || asked,
+    isOpen: prediction === undefined || chosen || isRevealed,
     open,
   };
 }
 
-const subscribe = (listener: () => void) => reading().subscribe(listener);
+const subscribe = (listener: () => void) => progressReader().subscribe(listener);
 
-interface CoverProps {
-  readonly answer: ReturnType<typeof useAnswer>;
+interface AnswerCoverProps {
+  readonly answer: ReturnType<typeof useAnswerVisibility>;
   /** The label of the button that shows the answer without a choice, if there is one. */
-  readonly instead?: string;
-  readonly onInstead?: () => void;
+  readonly revealLabel?: string;
+  readonly onReveal?: () => void;
   readonly children: ReactNode;
 }
 
@@ -45,10 +46,10 @@ interface CoverProps {
  * Replaces the answer to a prediction with a short note. The style sheet alone decides what is visible and what is read
  * aloud, so it works before any script has run.
  */
-export function Cover({ answer, instead, onInstead = answer.open, children }: CoverProps) {
+export function AnswerCover({ answer, revealLabel, onReveal = answer.open, children }: AnswerCoverProps) {
   const content = useRef<HTMLDivElement>(null);
   function uncover() {
-    flushSync(onInstead);
+    flushSync(onReveal);
     content.current?.focus({ preventScroll: true });
   }
   return (
@@ -56,11 +57,11 @@ export function Cover({ answer, instead, onInstead = answer.open, children }: Co
       <div ref={content} className={styles.content} tabIndex={-1}>
         {children}
       </div>
-      {!answer.isOpen && instead && (
+      {!answer.isOpen && revealLabel && (
         <p className={styles.cover}>
           This part is hidden until you make your prediction above.{' '}
           <Button look="link" onClick={uncover}>
-            {instead}
+            {revealLabel}
           </Button>
         </p>
       )}
@@ -68,13 +69,16 @@ export function Cover({ answer, instead, onInstead = answer.open, children }: Co
   );
 }
 
-interface PausedProps {
-  readonly answer: ReturnType<typeof useAnswer>;
+interface PausedUntilAnsweredProps {
+  readonly answer: ReturnType<typeof useAnswerVisibility>;
   readonly children: ReactNode;
 }
 
-/** A run that stands still where the prediction asks, with its future hidden. It goes on when the reader has chosen. */
-export function Paused({ answer, children }: PausedProps) {
+/**
+ * Wraps a run that is paused at the prediction's moment, with later events hidden. It becomes interactive
+ * once the reader has chosen.
+ */
+export function PausedUntilAnswered({ answer, children }: PausedUntilAnsweredProps) {
   const content = useRef<HTMLDivElement>(null);
   if (answer.name === undefined) return children;
   return (
@@ -100,11 +104,14 @@ export function Paused({ answer, children }: PausedProps) {
   );
 }
 
-/** A figure or a paragraph that answers a prediction. From src/plugins/remark-answers.ts. */
+/**
+ * A figure or a paragraph that answers a prediction. src/plugins/remark-answers.ts sets `answers` to the
+ * prediction's ID.
+ */
 export function Answer({ answers, children }: { answers: string; children: ReactNode }) {
   return (
-    <Cover answer={useAnswer(answers)} instead="Show the answer">
+    <AnswerCover answer={useAnswerVisibility(answers)} revealLabel="Show the answer">
       {children}
-    </Cover>
+    </AnswerCover>
   );
 }

@@ -55,7 +55,8 @@ export function useScrollable<Wide extends HTMLElement>() {
 }
 
 /**
- * Draws a fence while its author writes it. A build never needs this, because it refuses a fence without a drawing.
+ * Renders a Mermaid fence during development. A build never needs this, because it rejects a fence without a
+ * drawing.
  */
 function useLiveDrawing(source: string | undefined): string | undefined {
   const [svg, setSvg] = useState<string>();

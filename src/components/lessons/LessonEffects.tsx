@@ -3,18 +3,18 @@ import { useLocation } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { anchorOf } from '../../features/course/catalogue.ts';
 import { lastLesson } from '../../features/course/last-lesson.ts';
-import type { ChapterOnMap } from '../../features/course/progress-overview.ts';
+import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { useCourseOrder } from './Core/useCourseOrder.ts';
-import { OpenShared } from './LiveExample/OpenShared.tsx';
+import { SharedCodeLoader } from './LiveExample/SharedCodeLoader.tsx';
 import { FiveCards } from '../progress/FiveCards.tsx';
 import { useMap } from '../progress/useMap.ts';
 import { offer } from '../ui/Shortcuts/offered.ts';
 
 /**
- * Everything an open lesson does apart from its content: it is remembered as the last one, registers its neighbours
- * for the keyboard shortcuts, marks the exercises in its contents, and opens share links.
+ * A lesson page's side effects: it records the lesson as the last one opened, registers its neighbors for the
+ * keyboard shortcuts, marks exercises in the table of contents, and opens share links.
  */
-export function Here() {
+export function LessonEffects() {
   const { siteConfig } = useDocusaurusContext();
   const { lessons, lesson } = useCourseOrder();
 
@@ -30,7 +30,7 @@ export function Here() {
   return (
     <>
       {lesson && <FiveCards map={map} />}
-      <OpenShared />
+      <SharedCodeLoader />
     </>
   );
 }
@@ -39,11 +39,11 @@ export function Here() {
  * Marks the sections with an exercise in the lesson's table of contents, with the same mark as the lesson in the
  * sidebar (src/css/sidebar.css).
  */
-function useMarkedContents(map: readonly ChapterOnMap[]): void {
+function useMarkedContents(map: readonly ChapterOverview[]): void {
   const { pathname } = useLocation();
   useEffect(() => {
     const headings = [...document.querySelectorAll('.markdown > h2[id]')];
-    for (const { id, lesson, standing } of map.flatMap(({ exercises }) => exercises)) {
+    for (const { id, lesson, status } of map.flatMap(({ exercises }) => exercises)) {
       const exercise = pathname.endsWith(lesson) && document.getElementById(anchorOf(id));
       if (!exercise) continue;
       const heading = headings.findLast(
@@ -51,7 +51,7 @@ function useMarkedContents(map: readonly ChapterOnMap[]): void {
       );
       document
         .querySelector(`.table-of-contents__link[href="#${heading?.id}"]`)
-        ?.setAttribute('data-standing', standing.kind);
+        ?.setAttribute('data-standing', status.kind);
     }
   }, [pathname, map]);
 }

@@ -4,9 +4,9 @@ import type { Diagram } from '../../figures/diagram/diagram.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
 import type { SiteServices } from '../figures/LiveDiagram/useSolution.ts';
 import { useLate } from '../ui/useLazyLoad.ts';
-import { Still } from './ScenarioFigure/StaticFigure.tsx';
+import { StaticFigure } from './ScenarioFigure/StaticFigure.tsx';
 
-/** The view, and only these diagrams with their systems. */
+/** Loads the view and only these diagrams, with the systems that they import. */
 const load = (names: readonly string[]) =>
   Promise.all([
     import(/* webpackChunkName: "lockstep-diagram" */ '../figures/LiveDiagram/DiagramView.tsx'),
@@ -22,10 +22,12 @@ const load = (names: readonly string[]) =>
 const site: SiteServices = {
   Link,
   loadRunner: () =>
-    import(/* webpackChunkName: "lockstep-saved-solution" */ '../../features/exercise/diagram-saved.ts'),
+    import(
+      /* webpackChunkName: "lockstep-saved-solution" */ '../../features/exercise/run-saved-in-diagram.ts'
+    ),
 };
 
-const buttonsIn = (place: HTMLElement | null) => [...(place?.querySelectorAll('button') ?? [])];
+const buttonsIn = (container: HTMLElement | null) => [...(container?.querySelectorAll('button') ?? [])];
 
 /**
  * An architecture diagram of src/diagrams that the reader steps through. The server renders its first frame.
@@ -33,25 +35,30 @@ const buttonsIn = (place: HTMLElement | null) => [...(place?.querySelectorAll('b
  * @param name one name, or two with a space between them to show the diagrams side by side
  */
 export function LiveDiagram({ name }: { readonly name: string }) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const focused = useRef(-1);
   const names = useMemo(() => name.trim().split(/\s+/), [name]);
   const loadParts = useMemo(
     () => () =>
       load(names).finally(() => {
-        focused.current = buttonsIn(place.current).findIndex((button) => button === document.activeElement);
+        focused.current = buttonsIn(container.current).findIndex(
+          (button) => button === document.activeElement,
+        );
       }),
     [names],
   );
-  const parts = useLate(place, loadParts);
+  const loaded = useLate(container, loadParts);
   // The live diagram replaces the server's buttons, and one of them may have had the focus.
-  useLayoutEffect(() => buttonsIn(place.current)[focused.current]?.focus({ preventScroll: true }), [parts]);
+  useLayoutEffect(
+    () => buttonsIn(container.current)[focused.current]?.focus({ preventScroll: true }),
+    [loaded],
+  );
   return (
-    <div ref={place} data-live-diagram={name}>
-      {parts ? (
-        <parts.Diagrams diagrams={parts.diagrams} site={site} />
+    <div ref={container} data-live-diagram={name}>
+      {loaded ? (
+        <loaded.Diagrams diagrams={loaded.diagrams} site={site} />
       ) : (
-        <Still of={{ diagrams: names }} className={styles.loading} />
+        <StaticFigure of={{ diagrams: names }} className={styles.loading} />
       )}
     </div>
   );

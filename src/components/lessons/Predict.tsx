@@ -22,19 +22,24 @@ interface ChoiceProps {
   readonly children: ReactNode;
 }
 
-const Chosen = createContext<{ group: string; chosen: string | undefined; choose: (answer: string) => void }>(
-  {
-    group: '',
-    chosen: undefined,
-    choose: () => {},
-  },
-);
+const ChoiceContext = createContext<{
+  group: string;
+  chosen: string | undefined;
+  choose: (answer: string) => void;
+}>({
+  group: '',
+  chosen: undefined,
+  choose: () => {},
+});
 
-/** A question to answer before the run that answers it. Each choice is explained once it is chosen. */
+/**
+ * A multiple-choice prediction, placed before the run that answers it. Selecting a choice shows its
+ * explanation.
+ */
 export function Predict({ id, question, children }: { id: string; question: string; children: ReactNode }) {
   const group = useId();
   const { pathname, hash } = useLocation();
-  const { chosen, choose, trouble, isTeam } = usePrediction(lessonOf(pathname), id, hash);
+  const { chosen, choose, storageWarning, isTeam } = usePrediction(lessonOf(pathname), id, hash);
   const choices = Children.toArray(children).filter((child) => isValidElement<ChoiceProps>(child));
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- it only loads what the answer needs
@@ -56,20 +61,20 @@ export function Predict({ id, question, children }: { id: string; question: stri
           }))}
         />
       ) : (
-        <Chosen value={{ group, chosen, choose }}>{choices}</Chosen>
+        <ChoiceContext value={{ group, chosen, choose }}>{choices}</ChoiceContext>
       )}
-      {trouble}
+      {storageWarning}
     </fieldset>
   );
 }
 
 export function Choice({ id, answer, correct = false, children }: ChoiceProps) {
-  const { group, chosen, choose } = useContext(Chosen);
+  const { group, chosen, choose } = useContext(ChoiceContext);
   const isChosen = chosen === id;
   const radio = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (radio.current!.checked) choose(id);
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- only a choice made before React could hear it
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- only a choice made before hydration
   }, []);
   return (
     <div className={styles.choice} data-chosen={isChosen ? (correct ? 'right' : 'wrong') : undefined}>

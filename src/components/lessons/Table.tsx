@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react';
 import { useScrollable } from './Figure.tsx';
 import styles from './lesson.module.css';
 
-/** A table of a lesson. When it is wider than the page, it scrolls by itself. */
+/** A Markdown table. It scrolls horizontally if it's wider than the page. */
 export const Table = (props: ComponentProps<'table'>) => (
   <table {...props} ref={useScrollable<HTMLTableElement>()} className={styles.table} />
 );

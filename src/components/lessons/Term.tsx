@@ -1,7 +1,10 @@
 import { useId, type ReactNode } from 'react';
 import styles from './Term.module.css';
 
-/** A term where a lesson first uses it, and its meaning, which the browser opens and closes without a script. From src/plugins/remark-terms.ts. */
+/**
+ * A glossary term with its definition in a native popover, which works without JavaScript.
+ * src/plugins/remark-terms.ts inserts it at the term's first use.
+ */
 export function Term({ word, children }: { word: string; children: ReactNode }) {
   const meaning = useId();
   return (

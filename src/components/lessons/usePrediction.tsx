@@ -1,8 +1,8 @@
 import { Suspense, useEffect, useState } from 'react';
-import type { Saved } from '../../features/progress/history.ts';
+import type { SaveStatus } from '../../features/progress/history.ts';
 import { loadProgress } from '../../features/progress/load-progress.ts';
-import { reading } from '../../features/progress/read-progress.ts';
-import { namesIn } from '../../features/team/vote.ts';
+import { progressReader } from '../../features/progress/read-progress.ts';
+import { questionNamesIn } from '../../features/team/vote-link.ts';
 import { late } from '../ui/lazy.ts';
 import { useStorageWarningOwner } from '../progress/History/useStorageWarningOwner.ts';
 
@@ -12,50 +12,50 @@ const StorageTrouble = late(() =>
   ),
 );
 
-/** The part of the progress that writes, before the reader needs it. */
+/** Preloads the module that saves progress, so that it's ready when the reader answers. */
 export const preloadProgress = () => void loadProgress().catch(() => undefined);
 
 /**
- * The ID of the answer that the learner chose for a prediction in this lesson. It's stored with their progress.
+ * The learner's answer to a prediction in this lesson, which is stored with their progress.
  *
  * @param lesson from `lessonOf`
  * @param id undefined if there is no question
- * @param hash that of the page’s address, which can ask a team
- * @returns also `trouble`, which tells the learner if it could not be stored, and `isTeam` if a team answers: then nothing is stored, because
- * the answer is not that of the person whose browser this is
+ * @param hash the URL's hash, which can start a team vote
+ * @returns the ID of the `chosen` answer; `choose`; `storageWarning`, an element to render in case saving
+ * fails; and `isTeam`. A team's answer isn't stored, because it isn't the answer of this browser's owner.
  */
 export function usePrediction(lesson: string, id: string | undefined, hash = '') {
   const [chosen, setChosen] = useState<string>();
-  const [saved, setSaved] = useState<Saved>('saved');
-  const tells = useStorageWarningOwner(saved);
-  const isAsked = namesIn(hash)[0] === `${lesson}#${id}`;
+  const [saved, setSaved] = useState<SaveStatus>('saved');
+  const showsWarning = useStorageWarningOwner(saved);
+  const isTeamQuestion = questionNamesIn(hash)[0] === `${lesson}#${id}`;
   const [isTeam, setTeam] = useState(false);
   useEffect(() => {
     if (id === undefined) return;
-    setTeam(isAsked);
-    if (isAsked) return setChosen(undefined);
-    const read = () => setChosen(reading().readPrediction(lesson, id));
+    setTeam(isTeamQuestion);
+    if (isTeamQuestion) return setChosen(undefined);
+    const read = () => setChosen(progressReader().readPrediction(lesson, id));
     read();
-    return reading().subscribe(read);
-  }, [lesson, id, isAsked]);
+    return progressReader().subscribe(read);
+  }, [lesson, id, isTeamQuestion]);
 
   function choose(answer: string) {
-    // What was pressed before the vote had loaded is nobody's answer.
-    if (id === undefined || (isAsked && !isTeam)) return;
+    // Ignore a click that came before the team vote had loaded.
+    if (id === undefined || (isTeamQuestion && !isTeam)) return;
     setChosen(answer);
     if (isTeam) return;
     void loadProgress()
       .then((progress) => setSaved(progress.savePrediction(lesson, id, answer)))
       .catch(() => undefined);
   }
-  const trouble = (
+  const storageWarning = (
     <div aria-live="polite">
-      {tells && (
+      {showsWarning && (
         <Suspense>
           <StorageTrouble saved={saved} />
         </Suspense>
       )}
     </div>
   );
-  return { chosen, choose, trouble, isTeam };
+  return { chosen, choose, storageWarning, isTeam };
 }

@@ -2,54 +2,61 @@ import { useCallback, useEffect, useId, useState } from 'react';
 import { architectures, type ArchitectureName } from '../../systems/shop/architecture.ts';
 import type { ShopRun } from '../../systems/shop/run.ts';
 import type { Time } from '../../sim/index.ts';
-import type { Compared } from '../../features/shop-comparison/comparison.ts';
+import type { MeasuredRun } from '../../features/shop-comparison/comparison.ts';
 import { shopHash } from '../../features/shop-comparison/link.ts';
-import { measures } from '../../features/shop-comparison/measures.ts';
+import { shopMetrics } from '../../features/shop-comparison/metrics.ts';
 import {
   faultChoices,
   firstFault,
-  toggle,
+  toggleFault,
   type FaultId,
-  type Setting,
+  type ShopSettings,
 } from '../../features/shop-comparison/comparison-state.ts';
 import { Announcer } from '../figures/inspector/Announcer.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { TabList } from '../ui/Tabs.tsx';
-import { about, inProse, titles } from './about.ts';
+import {
+  architectureDescriptions,
+  titleInSentence,
+  architectureTitles,
+} from './architecture-descriptions.ts';
 import { FaultSwitch } from './FaultSwitch.tsx';
 import { FaultsPanel } from './FaultsPanel.tsx';
-import { Fold } from './Fold.tsx';
-import { Run } from '../figures/Timeline/Timeline.tsx';
+import { CollapsibleSection } from './CollapsibleSection.tsx';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { OutcomeTable } from './OutcomeTable.tsx';
 import { Replay } from './Replay.tsx';
 import { useShopPanels } from './panels.tsx';
 import { useComparison } from './useComparison.ts';
-import { Waits } from './Waits.tsx';
+import { ShippingDelayChart } from './ShippingDelayChart.tsx';
 import styles from './Comparison.module.css';
 
 interface ComparisonProps {
-  readonly opening: Setting;
-  /** Whether the setting is from a link. Then all parts are open. */
+  readonly initial: ShopSettings;
+  /** Whether the settings came from a link. If so, all sections start expanded. */
   readonly isLinked: boolean;
   /** Why the setting in a link was not opened. */
   readonly notice?: string;
 }
 
-/** One story with the same faults on five architectures: the run of one of them, and the outcomes of all. */
-export function Comparison({ opening, isLinked, notice }: ComparisonProps) {
-  const [setting, setSetting] = useState(opening);
+/**
+ * One workload with the same faults on five architectures: the run of one of them, and the measurements of
+ * all.
+ */
+export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
+  const [setting, setSetting] = useState(initial);
   const [touched, setTouched] = useState(false);
   const { architecture, faults, seed } = setting;
-  const change = useCallback((to: (setting: Setting) => Setting) => {
+  const change = useCallback((to: (setting: ShopSettings) => ShopSettings) => {
     setTouched(true);
     setSetting(to);
   }, []);
-  const onToggle = (fault: FaultId) => change((setting) => toggle(setting, fault));
+  const onToggle = (fault: FaultId) => change((setting) => toggleFault(setting, fault));
   const onChoose = (architecture: ArchitectureName) => change((setting) => ({ ...setting, architecture }));
   const onTime = useCallback((at: Time) => setSetting((setting) => ({ ...setting, at })), []);
   const { runs, shown, isFresh } = useComparison(setting);
-  useShopAddress(setting, touched);
+  useSettingsInUrl(setting, touched);
   const id = useId();
 
   return (
@@ -58,76 +65,81 @@ export function Comparison({ opening, isLinked, notice }: ComparisonProps) {
       <div className={styles.comparison} data-ready={isFresh || undefined}>
         <Panel className={styles.settings} aria-label="Time to ship">
           <FaultSwitch fault={firstFault} {...{ faults, onToggle }} />
-          <Waits {...{ runs, architecture, onChoose }} />
+          <ShippingDelayChart {...{ runs, architecture, onChoose }} />
         </Panel>
-        <Fold title={`Step through the run (${inProse(architecture)})`} isOpen={isLinked}>
+        <CollapsibleSection
+          title={`Step through the run (${titleInSentence(architecture)})`}
+          isOpen={isLinked}
+        >
           <Panel aria-label="A run of the workload">
             <TabList
               id={id}
               label="Architecture"
-              names={architectures.map((name) => titles[name])}
+              names={architectures.map((name) => architectureTitles[name])}
               open={architectures.indexOf(architecture)}
               onOpen={(tab) => onChoose(architectures[tab]!)}
             />
-            <div id={id} role="tabpanel" aria-labelledby={`${id}${titles[architecture]}`}>
-              <p className={styles.about}>{about[architecture]}</p>
+            <div id={id} role="tabpanel" aria-labelledby={`${id}${architectureTitles[architecture]}`}>
+              <p className={styles.about}>{architectureDescriptions[architecture]}</p>
               <div className={styles.run}>
-                {shown && <StoryRun run={shown.run} at={opening.at ?? undefined} onTime={onTime} />}
+                {shown && <WorkloadRun run={shown.run} at={initial.at ?? undefined} onTime={onTime} />}
               </div>
             </div>
           </Panel>
-        </Fold>
-        <Fold title={`Replay the log (${inProse(architecture)})`} isOpen={isLinked}>
+        </CollapsibleSection>
+        <CollapsibleSection title={`Replay the log (${titleInSentence(architecture)})`} isOpen={isLinked}>
           {shown && <Replay run={shown.run} at={setting.at} />}
-        </Fold>
-        <Fold title="More faults" isOpen={isLinked}>
+        </CollapsibleSection>
+        <CollapsibleSection title="More faults" isOpen={isLinked}>
           <FaultsPanel
             {...{ faults, seed, onToggle }}
             onSeed={(seed) => change((setting) => ({ ...setting, seed }))}
           />
-        </Fold>
-        <Fold title="All measurements" isOpen={isLinked}>
+        </CollapsibleSection>
+        <CollapsibleSection title="All measurements" isOpen={isLinked}>
           <OutcomeTable {...{ runs, architecture, onChoose }} isStale={!isFresh} />
-        </Fold>
-        <Announcer sentence={touched && isFresh && shown ? saying(setting, shown) : ''} />
+        </CollapsibleSection>
+        <Announcer sentence={touched && isFresh && shown ? announcement(setting, shown) : ''} />
       </div>
     </>
   );
 }
 
-interface StoryRunProps {
+interface WorkloadRunProps {
   readonly run: ShopRun;
   readonly at: Time | undefined;
   readonly onTime: (time: Time) => void;
 }
 
-function StoryRun({ run: { architecture, trace }, at, onTime }: StoryRunProps) {
+function WorkloadRun({ run: { architecture, trace }, at, onTime }: WorkloadRunProps) {
   const panels = useShopPanels(architecture, trace);
   return (
-    <Run
+    <Timeline
       {...{ trace, at, hidden, panels, onTime }}
-      title={`The workload with ${titles[architecture.name]}`}
+      title={`The workload with ${architectureTitles[architecture.name]}`}
     />
   );
 }
 
-/** The picture has room only for the clients with the most requests. “Requests” lists the requests of the others. */
+/**
+ * The timeline has room only for the clients with the most requests. The "Requests" panel lists all of them.
+ */
 const hidden = ['cem', 'zoe', 'admin'];
 
 /** What a screen reader announces after a change: the setting, and the first answer of the table. */
-function saying({ faults }: Setting, { run, answers }: Compared): string {
-  const wrong = faults.length === 0 ? 'no faults' : faults.map((id) => faultChoices[id].words).join(', ');
-  return `${titles[run.architecture.name]}, ${wrong}. ${measures[0]!.asks}: ${answers[0]!.text}.`;
+function announcement({ faults }: ShopSettings, { run, answers }: MeasuredRun): string {
+  const faultList = faults.length === 0 ? 'no faults' : faults.map((id) => faultChoices[id].words).join(', ');
+  return `${architectureTitles[run.architecture.name]}, ${faultList}. ${shopMetrics[0]!.label}: ${answers[0]!.text}.`;
 }
 
-/** How long a setting must stay unchanged before it appears in the address of the page, in milliseconds. */
-const settle = 500;
+/** How long the settings must stay unchanged before they're written to the URL. */
+const urlDebounceMs = 500;
 
-/** Keeps the setting in the address of the page, once the reader has changed it. */
-function useShopAddress(setting: Setting, on: boolean): void {
+/** Keeps the settings in the URL's hash, once the reader has changed them. */
+function useSettingsInUrl(setting: ShopSettings, on: boolean): void {
   useEffect(() => {
     if (!on) return;
-    const timer = setTimeout(() => history.replaceState(history.state, '', shopHash(setting)), settle);
+    const timer = setTimeout(() => history.replaceState(history.state, '', shopHash(setting)), urlDebounceMs);
     return () => clearTimeout(timer);
   }, [setting, on]);
 }

@@ -13,7 +13,7 @@ interface FaultsPanelProps {
   readonly onSeed: (seed: number) => void;
 }
 
-/** The other faults. All are the same for all architectures. */
+/** The seed, and switches for the remaining faults. They apply to every architecture. */
 export function FaultsPanel({ faults, seed, onToggle, onSeed }: FaultsPanelProps) {
   const id = useId();
   return (

@@ -1,11 +1,11 @@
 import { architectures, type ArchitectureName } from '../../systems/shop/architecture.ts';
-import type { Runs } from '../../features/shop-comparison/comparison.ts';
-import { measures, type Measured } from '../../features/shop-comparison/measures.ts';
-import { titles } from './about.ts';
+import type { RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
+import { shopMetrics, type MetricValue } from '../../features/shop-comparison/metrics.ts';
+import { architectureTitles } from './architecture-descriptions.ts';
 import styles from './OutcomeTable.module.css';
 
 interface OutcomeTableProps {
-  readonly runs: Runs;
+  readonly runs: RunsByArchitecture;
   /** The selected architecture. */
   readonly architecture: ArchitectureName;
   /** Whether the runs are from an earlier setting, because the new ones are not finished. */
@@ -14,7 +14,7 @@ interface OutcomeTableProps {
 }
 
 /**
- * The outcome of the story on each architecture. On a phone, the answers scroll sideways, and the questions stay in
+ * The measurements of each architecture. On a phone, the values scroll sideways and the row headers stay in
  * place.
  */
 export function OutcomeTable({ runs, architecture, isStale, onChoose }: OutcomeTableProps) {
@@ -35,21 +35,21 @@ export function OutcomeTable({ runs, architecture, isStale, onChoose }: OutcomeT
                 <th key={name} scope="col" data-chosen={name === architecture || undefined}>
                   {onChoose ? (
                     <button type="button" aria-pressed={name === architecture} onClick={() => onChoose(name)}>
-                      {titles[name]}
+                      {architectureTitles[name]}
                     </button>
                   ) : (
-                    titles[name]
+                    architectureTitles[name]
                   )}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {measures.map((measure, row) => (
-              <tr key={measure.asks}>
+            {shopMetrics.map((measure, row) => (
+              <tr key={measure.label}>
                 <th scope="row">
-                  {measure.asks}
-                  <span>{measure.measured}</span>
+                  {measure.label}
+                  <span>{measure.definition}</span>
                 </th>
                 {architectures.map((name) => (
                   <Cell key={name} answer={runs.get(name)?.answers[row]} isChosen={name === architecture} />
@@ -65,7 +65,7 @@ export function OutcomeTable({ runs, architecture, isStale, onChoose }: OutcomeT
 
 interface CellProps {
   /** Undefined until the run is finished. */
-  readonly answer: Measured | undefined;
+  readonly answer: MetricValue | undefined;
   readonly isChosen: boolean;
 }
 

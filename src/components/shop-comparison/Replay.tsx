@@ -8,7 +8,7 @@ import { Button, ButtonRow } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { Tabs } from '../ui/Tabs.tsx';
-import { TwoHistories } from './TwoHistories.tsx';
+import { HistoryDiff } from './HistoryDiff.tsx';
 import styles from './Replay.module.css';
 
 interface ReplayProps {
@@ -17,7 +17,10 @@ interface ReplayProps {
   readonly at: Time | null;
 }
 
-/** Uses of the record after a run: deploy a fix and replay, rebuild the past, or repair a view. */
+/**
+ * What the log can be used for after a run: deploying a fix and replaying, rebuilding a past state, or fixing
+ * a read model.
+ */
 export function Replay({ run, at }: ReplayProps) {
   const [deployed, setDeployed] = useState(false);
   const [gate, setGate] = useState(false);
@@ -29,17 +32,17 @@ export function Replay({ run, at }: ReplayProps) {
         panels={[
           {
             name: 'Deploy the fix',
-            show: () => <Fix {...{ run, deployed, gate }} onDeploy={setDeployed} onGate={setGate} />,
+            show: () => <DeployFix {...{ run, deployed, gate }} onDeploy={setDeployed} onGate={setGate} />,
           },
-          { name: 'Rebuild the past', show: () => <Past run={run} time={time} /> },
-          { name: 'Fix a read model', show: () => <Mend run={run} time={time} /> },
+          { name: 'Rebuild the past', show: () => <PastState run={run} time={time} /> },
+          { name: 'Fix a read model', show: () => <FixReadModel run={run} time={time} /> },
         ]}
       />
     </Panel>
   );
 }
 
-interface FixProps {
+interface DeployFixProps {
   readonly run: ShopRun;
   readonly deployed: boolean;
   readonly gate: boolean;
@@ -47,9 +50,9 @@ interface FixProps {
   readonly onGate: (gate: boolean) => void;
 }
 
-function Fix({ run, deployed, gate, onDeploy, onGate }: FixProps) {
-  const found = useMemo(() => deployFix(run, { gate }), [run, gate]);
-  const replayed = found.kind === 'replayed' ? found : undefined;
+function DeployFix({ run, deployed, gate, onDeploy, onGate }: DeployFixProps) {
+  const result = useMemo(() => deployFix(run, { gate }), [run, gate]);
+  const replayed = result.kind === 'replayed' ? result : undefined;
   const isGated = run.architecture.name === 'command-sourcing';
   return (
     <div className={styles.part}>
@@ -73,19 +76,19 @@ function Fix({ run, deployed, gate, onDeploy, onGate }: FixProps) {
         data-nothing={!deployed || undefined}
         data-bad={(deployed && replayed && replayed.contradictions.length > 0) || undefined}
       >
-        {deployed ? verdictOf(found) : 'Nothing has been replayed yet.'}
+        {deployed ? verdictOf(result) : 'Nothing has been replayed yet.'}
       </p>
       {deployed && replayed && (
         <>
-          <TwoHistories
+          <HistoryDiff
             label="The history of the orders"
             rows={replayed.history}
-            words={['Original history, under release 1', 'Replayed under release 2']}
+            headings={['Original history, under release 1', 'Replayed under release 2']}
           />
-          <TwoHistories
+          <HistoryDiff
             label="The final orders"
             rows={replayed.orders}
-            words={['Final orders', 'Orders after the replay']}
+            headings={['Final orders', 'Orders after the replay']}
           />
         </>
       )}
@@ -93,9 +96,9 @@ function Fix({ run, deployed, gate, onDeploy, onGate }: FixProps) {
   );
 }
 
-function verdictOf(found: ReturnType<typeof deployFix>): string {
-  if (found.kind === 'nothing-to-replay') return found.sentence;
-  const { history, contradictions } = found;
+function verdictOf(result: ReturnType<typeof deployFix>): string {
+  if (result.kind === 'nothing-to-replay') return result.sentence;
+  const { history, contradictions } = result;
   const count = history.filter(({ differs }) => differs).length;
   const difference =
     count === 0
@@ -104,26 +107,26 @@ function verdictOf(found: ReturnType<typeof deployFix>): string {
   return [difference, ...contradictions].join(' ');
 }
 
-function Past({ run, time }: { readonly run: ShopRun; readonly time: Time }) {
-  const found = useMemo(() => rebuild(run, time), [run, time]);
-  if (found.kind === 'impossible') return <p className={styles.verdict}>{found.sentence}</p>;
+function PastState({ run, time }: { readonly run: ShopRun; readonly time: Time }) {
+  const result = useMemo(() => rebuild(run, time), [run, time]);
+  if (result.kind === 'impossible') return <p className={styles.verdict}>{result.sentence}</p>;
   return (
     <div className={styles.part}>
       <p>
         Users and orders as they were at {time} ms, a time that you can select in “Step through the run”,
-        rebuilt from {found.entries} {run.architecture.name === 'command-sourcing' ? 'commands' : 'events'}.
+        rebuilt from {result.entries} {run.architecture.name === 'command-sourcing' ? 'commands' : 'events'}.
       </p>
       <div className={styles.lists}>
-        <Lines title="Users" lines={found.users} />
-        <Lines title="Orders" lines={found.orders} />
+        <Lines title="Users" lines={result.users} />
+        <Lines title="Orders" lines={result.orders} />
       </div>
     </div>
   );
 }
 
-function Mend({ run, time }: { readonly run: ShopRun; readonly time: Time }) {
-  const found = useMemo(() => fixProjection(run, time), [run, time]);
-  if (found.kind === 'nothing-to-rebuild') return <p className={styles.verdict}>{found.sentence}</p>;
+function FixReadModel({ run, time }: { readonly run: ShopRun; readonly time: Time }) {
+  const result = useMemo(() => fixProjection(run, time), [run, time]);
+  if (result.kind === 'nothing-to-rebuild') return <p className={styles.verdict}>{result.sentence}</p>;
   return (
     <div className={styles.part}>
       <p>
@@ -131,9 +134,9 @@ function Mend({ run, time }: { readonly run: ShopRun; readonly time: Time }) {
         above.
       </p>
       <div className={styles.lists}>
-        <Lines title="Without the fix" lines={found.wrong} />
-        <Lines title="Fixed, and continued" lines={found.readOn} />
-        <Lines title="Fixed, and rebuilt" lines={found.rebuilt} />
+        <Lines title="Without the fix" lines={result.wrong} />
+        <Lines title="Fixed, and continued" lines={result.readOn} />
+        <Lines title="Fixed, and rebuilt" lines={result.rebuilt} />
       </div>
     </div>
   );

@@ -3,36 +3,36 @@ import type { StoreKind } from '../../systems/shop/architecture.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { ShownNode, ShownRow, ShownStore } from '../../features/shop-comparison/store-history.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
-import { keepInSight } from '../figures/inspector/EventList.tsx';
+import { scrollIntoPanel } from '../figures/inspector/EventList.tsx';
 import styles from './Stores.module.css';
 
 interface StoresProps {
   readonly nodes: readonly ShownNode[];
   /** The node of the selected event. */
-  readonly here: NodeId | undefined;
+  readonly selectedNode: NodeId | undefined;
   /** `At 120 ms`. */
   readonly when: string;
 }
 
 /** The stores of each node at the selected moment. */
-export function Stores({ nodes, here, when }: StoresProps) {
+export function Stores({ nodes, selectedNode, when }: StoresProps) {
   const all = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const changed = all.current?.querySelector('[data-mark]');
-    keepInSight(changed ?? all.current?.querySelector('[data-here]') ?? null);
+    scrollIntoPanel(changed ?? all.current?.querySelector('[data-here]') ?? null);
   }, [nodes]);
   const kinds = new Set(nodes.flatMap(({ stores }) => stores.map(({ kind }) => kind)));
   return (
     <div ref={all} className={styles.stores} role="group" aria-label={`What is stored. ${when}`}>
       <div className={styles.nodes}>
         {nodes.map((node) => (
-          <Node key={node.node} {...node} isHere={node.node === here} />
+          <Node key={node.node} {...node} isHere={node.node === selectedNode} />
         ))}
       </div>
       <ul className={styles.legend} aria-label="Kinds of stores">
         {[...kinds].map((kind) => (
           <li key={kind}>
-            <KindSign kind={kind} /> <b>{kind}</b> {kindWords[kind]}
+            <KindIcon kind={kind} /> <b>{kind}</b> {kindDescriptions[kind]}
           </li>
         ))}
       </ul>
@@ -63,7 +63,7 @@ function Store({ name, kind, rows, checkpoint }: ShownStore) {
   return (
     <div className={styles.store} data-kind={kind}>
       <p className={styles.head}>
-        <KindSign kind={kind} /> {name} <span>{headWords(name, kind, checkpoint)}</span>
+        <KindIcon kind={kind} /> {name} <span>{storeSubtitle(name, kind, checkpoint)}</span>
       </p>
       {rows.length === 0 ? (
         checkpoint === undefined && <p className={styles.nothing}>empty</p>
@@ -79,7 +79,7 @@ function Store({ name, kind, rows, checkpoint }: ShownStore) {
   );
 }
 
-const headWords = (name: string, kind: StoreKind, checkpoint: number | undefined): string =>
+const storeSubtitle = (name: string, kind: StoreKind, checkpoint: number | undefined): string =>
   [
     ...(name.includes(kind) ? [] : [kind]),
     ...(checkpoint === undefined ? [] : [`read up to ${checkpoint}`]),
@@ -105,7 +105,7 @@ function Row({ text, at, mark, before }: ShownRow) {
 }
 
 /** Explains how reliable the rows of a store are. */
-const kindWords: Readonly<Record<StoreKind, string>> = {
+const kindDescriptions: Readonly<Record<StoreKind, string>> = {
   table: 'source of truth: rows, updated in place',
   events: 'source of truth: an append-only event log',
   commands: 'source of truth: an append-only command log',
@@ -115,7 +115,7 @@ const kindWords: Readonly<Record<StoreKind, string>> = {
 };
 
 /** A source of truth has a solid frame, a store that is derived from one has a dashed frame, and a queue has none. */
-const signs: Readonly<Record<StoreKind, ReactNode>> = {
+const icons: Readonly<Record<StoreKind, ReactNode>> = {
   table: <path d="M1.5 2.5h13v11h-13zM1.5 6.2h13M1.5 9.8h13M6 2.5v11" />,
   events: <path d="M1.5 2h13v3h-13zM1.5 6.5h13v3h-13zM1.5 11h13v3h-13z" />,
   commands: <path d="M1.5 2.5h13v11h-13zM4 5.5l2.6 2.5L4 10.5M8.5 10.8h3.6" />,
@@ -129,8 +129,8 @@ const signs: Readonly<Record<StoreKind, ReactNode>> = {
   queue: <path d="M1.5 5.5h3.4v5H1.5zM6.3 5.5h3.4v5H6.3zM11.5 5l3 3-3 3" />,
 };
 
-const KindSign = ({ kind }: { readonly kind: StoreKind }) => (
+const KindIcon = ({ kind }: { readonly kind: StoreKind }) => (
   <svg className={styles.sign} width={16} height={16} viewBox="0 0 16 16" aria-hidden>
-    {signs[kind]}
+    {icons[kind]}
   </svg>
 );

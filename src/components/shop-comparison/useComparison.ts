@@ -1,35 +1,35 @@
 import { useEffect, useRef, useState } from 'react';
 import { allShops } from '../../systems/shop/shops.ts';
-import type { Compared, Runs } from '../../features/shop-comparison/comparison.ts';
-import type { Setting } from '../../features/shop-comparison/comparison-state.ts';
-import { createRunner, type Runner } from './runs.ts';
+import type { MeasuredRun, RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
+import type { ShopSettings } from '../../features/shop-comparison/comparison-state.ts';
+import { createComparisonRunner, type ComparisonRunner } from './comparison-runner.ts';
 
-interface Found {
+interface Results {
   /** The finished runs of the current setting. */
-  readonly fresh: Runs;
+  readonly fresh: RunsByArchitecture;
   /** The same runs, and for the other architectures those of an earlier setting. */
-  readonly all: Runs;
+  readonly all: RunsByArchitecture;
 }
 
-const nothing: Found = { fresh: new Map(), all: new Map() };
+const noResults: Results = { fresh: new Map(), all: new Map() };
 
 /** The runs of a setting. The runs of the previous setting stay until the new ones are finished. */
-export function useComparison({ architecture, faults, seed }: Setting) {
-  const [found, setFound] = useState(nothing);
-  const runner = useRef<Runner>(undefined);
+export function useComparison({ architecture, faults, seed }: ShopSettings) {
+  const [results, setResults] = useState(noResults);
+  const runner = useRef<ComparisonRunner>(undefined);
   const first = useRef(architecture);
   first.current = architecture;
 
   useEffect(() => () => runner.current?.close(), []);
   useEffect(() => {
-    runner.current ??= createRunner();
-    setFound(({ all }) => ({ fresh: nothing.fresh, all }));
+    runner.current ??= createComparisonRunner();
+    setResults(({ all }) => ({ fresh: noResults.fresh, all }));
     runner.current.run({ faults, seed }, first.current, (one) =>
-      setFound(({ fresh, all }) => ({ fresh: withOne(fresh, one), all: withOne(all, one) })),
+      setResults(({ fresh, all }) => ({ fresh: withResult(fresh, one), all: withResult(all, one) })),
     );
   }, [faults, seed]);
 
-  const { fresh, all } = found;
+  const { fresh, all } = results;
   return {
     runs: all,
     /** The run of the selected architecture. Until it is finished, the one that was shown before. */
@@ -38,10 +38,11 @@ export function useComparison({ architecture, faults, seed }: Setting) {
   };
 }
 
-const withOne = (runs: Runs, one: Compared): Runs => new Map([...runs, [one.run.architecture.name, one]]);
+const withResult = (runs: RunsByArchitecture, one: MeasuredRun): RunsByArchitecture =>
+  new Map([...runs, [one.run.architecture.name, one]]);
 
-function useLast(run: Compared | undefined): Compared | undefined {
-  const last = useRef<Compared>(undefined);
+function useLast(run: MeasuredRun | undefined): MeasuredRun | undefined {
+  const last = useRef<MeasuredRun>(undefined);
   if (run) last.current = run;
   return last.current;
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import Link from '@docusaurus/Link';
 import type { PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
 import { useCurrentSidebarCategory, useDocById } from '@docusaurus/plugin-content-docs/client';
-import type { ExerciseOnMap } from '../../../features/course/progress-overview.ts';
+import type { ExerciseOverview } from '../../../features/course/progress-overview.ts';
 import { Bar, ExerciseStatus } from '../../progress/Bar.tsx';
 import { useMap } from '../../progress/useMap.ts';
 import styles from './Lessons.module.css';
@@ -10,14 +10,14 @@ import styles from './Lessons.module.css';
 /**
  * The lessons of the chapter that this page introduces, in order, each with its exercises and their status.
  *
- * @param source how many minutes each takes, from src/plugins/reading-time.ts
+ * @param source JSON that maps lesson paths and exercise IDs to minutes, from src/plugins/reading-time.ts
  */
 export function Lessons({ source }: { source: string }) {
   const minutes = useMemo(() => JSON.parse(source) as Readonly<Record<string, number>>, [source]);
-  const { items, href: here } = useCurrentSidebarCategory();
+  const { items, href: chapterHref } = useCurrentSidebarCategory();
   const map = useMap();
   const exercises = map.flatMap((chapter) => chapter.exercises);
-  const chapter = map.find(({ id }) => here?.endsWith(`/${id}/`));
+  const chapter = map.find(({ id }) => chapterHref?.endsWith(`/${id}/`));
   const lessons = items.flatMap((item) => (item.type === 'link' && item.docId ? [item] : []));
   return (
     <>
@@ -42,16 +42,16 @@ function Lesson({
   minutes,
 }: {
   item: PropSidebarItemLink;
-  exercises: readonly ExerciseOnMap[];
+  exercises: readonly ExerciseOverview[];
   minutes: Readonly<Record<string, number>>;
 }) {
   const { description } = useDocById(item.docId!);
-  const toRead = Object.keys(minutes).find((path) => item.href.endsWith(path));
+  const lessonPath = Object.keys(minutes).find((path) => item.href.endsWith(path));
   return (
     <li className={styles.lesson}>
       <h2 className={styles.title}>
         <Link to={item.href}>{item.label}</Link>
-        {toRead && <span className={styles.about}>{minutes[toRead]} min</span>}
+        {lessonPath && <span className={styles.about}>{minutes[lessonPath]} min</span>}
       </h2>
       <p className={styles.description}>{description}</p>
       {exercises.map((exercise) => (

@@ -4,8 +4,8 @@ import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import coreMinutes from '@generated/lockstep-exercises/default/core-minutes.json';
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue.ts';
-import { coreExercises, coreLessons, coreSections } from '../../../features/course/core.ts';
-import { lessonsOf } from '../../../features/course/course.ts';
+import { coreExercises, coreLessons, coreSections } from '../../../features/course/core-module.ts';
+import { lessonsOf } from '../../../features/course/sidebar-lessons.ts';
 import { Bar, ExerciseStatus } from '../../progress/Bar.tsx';
 import { GoOn } from '../../progress/ContinueLink.tsx';
 import { useMap } from '../../progress/useMap.ts';
@@ -28,8 +28,8 @@ function useCore() {
 export function CoreProgress() {
   const { exercises, lessonAt } = useCore();
   useEffect(() => followCoreModule(true), []);
-  const open = exercises.find(({ standing }) => standing.kind !== 'solved');
-  const isNew = exercises.every(({ standing }) => standing.kind === 'not-started');
+  const open = exercises.find(({ status }) => status.kind !== 'solved');
+  const isNew = exercises.every(({ status }) => status.kind === 'not-started');
   const next = open && lessonAt(open.lesson);
   return (
     <section className={styles.core} aria-label="Your progress in the core module">

@@ -1,17 +1,17 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import { useLocation } from '@docusaurus/router';
-import { coreLessons } from '../../../features/course/core.ts';
+import { coreLessons } from '../../../features/course/core-module.ts';
 import { coreSetting } from '../../../features/course/core-page.ts';
-import { lessonsOf, placeOf } from '../../../features/course/course.ts';
-import { pageJournal, reading } from '../../../features/progress/read-progress.ts';
+import { lessonsOf, findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
+import { pageStore, progressReader } from '../../../features/progress/read-progress.ts';
 
-const subscribe = (listener: () => void) => reading().subscribe(listener);
+const subscribe = (listener: () => void) => progressReader().subscribe(listener);
 
 /** Remembers in this browser whether Previous and Next follow the core module instead of the whole course. */
 export function followCoreModule(isOn: boolean): void {
-  reading().saveSetting(coreSetting, isOn);
-  pageJournal().tell();
+  progressReader().saveSetting(coreSetting, isOn);
+  pageStore().tell();
 }
 
 /**
@@ -23,14 +23,14 @@ export function useCourseOrder() {
   const { pathname } = useLocation();
   const followsCore = useSyncExternalStore(
     subscribe,
-    () => reading().readSetting(coreSetting) === true,
+    () => progressReader().readSetting(coreSetting) === true,
     () => false,
   );
   return useMemo(() => {
     const all = lessonsOf(sidebar?.items ?? []);
     const core = all.filter(({ href }) => coreLessons.some((name) => href.endsWith(`/${name}/`)));
-    const isCore = followsCore && placeOf(core, pathname).lesson !== undefined;
+    const isCore = followsCore && findLessonWithNeighbors(core, pathname).lesson !== undefined;
     const lessons = isCore ? core : all;
-    return { isCore, lessons, ...placeOf(lessons, pathname) };
+    return { isCore, lessons, ...findLessonWithNeighbors(lessons, pathname) };
   }, [sidebar, pathname, followsCore]);
 }

@@ -1,34 +1,41 @@
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import type { Precomputed, DraggableFault } from '../../../demos/demo.ts';
 import { diffOf } from '../../../demos/describe.ts';
-import type { Places } from '../../../figures/lanes/layout.ts';
-import { widthOf } from '../../../figures/timeline/text-metrics.ts';
+import type { LanesLayout } from '../../../figures/lanes/layout.ts';
+import { textWidth } from '../../../figures/timeline/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Demo.module.css';
 
-interface OptionsProps {
+interface OptionButtonsProps {
   readonly label: string;
   readonly question: string;
   readonly options: readonly { readonly answer: string; readonly on?: string }[];
   readonly chosen?: number | undefined;
-  readonly onChoose: (nth: number) => void;
+  readonly onChoose: (index: number) => void;
   /** Called with the lane of the option that has the pointer or the focus. */
   readonly onPoint?: (lane: string | undefined) => void;
 }
 
 /** A question with its options. They're buttons, because the arrow keys would select a radio button before the reader had heard the others. */
-export const Options = ({ label, question, options, chosen, onChoose, onPoint }: OptionsProps) => (
+export const OptionButtons = ({
+  label,
+  question,
+  options,
+  chosen,
+  onChoose,
+  onPoint,
+}: OptionButtonsProps) => (
   <fieldset className={styles.options}>
     <legend>
       <small>{label}</small> {question}
     </legend>
-    {options.map(({ answer, on }, nth) => (
+    {options.map(({ answer, on }, index) => (
       <button
         key={answer}
         type="button"
-        aria-pressed={nth === chosen}
-        onClick={() => onChoose(nth)}
+        aria-pressed={index === chosen}
+        onClick={() => onChoose(index)}
         onPointerEnter={() => onPoint?.(on)}
         onPointerLeave={() => onPoint?.(undefined)}
         onFocus={() => onPoint?.(on)}
@@ -40,33 +47,33 @@ export const Options = ({ label, question, options, chosen, onChoose, onPoint }:
   </fieldset>
 );
 
-interface HandleProps {
-  readonly move: DraggableFault;
+interface FaultSliderProps {
+  readonly fault: DraggableFault;
   /** The index of its lane. */
   readonly lane: number;
-  readonly places: Places;
+  readonly places: LanesLayout;
   readonly at: Time;
   readonly timeOf: (at: Time) => string;
   /** Whether it pulses to attract attention. */
-  readonly calls: boolean;
+  readonly isPulsing: boolean;
   readonly onMove: (at: Time) => void;
 }
 
 /** The labeled slider above the lanes that sets the time of the fault. Its marker on the lane can be dragged too. */
-export function Handle({ move, lane, places, at, timeOf, calls, onMove }: HandleProps) {
-  const { from, to, step, label } = move;
+export function FaultSlider({ fault, lane, places, at, timeOf, isPulsing, onMove }: FaultSliderProps) {
+  const { from, to, step, label } = fault;
   const { along, width } = places;
   /** How far from the handle's center the pointer took hold of it, in pixels. */
-  const grip = useRef(0);
-  const go = (wanted: Time) => {
-    const next = Math.min(to, Math.max(from, from + Math.round((wanted - from) / step) * step));
+  const grabOffset = useRef(0);
+  const moveTo = (target: Time) => {
+    const next = Math.min(to, Math.max(from, from + Math.round((target - from) / step) * step));
     if (next !== at) onMove(next);
   };
   const xOf = ({ currentTarget, clientX }: PointerEvent) =>
     clientX - currentTarget.parentElement!.getBoundingClientRect().left;
   const percent = (pixels: number) => `${(100 * pixels) / width}%`;
   // Near an edge, the label shifts so that it stays inside the frame.
-  const half = widthOf(label, 13) / 2 + 28;
+  const half = textWidth(label, 13) / 2 + 28;
   const shift = Math.max(half, Math.min(width - half, along(at))) - along(at);
   return (
     <>
@@ -84,18 +91,18 @@ export function Handle({ move, lane, places, at, timeOf, calls, onMove }: Handle
         aria-valuenow={at}
         aria-valuetext={timeOf(at)}
         className={styles.handle}
-        data-calls={calls || undefined}
+        data-calls={isPulsing || undefined}
         style={{ left: percent(along(at)) }}
         onPointerDown={(event) => {
-          grip.current = xOf(event) - along(at);
+          grabOffset.current = xOf(event) - along(at);
           event.currentTarget.setPointerCapture(event.pointerId);
         }}
-        onPointerMove={(event) => isHeld(event) && go(places.timeAt(xOf(event) - grip.current))}
+        onPointerMove={(event) => isDragging(event) && moveTo(places.timeAt(xOf(event) - grabOffset.current))}
         onKeyDown={(event) => {
-          const wanted = keyed(event, at, move);
-          if (wanted === undefined) return;
+          const target = timeAfterKey(event, at, fault);
+          if (target === undefined) return;
           event.preventDefault();
-          go(wanted);
+          moveTo(target);
         }}
       >
         <span style={{ marginLeft: shift }}>{label}</span>
@@ -105,36 +112,40 @@ export function Handle({ move, lane, places, at, timeOf, calls, onMove }: Handle
   );
 }
 
-/** A move that the page replays (workbook/page/first-press.ts) has no pointer any more. */
-const isHeld = ({ currentTarget, pointerId, isTrusted }: PointerEvent) =>
+/** A replayed pointer event (one that happened before hydration) has no pointer to capture. */
+const isDragging = ({ currentTarget, pointerId, isTrusted }: PointerEvent) =>
   !isTrusted || currentTarget.hasPointerCapture(pointerId);
 
-function keyed({ key }: KeyboardEvent, at: Time, { from, to, step }: DraggableFault): Time | undefined {
+function timeAfterKey(
+  { key }: KeyboardEvent,
+  at: Time,
+  { from, to, step }: DraggableFault,
+): Time | undefined {
   const by = { ArrowRight: step, ArrowDown: step, ArrowLeft: -step, ArrowUp: -step }[key];
   return by === undefined ? { Home: from, End: to }[key] : at + by;
 }
 
-interface CodeProps {
-  readonly made: Precomputed;
-  readonly hasLine: boolean;
+interface DemoCodeProps {
+  readonly precomputed: Precomputed;
+  readonly isFixed: boolean;
   /** Applies or removes the fix. Without it, there is no button. */
-  readonly onLine?: () => void;
+  readonly onToggleFix?: () => void;
 }
 
 /** The code that the demo runs. Once the fix is applied, it's shown as a diff. */
-export const Code = ({ made, hasLine, onLine }: CodeProps) => (
+export const DemoCode = ({ precomputed, isFixed, onToggleFix }: DemoCodeProps) => (
   <div className={styles.fix}>
-    {onLine && (
-      <Button look={hasLine ? 'plain' : 'primary'} onClick={onLine}>
-        {hasLine ? 'Remove the fix' : 'Apply the fix'}
+    {onToggleFix && (
+      <Button look={isFixed ? 'plain' : 'primary'} onClick={onToggleFix}>
+        {isFixed ? 'Remove the fix' : 'Apply the fix'}
       </Button>
     )}
-    <p className={styles.codeLabel}>{hasLine ? 'Code with the fix' : 'Code without the fix'}</p>
+    <p className={styles.codeLabel}>{isFixed ? 'Code with the fix' : 'Code without the fix'}</p>
     <pre className={styles.code}>
-      {diffOf(made).map(({ text, change }, nth) => {
-        if (!hasLine) return change !== 'ins' && <code key={nth}>{text}</code>;
+      {diffOf(precomputed).map(({ text, change }, index) => {
+        if (!isFixed) return change !== 'ins' && <code key={index}>{text}</code>;
         const Line = change ?? 'code';
-        return <Line key={nth}>{text}</Line>;
+        return <Line key={index}>{text}</Line>;
       })}
     </pre>
   </div>

@@ -2,44 +2,44 @@ import { useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { Demo as AnyDemo } from '../../../demos/demo.ts';
 import { lessonOf } from '../../../features/progress/read-progress.ts';
-import { namesIn } from '../../../features/team/vote.ts';
+import { questionNamesIn } from '../../../features/team/vote-link.ts';
 import { useLate } from '../../ui/useLazyLoad.ts';
-import { Still } from '../ScenarioFigure/StaticFigure.tsx';
+import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
 import styles from './Demo.module.css';
 
-/** The view, and only the one demo with its systems. */
+/** Loads the view and only this demo, with the systems that it imports. */
 const load = (name: string) => () =>
   Promise.all([
     import(/* webpackChunkName: "lockstep-demo" */ './DemoView.tsx'),
     import(
-      /* webpackChunkName: "lockstep-demo-[request]", webpackExclude: /(demo|index|nights|tell|\.test)\.ts$/ */
+      /* webpackChunkName: "lockstep-demo-[request]", webpackExclude: /(\b(demo|index|seeds|describe)|\.test)\.ts$/ */
       `../../../demos/${name}.ts`
     ) as Promise<{ readonly default: AnyDemo }>,
   ]).then(([{ DemoView }, { default: demo }]) => ({ DemoView, demo }));
 
 /** The width of a demo with its border, in pixels (Demo.module.css). */
-const widest = 758;
+const maxWidth = 758;
 
 /** An interactive failure from src/demos. The server renders its first frame, and the rest loads on demand. */
 export function Demo({ name }: { readonly name: string }) {
   const { pathname, hash } = useLocation();
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const [loadDemo] = useState(() => load(name));
-  const here = lessonOf(pathname);
-  // A team may be asked here, and must not have to look for the question.
-  const parts = useLate(place, loadDemo, namesIn(hash)[0]?.startsWith(`${here}#`));
+  const lesson = lessonOf(pathname);
+  // Load immediately if a team vote links to this lesson, so that its question scrolls into view.
+  const loaded = useLate(container, loadDemo, questionNamesIn(hash)[0]?.startsWith(`${lesson}#`));
   return (
-    <div ref={place} data-scene>
-      {parts ? (
-        // A first press is repeated before the view has measured itself.
-        <parts.DemoView
-          demo={parts.demo}
-          lesson={here}
+    <div ref={container} data-scene>
+      {loaded ? (
+        // An early click is replayed before the view has measured itself, so pass the width in.
+        <loaded.DemoView
+          demo={loaded.demo}
+          lesson={lesson}
           hash={hash}
-          width={Math.min(widest, place.current!.clientWidth) - 2}
+          width={Math.min(maxWidth, container.current!.clientWidth) - 2}
         />
       ) : (
-        <Still of={{ demo: name }} className={styles.late} />
+        <StaticFigure of={{ demo: name }} className={styles.late} />
       )}
     </div>
   );

@@ -1,23 +1,30 @@
 import { Fragment, useMemo, useRef, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
 import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
-import { nightsAt } from '../../../demos/seeds.ts';
-import { sentence, tell } from '../../../demos/describe.ts';
-import { logsAt, partsOf, tellLane, timeIn, until, type Lanes } from '../../../figures/lanes/lanes.ts';
-import { placesOf, zoomedTo } from '../../../figures/lanes/layout.ts';
+import { failingSeedsAt } from '../../../demos/seeds.ts';
+import { asSentence, describeRun } from '../../../demos/describe.ts';
+import {
+  logsAt,
+  splitBranches,
+  describeLane,
+  timeFormatter,
+  truncateLanes,
+  type Lanes,
+} from '../../../figures/lanes/lanes.ts';
+import { layOutLanes, zoomedTo } from '../../../figures/lanes/layout.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Announcer } from '../../figures/inspector/Announcer.tsx';
 import { useSize } from '../../figures/inspector/useSize.ts';
 import { Button } from '../../ui/Button.tsx';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { LogGrid } from '../LogGrid/LogGrid.tsx';
-import { Squares } from '../Puzzle/Squares.tsx';
+import { RunGrid } from '../Puzzle/RunGrid.tsx';
 import { TeamVote } from '../Vote/TeamVote.tsx';
 import { preloadProgress, usePrediction } from '../usePrediction.tsx';
-import { Code, Handle, Options } from './Controls.tsx';
-import { LanesKey, LanesPicture } from './Lanes.tsx';
-import { usePaper } from './useIsPrinting.ts';
-import { usePlay } from './usePlay.ts';
+import { DemoCode, FaultSlider, OptionButtons } from './Controls.tsx';
+import { LanesLegend, LanesDiagram } from './LanesDiagram.tsx';
+import { useIsPrinting } from './useIsPrinting.ts';
+import { usePlayback } from './usePlayback.ts';
 import styles from './Demo.module.css';
 
 interface DemoProps {
@@ -31,49 +38,59 @@ interface DemoProps {
 }
 
 /** The reader predicts the outcome, watches the failure, drags the fault, looks at other runs, and applies the fix. */
-export function DemoView({ demo, lesson, hash, width: assumed = 758 }: DemoProps) {
-  const { bet, fork, move, made, time } = demo;
+export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: DemoProps) {
+  const { prediction, choice, fault, precomputed, time } = demo;
   const frame = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLParagraphElement>(null);
-  const width = useSize(frame)?.width ?? assumed;
-  // A fork's first choice is stored too, because it uncovers the lesson's <Answer> (src/plugins/remark-answers.ts).
-  const { chosen, choose, trouble, isTeam } = usePrediction(lesson, bet?.id ?? (fork && 'fork'), hash);
-  const answer = bet?.answers.find(({ id }) => id === chosen);
-  const right = bet?.answers.find(({ isRight }) => isRight);
-  const [setting, setSetting] = useState(() => startOf(demo));
+  const width = useSize(frame)?.width ?? assumedWidth;
+  // The first action chosen is stored too, under the ID 'fork', because it uncovers the lesson's <Answer> (src/plugins/remark-answers.ts).
+  const { chosen, choose, storageWarning, isTeam } = usePrediction(
+    lesson,
+    prediction?.id ?? (choice && 'fork'),
+    hash,
+  );
+  const answer = prediction?.answers.find(({ id }) => id === chosen);
+  const correct = prediction?.answers.find(({ isRight }) => isRight);
+  const [input, setInput] = useState(() => initialInput(demo));
   const [isMoved, setMoved] = useState(false);
   const [highlight, setHighlight] = useState<string>();
   /** The open question. The run is paused at its time. */
-  const asked = bet ? (chosen === undefined ? bet : undefined) : isMoved ? undefined : fork;
+  const openQuestion = prediction
+    ? chosen === undefined
+      ? prediction
+      : undefined
+    : isMoved
+      ? undefined
+      : choice;
   /** Once the reader has tried the fix, the lanes also show the run with the opposite choice. */
   const [isCompared, setCompared] = useState(false);
-  const { now, isPlaying, play, stop } = usePlay(time);
-  const isOver = !asked && !isPlaying;
-  const isOnPaper = usePaper();
-  const { at, hasLine, night } = setting;
-  const run = useMemo(() => demo.play(setting), [demo, setting]);
+  const { now, isPlaying, play, stop } = usePlayback(time);
+  const isOver = !openQuestion && !isPlaying;
+  const isPrinting = useIsPrinting();
+  const { at, isFixed, seed } = input;
+  const run = useMemo(() => demo.play(input), [demo, input]);
   const picture = useMemo(() => run.draw(), [run]);
   const other = useMemo(
-    () => (isCompared ? demo.play({ ...setting, hasLine: !hasLine }).draw() : undefined),
-    [demo, setting, isCompared, hasLine],
+    () => (isCompared ? demo.play({ ...input, isFixed: !isFixed }).draw() : undefined),
+    [demo, input, isCompared, isFixed],
   );
-  const nights = useMemo(() => nightsAt(demo, at, hasLine), [demo, at, hasLine]);
-  const fails = nights.reduce((sum, each) => sum + each, 0);
-  const told = tell(demo, run, hasLine, fails);
+  const failingSeeds = useMemo(() => failingSeedsAt(demo, at, isFixed), [demo, at, isFixed]);
+  const failureCount = failingSeeds.reduce((sum, each) => sum + each, 0);
+  const outcome = describeRun(demo, run, isFixed, failureCount);
 
   const change = (to: Partial<DemoInput>) => {
     stop();
     setMoved(true);
-    setSetting({ ...setting, ...to });
+    setInput({ ...input, ...to });
   };
   return (
-    <section className={styles.demo} aria-label={demo.title ?? demo.story}>
+    <section className={styles.demo} aria-label={demo.title ?? demo.description}>
       <header>
         {demo.title && <p className={styles.title}>{demo.title}</p>}
-        <p>{demo.story}</p>
-        {demo.removed && (
+        <p>{demo.description}</p>
+        {demo.simplification && (
           <p>
-            <b>Changed for this demo:</b> {demo.removed}
+            <b>Changed for this demo:</b> {demo.simplification}
           </p>
         )}
       </header>
@@ -83,116 +100,116 @@ export function DemoView({ demo, lesson, hash, width: assumed = 758 }: DemoProps
             <Outcome {...run} />
           ) : (
             <p className={styles.outcome}>
-              {asked ? 'Paused until you answer the question below' : 'Running…'}
+              {openQuestion ? 'Paused until you answer the question below' : 'Running…'}
             </p>
           )}
           <Timeline
-            {...{ demo, picture, other, width, hasLine }}
-            now={asked?.at ?? now}
-            highlight={asked && highlight}
-            hidesTruth={bet !== undefined && !isOver}
-            handle={isOver ? { at, calls: !isMoved, onMove: (at) => change({ at }) } : undefined}
-            hasTrack={move !== undefined && !asked}
+            {...{ demo, picture, other, width, isFixed }}
+            now={openQuestion?.at ?? now}
+            highlight={openQuestion && highlight}
+            hidesTruth={prediction !== undefined && !isOver}
+            handle={isOver ? { at, isPulsing: !isMoved, onMove: (at) => change({ at }) } : undefined}
+            hasTrack={fault !== undefined && !openQuestion}
           />
         </div>
-        {bet && isTeam && (
+        {prediction && isTeam && (
           <>
-            <p className={styles.question}>{bet.question}</p>
+            <p className={styles.question}>{prediction.question}</p>
             <TeamVote
-              question={bet.question}
-              answers={bet.answers}
+              question={prediction.question}
+              answers={prediction.answers}
               onEnd={() => {
-                choose(right!.id);
-                play(bet.at);
+                choose(correct!.id);
+                play(prediction.at);
               }}
             />
           </>
         )}
-        {bet && asked && !isTeam && (
-          <Options
+        {prediction && openQuestion && !isTeam && (
+          <OptionButtons
             label="Make a prediction"
-            question={bet.question}
-            options={bet.answers}
+            question={prediction.question}
+            options={prediction.answers}
             onPoint={setHighlight}
-            onChoose={(nth) => {
+            onChoose={(index) => {
               flushSync(() => {
-                choose(bet.answers[nth]!.id);
-                play(bet.at);
+                choose(prediction.answers[index]!.id);
+                play(prediction.at);
               });
               // The button that had the focus is gone.
               verdict.current?.focus({ preventScroll: true });
             }}
           />
         )}
-        {bet && right && !asked && (
-          <p ref={verdict} tabIndex={-1} className={styles.verdict} data-right={answer && answer === right}>
+        {prediction && correct && !openQuestion && (
+          <p ref={verdict} tabIndex={-1} className={styles.verdict} data-right={answer && answer === correct}>
             <small>
-              {bet.question} {isMoved && '(This was about the first run.)'}
+              {prediction.question} {isMoved && '(This was about the first run.)'}
             </small>{' '}
-            {answer && !isTeam && <b>{answer === right ? '✓ Correct.' : '✗ Not quite.'}</b>} The answer is:{' '}
-            <em>{sentence(right.answer)}</em>{' '}
-            {answer && answer !== right && (
+            {answer && !isTeam && <b>{answer === correct ? '✓ Correct.' : '✗ Not quite.'}</b>} The answer is:{' '}
+            <em>{asSentence(correct.answer)}</em>{' '}
+            {answer && answer !== correct && (
               <>
                 <br />
-                You chose: <em>{sentence(answer.answer)}</em>{' '}
+                You chose: <em>{asSentence(answer.answer)}</em>{' '}
               </>
             )}
-            {(answer ?? right).reason}
+            {(answer ?? correct).reason}
           </p>
         )}
-        {fork && !(bet && asked) && (
-          <Options
+        {choice && !(prediction && openQuestion) && (
+          <OptionButtons
             label="Choose one action for both scenarios"
-            question={fork.question ?? ''}
-            options={fork.deeds.map((answer) => ({ answer }))}
-            chosen={asked || hasLine ? undefined : at}
-            onChoose={(nth) => {
-              change({ at: nth, hasLine: false });
-              if (!asked) return;
-              choose(String(nth));
-              play(fork.at);
+            question={choice.question ?? ''}
+            options={choice.actions.map((answer) => ({ answer }))}
+            chosen={openQuestion || isFixed ? undefined : at}
+            onChoose={(index) => {
+              change({ at: index, isFixed: false });
+              if (!openQuestion) return;
+              choose(String(index));
+              play(choice.at);
             }}
           />
         )}
-        {!asked && (
+        {!openQuestion && (
           <div data-waits={isPlaying || undefined}>
             <p className={styles.why}>
-              {told.sentence} <b>{told.next}</b>
+              {outcome.sentence} <b>{outcome.next}</b>
             </p>
             <div className={styles.below}>
-              {made.code !== '' && (
-                <Code
-                  {...{ made, hasLine }}
-                  onLine={() => {
+              {precomputed.code !== '' && (
+                <DemoCode
+                  {...{ precomputed, isFixed }}
+                  onToggleFix={() => {
                     setCompared(true);
-                    change({ hasLine: !hasLine });
+                    change({ isFixed: !isFixed });
                   }}
                 />
               )}
-              {demo.nights !== undefined && (
+              {demo.seedVariation !== undefined && (
                 // The server can't draw the squares. Without a prediction, they appear with the first change.
-                <div className={styles.nights} data-waits={bet || isMoved ? undefined : true}>
-                  <p className={styles.count} data-fails={fails > 0}>
-                    {fails === 0
+                <div className={styles.otherRuns} data-waits={prediction || isMoved ? undefined : true}>
+                  <p className={styles.count} data-fails={failureCount > 0}>
+                    {failureCount === 0
                       ? 'All 100 other runs pass'
-                      : `${fails} of 100 other runs ${fails === 1 ? 'fails' : 'fail'}`}
+                      : `${failureCount} of 100 other runs ${failureCount === 1 ? 'fails' : 'fail'}`}
                   </p>
-                  <Squares
-                    field={nights}
-                    label={`${fails} of 100 other runs fail`}
-                    most={96}
-                    wave={0}
-                    picked={night === 0 ? undefined : night - 1}
-                    onPick={(nth) => change({ night: nth + 1 })}
+                  <RunGrid
+                    failures={failingSeeds}
+                    label={`${failureCount} of 100 other runs fail`}
+                    maxHeight={96}
+                    transitionMs={0}
+                    picked={seed === 0 ? undefined : seed - 1}
+                    onPick={(index) => change({ seed: index + 1 })}
                   />
                   <p>
-                    {demo.nights}{' '}
-                    {night === 0 ? (
+                    {demo.seedVariation}{' '}
+                    {seed === 0 ? (
                       'Select a square to see that run.'
                     ) : (
                       <>
-                        This is run {night}.{' '}
-                        <Button look="link" onClick={() => change({ night: 0 })}>
+                        This is run {seed}.{' '}
+                        <Button look="link" onClick={() => change({ seed: 0 })}>
                           Back to the first run
                         </Button>
                       </>
@@ -203,10 +220,10 @@ export function DemoView({ demo, lesson, hash, width: assumed = 758 }: DemoProps
             </div>
           </div>
         )}
-        <Announcer sentence={isOver ? `${told.headline} ${told.sentence}` : ''} />
-        {trouble}
+        <Announcer sentence={isOver ? `${outcome.headline} ${outcome.sentence}` : ''} />
+        {storageWarning}
       </div>
-      {isOnPaper && <Paper demo={demo} width={assumed} />}
+      {isPrinting && <PrintedDemo demo={demo} width={assumedWidth} />}
     </section>
   );
 }
@@ -220,32 +237,32 @@ const Outcome = ({ headline, isBroken }: DemoResult) => (
 interface TimelineProps {
   readonly demo: Demo;
   readonly picture: Lanes;
-  /** The same run with the opposite of `hasLine`. */
+  /** The same run with the opposite of `isFixed`. */
   readonly other?: Lanes | undefined;
-  readonly hasLine?: boolean;
+  readonly isFixed?: boolean;
   readonly width: number;
   readonly now: Time;
   readonly highlight?: string | undefined;
-  /** Whether to hide what really happens in each scenario of a fork, because it would answer the prediction. */
+  /** Whether to hide what really happens in each of the two scenarios, because it would answer the prediction. */
   readonly hidesTruth?: boolean;
   /** Whether to keep room for the handle. */
   readonly hasTrack?: boolean;
-  readonly handle?: Pick<ComponentProps<typeof Handle>, 'at' | 'calls' | 'onMove'> | undefined;
+  readonly handle?: Pick<ComponentProps<typeof FaultSlider>, 'at' | 'isPulsing' | 'onMove'> | undefined;
 }
 
-/** A run up to `now`: its lanes (of both scenarios, in a fork), their legend, and the logs. */
+/** A run up to `now`: its lanes (of both scenarios, if there are two), their legend, and the logs. */
 function Timeline(props: TimelineProps) {
-  const { demo, picture, other, hasLine, width, now, highlight, hidesTruth, hasTrack, handle } = props;
-  const { move, time, timeOf = timeIn(time), legend } = demo;
-  const { evenings } = picture;
+  const { demo, picture, other, isFixed, width, now, highlight, hidesTruth, hasTrack, handle } = props;
+  const { fault, time, timeOf = timeFormatter(time), legend } = demo;
+  const { branches } = picture;
   const logs = logsAt(picture, now);
   return (
     <>
-      {partsOf(picture).map((part, nth) => {
-        const places = placesOf(part, zoomedTo(time, now), width);
-        const scenario = evenings?.both[nth];
+      {splitBranches(picture).map((part, index) => {
+        const places = layOutLanes(part, zoomedTo(time, now), width);
+        const scenario = branches?.both[index];
         return (
-          <Fragment key={nth}>
+          <Fragment key={index}>
             {scenario && (
               <p className={styles.scenario}>
                 <span>
@@ -256,32 +273,32 @@ function Timeline(props: TimelineProps) {
             )}
             {hasTrack && (
               <div className={styles.track}>
-                {move && handle && (
-                  <Handle
-                    {...{ move, places, timeOf, ...handle }}
-                    lane={part.lanes.findIndex(({ name }) => name === move.on)}
+                {fault && handle && (
+                  <FaultSlider
+                    {...{ fault, places, timeOf, ...handle }}
+                    lane={part.lanes.findIndex(({ name }) => name === fault.on)}
                   />
                 )}
               </div>
             )}
-            <LanesPicture
+            <LanesDiagram
               {...{ places, now, timeOf, highlight }}
               picture={part}
-              other={other && partsOf(other)[nth]}
-              held={move && handle && { ...move, at: handle.at }}
-              alikeUntil={evenings?.alikeUntil}
+              other={other && splitBranches(other)[index]}
+              held={fault && handle && { ...fault, at: handle.at }}
+              alikeUntil={branches?.indistinguishableUntil}
             />
             <VisuallyHidden>
-              {until(part, now)
-                .lanes.map((lane) => tellLane(lane, timeOf, now))
+              {truncateLanes(part, now)
+                .lanes.map((lane) => describeLane(lane, timeOf, now))
                 .join(' ')}
             </VisuallyHidden>
           </Fragment>
         );
       })}
-      <LanesKey
+      <LanesLegend
         {...{ picture, now, legend }}
-        otherName={other && `what differs ${hasLine ? 'without' : 'with'} the fix`}
+        otherName={other && `what differs ${isFixed ? 'without' : 'with'} the fix`}
       />
       {logs.length > 0 && (
         <div className={styles.logs}>
@@ -296,25 +313,25 @@ function Timeline(props: TimelineProps) {
 }
 
 /** For print and for readers without JavaScript: the answer, the failure, the fix, and the run with the fix. */
-function Paper({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>>) {
-  const { bet, made } = demo;
-  const right = bet?.answers.find(({ isRight }) => isRight);
-  const run = demo.play(startOf(demo));
-  const fixed = made.code === '' ? undefined : demo.play({ ...startOf(demo), hasLine: true });
+function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>>) {
+  const { prediction, precomputed } = demo;
+  const correct = prediction?.answers.find(({ isRight }) => isRight);
+  const run = demo.play(initialInput(demo));
+  const fixed = precomputed.code === '' ? undefined : demo.play({ ...initialInput(demo), isFixed: true });
   return (
     <div className={styles.paper}>
-      {right && (
+      {correct && (
         <p>
-          <b>{bet!.question}</b> {sentence(right.answer)} {right.reason}
+          <b>{prediction!.question}</b> {asSentence(correct.answer)} {correct.reason}
         </p>
       )}
-      <StillDemo {...{ demo }} width={Math.min(width, paper)} other={fixed?.draw()} />
+      <StaticDemo {...{ demo }} width={Math.min(width, printWidth)} other={fixed?.draw()} />
       <p>
         <b>{run.headline}</b> {run.why}
       </p>
       {fixed && (
         <>
-          <Code made={made} hasLine />
+          <DemoCode precomputed={precomputed} isFixed />
           <p>
             With this fix: <b>{fixed.headline}</b> {fixed.why}
           </p>
@@ -325,16 +342,16 @@ function Paper({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>>) {
 }
 
 /** The width of an A4 page between its margins (src/css/print.css), in pixels. */
-const paper = 670;
+const printWidth = 670;
 
-const startOf = ({ move }: Demo): DemoInput => ({ at: move?.start ?? 0, hasLine: false, night: 0 });
+const initialInput = ({ fault }: Demo): DemoInput => ({ at: fault?.start ?? 0, isFixed: false, seed: 0 });
 
 /** The failing run that a demo starts with, without controls. */
-const StillDemo = ({ demo, width, other }: Pick<TimelineProps, 'demo' | 'width' | 'other'>) => (
+const StaticDemo = ({ demo, width, other }: Pick<TimelineProps, 'demo' | 'width' | 'other'>) => (
   <div className={styles.frame} style={{ width }}>
     <Timeline
       {...{ demo, other }}
-      picture={demo.play(startOf(demo)).draw()}
+      picture={demo.play(initialInput(demo)).draw()}
       width={width - 2}
       now={demo.time[1]}
     />

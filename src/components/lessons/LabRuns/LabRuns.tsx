@@ -3,27 +3,27 @@ import { useLocation } from '@docusaurus/router';
 import { labRunHashPrefix } from '../../../labs/run-link.ts';
 import type { LabReport } from '../../../labs/report.ts';
 import { findDevServer } from '../../../features/progress/dev-server.ts';
-import type { LabRun, LabRuns as RunsOnDisk } from '../../../features/progress/file-sync-client.ts';
+import type { LabRun, LabReportClient as RunsOnDisk } from '../../../features/progress/file-sync-client.ts';
 import lesson from '../lesson.module.css';
-import { RunPicture } from '../../figures/RunPicture.tsx';
+import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { columnOf, columnOfReference, measures, titleOf } from './columns.ts';
-import { references } from './references.ts';
+import { columnOf, columnOfReference, measures, engineTitle } from './columns.ts';
+import { referenceResults } from './reference-results.ts';
 import styles from './LabRuns.module.css';
 
 /**
- * Compares the engines on which the learner has run the lab, and draws a run. Before the first run, and on a built
- * site, it shows reference figures.
+ * Compares the learner's lab results across engines, and shows a run's timeline. Before the first run, and on
+ * a built site, it shows reference results.
  */
 export function LabRuns() {
   const { runs, open } = useLabRuns();
   const [shown, setShown] = useState<LabReport | { readonly problem: string }>();
-  const picture = useRef<HTMLElement>(null);
+  const timeline = useRef<HTMLElement>(null);
   const { hash } = useLocation();
   const isOwn = runs.length > 0;
-  const columns = isOwn ? runs.map(columnOf) : references.map(columnOfReference);
+  const columns = isOwn ? runs.map(columnOf) : referenceResults.map(columnOfReference);
 
   const show = useCallback(
     (engine: string) => open(engine).then(setShown, ({ message }: Error) => setShown({ problem: message })),
@@ -32,7 +32,7 @@ export function LabRuns() {
   useEffect(() => {
     if (hash.startsWith(labRunHashPrefix)) void show(hash.slice(labRunHashPrefix.length));
   }, [hash, show]);
-  useEffect(() => picture.current?.scrollIntoView({ block: 'nearest' }), [shown]);
+  useEffect(() => timeline.current?.scrollIntoView({ block: 'nearest' }), [shown]);
 
   return (
     <figure className={lesson.figure} data-lab-runs={isOwn ? 'own' : 'reference'}>
@@ -47,7 +47,7 @@ export function LabRuns() {
             <td />
             {columns.map(({ engine }) => (
               <th key={engine} scope="col">
-                {titleOf(engine)}
+                {engineTitle(engine)}
               </th>
             ))}
           </tr>
@@ -56,8 +56,8 @@ export function LabRuns() {
           {measures.map((measure, row) => (
             <tr key={measure}>
               <th scope="row">{measure}</th>
-              {columns.map(({ engine, answers }) => (
-                <td key={engine}>{answers[row]}</td>
+              {columns.map(({ engine, values }) => (
+                <td key={engine}>{values[row]}</td>
               ))}
             </tr>
           ))}
@@ -68,7 +68,7 @@ export function LabRuns() {
                 <td key={engine}>
                   <Button
                     look="link"
-                    aria-label={`Show the run on ${titleOf(engine)}`}
+                    aria-label={`Show the run on ${engineTitle(engine)}`}
                     onClick={() => void show(engine)}
                   >
                     Show
@@ -93,11 +93,11 @@ export function LabRuns() {
       </p>
       {shown && 'problem' in shown && <Notice role="alert">{shown.problem}</Notice>}
       {shown && 'trace' in shown && (
-        <Panel ref={picture} className={styles.picture}>
-          <RunPicture
+        <Panel ref={timeline} className={styles.picture}>
+          <ConsoleTimeline
             key={shown.engine}
             trace={shown.trace}
-            label={`The run on ${titleOf(shown.engine)}`}
+            label={`The run on ${engineTitle(shown.engine)}`}
             find="crashes"
           />
         </Panel>
@@ -106,30 +106,33 @@ export function LabRuns() {
   );
 }
 
-/** A build has no dev server that could hand out the runs, so the bundler leaves this code out. */
+/** A built site has no dev server to serve the runs, so the bundler drops this import. */
 const load =
   process.env.NODE_ENV === 'production'
     ? undefined
     : () => import(/* webpackChunkName: "lockstep-disk" */ '../../../features/progress/file-sync-client.ts');
 
-/** The learner's runs of the labs, if the dev server shows them to this page. */
+/** The learner's lab runs, fetched from the dev server if there is one. */
 function useLabRuns() {
   const [runs, setRuns] = useState<readonly LabRun[]>([]);
   const source = useRef<Promise<RunsOnDisk>>(undefined);
 
   useEffect(() => {
-    const door = load && findDevServer();
-    if (!load || !door) return;
-    source.current = load().then(({ connectDisk }) => connectDisk(door));
-    // While the server cannot be reached, the table stays as it is.
+    const devServer = load && findDevServer();
+    if (!load || !devServer) return;
+    source.current = load().then(({ createFileClient: connectDisk }) => connectDisk(devServer));
+    // Keep the current table while the server is unreachable.
     const read = () => void source.current?.then((disk) => disk.runs()).then(setRuns, () => {});
     read();
-    // The learner comes back from the terminal, where a lab may have ended.
+    // A lab may have finished while the learner was in the terminal.
     addEventListener('focus', read);
     return () => removeEventListener('focus', read);
   }, []);
 
-  /** The run with its picture. Undefined on a built site. @throws DiskError */
+  /**
+   * Fetches an engine's latest run with its trace. Resolves to undefined on a built site, and rejects if the
+   * request fails.
+   */
   const open = useCallback(async (engine: string) => (await source.current)?.run(engine), []);
   return { runs, open };
 }

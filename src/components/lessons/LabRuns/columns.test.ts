@@ -20,7 +20,7 @@ const run: LabRun = {
 };
 
 it('a run has a value for each measure', () => {
-  expect(Object.fromEntries(measures.map((measure, row) => [measure, columnOf(run).answers[row]]))).toEqual({
+  expect(Object.fromEntries(measures.map((measure, row) => [measure, columnOf(run).values[row]]))).toEqual({
     Acknowledged: '10,000',
     Lost: '1',
     'Applied twice': '2',
@@ -33,7 +33,7 @@ it('a run has a value for each measure', () => {
 
 it('a reference shows the lowest and the highest value, or the only one', () => {
   const reference = { engine: 'nats', date: '2026-12-18' } as const;
-  expect(columnOfReference({ ...reference, silence: [4.6, 8.3], perSecond: [3_300, 3_300] }).answers).toEqual(
-    ['10,000', '0', '0', '0', '4.6 to 8.3\u00a0s', '3,300', 'Dec 18, 2026'],
-  );
+  expect(
+    columnOfReference({ ...reference, outageSeconds: [4.6, 8.3], perSecond: [3_300, 3_300] }).values,
+  ).toEqual(['10,000', '0', '0', '0', '4.6 to 8.3\u00a0s', '3,300', 'Dec 18, 2026']);
 });

@@ -1,9 +1,9 @@
 import type { LabRun } from '../../../features/progress/file-sync-client.ts';
 
 /** The results of an engine, in the order of `measures`. */
-export interface Column {
+export interface LabResultColumn {
   readonly engine: string;
-  readonly answers: readonly string[];
+  readonly values: readonly string[];
 }
 
 export const measures = [
@@ -16,14 +16,14 @@ export const measures = [
   'Date',
 ] as const;
 
-/** What several runs on another computer have shown, as the lowest and the highest value. */
-export interface Reference {
+/** An engine's results over several runs on our machine. Each range is the lowest and the highest value. */
+export interface LabReferenceResult {
   readonly engine: string;
   readonly date: string;
-  /** How many commands were twice in the log, if any. */
+  /** How many commands were logged twice, if any. */
   readonly repeated?: Range;
-  /** In seconds. */
-  readonly silence: Range;
+  /** The longest outage, in seconds. */
+  readonly outageSeconds: Range;
   readonly perSecond: Range;
 }
 
@@ -35,18 +35,18 @@ const titles: Readonly<Record<string, string>> = {
   kafka: 'Kafka',
   aeron: 'Aeron',
 };
-export const titleOf = (engine: string): string => titles[engine] ?? engine;
+export const engineTitle = (engine: string): string => titles[engine] ?? engine;
 
-export const columnOf = (run: LabRun): Column => ({
+export const columnOf = (run: LabRun): LabResultColumn => ({
   engine: run.engine,
-  answers: [
+  values: [
     count(run.acknowledged),
     count(run.lost),
     count(run.doubled),
     count(run.repeated),
     `${(run.silence / 1000).toFixed(1)}\u00a0s`,
     count(run.perSecond),
-    day(run.date),
+    formatDate(run.date),
   ],
 });
 
@@ -55,27 +55,28 @@ export const columnOfReference = ({
   engine,
   date,
   repeated = [0, 0],
-  silence,
+  outageSeconds,
   perSecond,
-}: Reference): Column => ({
+}: LabReferenceResult): LabResultColumn => ({
   engine,
-  answers: [
+  values: [
     '10,000',
     '0',
     '0',
-    between(repeated),
-    `${between(silence)}\u00a0s`,
-    between(perSecond),
-    day(date),
+    formatRange(repeated),
+    `${formatRange(outageSeconds)}\u00a0s`,
+    formatRange(perSecond),
+    formatDate(date),
   ],
 });
 
-const between = ([from, to]: Range): string => (from === to ? count(from) : `${count(from)} to ${count(to)}`);
+const formatRange = ([from, to]: Range): string =>
+  from === to ? count(from) : `${count(from)} to ${count(to)}`;
 
 const count = (value: number): string => value.toLocaleString('en');
 
-/** A date without a time is the same day everywhere. */
-const day = (date: string): string =>
+/** A date without a time is formatted in UTC, so that it's the same day in every time zone. */
+const formatDate = (date: string): string =>
   new Date(date).toLocaleDateString('en', {
     day: 'numeric',
     month: 'short',

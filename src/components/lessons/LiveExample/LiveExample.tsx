@@ -1,9 +1,9 @@
 import { Suspense, useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { isDrawnLine } from '../../../grading/compiler/trace-placeholder.ts';
+import { isTracePlaceholder } from '../../../grading/compiler/trace-placeholder.ts';
 import type { ExampleTask } from '../../../grading/cli/catalogue.ts';
 import { run as runProgram } from '../../../grading/sandbox/lazy-client.ts';
-import type { Files, RunEvent, RunHandle, RunRequest } from '../../../grading/sandbox/runner.ts';
+import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../../grading/sandbox/runner-types.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import {
   consoleAfter,
@@ -13,8 +13,8 @@ import {
 } from '../../../features/bootstrap/console-rows.ts';
 import { lineToChange } from '../../../features/course/example-task.ts';
 import { storedEntryName } from '../../../features/progress/renamed-files.ts';
-import { lessonOf, reading, type Subject } from '../../../features/progress/read-progress.ts';
-import { restOf } from '../../../features/course/shown-lines.ts';
+import { lessonOf, progressReader, type HistorySubject } from '../../../features/progress/read-progress.ts';
+import { foldedRange } from '../../../features/course/example-folding.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
 import type { LiveExampleSource } from '../../../features/exercise/page-data.ts';
 import { CodeArea } from '../../editor/code/CodeArea.tsx';
@@ -25,11 +25,11 @@ import { Console } from '../../editor/console/Console.tsx';
 import { HistoryButton, CodeHistory, useHistoryToggle } from '../../progress/History/CodeHistory.tsx';
 import { useSavedCode } from '../../progress/History/useSavedCode.ts';
 import { late } from '../../ui/lazy.ts';
-import { Cover, useAnswer } from '../Answer.tsx';
-import { RunPicture } from '../../figures/RunPicture.tsx';
+import { AnswerCover, useAnswerVisibility } from '../Answer.tsx';
+import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
 import { useNearView } from '../../ui/useNearView.ts';
-import { useShared } from './useShared.ts';
-import { useTypes } from './useTypes.ts';
+import { useSharedCode } from './useSharedCode.ts';
+import { useTypeErrors } from './useTypeErrors.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { More } from '../../ui/OverflowMenu.tsx';
@@ -41,19 +41,21 @@ import styles from './LiveExample.module.css';
 const Share = late(() =>
   import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(({ Share }) => Share),
 );
-const Banner = late(() =>
-  import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(({ Banner }) => Banner),
+const SharedCodeBanner = late(() =>
+  import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(
+    ({ SharedCodeBanner }) => SharedCodeBanner,
+  ),
 );
 
 interface LiveExampleProps {
   readonly title: string;
-  /** From src/plugins/remark-lesson-files.ts. */
+  /** A `LiveExampleSource` as JSON, from src/plugins/remark-lesson-files.ts. */
   readonly source: string;
   /** The prediction that this example's output answers. From src/plugins/remark-answers.ts. */
   readonly answers?: string;
 }
 
-/** Files that the reader can run and change. */
+/** An editor with example files that the reader can run, change and share. */
 export function LiveExample({ title, source, answers }: LiveExampleProps) {
   const { entry, files, program, expected, task } = useMemo(
     () => JSON.parse(source) as LiveExampleSource,
@@ -61,25 +63,32 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
   );
   const region = useRef<HTMLElement>(null);
   const near = useNearView(region);
-  const saved = useSavedCode(useSubject(entry), files, near);
-  const { files: mine, draft } = saved;
+  const saved = useSavedCode(useStorageKey(entry), files, near);
+  const { files: ownFiles, draft } = saved;
   const history = useHistoryToggle(saved);
   const [active, setActive] = useState(entry);
   const [goTo, setGoTo] = useState<{ path: string; line: number; column?: number }>();
-  const [types, onTypes] = useTypes();
+  const [types, onTypes] = useTypeErrors();
   const runner = useRun(expected);
   const { run, stop, clear, running } = runner;
-  const isLong = useLasting(running);
+  const isLong = useIsLongRunning(running);
   const editing = useEditorTurn(near && draft !== undefined, runner.expected);
-  const [asTyped, setAsTyped] = useAsTyped();
+  const [asTyped, setAsTyped] = useRunAsTyped();
   const panel = useId();
   const turn = useMemo(() => task && lineToChange(files[`/${task.file}`]!, task), [files, task]);
-  const answer = useAnswer(answers);
+  const answer = useAnswerVisibility(answers);
   const { open: uncover } = answer;
-  const shared = useShared(title, files);
-  const { arrived, settled, theirs, typeInTheirs, mayRun, release } = shared;
+  const shared = useSharedCode(title, files);
+  const {
+    arrived: linkCount,
+    settled,
+    theirs: sharedFiles,
+    typeInTheirs: editShared,
+    mayRun,
+    release,
+  } = shared;
   const isPaused = usePausedRuns();
-  const code = useCallback(() => theirs() ?? mine(), [theirs, mine]);
+  const code = useCallback(() => sharedFiles() ?? ownFiles(), [sharedFiles, ownFiles]);
 
   // When the reader presses Run or Stop, cancel the run that typing has scheduled.
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
@@ -98,31 +107,32 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
     stop();
   }, [stop]);
   useLayoutEffect(() => {
-    if (arrived === 0) return;
+    if (linkCount === 0) return;
     setGoTo(undefined);
     stopNow();
     clear();
-  }, [arrived, stopNow, clear]);
-  // Run once, and only after it is known whether a link has brought other code.
-  const begun = useRef<() => void>(undefined);
+  }, [linkCount, stopNow, clear]);
+  // Run once, but only when it's known whether a share link replaces the code.
+  const lastAutoRun = useRef<() => void>(undefined);
   useLayoutEffect(() => {
-    if (!near || !mayRun() || begun.current === runNow) return;
-    begun.current = runNow;
+    if (!near || !mayRun() || lastAutoRun.current === runNow) return;
+    lastAutoRun.current = runNow;
     runNow();
   }, [near, settled, mayRun, runNow]);
 
   const onChange = useCallback(
     (path: string, text: string) => {
       if (code()[path] === text) return;
-      if (theirs()) typeInTheirs(path, text);
+      if (sharedFiles()) editShared(path, text);
       else draft?.type(path, text);
       uncover();
       clearTimeout(timer.current);
       if (!asTyped || !mayRun()) return;
-      // A new picture takes longer than a new line of output, and would delay the next character.
+      // Redrawing a timeline is slower than printing output and would delay the next keystroke, so wait
+      // longer.
       timer.current = setTimeout(runNow, runner.draws ? 200 : 50, true);
     },
-    [asTyped, mayRun, runNow, uncover, runner.draws, code, theirs, typeInTheirs, draft],
+    [asTyped, mayRun, runNow, uncover, runner.draws, code, sharedFiles, editShared, draft],
   );
 
   const runOnce = useCallback(() => {
@@ -130,8 +140,8 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
     resumeRuns(); // If runs were paused, `runNow` changes, and the effect above runs the code.
     uncover();
     runNow();
-    if (!theirs()) draft?.mark(code(), Date.now(), { what: 'run' });
-  }, [release, uncover, runNow, theirs, draft, code]);
+    if (!sharedFiles()) draft?.mark(code(), Date.now(), { what: 'run' });
+  }, [release, uncover, runNow, sharedFiles, draft, code]);
 
   function reset() {
     if (!saved.state.edited) return runNow();
@@ -144,34 +154,34 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
   useEffect(() => {
     if (shownEdition.current === edition) return;
     shownEdition.current = edition;
-    if (theirs()) return;
+    if (sharedFiles()) return;
     setGoTo(undefined);
     runNow();
-  }, [edition, theirs, runNow]);
+  }, [edition, sharedFiles, runNow]);
 
-  function backToMine() {
+  function discardShared() {
     shared.leave();
     runNow();
   }
 
-  function keepTheirs() {
+  function keepShared() {
     void saved.open().then(
       (draft) => {
-        const kept = shared.leave();
-        if (!kept) return;
-        draft.adopt(kept);
+        const adopted = shared.leave();
+        if (!adopted) return;
+        draft.adopt(adopted);
         runNow();
       },
       () => undefined, // the code that stores drafts did not load; the reader's code is still in the editor
     );
   }
 
-  const [sharing, setSharing] = useState<{ as: 'link' | 'file'; files: Files; time: number }>();
+  const [sharing, setSharing] = useState<{ as: 'link' | 'file'; files: SourceFiles; time: number }>();
   const share = (as: 'link' | 'file') => setSharing({ as, files: code(), time: (sharing?.time ?? 0) + 1 });
 
   const paths = Object.keys(files);
   const main = files[entry]!;
-  const lines = restOf(main)?.from ?? main.trimEnd().split('\n').length;
+  const lines = foldedRange(main)?.from ?? main.trimEnd().split('\n').length;
   return (
     <Panel ref={region} className={styles.example} aria-label={`Live example: ${title}`} data-will="run">
       <header className={styles.header}>
@@ -187,7 +197,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
       </header>
       {shared.shown && (
         <Suspense>
-          <Banner ran={shared.ran} onKeep={keepTheirs} onBack={backToMine} />
+          <SharedCodeBanner ran={shared.ran} onKeep={keepShared} onBack={discardShared} />
         </Suspense>
       )}
       {isPaused && saved.state.edited && <PausedRuns />}
@@ -205,12 +215,12 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
             edition={saved.edition + shared.edition}
             files={code()}
             active={active}
-            folds={restOf}
+            folds={foldedRange}
             turn={turn}
             onChange={onChange}
             onRun={runOnce}
             onSave={() =>
-              theirs() ? 'Not saved. To save shared code, click “Keep this code”.' : saved.save()
+              sharedFiles() ? 'Not saved. To save shared code, click “Keep this code”.' : saved.save()
             }
             goTo={goTo}
             onTypes={onTypes}
@@ -250,7 +260,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
         <p className={styles.label} aria-hidden="true">
           Output
         </p>
-        <Cover answer={answer} instead="Skip it and run the code" onInstead={runOnce}>
+        <AnswerCover answer={answer} revealLabel="Skip it and run the code" onReveal={runOnce}>
           {/* This reserves the height: the console is positioned, so that its output can't resize the example. */}
           <div className={styles.space} style={{ height: consoleHeight(expected.length) }} />
           <div className={styles.console}>
@@ -265,18 +275,18 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
               }}
             />
           </div>
-        </Cover>
+        </AnswerCover>
       </div>
       {(runner.draws || runner.trace) && (
-        <Cover answer={answer}>
-          <RunPicture trace={runner.trace} label={title} />
-        </Cover>
+        <AnswerCover answer={answer}>
+          <ConsoleTimeline trace={runner.trace} label={title} />
+        </AnswerCover>
       )}
     </Panel>
   );
 }
 
-/** What the reader is to do first. A run of the code tells when it is done. */
+/** The example's task. It's done when the output contains the expected line. */
 const Task = ({ goal, isDone }: ExampleTask & { readonly isDone: boolean }) => (
   <p className={styles.task} role="status" data-done={isDone || undefined}>
     <strong>{isDone ? '✓ Done:' : 'Your turn:'}</strong> {goal}
@@ -286,8 +296,8 @@ const Task = ({ goal, isDone }: ExampleTask & { readonly isDone: boolean }) => (
 /** The height of the console in pixels: room for the lesson's expected output and an error message. */
 const consoleHeight = (lines: number): number => Math.min(250, Math.max(132, 54 + 22 * lines));
 
-/** What is being typed is rarely complete. An error waits for a pause of this length. */
-const pauseInTyping = 300;
+/** Code is usually incomplete while it's being typed, so errors are delayed by this long. */
+const errorDelayMs = 300;
 
 /** Runs the code and keeps its output. The previous output stays until the next run prints something. */
 function useRun(expected: readonly string[]) {
@@ -299,26 +309,26 @@ function useRun(expected: readonly string[]) {
   const turn = useRef(0);
 
   const run = useCallback((request: RunRequest, isTyping: boolean) => {
-    const mine = ++turn.current;
+    const ownFiles = ++turn.current;
     handle.current?.stop();
     setRunning(true);
-    let fresh = true;
-    let drew = false;
+    let isFirstEvent = true;
+    let hasTrace = false;
     const show = (event: RunEvent) => {
-      if (mine !== turn.current) return;
-      const from = fresh;
-      fresh = false;
+      if (ownFiles !== turn.current) return;
+      const from = isFirstEvent;
+      isFirstEvent = false;
       setIsExpected(false);
       setState((before) => consoleAfter(from ? emptyConsole : before, event));
       if (event.kind === 'trace') setTrace(event.trace);
-      drew = event.kind === 'trace' || (drew && event.kind !== 'cleared');
+      hasTrace = event.kind === 'trace' || (hasTrace && event.kind !== 'cleared');
       if (event.kind !== 'ended') return;
       setRunning(false);
-      if (!drew) setTrace(undefined);
+      if (!hasTrace) setTrace(undefined);
     };
     handle.current = runProgram(request, (event) => {
       const isError = event.kind === 'ended' && event.end.how === 'failed';
-      if (isTyping && isError) setTimeout(show, pauseInTyping, event);
+      if (isTyping && isError) setTimeout(show, errorDelayMs, event);
       else show(event);
     });
   }, []);
@@ -339,36 +349,39 @@ function useRun(expected: readonly string[]) {
     },
     [],
   );
-  const draws = useMemo(() => expected.some(isDrawnLine), [expected]);
+  const draws = useMemo(() => expected.some(isTracePlaceholder), [expected]);
   return { state, running, expected: isExpected, trace, draws, run, stop, clear };
 }
 
-/** True once something has lasted long enough for a reader to notice. A button that changed sooner would flicker. */
-function useLasting(goesOn: boolean): boolean {
-  const [lasts, setLasts] = useState(false);
+/** True once `isActive` has been true for 400 ms. A button that changed sooner would flicker. */
+function useIsLongRunning(isActive: boolean): boolean {
+  const [isLongRunning, setLongRunning] = useState(false);
   useEffect(() => {
-    if (!goesOn) return setLasts(false);
-    const timer = setTimeout(() => setLasts(true), 400);
+    if (!isActive) return setLongRunning(false);
+    const timer = setTimeout(() => setLongRunning(true), 400);
     return () => clearTimeout(timer);
-  }, [goesOn]);
-  return lasts;
+  }, [isActive]);
+  return isLongRunning;
 }
 
-/** An id that is the same on every site, and in every edition. */
-function useSubject(entry: string): Subject {
+/**
+ * The key under which the reader's edits are stored. It doesn't depend on the base URL, and survives renamed
+ * files.
+ */
+function useStorageKey(entry: string): HistorySubject {
   const { pathname } = useLocation();
   const lesson = lessonOf(pathname);
   return `example:${lesson}#${storedEntryName(lesson, entry.slice(1))}`;
 }
 
-function useAsTyped(): [boolean, (on: boolean) => void] {
+function useRunAsTyped(): [boolean, (on: boolean) => void] {
   const [on, setOn] = useState(true);
-  useEffect(() => setOn(reading().readSetting('run-as-typed') ?? true), []);
+  useEffect(() => setOn(progressReader().readSetting('run-as-typed') ?? true), []);
   return [
     on,
     (on) => {
       setOn(on);
-      reading().saveSetting('run-as-typed', on);
+      progressReader().saveSetting('run-as-typed', on);
     },
   ];
 }

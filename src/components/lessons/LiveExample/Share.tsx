@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { useEffect, useRef, useState } from 'react';
-import type { Files } from '../../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
 import { shareHash } from '../../../features/progress/share.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
@@ -10,36 +10,36 @@ import styles from './LiveExample.module.css';
 interface ShareProps {
   readonly as: 'link' | 'file';
   readonly title: string;
-  readonly files: Files;
+  readonly files: SourceFiles;
 }
 
-/** Shares the code once, in the requested way, and says what happened. */
+/** Copies a link to the code, or downloads it, when it mounts, and reports the result. */
 export function Share({ as, title, files }: ShareProps) {
-  const [said, setSaid] = useState<Copied>();
+  const [result, setResult] = useState<Copied>();
 
   useEffect(() => {
-    let left = false;
-    const giveOut =
+    let isCanceled = false;
+    const sharing =
       as === 'link'
         ? copyLink(
             async () => location.pathname + (await shareHash({ example: title, files })),
             'this code and can run it',
           )
         : save(title, files);
-    void giveOut
+    void sharing
       .catch((error: Error) => ({ sentence: error.message }))
-      .then((said) => !left && setSaid(said));
-    return () => void (left = true);
+      .then((result) => !isCanceled && setResult(result));
+    return () => void (isCanceled = true);
   }, [as, title, files]);
 
   return (
     <div className={styles.share}>
-      <CopiedLink copied={said} label="Link to this code" />
+      <CopiedLink copied={result} label="Link to this code" />
     </div>
   );
 }
 
-async function save(title: string, files: Files): Promise<Copied> {
+async function save(title: string, files: SourceFiles): Promise<Copied> {
   const name = saveAsFile(asOneFile(title, files));
   const names = Object.keys(files).map((path) => path.slice(1));
   return {
@@ -47,8 +47,8 @@ async function save(title: string, files: Files): Promise<Copied> {
   };
 }
 
-/** One file as it is; several files that import each other, as one archive. */
-function asOneFile(title: string, files: Files) {
+/** A single file is saved as it is, and several files as a ZIP archive. */
+function asOneFile(title: string, files: SourceFiles) {
   const entries = Object.entries(files).map(([path, text]) => [path.slice(1), text] as const);
   const [[name, text]] = entries as [readonly [string, string]];
   if (entries.length === 1) return { name, content: text, type: 'text/plain' };
@@ -62,14 +62,14 @@ const slug = (title: string) =>
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '') || 'example';
 
-interface BannerProps {
+interface SharedCodeBannerProps {
   readonly ran: boolean;
   readonly onKeep: () => void;
   readonly onBack: () => void;
 }
 
-/** Says that the code is somebody else's, before it can run. */
-export function Banner({ ran, onKeep, onBack }: BannerProps) {
+/** Warns that the editor shows someone else's code, before that code can run. */
+export function SharedCodeBanner({ ran, onKeep, onBack }: SharedCodeBannerProps) {
   const banner = useRef<HTMLDivElement>(null);
   useEffect(() => {
     banner.current?.focus({ preventScroll: true });

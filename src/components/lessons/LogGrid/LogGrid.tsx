@@ -14,14 +14,14 @@ interface LogGridProps {
 export function LogGrid({ title, caption, rows }: LogGridProps) {
   const scrollable = useScrollable<HTMLDivElement>();
   const length = Math.max(1, ...rows.flatMap(({ terms, highlight = [] }) => [terms.length, ...highlight]));
-  const indexes = Array.from({ length }, (_, nth) => nth + 1);
+  const indexes = Array.from({ length }, (_, position) => position + 1);
   const showsCommits = rows.some(({ committed }) => committed !== undefined);
   const stateOf = ({ committed = 0, snapshot = 0 }: LogRow, index: number): string | undefined => {
     if (index <= snapshot) return 'in the snapshot';
     if (!showsCommits) return undefined;
     return index <= committed ? 'committed' : 'uncommitted';
   };
-  const states = new Set(rows.flatMap((row) => row.terms.map((_, nth) => stateOf(row, nth + 1))));
+  const states = new Set(rows.flatMap((row) => row.terms.map((_, position) => stateOf(row, position + 1))));
   return (
     <figure className={styles.grid}>
       <p className={styles.title}>{title}</p>
@@ -38,8 +38,8 @@ export function LogGrid({ title, caption, rows }: LogGridProps) {
             </tr>
           </thead>
           <tbody>
-            {rows.map((row, nth) => (
-              <tr key={nth}>
+            {rows.map((row, position) => (
+              <tr key={position}>
                 <th scope="row">
                   {row.name} <small>{row.note}</small>
                 </th>

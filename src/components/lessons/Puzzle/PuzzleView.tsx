@@ -1,41 +1,44 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { codeOf } from '../../../puzzles/encode-game.ts';
-import { count, tellMoves } from '../../../puzzles/describe-moves.ts';
+import { encodeGame } from '../../../puzzles/encode-game.ts';
+import { formatCount, describeMoves } from '../../../puzzles/describe-moves.ts';
 import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import { useNextFocus } from '../../ui/useNextFocus.ts';
 import { useTop } from '../../ui/useScrollReset.ts';
 import { WithCode } from '../../ui/WithCode.tsx';
-import { Emphasised } from './Emphasised.tsx';
-import { Proof } from './Proof.tsx';
-import { Table } from './Table.tsx';
+import { EmphasizedText } from './EmphasizedText.tsx';
+import { ExhaustiveCheck } from './ExhaustiveCheck.tsx';
+import { PuzzleBoard } from './PuzzleBoard.tsx';
 import { usePuzzle, type PlayedGame, type PuzzleGame } from './usePuzzle.ts';
 import styles from './Puzzle.module.css';
 
 export interface PuzzleViewProps {
   readonly puzzle: Puzzle;
-  /** The level of its goal, which changes: on the home page it is the headline. */
+  /** The heading level of the goal. On the home page, the goal is the page's headline. */
   readonly heading?: 'h1' | 'h2';
-  /** Moves that play by themselves first. */
+  /** Moves to replay automatically at the start. */
   readonly replay?: readonly ModelAction[];
-  /** Makes a link to a game of the first round. Without it, there is none. */
+  /** Builds a link to a game of the first round. Without it, there is no share button. */
   readonly linkTo?: (code: string) => string;
-  /** What comes after the last round, when it is won or proved impossible. */
-  readonly after?: (games: readonly PlayedGame[]) => ReactNode;
-  /** Further buttons, at any time. */
+  /** Rendered after the last round has been won or proved impossible. */
+  readonly renderEnd?: (games: readonly PlayedGame[]) => ReactNode;
+  /** Extra buttons, always shown. */
   readonly children?: ReactNode;
 }
 
-/** The reader is the network, and tries to violate a guarantee: first without the rule that protects it, then with it. */
-export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, after, children }: PuzzleViewProps) {
+/**
+ * The reader controls the network and tries to violate a guarantee: first without the rule that protects it,
+ * then with it.
+ */
+export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, children }: PuzzleViewProps) {
   const game = usePuzzle(puzzle);
   const [isProved, setIsProved] = useState(false);
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useReplay(game, replay);
-  useNextFocus(place);
-  useTop(place, `${game.round} ${isProved}`);
+  useNextFocus(container);
+  useTop(container, `${game.round} ${isProved}`);
   const Heading = heading;
   const round = puzzle.rounds[game.round]!;
   const isLast = game.round === puzzle.rounds.length - 1;
@@ -43,8 +46,8 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, after, chil
     setIsProved(false);
     game.begin(round);
   };
-  const onwards = isLast ? (
-    after?.(game.games)
+  const nextButton = isLast ? (
+    renderEnd?.(game.games)
   ) : (
     <Button look="primary" data-next onClick={() => begin(game.round + 1)}>
       {round.next}
@@ -53,20 +56,20 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, after, chil
 
   if (isProved)
     return (
-      <div ref={place} className={styles.puzzle}>
-        <Proof {...{ game, puzzle, heading }}>
-          {onwards}
+      <div ref={container} className={styles.puzzle}>
+        <ExhaustiveCheck {...{ game, puzzle, heading }}>
+          {nextButton}
           <Button onClick={() => begin(game.round)}>Keep playing</Button>
-        </Proof>
+        </ExhaustiveCheck>
       </div>
     );
 
   const { won, at, isEnded, said } = game;
   const lead = won?.why ?? (game.round === 0 ? puzzle.story : round.power);
   return (
-    <div ref={place} className={styles.puzzle}>
+    <div ref={container} className={styles.puzzle}>
       <Heading className={styles.goal}>
-        <Emphasised text={won?.headline ?? puzzle.goal} />
+        <EmphasizedText text={won?.headline ?? puzzle.goal} />
       </Heading>
       <p className={styles.lead}>
         <WithCode text={(round.power && game.round === 0 && !won ? round.power : lead) ?? ''} />
@@ -76,42 +79,46 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, after, chil
           <b>The rule</b> {round.rule}
         </p>
       )}
-      <Table
+      <PuzzleBoard
         {...{ puzzle, at }}
         isLossy={round.rules.isLossy ?? false}
         advised={game.advised}
         onMove={game.make}
       >
-        {won && <Story game={game} puzzle={puzzle} />}
-      </Table>
+        {won && <MoveList game={game} puzzle={puzzle} />}
+      </PuzzleBoard>
       <p className={styles.said} role="status">
         {won ? '' : isEnded ? <b>{puzzle.ending(at)}</b> : said}
       </p>
       <ButtonRow className={styles.tools}>
-        {won && onwards}
-        {won && game.round === 0 && linkTo && <Share code={codeOf(game.space, game.moves)} linkTo={linkTo} />}
+        {won && nextButton}
+        {won && game.round === 0 && linkTo && (
+          <Share code={encodeGame(game.space, game.moves)} linkTo={linkTo} />
+        )}
         {game.moves.length > 0 && <Button onClick={game.undo}>Undo</Button>}
-        {!won && <Tools {...{ game, round }} onProof={() => setIsProved(true)} />}
+        {!won && <HelpButtons {...{ game, round }} onProof={() => setIsProved(true)} />}
         {children}
       </ButtonRow>
     </div>
   );
 }
 
-interface ToolsProps {
+interface HelpButtonsProps {
   readonly game: PuzzleGame;
   readonly round: Puzzle['rounds'][number];
   readonly onProof: () => void;
 }
 
-/** A reader who has tried may ask for help, or say that it is impossible. Which is true is the question. */
-function Tools({ game, round, onProof }: ToolsProps) {
+/** The buttons to retry, get a hint, or claim that the goal is impossible. */
+function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
   const { isEnded, moves } = game;
   const hasTried = isEnded || moves.length > 3 || game.games.some(({ round }) => round === game.round);
   const giveUp = () => {
     if (round.proof) return onProof();
     const { all, broken } = game.ways.count(game.space.start);
-    game.say(`It can be done: ${count(broken)} of the ${count(all)} possible runs reach the goal.`);
+    game.say(
+      `It can be done: ${formatCount(broken)} of the ${formatCount(all)} possible runs reach the goal.`,
+    );
   };
   return (
     <>
@@ -130,13 +137,13 @@ function Tools({ game, round, onProof }: ToolsProps) {
   );
 }
 
-/** What the reader did, as a list: the picture to share. */
-const Story = ({ game, puzzle }: { readonly game: PuzzleGame; readonly puzzle: Puzzle }) => (
+/** The reader's moves as a list. */
+const MoveList = ({ game, puzzle }: { readonly game: PuzzleGame; readonly puzzle: Puzzle }) => (
   <div className={styles.story}>
     <b>You</b>
     <ol>
-      {tellMoves(puzzle, game.at, game.moves).map((words, nth) => (
-        <li key={nth}>{words}</li>
+      {describeMoves(puzzle, game.at, game.moves).map((description, index) => (
+        <li key={index}>{description}</li>
       ))}
     </ol>
   </div>
@@ -154,7 +161,7 @@ function Share({ code, linkTo }: { readonly code: string; readonly linkTo: (code
   );
 }
 
-/** Plays moves one after another, as slowly as one can follow. */
+/** Replays moves one at a time, slowly enough to follow. */
 function useReplay(game: PuzzleGame, moves: readonly ModelAction[] = []) {
   const latest = useRef(game);
   latest.current = game;
@@ -162,7 +169,7 @@ function useReplay(game: PuzzleGame, moves: readonly ModelAction[] = []) {
   useEffect(() => {
     const timer = setInterval(() => {
       const move = moves[done.current];
-      // The reader has taken over, or it is over.
+      // The replay has ended, or the reader has made a move.
       if (!move || latest.current.moves.length !== done.current) return clearInterval(timer);
       done.current++;
       latest.current.make(move);

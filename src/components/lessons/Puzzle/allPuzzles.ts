@@ -1,3 +1,3 @@
-/** Everything that a page loads in order to play. */
+/** The entry point of the lazily loaded chunk with the puzzles and their view. */
 export { puzzles } from '../../../puzzles/index.ts';
-export { LinkedPuzzle } from './LinkedPuzzle.tsx';
+export { ShareablePuzzle } from './ShareablePuzzle.tsx';

@@ -1,28 +1,28 @@
 import { useMemo, useRef, useState, type ComponentType } from 'react';
-import type { Run } from '../../../systems/run-scenario-text.ts';
+import type { ScenarioTextRun } from '../../../systems/run-scenario-text.ts';
 import { Boundary } from '../../ui/ErrorBoundary.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import lesson from '../lesson.module.css';
-import type { RunPictureProps } from '../../figures/Timeline/ScenarioRun.tsx';
-import { Paused, useAnswer } from '../Answer.tsx';
+import type { ScenarioRunProps } from '../../figures/Timeline/ScenarioRun.tsx';
+import { PausedUntilAnswered, useAnswerVisibility } from '../Answer.tsx';
 import { useLate } from '../../ui/useLazyLoad.ts';
-import { ScenarioPanel, Troubles } from './ScenarioPanel.tsx';
-import { Still } from './StaticFigure.tsx';
+import { ScenarioPanel, ScenarioErrors } from './ScenarioPanel.tsx';
+import { StaticFigure } from './StaticFigure.tsx';
 import { useLinkedRun } from './useLinkedRun.ts';
 
-/** What a lesson says about a run that it shows. */
+/** The props that a lesson gives `<ScenarioFigure>`. */
 export interface ScenarioFigureProps {
   readonly title: string;
-  /** Describes the picture for readers who cannot see it. */
+  /** Describes the figure for readers who can't see it. */
   readonly alt: string;
   /** The scenario. From src/plugins/remark-lesson-files.ts. */
   readonly source: string;
   /** Lines that are hidden until the reader shows them, separated by spaces. */
   readonly hide?: string;
   /**
-   * The time at which the picture opens, in milliseconds, and words from the sentence of the event that is selected
-   * then.
+   * The time at which the figure opens, in milliseconds. `find` selects the event whose description contains
+   * that text.
    */
   readonly at?: string;
   readonly find?: string;
@@ -30,15 +30,14 @@ export interface ScenarioFigureProps {
   readonly answers?: string;
 }
 
-/** What a figure tells the picture of its run. */
 interface RunFigureProps extends ScenarioFigureProps {
-  readonly load: () => Promise<Parts>;
+  readonly load: () => Promise<RunFigureModules>;
 }
 
-/** What a figure loads: the systems, and the component that draws their runs. */
-export interface Parts {
-  readonly Picture: ComponentType<RunPictureProps>;
-  readonly runText: (text: string) => Run;
+/** The lazily loaded modules of a figure: the timeline component, and the function that runs a scenario. */
+export interface RunFigureModules {
+  readonly Picture: ComponentType<ScenarioRunProps>;
+  readonly runText: (text: string) => ScenarioTextRun;
   readonly sentencesOf: (error: unknown) => readonly string[];
 }
 
@@ -46,25 +45,25 @@ export interface Parts {
 export function RunFigure({ load, title, alt, source, hide = '', at, find, answers }: RunFigureProps) {
   const hidden = useMemo(() => hide.split(/\s+/).filter(Boolean), [hide]);
   const start = at === undefined ? undefined : Number(at);
-  const answer = useAnswer(answers);
+  const answer = useAnswerVisibility(answers);
   const isPaused = !answer.isOpen;
   const figure = useRef<HTMLElement>(null);
-  const parts = useLate(figure, load);
-  const [own, setOwn] = useState<string>();
+  const modules = useLate(figure, load);
+  const [editedText, setEditedText] = useState<string>();
   const linked = useLinkedRun(title, figure);
-  const text = own ?? linked.text ?? source;
-  const run = useRun(parts, text);
-  const shown = useLast(run);
+  const text = editedText ?? linked.text ?? source;
+  const run = useRun(modules, text);
+  const shown = useLastSuccessful(run);
 
   return (
     <figure ref={figure} className={lesson.figure} data-run-figure={title}>
-      <Paused answer={answer}>
+      <PausedUntilAnswered answer={answer}>
         {(linked.sentence !== undefined || linked.text !== undefined) && (
           <Notice role="status">
             {linked.sentence ?? (linked.text !== undefined && 'This run was opened from a link.')}{' '}
             <Button
               onClick={() => {
-                setOwn(undefined);
+                setEditedText(undefined);
                 linked.leave();
               }}
             >
@@ -72,12 +71,12 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
             </Button>
           </Notice>
         )}
-        {run && 'sentences' in run && !shown && <Troubles sentences={run.sentences} />}
-        {parts && shown ? (
+        {run && 'sentences' in run && !shown && <ScenarioErrors sentences={run.sentences} />}
+        {modules && shown ? (
           <Boundary of={shown} sentence="This run cannot be drawn. Change its scenario, or reload the page.">
-            <parts.Picture
+            <modules.Picture
               {...{ title, alt, text }}
-              onText={setOwn}
+              onText={setEditedText}
               system={shown.system}
               scenario={shown.scenario}
               trace={shown.trace}
@@ -96,7 +95,7 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
                       source={source}
                       judgement={shown.judgement}
                       sentences={run && 'sentences' in run ? run.sentences : []}
-                      onRun={setOwn}
+                      onRun={setEditedText}
                     />
                   ),
                 },
@@ -104,30 +103,30 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
             />
           </Boundary>
         ) : (
-          <Still alt={alt} of={{ text: source, hidden, at: start, find, isPaused }} />
+          <StaticFigure alt={alt} of={{ text: source, hidden, at: start, find, isPaused }} />
         )}
-      </Paused>
+      </PausedUntilAnswered>
       <figcaption>{title}</figcaption>
     </figure>
   );
 }
 
-type Outcome = Run | { readonly sentences: readonly string[] };
+type RunOrErrors = ScenarioTextRun | { readonly sentences: readonly string[] };
 
-function useRun(parts: Parts | undefined, text: string): Outcome | undefined {
+function useRun(modules: RunFigureModules | undefined, text: string): RunOrErrors | undefined {
   return useMemo(() => {
-    if (!parts) return undefined;
+    if (!modules) return undefined;
     try {
-      return parts.runText(text);
+      return modules.runText(text);
     } catch (error) {
-      return { sentences: parts.sentencesOf(error) };
+      return { sentences: modules.sentencesOf(error) };
     }
-  }, [parts, text]);
+  }, [modules, text]);
 }
 
-/** While the scenario has a mistake, the last picture remains. */
-function useLast(run: Outcome | undefined): Run | undefined {
-  const last = useRef<Run>(undefined);
+/** Keeps the last successful run on screen while the scenario has an error. */
+function useLastSuccessful(run: RunOrErrors | undefined): ScenarioTextRun | undefined {
+  const last = useRef<ScenarioTextRun>(undefined);
   if (run && 'trace' in run) last.current = run;
   return last.current;
 }

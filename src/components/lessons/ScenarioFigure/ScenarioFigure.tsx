@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react';
-import { RunFigure, type Parts, type ScenarioFigureProps } from './RunFigure.tsx';
-import type { RunPictureProps } from '../../figures/Timeline/ScenarioRun.tsx';
+import { RunFigure, type RunFigureModules, type ScenarioFigureProps } from './RunFigure.tsx';
+import type { ScenarioRunProps } from '../../figures/Timeline/ScenarioRun.tsx';
 
-/** A scenario whose run the reader can touch. */
+/** An interactive timeline of a scenario's run. The simulator and the timeline load on demand. */
 export const ScenarioFigure = (props: ScenarioFigureProps) => <RunFigure {...props} load={load} />;
 
 const load = () =>
@@ -12,8 +12,8 @@ const load = () =>
     ),
   );
 
-/** Loads a picture together with all systems that a lesson's scenario can name. */
-async function withSystems(picture: Promise<ComponentType<RunPictureProps>>): Promise<Parts> {
+/** Loads the timeline together with every system that a lesson's scenario can name. */
+async function withSystems(picture: Promise<ComponentType<ScenarioRunProps>>): Promise<RunFigureModules> {
   const [Picture, { runText, errorMessages: sentencesOf }] = await Promise.all([
     picture,
     import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/registry.ts'),

@@ -1,5 +1,5 @@
 import { useEffect, useId, useState } from 'react';
-import { tellJudgement, type CheckResult } from '../../../sim/check-result.ts';
+import { formatCheckResult, type CheckResult } from '../../../sim/check-result.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
 import { TextArea } from '../../ui/Field.tsx';
@@ -12,7 +12,7 @@ interface ScenarioPanelProps {
   /** The scenario from the lesson. */
   readonly source: string;
   readonly judgement: CheckResult;
-  /** The mistakes in the text; empty when it ran. */
+  /** The scenario's error messages; empty if it ran. */
   readonly sentences: readonly string[];
   readonly onRun: (text: string) => void;
 }
@@ -54,10 +54,10 @@ export function ScenarioPanel({ figure, text, source, judgement, sentences, onRu
         </Button>
       </ButtonRow>
       {sentences.length > 0 ? (
-        <Troubles sentences={sentences} />
+        <ScenarioErrors sentences={sentences} />
       ) : (
         <p className={styles.outcome} data-broken={judgement.kind === 'broken'}>
-          {tellJudgement(judgement)}
+          {formatCheckResult(judgement)}
         </p>
       )}
       <CopiedLink copied={copied} label="Link to this run" className={styles.said} />
@@ -65,7 +65,7 @@ export function ScenarioPanel({ figure, text, source, judgement, sentences, onRu
   );
 }
 
-export function Troubles({ sentences }: { readonly sentences: readonly string[] }) {
+export function ScenarioErrors({ sentences }: { readonly sentences: readonly string[] }) {
   return (
     <ul className={styles.troubles} role="alert">
       {sentences.map((sentence) => (

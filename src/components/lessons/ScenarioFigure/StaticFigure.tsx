@@ -1,25 +1,27 @@
 import clsx from 'clsx';
 import { useState } from 'react';
-import { stillOf } from '#still';
+import { renderStaticFigure } from '#still';
 import styles from './StaticFigure.module.css';
 
-interface StillProps {
-  /** What to draw: see `still.server.tsx`. */
+interface StaticFigureProps {
+  /** What to draw: see `render-static.server.tsx`. */
   readonly of: object;
-  /** Describes it for readers who cannot see it. Absent if it has words of its own. */
+  /** Describes the figure for readers who can't see it. Omit it if the figure contains its own text. */
   readonly alt?: string;
   readonly className?: string | undefined;
 }
 
-/** A picture that the server has drawn, until the live one has loaded. React does not touch it. */
-export function Still({ alt, of, className }: StillProps) {
-  const [drawn] = useState(() => ({ __html: stillOf(of) }));
+/**
+ * A server-rendered figure, shown until the interactive one has loaded. React doesn't hydrate its contents.
+ */
+export function StaticFigure({ alt, of, className }: StaticFigureProps) {
+  const [html] = useState(() => ({ __html: renderStaticFigure(of) }));
   return (
     <div
       className={clsx(styles.still, className)}
       data-still
       {...(alt !== undefined && { role: 'img', 'aria-label': alt })}
-      dangerouslySetInnerHTML={drawn}
+      dangerouslySetInnerHTML={html}
       suppressHydrationWarning
     />
   );

@@ -12,7 +12,7 @@ describe('a link to a run', () => {
   });
 
   it.each(['', '1.', '1.abc', 'hello%', '9.abcd'])(
-    'that reads #run=%s is refused with a sentence',
+    'that reads #run=%s is rejected with a clear message',
     async (rest) => {
       await expect(readRunHash(`#run=${rest}`)).rejects.toThrow(
         /^The run in this link was not opened: .+\.$/,
@@ -20,7 +20,7 @@ describe('a link to a run', () => {
     },
   );
 
-  it('that was edited by hand in the middle is refused with a sentence', async () => {
+  it('that was edited by hand in the middle is rejected with a clear message', async () => {
     const hash = await runHash({ figure: 'A figure', text });
     const at = Math.floor(hash.length / 2);
     const edited = hash.slice(0, at) + (hash[at] === 'A' ? 'B' : 'A') + hash.slice(at + 1);

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { readHash, writeHash, type HashFormat } from '../../../features/progress/url-hash.ts';
-import { runName } from './link-name.ts';
+import { runHashPrefix } from './link-prefix.ts';
 
 /**
  * A run in the hash of a link: the title of its figure and the text of its scenario, which includes the seed and the
@@ -12,16 +12,19 @@ export interface SharedRun {
 }
 
 const format: HashFormat<SharedRun> = {
-  name: runName,
+  name: runHashPrefix,
   noun: 'run',
   schema: v.object({ figure: v.string(), text: v.string() }),
 };
 
-/** @throws Error with a sentence as its message, when the scenario is too long for a link */
+/**
+ * Encodes a run as a URL hash. @throws Error with a message for the reader if the scenario is too long for a
+ * link
+ */
 export const runHash = (run: SharedRun) => writeHash(run, format);
 
 /**
- * @throws Error with a sentence as its message, when the link is malformed, cut short, damaged, too long, or of
- * another version
+ * @throws Error with a message for the reader if the link is malformed, truncated, corrupted, too long, or
+ * from another version
  */
 export const readRunHash = (hash: string) => readHash(hash, format);

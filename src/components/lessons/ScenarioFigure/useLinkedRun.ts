@@ -1,9 +1,9 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { runName } from './link-name.ts';
+import { runHashPrefix } from './link-prefix.ts';
 
 interface LinkedRun {
-  /** The scenario that a link has brought for this figure. */
+  /** The scenario from the link, if the link names this figure. */
   readonly text?: string;
   /** Why a link was not opened. The first figure on the page shows it. */
   readonly sentence?: string;
@@ -16,19 +16,19 @@ export function useLinkedRun(title: string, figure: RefObject<HTMLElement | null
 
   useEffect(() => {
     setLinked({});
-    if (!hash.startsWith(runName)) return;
-    let left = false;
+    if (!hash.startsWith(runHashPrefix)) return;
+    let isCanceled = false;
     open(hash, title, figure.current).then((found) => {
-      if (left || !found) return;
+      if (isCanceled || !found) return;
       setLinked(found);
       figure.current?.scrollIntoView({ block: 'start' });
     });
-    return () => void (left = true);
+    return () => void (isCanceled = true);
   }, [hash, title, figure]);
 
   return {
     ...linked,
-    /** A reload must not open the link again. */
+    /** Closes the linked run, and clears the hash so that a reload doesn't open it again. */
     leave() {
       setLinked({});
       history.replaceState(history.state, '', pathname);
@@ -45,8 +45,8 @@ async function open(hash: string, title: string, figure: HTMLElement | null): Pr
         'The run in this link was not opened: part of this page failed to load. Check your connection and reload.',
       );
     });
-    const { figure: wanted, text } = await readRunHash(hash);
-    if (wanted === title) return { text };
+    const { figure: linkedTitle, text } = await readRunHash(hash);
+    if (linkedTitle === title) return { text };
     return undefined;
   } catch (error) {
     return isFirst ? { sentence: (error as Error).message } : undefined;

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { Still } from '../ScenarioFigure/StaticFigure.tsx';
+import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
 import { useLate } from '../../ui/useLazyLoad.ts';
 import styles from './Scene.module.css';
 
@@ -9,16 +9,19 @@ interface SceneProps {
   readonly name: string;
 }
 
-/** What opens a lesson or a chapter: one of src/scenes, which the reader can touch. */
+/**
+ * An interactive sequence diagram from src/scenes. The server renders its first frame, and the rest loads on
+ * demand.
+ */
 export function Scene({ name }: SceneProps) {
-  const place = useRef<HTMLDivElement>(null);
-  const parts = useLate(place, load);
+  const container = useRef<HTMLDivElement>(null);
+  const loaded = useLate(container, load);
   return (
-    <div ref={place} data-scene>
-      {parts ? (
-        <parts.SceneView scene={parts.scenes[name]!} />
+    <div ref={container} data-scene>
+      {loaded ? (
+        <loaded.SceneView scene={loaded.scenes[name]!} />
       ) : (
-        <Still of={{ scene: name }} className={styles.late} />
+        <StaticFigure of={{ scene: name }} className={styles.late} />
       )}
     </div>
   );

@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react';
-import { startOf, type Handle, type Picture, type Scene } from '../../../scenes/scene.ts';
+import { initialValues, type SceneHandle, type SceneDiagram, type Scene } from '../../../scenes/scene.ts';
 import { useSize } from '../../figures/inspector/useSize.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { Drawing, placesIn } from './Drawing.tsx';
-import { Handles } from './Handles.tsx';
+import { SequenceDiagram, layOutScene } from './SequenceDiagram.tsx';
+import { TimeSliders } from './TimeSliders.tsx';
 import styles from './Scene.module.css';
 
 interface SceneProps {
@@ -12,24 +12,24 @@ interface SceneProps {
   readonly width?: number;
 }
 
-/** A failure in the reader's hands: a drawing with handles, what has come of it, and one sentence that changes. */
-export function SceneView({ scene, width: assumed = 758 }: SceneProps) {
+/** A scene's description, goal, controls, sequence diagram and outcome. */
+export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
   const place = useRef<HTMLDivElement>(null);
-  const width = useSize(place)?.width ?? assumed;
-  const [at, setAt] = useState(() => startOf(scene));
+  const width = useSize(place)?.width ?? assumedWidth;
+  const [at, setAt] = useState(() => initialValues(scene));
   const picture = scene.play(at);
   const move = (name: string, value: number) => setAt({ ...at, [name]: value });
   return (
     <section className={styles.scene} aria-label={scene.goal} data-reached={picture.isReached || undefined}>
-      <p className={styles.story}>{scene.story}</p>
+      <p className={styles.story}>{scene.description}</p>
       <p className={styles.goal}>{scene.goal}</p>
       <Choices handles={scene.handles} at={at} onMove={move} />
       <div ref={place} className={styles.picture}>
         <p className={styles.time}>time ↓</p>
         <Row {...{ picture, width }} of="name" />
         <div className={styles.drawing}>
-          <Drawing {...{ picture, width }} />
-          <Handles {...{ picture, width, at }} handles={scene.handles} onMove={move} />
+          <SequenceDiagram {...{ picture, width }} />
+          <TimeSliders {...{ picture, width, at }} handles={scene.handles} onMove={move} />
         </div>
         <Row {...{ picture, width }} of="result" />
       </div>
@@ -41,14 +41,14 @@ export function SceneView({ scene, width: assumed = 758 }: SceneProps) {
 }
 
 interface RowProps {
-  readonly picture: Picture;
+  readonly picture: SceneDiagram;
   readonly width: number;
   readonly of: 'name' | 'result';
 }
 
-/** The names above the lines of the actors, or what they have in the end below them. */
+/** The actors' names above their lifelines, or their results below. */
 function Row({ picture, width, of }: RowProps) {
-  const { x } = placesIn(picture, width);
+  const { x } = layOutScene(picture, width);
   return (
     <div className={styles.row} data-of={of}>
       {picture.actors.map(({ name, result, unit, is }) => (
@@ -63,7 +63,7 @@ function Row({ picture, width, of }: RowProps) {
 }
 
 interface ChoicesProps {
-  readonly handles: Readonly<Record<string, Handle>>;
+  readonly handles: Readonly<Record<string, SceneHandle>>;
   readonly at: Readonly<Record<string, number>>;
   readonly onMove: (name: string, value: number) => void;
 }

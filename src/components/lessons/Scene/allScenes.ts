@@ -1,3 +1,3 @@
-/** Everything that a page loads in order to show a scene. */
+/** The entry point of the lazily loaded chunk with the scenes and their view. */
 export { scenes } from '../../../scenes/index.ts';
 export { SceneView } from './SceneView.tsx';

@@ -2,13 +2,13 @@ import { Suspense, type ComponentProps } from 'react';
 import { late } from '../../ui/lazy.ts';
 import type Vote from './Vote.tsx';
 
-/** Only a team loads it. */
-const Loaded = late(() =>
+/** Loaded lazily, because only team sessions need it. */
+const LazyVote = late(() =>
   import(/* webpackChunkName: "lockstep-vote" */ './Vote.tsx').then((part) => part.default),
 );
 
 export const TeamVote = (props: ComponentProps<typeof Vote>) => (
   <Suspense fallback={null}>
-    <Loaded {...props} />
+    <LazyVote {...props} />
   </Suspense>
 );

@@ -2,15 +2,21 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useHistory, useLocation } from '@docusaurus/router';
 import course from '@generated/lockstep-team/default/course.lazy.json';
 import type { CourseData } from '../../../features/team/meeting-plan.ts';
-import { addressOf, afterVote, isVoting, namesIn, nextQuestions } from '../../../features/team/vote.ts';
+import {
+  voteUrlOf,
+  afterVote,
+  isVoting,
+  questionNamesIn,
+  nextQuestions,
+} from '../../../features/team/vote-link.ts';
 import {
   readBallot,
   saveBallot,
-  saveVoted,
-  tellVoted,
-  type Ballot,
-  type Voted,
-} from '../../../features/team/voted.ts';
+  saveVoteResult,
+  describeVoteResult,
+  type TeamBallot,
+  type VoteResult,
+} from '../../../features/team/vote-storage.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { useCountdown } from '../../ui/useCountdown.ts';
@@ -27,52 +33,52 @@ interface VoteProps {
   readonly onEnd?: () => void;
 }
 
-/** Its height with a margin, in pixels. */
-const navbar = 76;
+/** The navbar's height plus a margin, in pixels. */
+const navbarOffset = 76;
 
-const says: Readonly<Record<Exclude<Ballot['step'], 'answer'>, string>> = {
+const instructions: Readonly<Record<Exclude<TeamBallot['step'], 'answer'>, string>> = {
   'first vote':
     'Choose an answer on your own. Then everyone holds up that number of fingers at the same time, and one person enters the votes here.',
   talk: 'Find someone who chose a different answer, and try to convince them.',
   'second vote': 'Vote again. Has anyone changed their mind?',
 };
 const next = { 'first vote': 'talk', talk: 'second vote', 'second vote': 'answer' } as const;
-const buttons = {
+const buttonLabels = {
   'first vote': 'Start the discussion',
   talk: 'Vote again',
   'second vote': 'Show the answer',
 } as const;
 
-/** A team answers a question of a lesson: it votes by fingers, talks, votes again, and only then sees the answer. */
+/** Peer instruction for a team: vote on a prediction, discuss, vote again, and only then see the answer. */
 export default function Vote({ question, answers, onEnd }: VoteProps) {
   const history = useHistory();
   const { pathname, hash } = useLocation();
-  const [name] = useState(namesIn(hash)[0]!);
+  const [name] = useState(questionNamesIn(hash)[0]!);
   const remaining = nextQuestions(hash, (course as CourseData).questions);
-  const [ballot, setBallot] = useState((): Ballot => {
-    const kept = readBallot(name);
+  const [ballot, setBallot] = useState((): TeamBallot => {
+    const saved = readBallot(name);
     const none = answers.map(() => 0);
-    // A new link asks a question again that has been answered.
-    return kept && (kept.step === 'answer') !== isVoting(hash)
-      ? kept
+    // A new link restarts a vote that has already finished.
+    return saved && (saved.step === 'answer') !== isVoting(hash)
+      ? saved
       : { step: 'first vote', first: none, second: none };
   });
   const { step, first, second } = ballot;
-  const change = (to: Partial<Ballot>) => {
+  const change = (to: Partial<TeamBallot>) => {
     const next = { ...ballot, ...to };
     setBallot(next);
     saveBallot(name, next);
   };
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // What follows in the lesson would tell the answer.
-    const block = place.current!.closest('.markdown > *')!;
+    // Hide the rest of the lesson, which would give the answer away.
+    const block = container.current!.closest('.markdown > *')!;
     block.toggleAttribute('data-asks-team', step !== 'answer');
     return () => block.removeAttribute('data-asks-team');
   }, [step]);
   useEffect(() => {
-    const { top } = place.current!.closest('fieldset, section')!.getBoundingClientRect();
-    scrollBy({ top: top - navbar });
+    const { top } = container.current!.closest('fieldset, section')!.getBoundingClientRect();
+    scrollBy({ top: top - navbarOffset });
   }, []);
 
   const isOver = step === 'answer';
@@ -82,36 +88,36 @@ export default function Vote({ question, answers, onEnd }: VoteProps) {
   }, [isOver]);
 
   const isVote = step === 'first vote' || step === 'second vote';
-  const hands = step === 'first vote' ? first : second;
-  const right = answers.findIndex(({ isRight }) => isRight);
-  const voted: Voted = {
+  const votes = step === 'first vote' ? first : second;
+  const correctIndex = answers.findIndex(({ isRight }) => isRight);
+  const voted: VoteResult = {
     question,
-    before: { right: first[right]!, of: sum(first) },
-    after: { right: second[right]!, of: sum(second) },
+    before: { right: first[correctIndex]!, of: sum(first) },
+    after: { right: second[correctIndex]!, of: sum(second) },
   };
   const areAgreed = first.filter((count) => count > 0).length === 1;
-  const raise = (nth: number, by: number) => {
-    const now = hands.map((count, at) => (at === nth ? Math.max(0, count + by) : count));
+  const addVotes = (index: number, by: number) => {
+    const now = votes.map((count, at) => (at === index ? Math.max(0, count + by) : count));
     change(step === 'first vote' ? { first: now } : { second: now });
   };
-  function go() {
+  function advance() {
     if (step === 'answer') return;
     change({ step: next[step] });
     if (step !== 'second vote') return;
-    saveVoted(voted);
+    saveVoteResult(voted);
     history.replace({ pathname, hash: afterVote(hash) });
   }
   return (
-    <div ref={place} className={styles.vote}>
+    <div ref={container} className={styles.vote}>
       <p role="status">
         {step === 'answer'
-          ? tellVoted(voted)
+          ? describeVoteResult(voted)
           : step === 'talk' && areAgreed
             ? 'You all agree. Try to find a reason why you might be wrong.'
-            : says[step]}
+            : instructions[step]}
       </p>
       <ol>
-        {answers.map(({ answer, isRight = false, reason }, nth) => (
+        {answers.map(({ answer, isRight = false, reason }, index) => (
           <li key={answer} data-right={step === 'answer' ? isRight : undefined}>
             <div>
               {answer}
@@ -119,28 +125,28 @@ export default function Vote({ question, answers, onEnd }: VoteProps) {
             </div>
             {isVote ? (
               <div className={styles.hands}>
-                <Button aria-label={`Remove a vote for ${answer}`} onClick={() => raise(nth, -1)}>
+                <Button aria-label={`Remove a vote for ${answer}`} onClick={() => addVotes(index, -1)}>
                   −
                 </Button>
-                <output>{hands[nth]}</output>
-                <Button aria-label={`Add a vote for ${answer}`} onClick={() => raise(nth, 1)}>
+                <output>{votes[index]}</output>
+                <Button aria-label={`Add a vote for ${answer}`} onClick={() => addVotes(index, 1)}>
                   +
                 </Button>
               </div>
             ) : (
-              <output>{step === 'talk' ? first[nth] : `${first[nth]} → ${second[nth]}`}</output>
+              <output>{step === 'talk' ? first[index] : `${first[index]} → ${second[index]}`}</output>
             )}
           </li>
         ))}
       </ol>
       <ButtonRow>
-        {step === 'talk' && <TalkClock />}
+        {step === 'talk' && <DiscussionTimer />}
         {step !== 'answer' ? (
-          <Button look="primary" disabled={isVote && sum(hands) === 0} onClick={go}>
-            {buttons[step]}
+          <Button look="primary" disabled={isVote && sum(votes) === 0} onClick={advance}>
+            {buttonLabels[step]}
           </Button>
         ) : remaining.length > 0 ? (
-          <ButtonLink look="primary" to={addressOf(remaining)}>
+          <ButtonLink look="primary" to={voteUrlOf(remaining)}>
             Next question
           </ButtonLink>
         ) : (
@@ -156,7 +162,7 @@ export default function Vote({ question, answers, onEnd }: VoteProps) {
   );
 }
 
-function TalkClock() {
+function DiscussionTimer() {
   const { clock, isOver, runs, press } = useCountdown(120, true);
   return (
     <Button onClick={press}>

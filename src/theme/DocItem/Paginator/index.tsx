@@ -6,7 +6,7 @@ import Paginator from '@theme-original/DocItem/Paginator';
 import { followCoreModule, useCourseOrder } from '../../../components/lessons/Core/useCourseOrder.ts';
 import { Button } from '../../../components/ui/Button.tsx';
 import { corePath } from '../../../features/course/core-page.ts';
-import type { Lesson } from '../../../features/course/course.ts';
+import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
 import styles from './styles.module.css';
 
 /** The button disappears, so the focus moves to the link that it has changed. */
@@ -20,7 +20,7 @@ export default function DocItemPaginator() {
   const { isCore, lessons, lesson, previous, next } = useCourseOrder();
   const overview = useBaseUrl(corePath);
   if (!isCore) return <Paginator />;
-  const linkTo = (neighbor?: Lesson) => ({
+  const linkTo = (neighbor?: SidebarLesson) => ({
     title: neighbor?.title ?? 'Core module overview',
     permalink: neighbor?.href ?? overview,
   });

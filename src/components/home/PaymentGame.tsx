@@ -1,0 +1,111 @@
+import { useMemo, useRef, useState } from 'react';
+import type { DuplicateCheck, PaymentMessage } from '../../puzzles/payment.ts';
+import { puzzleWithCondition, puzzleWithCrash, paymentPuzzle } from '../../puzzles/payment-puzzle.ts';
+import type { ModelAction } from '../../sim/model-check/global-state.ts';
+import { ShareablePuzzle } from '../lessons/Puzzle/ShareablePuzzle.tsx';
+import { PuzzleView } from '../lessons/Puzzle/PuzzleView.tsx';
+import { Button } from '../ui/Button.tsx';
+import { useTop } from '../ui/useScrollReset.ts';
+import { NextLessonLink } from './NextLessonLink.tsx';
+import { FixEditor } from './FixEditor.tsx';
+import styles from './InteractiveIntro.module.css';
+
+type Moves = readonly ModelAction<PaymentMessage>[];
+
+type Step =
+  | { readonly is: 'bank' }
+  | { readonly is: 'line' }
+  /**
+   * The bank with the reader's condition: `watch` replays a failing run, and `plug` lets the reader crash it.
+   */
+  | { readonly is: 'watch'; readonly condition: DuplicateCheck; readonly moves: Moves }
+  | { readonly is: 'plug'; readonly condition: DuplicateCheck };
+
+const bank = paymentPuzzle();
+
+/** The page's location. Its hash can contain a shared game to replay. */
+export interface PaymentGameProps {
+  readonly hash: string;
+  readonly pathname: string;
+}
+
+/**
+ * The home page's game: the reader makes a bank pay twice, writes the fix, and then tests it against a crash.
+ */
+export function PaymentGame(props: PaymentGameProps) {
+  const container = useRef<HTMLDivElement>(null);
+  const [part, setPart] = useState<Step>({ is: 'bank' });
+  useTop(container, part.is);
+  return (
+    <div ref={container} className={styles.part}>
+      <CurrentStep {...props} {...{ part, setPart }} />
+    </div>
+  );
+}
+
+interface CurrentStepProps extends PaymentGameProps {
+  readonly part: Step;
+  readonly setPart: (part: Step) => void;
+}
+
+function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
+  const [counterexample, setCounterexample] = useState<Moves>([]);
+  const [line, setLine] = useState('');
+  const readerPuzzle = useMemo(() => {
+    if (part.is === 'watch') return puzzleWithCondition(part.condition);
+    return part.is === 'plug' ? puzzleWithCrash(part.condition) : undefined;
+  }, [part]);
+  const back = (
+    <Button look="primary" data-next onClick={() => setPart({ is: 'line' })}>
+      Back to my fix
+    </Button>
+  );
+
+  switch (part.is) {
+    case 'bank':
+      return (
+        <ShareablePuzzle
+          {...page}
+          puzzle={bank}
+          heading="h1"
+          renderEnd={(games) => (
+            <Button
+              look="primary"
+              data-next
+              onClick={() => {
+                const won = games.find(({ broken }) => broken !== null);
+                setCounterexample(won!.moves as Moves);
+                setPart({ is: 'line' });
+              }}
+            >
+              Write the fix yourself
+            </Button>
+          )}
+        />
+      );
+    case 'line':
+      return (
+        <FixEditor
+          {...{ line, counterexample }}
+          onLine={setLine}
+          onWatch={(condition, moves) => setPart({ is: 'watch', condition, moves })}
+          onPlug={(condition) => setPart({ is: 'plug', condition })}
+        />
+      );
+    case 'watch':
+      return (
+        <PuzzleView
+          key="watch"
+          puzzle={readerPuzzle!}
+          heading="h1"
+          replay={part.moves as readonly ModelAction[]}
+        >
+          {back}
+        </PuzzleView>
+      );
+    case 'plug':
+      return (
+        <PuzzleView key="plug" puzzle={readerPuzzle!} heading="h1" renderEnd={() => <NextLessonLink />} />
+      );
+  }
+}

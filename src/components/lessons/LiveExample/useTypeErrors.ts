@@ -1,0 +1,26 @@
+import { useCallback, useState } from 'react';
+import { summarizeTypeErrors } from '../../../grading/verdict/type-problems.ts';
+import type { TypesStatus } from '../../editor/console/Console.tsx';
+import type { TypesNow } from '../../editor/typesContext.ts';
+
+/** A summary of an example's type errors (undefined if there are none), and the listener that updates it. */
+export function useTypeErrors(): [TypesStatus | undefined, (now: TypesNow) => void] {
+  const [status, setStatus] = useState<TypesStatus>();
+  const onResult = useCallback((now: TypesNow) => {
+    const next = statusOf(now);
+    // Most keystrokes change nothing here, so avoid a render.
+    setStatus((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
+  }, []);
+  return [status, onResult];
+}
+
+function statusOf(now: TypesNow): TypesStatus | undefined {
+  if ('trouble' in now) return now;
+  const several = Object.keys(now.problems).length > 1;
+  const all = Object.entries(now.problems).flatMap(([path, problems]) =>
+    problems.map((problem) => ({ ...problem, path, ...(several && { file: path.slice(1) }) })),
+  );
+  const summary = summarizeTypeErrors(all);
+  const first = all.find(({ severity }) => severity === 'error');
+  return summary && first && { ...summary, path: first.path, line: first.line };
+}

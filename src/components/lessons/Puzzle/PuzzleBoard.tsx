@@ -1,0 +1,142 @@
+import { useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
+import type { NodeDisplay, Puzzle } from '../../../puzzles/puzzle.ts';
+import type { ModelAction, Packet, GlobalState } from '../../../sim/model-check/global-state.ts';
+import { Button } from '../../ui/Button.tsx';
+import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
+import { animateSent, animateDeliveryOrLoss } from './message-animations.ts';
+import styles from './PuzzleBoard.module.css';
+
+interface PuzzleBoardProps {
+  readonly puzzle: Puzzle;
+  readonly at: GlobalState;
+  readonly isLossy: boolean;
+  /** The move that the hint suggests. */
+  readonly advised?: ModelAction | undefined;
+  readonly onMove: (move: ModelAction) => void;
+  /** Replaces the messages when the game is over. */
+  readonly children?: ReactNode;
+}
+
+/** The nodes and the messages in flight. A message stays in flight until the reader delivers or drops it. */
+export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: PuzzleBoardProps) {
+  const board = useRef<HTMLDivElement>(null);
+  const previousPackets = useRef<readonly Packet[]>([]);
+  const isBusy = useRef(false);
+  const { packets } = at;
+
+  useLayoutEffect(() => {
+    const before = previousPackets.current;
+    previousPackets.current = packets;
+    animateSent(board.current!, (index) => !before.includes(packets[index]!));
+  }, [packets]);
+
+  const press = (event: MouseEvent<HTMLButtonElement>, move: ModelAction) => {
+    if (isBusy.current) return;
+    isBusy.current = true;
+    const card = event.currentTarget.closest<HTMLElement>('[data-packet]');
+    void animateDeliveryOrLoss(board.current!, card, move).then(() => {
+      isBusy.current = false;
+      onMove(move);
+    });
+  };
+  const isAdvised = (kind: ModelAction['kind'], what: unknown) =>
+    advised?.kind === kind &&
+    JSON.stringify('packet' in advised ? advised.packet : advised.node) === JSON.stringify(what);
+
+  return (
+    <div ref={board} className={styles.table} data-seats={puzzle.visibleNodes.length}>
+      {puzzle.visibleNodes.map((node, seat) => (
+        <NodePanel key={node} node={node} seat={seat} face={puzzle.displayNode(node, at)}>
+          {node in at.left.crashes && !children && (
+            <Button
+              className={styles.plug}
+              disabled={at.left.crashes[node] === 0}
+              data-advised={isAdvised('crash', node) || undefined}
+              onClick={(event) => press(event, { kind: 'crash', node })}
+            >
+              {at.left.crashes[node] === 0 ? 'No crashes left' : 'Crash'}
+            </Button>
+          )}
+        </NodePanel>
+      ))}
+      <div className={styles.wire}>
+        {children ?? (
+          <ul aria-label="Messages in flight">
+            {packets.map((packet, index) => {
+              const { text, note, hue } = puzzle.labelPacket(packet);
+              const to = puzzle.displayNode(packet.to, at).name;
+              const faults = [isLossy && 'lose', at.left.copies > 0 && 'copy'] as const;
+              return (
+                <li
+                  // A new message must not inherit the focus of one that is gone, or the next key press would
+                  // drop it too.
+                  key={`${index} ${text} ${to}`}
+                  className={styles.card}
+                  data-packet={index}
+                  data-to={puzzle.visibleNodes.indexOf(packet.to)}
+                  data-from={puzzle.visibleNodes.indexOf(packet.from)}
+                  style={hue === undefined ? undefined : { ['--hue' as string]: `var(--ls-hue-${hue})` }}
+                >
+                  <Button
+                    className={styles.deliver}
+                    data-next={index === 0 || undefined}
+                    data-advised={isAdvised('deliver', packet) || undefined}
+                    onClick={(event) => press(event, { kind: 'deliver', packet })}
+                  >
+                    <span>Deliver</span> <b>{text}</b> {note && <small>{note}</small>}
+                    <VisuallyHidden> to {to}</VisuallyHidden>
+                  </Button>
+                  {faults.map(
+                    (kind) =>
+                      kind && (
+                        <Button
+                          key={kind}
+                          data-advised={isAdvised(kind, packet) || undefined}
+                          onClick={(event) => press(event, { kind, packet })}
+                        >
+                          {kind === 'lose' ? 'Lose' : 'Copy'}
+                          <VisuallyHidden>
+                            {' '}
+                            {text} to {to}
+                          </VisuallyHidden>
+                        </Button>
+                      ),
+                  )}
+                </li>
+              );
+            })}
+          </ul>
+        )}
+      </div>
+    </div>
+  );
+}
+
+interface NodePanelProps {
+  readonly node: string;
+  readonly seat: number;
+  readonly face: NodeDisplay;
+  readonly children: ReactNode;
+}
+
+function NodePanel({ node, seat, face: { name, badges, notes = [] }, children }: NodePanelProps) {
+  return (
+    <section className={styles.seat} data-seat={seat} data-node={node} aria-label={name}>
+      <p className={styles.name}>{name}</p>
+      <ul className={styles.stamps} data-many={badges.length > 1 || undefined}>
+        {badges.map(({ text, note, is }, index) => (
+          <li key={`${index} ${is}`} data-is={is}>
+            {is === 'empty' || is === 'wanted' ? <VisuallyHidden>not yet: </VisuallyHidden> : null}
+            <b>{text}</b> {note && <small>{note}</small>}
+          </li>
+        ))}
+      </ul>
+      {notes.map(({ text, is }, index) => (
+        <p key={index} className={styles.note} data-is={is}>
+          {text}
+        </p>
+      ))}
+      {children}
+    </section>
+  );
+}

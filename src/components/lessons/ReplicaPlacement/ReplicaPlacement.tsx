@@ -1,0 +1,171 @@
+import { useState, type KeyboardEvent } from 'react';
+import { Announcer } from '../../figures/inspector/Announcer.tsx';
+import { Button, ButtonPair } from '../../ui/Button.tsx';
+import {
+  maxServersPerSite,
+  siteNames,
+  criticalSites,
+  describePlacement,
+  allPlacements,
+  type SiteName,
+  type ServerPlacement as Servers,
+} from './placement.ts';
+import { OutcomeCaption } from '../OutcomeCaption.tsx';
+import styles from './ReplicaPlacement.module.css';
+
+/** Two data centers and a small third site. The reader places servers in them, and clicks a site to make it fail. */
+export function ReplicaPlacement() {
+  const [servers, setServers] = useState<Servers>({ A: 3, B: 2, C: 0 });
+  const [failedSite, setFailedSite] = useState<SiteName>();
+  /** The grid stays empty until the first failure, so that it doesn't give the result away. */
+  const [isRevealed, setRevealed] = useState(false);
+  const { headline, why, next } = describePlacement(servers, failedSite);
+  return (
+    <div role="group" className={styles.places} aria-label="Place servers in data centers, and make one fail">
+      <OutcomeCaption outcome={{ headline, sentence: why, next }} />
+      <Announcer sentence={isRevealed ? `${headline} ${why}` : ''} />
+      <div className={styles.map}>
+        <div className={styles.street}>
+          {siteNames.map((name) => (
+            <Building
+              key={name}
+              {...{ name }}
+              count={servers[name]}
+              hasFailed={name === failedSite}
+              onToggleFailure={() => {
+                setRevealed(true);
+                setFailedSite(name === failedSite ? undefined : name);
+              }}
+              onCountChange={(count) => {
+                setServers({ ...servers, [name]: count });
+                if (count === 0) setFailedSite(undefined);
+              }}
+            />
+          ))}
+        </div>
+        <PlacementGrid {...{ servers, isRevealed }} onPick={setServers} />
+      </div>
+    </div>
+  );
+}
+
+interface BuildingProps {
+  readonly name: SiteName;
+  readonly count: number;
+  readonly hasFailed: boolean;
+  readonly onToggleFailure: () => void;
+  readonly onCountChange: (count: number) => void;
+}
+
+function Building({ name, count, hasFailed, onToggleFailure, onCountChange }: BuildingProps) {
+  const isSmall = name === 'C';
+  const capacity = isSmall ? 1 : maxServersPerSite;
+  return (
+    <div className={styles.plot} data-small={isSmall || undefined}>
+      <button
+        type="button"
+        className={styles.building}
+        aria-pressed={hasFailed}
+        aria-label={`Fire in ${name}, which has ${count} ${count === 1 ? 'server' : 'servers'}`}
+        disabled={count === 0}
+        onClick={onToggleFailure}
+      >
+        {hasFailed && (
+          <svg viewBox="0 0 24 24" aria-hidden="true">
+            <path d="M12 1c1 5 7 7 7 14a7 7 0 0 1-14 0c0-3 2-4 2-7c2 1 3 2 3 4c2-3 3-6 2-11z" />
+          </svg>
+        )}
+        {Array.from({ length: capacity }, (_, index) => (
+          <i key={index} data-server={index >= capacity - count || undefined} />
+        ))}
+      </button>
+      <b>{name}</b>
+      <ButtonPair>
+        <Button
+          aria-label={`Remove a server from ${name}`}
+          disabled={count === (isSmall ? 0 : 1)}
+          onClick={() => onCountChange(count - 1)}
+        >
+          −
+        </Button>
+        <Button
+          aria-label={`Add a server to ${name}`}
+          disabled={count === capacity}
+          onClick={() => onCountChange(count + 1)}
+        >
+          +
+        </Button>
+      </ButtonPair>
+    </div>
+  );
+}
+
+interface PlacementGridProps {
+  readonly servers: Servers;
+  readonly isRevealed: boolean;
+  readonly onPick: (servers: Servers) => void;
+}
+
+/** A grid with one square per placement, labeled with the sites whose loss stops the cluster. */
+function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
+  const placements = allPlacements(servers.C);
+  const safe = placements.filter((placement) => criticalSites(placement).length === 0).length;
+  const onKeyDown = (event: KeyboardEvent) => {
+    const [right, down] = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] }[
+      event.key
+    ] ?? [0, 0];
+    if (!right && !down) return;
+    event.preventDefault();
+    const clamp = (count: number) => Math.min(maxServersPerSite, Math.max(1, count));
+    onPick({ ...servers, A: clamp(servers.A + right!), B: clamp(servers.B + down!) });
+  };
+  return (
+    <div className={styles.ways} data-waits={!isRevealed || undefined}>
+      <span>more servers in A →</span>
+      <div
+        role="slider"
+        tabIndex={0}
+        aria-label="Servers in A and B"
+        aria-valuemin={1}
+        aria-valuemax={maxServersPerSite * maxServersPerSite}
+        aria-valuenow={(servers.B - 1) * maxServersPerSite + servers.A}
+        aria-valuetext={`${servers.A} in A, ${servers.B} in B: ${describeRisk(servers)}`}
+        className={styles.squares}
+        {...{ onKeyDown }}
+      >
+        {placements.map((placement) => {
+          const critical = criticalSites(placement);
+          return (
+            <i
+              key={`${placement.A} ${placement.B}`}
+              data-fires={critical.length}
+              data-own={(placement.A === servers.A && placement.B === servers.B) || undefined}
+              onPointerDown={() => onPick(placement)}
+            >
+              {critical.join('') || '✓'}
+            </i>
+          );
+        })}
+      </div>
+      <span>↓ more servers in B</span>
+      <p>
+        Each square is one placement.{' '}
+        <span>
+          Its letters are the sites whose loss stops the cluster.{' '}
+          <b>
+            {safe === 0 ? 'None' : safe} of {placements.length} {safe === 0 ? 'survives' : 'survive'} the loss
+            of any one site.
+          </b>{' '}
+          {servers.C === 0 && 'Add a server to C.'}
+        </span>
+      </p>
+    </div>
+  );
+}
+
+function describeRisk(servers: Servers): string {
+  const critical = criticalSites(servers);
+  return critical.length === 0
+    ? 'survives the loss of any one site'
+    : `losing ${critical.join(' or ')} stops the cluster`;
+}

@@ -1,0 +1,63 @@
+import { quorumValue } from '../../../systems/raft/majority.ts';
+
+export const siteNames = ['A', 'B', 'C'] as const;
+export type SiteName = (typeof siteNames)[number];
+
+/** The number of servers at each site. */
+export type ServerPlacement = Readonly<Record<SiteName, number>>;
+
+/** The capacity of A and of B. C holds one server. */
+export const maxServersPerSite = 8;
+
+export const serverCount = (placement: ServerPlacement): number => placement.A + placement.B + placement.C;
+
+/** Whether the remaining servers can commit an entry, by Raft's majority rule. */
+export const survives = (placement: ServerPlacement, failedSite: SiteName): boolean =>
+  quorumValue(
+    siteNames.flatMap((name) => Array.from({ length: placement[name] }, () => (name === failedSite ? 0 : 1))),
+  ) === 1;
+
+/** The sites whose loss stops the cluster. */
+export const criticalSites = (placement: ServerPlacement): readonly SiteName[] =>
+  siteNames.filter((name) => placement[name] > 0 && !survives(placement, name));
+
+/** Every placement of servers in A and B, row by row. */
+export const allPlacements = (C: number): readonly ServerPlacement[] =>
+  Array.from({ length: maxServersPerSite * maxServersPerSite }, (_, index) => ({
+    A: (index % maxServersPerSite) + 1,
+    B: Math.floor(index / maxServersPerSite) + 1,
+    C,
+  }));
+
+export interface PlacementOutcome {
+  readonly headline: string;
+  readonly why: string;
+  /** What the reader can do next. */
+  readonly next: string;
+}
+
+export function describePlacement(
+  placement: ServerPlacement,
+  failedSite: SiteName | undefined,
+): PlacementOutcome {
+  const all = serverCount(placement);
+  if (failedSite === undefined)
+    return {
+      headline: 'Every site is up, and payments succeed.',
+      why: `A payment commits once a majority of the ${all} servers has stored it.`,
+      next: 'Click a data center to set it on fire.',
+    };
+  const left = all - placement[failedSite];
+  const [other] = criticalSites(placement);
+  return survives(placement, failedSite)
+    ? {
+        headline: `${failedSite} is down, and payments continue.`,
+        why: `${left} of ${all} servers are left, which is a majority.`,
+        next: other ? `Now click ${other}.` : 'This placement survives the loss of any one site.',
+      }
+    : {
+        headline: `${failedSite} is down, and payments stop.`,
+        why: `${left} of ${all} servers are left, which is not a majority.`,
+        next: 'Use + and − to find a placement that survives the loss of either data center.',
+      };
+}

@@ -1,0 +1,43 @@
+import { Suspense, useEffect, useState } from 'react';
+import { useLocation } from '@docusaurus/router';
+import { late } from '../../ui/lazy.ts';
+import { Notice } from '../../ui/Notice.tsx';
+import type { SharedRun } from './link.ts';
+import { runHashPrefix } from './link-prefix.ts';
+
+const Figure = late(() =>
+  import(/* webpackChunkName: "lockstep-former-run" */ './ScenarioFigure.tsx').then(
+    ({ ScenarioFigure }) => ScenarioFigure,
+  ),
+);
+
+/**
+ * Shows the run from a link whose figure has since been removed from the lesson, so that old links keep
+ * working.
+ */
+export function OrphanedRunLink() {
+  const { hash } = useLocation();
+  const [found, setFound] = useState<SharedRun | { readonly problem: string }>();
+  useEffect(() => {
+    setFound(undefined);
+    if (!hash.startsWith(runHashPrefix)) return;
+    let isCanceled = false;
+    const figures = [...document.querySelectorAll<HTMLElement>('[data-run-figure]')];
+    import(/* webpackChunkName: "lockstep-share" */ './link.ts')
+      .then(({ readRunHash }) => readRunHash(hash))
+      .then(
+        (run) => !figures.some(({ dataset }) => dataset['runFigure'] === run.figure) && run,
+        // If the page has a figure, the first one reports the error.
+        (error: unknown) => figures.length === 0 && { problem: (error as Error).message },
+      )
+      .then((found) => !isCanceled && found && setFound(found));
+    return () => void (isCanceled = true);
+  }, [hash]);
+  if (!found) return null;
+  if ('problem' in found) return <Notice role="status">{found.problem}</Notice>;
+  return (
+    <Suspense fallback={null}>
+      <Figure title={found.figure} alt="The run in the link" source={found.text} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,119 @@
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { puzzles, type PuzzleName } from '../../../puzzles/index.ts';
+import { demos } from '../../../demos/index.ts';
+import { diagramNamed } from '../../../diagrams/index.ts';
+import { scenes } from '../../../scenes/index.ts';
+import type { Scene } from '../../../scenes/scene.ts';
+import { runShop } from '../../../systems/shop/run.ts';
+import { allShops } from '../../../systems/shop/shops.ts';
+import { initialPlayhead } from '../../../figures/playhead.ts';
+import { runText } from '../../../systems/registry.ts';
+import { describeEvent } from '../../../figures/describe-event.ts';
+import { indexTrace } from '../../../figures/trace-index.ts';
+import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
+import { formatCheckResult } from '../../../sim/check-result.ts';
+import { measureRun } from '../../../features/shop-comparison/comparison.ts';
+import {
+  firstFault,
+  defaultSetting,
+  switchesOf,
+} from '../../../features/shop-comparison/comparison-state.ts';
+import { PuzzleView } from '../Puzzle/PuzzleView.tsx';
+import { DemoView } from '../Demo/DemoView.tsx';
+import { SceneView } from '../Scene/SceneView.tsx';
+import { OutcomeTable } from '../../shop-comparison/OutcomeTable.tsx';
+import { ShippingDelayChart } from '../../shop-comparison/ShippingDelayChart.tsx';
+import { Diagrams } from '../../figures/LiveDiagram/DiagramView.tsx';
+import { StaticTimeline } from '../../figures/Timeline/StaticTimeline.tsx';
+
+export interface StaticRunOptions {
+  readonly text: string;
+  readonly hidden: readonly string[];
+  readonly at?: number;
+  readonly find?: string;
+  readonly isPaused: boolean;
+}
+
+/**
+ * Renders the HTML that is shown without JavaScript and until the interactive figure has loaded, in a wide
+ * version and one for phones. Runs only on the server.
+ */
+export function renderStaticFigure(
+  options: StaticRunOptions | Architectures | OfScene | OfDemo | OfDiagrams | OfPuzzle,
+): string {
+  if ('text' in options) return renderRun(options);
+  if ('scene' in options) return renderScene(options);
+  if ('diagrams' in options)
+    return renderToStaticMarkup(<Diagrams diagrams={options.diagrams.map(diagramNamed)} />);
+  if ('demo' in options) return renderDemo(options);
+  return 'puzzle' in options ? renderPuzzle(options.puzzle) : renderComparison();
+}
+
+type Architectures = { readonly picture: 'architectures' };
+type OfScene = { readonly scene: string };
+type OfDemo = { readonly demo: string };
+type OfDiagrams = { readonly diagrams: readonly string[] };
+type OfPuzzle = { readonly puzzle: PuzzleName };
+
+const widths = { wide: 758, narrow: 356 } as const;
+
+function sceneNamed(name: string): Scene {
+  const scene = scenes[name];
+  if (!scene) throw new Error(`There is no scene “${name}”. Add it to src/scenes/index.ts.`);
+  return scene;
+}
+
+function renderScene({ scene: name }: OfScene): string {
+  const scene = sceneNamed(name);
+  return renderToStaticMarkup(inBothWidths((width) => <SceneView {...{ scene, width }} />));
+}
+
+function renderDemo({ demo: name }: OfDemo): string {
+  const demo = demos[name];
+  if (!demo) throw new Error(`There is no demo “${name}”. Add it to src/demos/index.ts.`);
+  return renderToStaticMarkup(inBothWidths((width) => <DemoView {...{ demo, width }} lesson="" />));
+}
+
+const renderPuzzle = (name: PuzzleName): string =>
+  renderToStaticMarkup(<PuzzleView puzzle={puzzles[name]} />);
+
+/** A wide version, and one for phones. */
+const inBothWidths = (draw: (width: number, name: string) => ReactNode) => (
+  <>
+    {Object.entries(widths).map(([name, width]) => (
+      <div key={name} data-width={name}>
+        {draw(width, name)}
+      </div>
+    ))}
+  </>
+);
+
+function renderRun({ text, at, find, hidden, isPaused }: StaticRunOptions): string {
+  const { scenario, trace, judgement } = runText(text);
+  const broken = judgement.kind === 'broken' ? formatCheckResult(judgement) : undefined;
+  const frames = indexTrace(trace, undefined, scenario.until ?? 0);
+  const now = initialPlayhead(frames, at, find, (event) => describeEvent(frames, event), isPaused);
+  const model = buildTimelineModel(frames, { hidden });
+  return renderToStaticMarkup(
+    inBothWidths((width, name) => (
+      <StaticTimeline {...{ model, now, width, broken, isPaused }} isVertical={name === 'narrow'} />
+    )),
+  );
+}
+
+/** The comparison's results are computed at build time, so that readers without JavaScript see them too. */
+function renderComparison(): string {
+  const runs = new Map(
+    allShops.map((shop) => [shop.name, measureRun(runShop(shop, { faults: switchesOf([firstFault]) }))]),
+  );
+  return renderToStaticMarkup(
+    <>
+      <ShippingDelayChart runs={runs} architecture={defaultSetting.architecture} />
+      <details>
+        <summary>All results</summary>
+        <OutcomeTable runs={runs} architecture={defaultSetting.architecture} isStale={false} />
+      </details>
+    </>,
+  );
+}

@@ -1,2 +1,0 @@
-/** In the browser, the server's drawing is already in the page and remains until the live diagram has loaded. */
-export const stillOf = (_options: object): string => '';

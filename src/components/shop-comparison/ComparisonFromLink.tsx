@@ -1,0 +1,33 @@
+import { useMemo } from 'react';
+import { readShopHash } from '../../features/shop-comparison/link.ts';
+import {
+  firstFault,
+  defaultSetting,
+  toggleFault,
+  type ShopSettings,
+} from '../../features/shop-comparison/comparison-state.ts';
+import { Comparison } from './Comparison.tsx';
+
+/**
+ * The comparison with the settings from a link, or with the default settings if `hash` is empty or invalid.
+ */
+export function ComparisonFromLink({ hash }: { readonly hash: string }) {
+  const { setting, notice } = useMemo(() => read(hash), [hash]);
+  return (
+    <Comparison
+      key={hash}
+      initial={setting}
+      isLinked={hash !== ''}
+      {...(notice !== undefined && { notice })}
+    />
+  );
+}
+
+function read(hash: string): { readonly setting: ShopSettings; readonly notice?: string } {
+  if (hash === '') return { setting: toggleFault(defaultSetting, firstFault) };
+  try {
+    return { setting: readShopHash(hash) };
+  } catch (error) {
+    return { setting: defaultSetting, notice: (error as Error).message };
+  }
+}
