@@ -10,7 +10,7 @@ import type { CheckResult } from '../src/sim/index.ts';
 import { parseCommandLine } from './command-line.ts';
 
 const { seeds, first, seed, worker, bank } = readOptions();
-const { runStorm, storyOf, tellStorm } = await (bank
+const { runStorm, describeStormFailure, describeStorm } = await (bank
   ? import('../test/course/bank/storms.ts')
   : import('../test/course/raft/storms.ts'));
 
@@ -22,7 +22,7 @@ const emptyResults = (): SeedsByResult => ({ kept: [], broken: [], unknown: [] }
 const seedsPerBatch = bank ? 50 : 500;
 
 if (worker) runWorker();
-else if (seed !== undefined) console.log(tellStorm(seed));
+else if (seed !== undefined) console.log(describeStorm(seed));
 else await fuzz(first, seeds);
 
 function readOptions() {
@@ -81,7 +81,7 @@ async function fuzz(first: number, count: number): Promise<void> {
     console.log(`${broken.length} of ${count} runs violated an invariant, with seeds ${broken.join(', ')}.`);
   if (unknown.length > 0)
     console.log(`${unknown.length} of ${count} runs were inconclusive, with seeds ${unknown.join(', ')}.`);
-  console.log(`\n${storyOf(Math.min(...(broken.length > 0 ? broken : unknown)))}`);
+  console.log(`\n${describeStormFailure(Math.min(...(broken.length > 0 ? broken : unknown)))}`);
   process.exitCode = 1;
 
   function runProcess(): Promise<void> {

@@ -48,7 +48,7 @@ describe('a buffer', () => {
     expect(() => new ExpandableArrayBuffer().putByte(-1, 0)).toThrow('Can’t write at offset -1.');
   });
 
-  it('refuses numbers that are not safe integers, and text that is not ASCII', () => {
+  it('rejects numbers that are not safe integers, and text that is not ASCII', () => {
     const buffer = new ExpandableArrayBuffer();
     expect(() => buffer.putLong(0, 1.5)).toThrow(
       'A long must be a whole number, but received 1.5 at offset 0.',

@@ -19,7 +19,7 @@ export interface MutableDirectBuffer extends DirectBuffer {
   putStringAscii(index: number, value: string): number;
 }
 
-/** Bytes in a message or on a disk, each as two hexadecimal digits. */
+/** A byte string in a message or on disk, encoded as two hexadecimal digits per byte. */
 export type Bytes = string;
 
 /** A buffer that grows as it is written to: Agrona's `ExpandableArrayBuffer`. */
@@ -35,15 +35,15 @@ export class ExpandableArrayBuffer implements MutableDirectBuffer {
   }
 
   getByte(index: number): number {
-    return this.at(index, 1).getInt8(index);
+    return this.viewForRead(index, 1).getInt8(index);
   }
 
   getInt(index: number): number {
-    return this.at(index, 4).getInt32(index, true);
+    return this.viewForRead(index, 4).getInt32(index, true);
   }
 
   getLong(index: number): number {
-    return Number(this.at(index, 8).getBigInt64(index, true));
+    return Number(this.viewForRead(index, 8).getBigInt64(index, true));
   }
 
   getStringAscii(index: number): string {
@@ -53,35 +53,36 @@ export class ExpandableArrayBuffer implements MutableDirectBuffer {
   }
 
   putByte(index: number, value: number): void {
-    this.room(index, 1).setInt8(index, value);
+    this.viewForWrite(index, 1).setInt8(index, value);
   }
 
   putInt(index: number, value: number): void {
-    this.room(index, 4).setInt32(index, value, true);
+    this.viewForWrite(index, 4).setInt32(index, value, true);
   }
 
   putLong(index: number, value: number): void {
     if (!Number.isSafeInteger(value))
       throw new RangeError(`A long must be a whole number, but received ${value} at offset ${index}.`);
-    this.room(index, 8).setBigInt64(index, BigInt(value), true);
+    this.viewForWrite(index, 8).setBigInt64(index, BigInt(value), true);
   }
 
   putStringAscii(index: number, value: string): number {
-    const strange = [...value].find((character) => character.charCodeAt(0) > 127);
-    if (strange !== undefined) throw new RangeError(`“${strange}” in “${value}” is not an ASCII character.`);
+    const nonAscii = [...value].find((character) => character.charCodeAt(0) > 127);
+    if (nonAscii !== undefined)
+      throw new RangeError(`“${nonAscii}” in “${value}” is not an ASCII character.`);
     this.putInt(index, value.length);
     for (let at = 0; at < value.length; at++) this.putByte(index + 4 + at, value.charCodeAt(at));
     return 4 + value.length;
   }
 
-  private at(index: number, length: number): DataView {
+  private viewForRead(index: number, length: number): DataView {
     if (index >= 0 && index + length <= this.view.byteLength) return this.view;
     throw new RangeError(
       `Can’t read ${length} bytes at offset ${index}: the buffer holds only ${this.view.byteLength}.`,
     );
   }
 
-  private room(index: number, length: number): DataView {
+  private viewForWrite(index: number, length: number): DataView {
     if (index < 0) throw new RangeError(`Can’t write at offset ${index}.`);
     const needed = index + length;
     if (needed <= this.view.byteLength) return this.view;
@@ -92,6 +93,7 @@ export class ExpandableArrayBuffer implements MutableDirectBuffer {
   }
 }
 
+/** Copies `length` bytes from `offset` into a hex string. */
 export function bytesOf(buffer: DirectBuffer, offset: number, length: number): Bytes {
   let bytes = '';
   for (let at = offset; at < offset + length; at++)
@@ -99,6 +101,7 @@ export function bytesOf(buffer: DirectBuffer, offset: number, length: number): B
   return bytes;
 }
 
+/** The number of bytes in a hex string. */
 export const lengthOf = (bytes: Bytes): number => bytes.length / 2;
 
 /** A buffer that contains these bytes at `offset`. Services must not assume that a message begins at 0. */

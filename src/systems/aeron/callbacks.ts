@@ -1,5 +1,5 @@
 import { bufferOf, lengthOf, type Bytes } from './buffer.ts';
-import { frameHeader, type LogEntry, type LogEvent } from './log.ts';
+import { frameHeaderLength, type AeronLogEntry, type LogEvent } from './log.ts';
 import type { ServiceCluster } from './service-cluster.ts';
 import type { ClusteredService, FragmentHandler } from './service.ts';
 
@@ -14,8 +14,9 @@ export const callbackFor: Readonly<Record<LogEvent['kind'], keyof ClusteredServi
   ClusterActionRequest: null,
 };
 
-export function deliver(
-  entry: LogEntry,
+/** Invokes the service callback that corresponds to a log entry. */
+export function deliverEntry(
+  entry: AeronLogEntry,
   service: ClusteredService,
   { sessionOf, removeSession }: Pick<ServiceCluster, 'sessionOf' | 'removeSession'>,
 ): void {
@@ -31,7 +32,7 @@ export function deliver(
     case 'SessionMessage':
     case 'ServiceMessage': {
       const session = entry.kind === 'SessionMessage' ? sessionOf(entry.clusterSessionId) : null;
-      return handOver(entry.payload.bytes, position, (...fragment) =>
+      return deliverFragment(entry.payload.bytes, position, (...fragment) =>
         service.onSessionMessage(session, timestamp, ...fragment),
       );
     }
@@ -55,6 +56,9 @@ export function deliver(
   }
 }
 
-/** The message follows a header, as in Aeron's own buffers. A service that reads from 0 reads the wrong bytes. */
-export const handOver = (bytes: Bytes, position: number, handler: FragmentHandler): void =>
-  handler(bufferOf(bytes, frameHeader), frameHeader, lengthOf(bytes), { position });
+/**
+ * Passes a message to a handler at a non-zero offset, after a frame header, as Aeron does. A service that
+ * reads from offset 0 gets the wrong bytes.
+ */
+export const deliverFragment = (bytes: Bytes, position: number, handler: FragmentHandler): void =>
+  handler(bufferOf(bytes, frameHeaderLength), frameHeaderLength, lengthOf(bytes), { position });

@@ -18,34 +18,42 @@ import {
   type MutableDirectBuffer,
 } from './buffer.ts';
 import type { Payload } from './log.ts';
-import type { ClusterMessage, EgressMessage, Message } from './messages.ts';
+import type { ClusterMessage, EgressMessage, ClusterMessageOf } from './messages.ts';
 import type { Timings } from './timings.ts';
 
-/** How the clients of an application encode requests and decode answers. */
+/** How an application's clients encode requests and decode responses. */
 export interface Protocol {
-  /** Encodes a request that a scenario gives as text. @returns its length in bytes @throws Error with a sentence if it is not a request */
-  encode(words: string, correlationId: number, buffer: MutableDirectBuffer): number;
-  /** Returns an answer as text, with the correlation id of its request; null if it does not answer a request. */
+  /**
+   * Encodes a request that a scenario gives as text.
+   *
+   * @returns its length in bytes
+   * @throws Error if the text isn't a valid request
+   */
+  encode(text: string, correlationId: number, buffer: MutableDirectBuffer): number;
+  /**
+   * Decodes a response into text (`words`) and the correlation ID of its request. The ID is null for an
+   * unsolicited message.
+   */
   decode(
     buffer: DirectBuffer,
     length: number,
   ): { readonly correlationId: number | null; readonly words: string };
 }
 
-export interface ClientState {
+export interface AeronClientState {
   readonly members: readonly NodeId[];
   readonly leaderMemberId: number;
   readonly leadershipTermId: number;
   readonly clusterSessionId: number | null;
   readonly connects: number;
   readonly requests: number;
-  /** Requests that have no answer yet. */
-  readonly open: readonly OpenRequest[];
-  /** When it offered the first message since it last heard anything; null if it has offered none since. */
+  /** Requests that are still waiting for a response. */
+  readonly open: readonly PendingRequest[];
+  /** When the client sent its first message since it last received one, or null if it has sent none since. */
   readonly silentSince: Time | null;
 }
 
-interface OpenRequest {
+interface PendingRequest {
   readonly user: NodeId;
   readonly request: number;
   readonly correlationId: number;
@@ -53,13 +61,13 @@ interface OpenRequest {
   readonly wasOffered: boolean;
 }
 
-export interface ClientOptions {
+export interface AeronClientOptions {
   readonly members: readonly NodeId[];
   readonly protocol: Protocol;
   readonly timings: Timings;
   /**
-   * Whether it sends unanswered requests again, with the same correlation ids, to a new leader or in a new session. A
-   * service that does not recognise a repeated request carries it out twice.
+   * Whether to resend pending requests, with the same correlation IDs, to a new leader or in a new session. A
+   * service that doesn't deduplicate requests executes them twice.
    */
   readonly retries: boolean;
 }
@@ -67,18 +75,19 @@ export interface ClientOptions {
 type Effects = Effect<ClusterMessage, string>[];
 
 /**
- * A process that contains an Aeron Cluster client. It holds a session, follows the leader, and forwards the requests of
- * its users.
+ * An Aeron Cluster client process. It holds a session, tracks the leader, and forwards its users' requests.
  *
- * In Aeron, the transport tells the client that its leader is gone. The client waits for a new leader for twice the
- * leader's heartbeat timeout, 20 s by default. Then it closes itself, and the application must connect again. This
- * model has no transport. A client that has offered something and hears nothing for that long assumes that the leader is
- * gone, and connects again. A message that is lost while the leader is running stays lost.
+ * In Aeron, the transport notifies the client that its leader is gone. The client waits for a new leader for
+ * twice the leader heartbeat timeout, 20 s by default. Then it closes, and the application must reconnect.
+ * This model has no transport, so a client that has sent a message and receives nothing for that long assumes
+ * that the leader is gone, and reconnects. A message that's lost while the leader is running isn't resent.
  */
-export function client(options: ClientOptions): Program<ClientState, ClusterMessage, string, string> {
+export function client(
+  options: AeronClientOptions,
+): Program<AeronClientState, ClusterMessage, string, string> {
   const { members, protocol, timings, retries } = options;
   const newLeaderTimeout = 2 * timings.leaderHeartbeatTimeout;
-  const connect = (state: ClientState, leaderMemberId: number): [ClientState, Effects] => {
+  const connect = (state: AeronClientState, leaderMemberId: number): [AeronClientState, Effects] => {
     const correlationId = state.connects + 1;
     return [
       { ...state, connects: correlationId, leaderMemberId, clusterSessionId: null, silentSince: null },
@@ -88,10 +97,11 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
       ],
     ];
   };
-  const elsewhere = ({ leaderMemberId }: ClientState): number => (leaderMemberId + 1) % members.length;
+  const nextMemberId = ({ leaderMemberId }: AeronClientState): number =>
+    (leaderMemberId + 1) % members.length;
 
   const offer = (
-    { leaderMemberId, leadershipTermId, clusterSessionId }: ClientState,
+    { leaderMemberId, leadershipTermId, clusterSessionId }: AeronClientState,
     payload: Payload,
   ): Effects =>
     clusterSessionId === null
@@ -104,18 +114,18 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
             payload,
           }),
         ];
-  const offerAgain = (state: ClientState): Effects =>
+  const resendPending = (state: AeronClientState): Effects =>
     retries ? state.open.flatMap(({ payload }) => offer(state, payload)) : [];
 
-  function onEgress(state: ClientState, message: EgressMessage): [ClientState, Effects] {
+  function onEgress(state: AeronClientState, message: EgressMessage): [AeronClientState, Effects] {
     switch (message.kind) {
       case 'SessionEgress':
-        return onAnswer(state, message.payload.bytes);
+        return onResponse(state, message.payload.bytes);
       case 'NewLeaderEvent': {
         if (message.clusterSessionId !== state.clusterSessionId) return [state, []];
         const { leaderMemberId, leadershipTermId } = message;
         const moved = { ...state, leaderMemberId, leadershipTermId };
-        return [moved, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...offerAgain(moved)]];
+        return [moved, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...resendPending(moved)]];
       }
       case 'SessionEvent':
         return onSessionEvent(state, message);
@@ -123,7 +133,7 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
   }
 
   function onSessionEvent(
-    state: ClientState,
+    state: AeronClientState,
     {
       code,
       clusterSessionId,
@@ -131,11 +141,11 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
       leaderMemberId,
       leadershipTermId,
       detail,
-    }: Message<'SessionEvent'>,
-  ): [ClientState, Effects] {
-    const isAnswer = state.clusterSessionId === null && correlationId === state.connects;
-    if (code === 'REDIRECT' && isAnswer) return connect(state, leaderMemberId);
-    if (code === 'OK' && isAnswer) {
+    }: ClusterMessageOf<'SessionEvent'>,
+  ): [AeronClientState, Effects] {
+    const isConnectResponse = state.clusterSessionId === null && correlationId === state.connects;
+    if (code === 'REDIRECT' && isConnectResponse) return connect(state, leaderMemberId);
+    if (code === 'OK' && isConnectResponse) {
       const opened = {
         ...state,
         clusterSessionId,
@@ -144,37 +154,37 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
         open: state.open.map((request) => ({ ...request, wasOffered: true })),
       };
       // Requests that arrived before there was a session are sent here for the first time.
-      const wanted = state.open.filter(({ wasOffered }) => retries || !wasOffered);
-      const effects = wanted.flatMap(({ payload }) => offer(opened, payload));
+      const toSend = state.open.filter(({ wasOffered }) => retries || !wasOffered);
+      const effects = toSend.flatMap(({ payload }) => offer(opened, payload));
       return [opened, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...effects]];
     }
     if (code === 'CLOSED' && clusterSessionId === state.clusterSessionId) {
-      const [again, effects] = connect(state, state.leaderMemberId);
-      return [again, [note(`its session is closed: ${detail}`), ...effects]];
+      const [reconnecting, effects] = connect(state, state.leaderMemberId);
+      return [reconnecting, [note(`its session is closed: ${detail}`), ...effects]];
     }
     return [state, code === 'ERROR' ? [note(`is rejected: ${detail}`)] : []];
   }
 
-  function onAnswer(state: ClientState, bytes: Bytes): [ClientState, Effects] {
-    const { correlationId, words } = protocol.decode(bufferOf(bytes), lengthOf(bytes));
-    const asked = state.open.find((open) => open.correlationId === correlationId);
-    if (!asked) return [state, [note(`receives: ${words}`)]];
-    const open = state.open.filter((other) => other !== asked);
-    return [{ ...state, open }, [reply({ client: asked.user, request: asked.request }, words)]];
+  function onResponse(state: AeronClientState, bytes: Bytes): [AeronClientState, Effects] {
+    const { correlationId, words: text } = protocol.decode(bufferOf(bytes), lengthOf(bytes));
+    const pending = state.open.find((open) => open.correlationId === correlationId);
+    if (!pending) return [state, [note(`receives: ${text}`)]];
+    const open = state.open.filter((other) => other !== pending);
+    return [{ ...state, open }, [reply({ client: pending.user, request: pending.request }, text)]];
   }
 
   function onRequest(
-    state: ClientState,
+    state: AeronClientState,
     user: NodeId,
     request: number,
-    words: string,
-  ): [ClientState, Effects] {
+    text: string,
+  ): [AeronClientState, Effects] {
     const known = state.open.find((open) => open.user === user && open.request === request);
     if (known) return [state, offer(state, known.payload)];
     const buffer = new ExpandableArrayBuffer();
     const correlationId = state.requests + 1;
-    const length = protocol.encode(words, correlationId, buffer);
-    const payload = { bytes: bytesOf(buffer, 0, length), says: words };
+    const length = protocol.encode(text, correlationId, buffer);
+    const payload = { bytes: bytesOf(buffer, 0, length), says: text };
     const next = {
       ...state,
       requests: correlationId,
@@ -198,11 +208,11 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
       silentSince: null,
     }),
     step(before, input) {
-      const [state, effects] = ((): [ClientState, Effects] => {
+      const [state, effects] = ((): [AeronClientState, Effects] => {
         switch (input.kind) {
           case 'start':
-            // A restarted client has forgotten its earlier requests. It counts from its clock, so that it never uses a
-            // number twice and does not mistake a late answer for the answer to a new request.
+            // A restarted client has lost its counters. It starts them from its clock, so that it never
+            // reuses a correlation ID and can't match a late response to a new request.
             return connect({ ...before, connects: input.clock, requests: input.clock }, 0);
           case 'message':
             return onEgress({ ...before, silentSince: null }, input.message as EgressMessage);
@@ -222,13 +232,16 @@ export function client(options: ClientOptions): Program<ClientState, ClusterMess
     },
   };
 
-  function onTimer(state: ClientState, timer: string, clock: Time): [ClientState, Effects] {
-    if (timer === 'connect' && state.clusterSessionId === null) return connect(state, elsewhere(state));
+  function onTimer(state: AeronClientState, timer: string, clock: Time): [AeronClientState, Effects] {
+    if (timer === 'connect' && state.clusterSessionId === null) return connect(state, nextMemberId(state));
     if (timer !== 'keep-alive' || state.clusterSessionId === null) return [state, []];
     const { clusterSessionId, leadershipTermId, leaderMemberId, silentSince } = state;
     if (silentSince !== null && silentSince + newLeaderTimeout <= clock) {
-      const [again, effects] = connect(state, elsewhere(state));
-      return [again, [note(`has received nothing for ${newLeaderTimeout} ms, so it reconnects`), ...effects]];
+      const [reconnecting, effects] = connect(state, nextMemberId(state));
+      return [
+        reconnecting,
+        [note(`has received nothing for ${newLeaderTimeout} ms, so it reconnects`), ...effects],
+      ];
     }
     return [
       state,

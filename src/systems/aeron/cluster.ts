@@ -1,8 +1,8 @@
 import type { NodeId, System } from '../../sim/index.ts';
 import { bufferOf, lengthOf, type Bytes } from './buffer.ts';
-import { client, type ClientState, type Protocol } from './client.ts';
-import type { MemberState } from './consensus/state.ts';
-import type { MemberOptions } from './consensus/turn.ts';
+import { client, type AeronClientState, type Protocol } from './client.ts';
+import type { AeronMemberState } from './consensus/state.ts';
+import type { MemberOptions } from './consensus/step-context.ts';
 import { member } from './member.ts';
 import type { ClusterMessage } from './messages.ts';
 import type { ClusteredService } from './service.ts';
@@ -22,11 +22,12 @@ export interface ClusterOptions extends Partial<MemberOptions> {
   readonly refusals?: number;
 }
 
-export type ClusterState = MemberState | ClientState;
-export const isMember = (state: ClusterState): state is MemberState => 'memberId' in state;
+export type AeronNodeState = AeronMemberState | AeronClientState;
+export const isMember = (state: AeronNodeState): state is AeronMemberState => 'memberId' in state;
 
-export type ClusterSystem = System<ClusterState, ClusterMessage, string, string>;
+export type ClusterSystem = System<AeronNodeState, ClusterMessage, string, string>;
 
+/** The node names of a cluster with `count` members: `m0`, `m1`, … */
 export const membersOf = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, id) => `m${id}`);
 
@@ -55,14 +56,17 @@ export function clusterSystem(
             timings,
             fileSyncLevel,
             refusals,
-            describe: (bytes) => wordsOf(protocol, bytes),
+            describe: (bytes) => describeMessage(protocol, bytes),
           }),
-    readCommand: (words) => words,
+    readCommand: (text) => text,
   } as ClusterSystem;
 }
 
-/** A message that a service offers to the cluster may not be an answer. If it cannot be decoded, only its length is shown. */
-function wordsOf({ decode }: Protocol, bytes: Bytes): string {
+/**
+ * Decodes a message for display. A message that a service offers to the cluster may not be a response, so
+ * this falls back to its length.
+ */
+function describeMessage({ decode }: Protocol, bytes: Bytes): string {
   try {
     return decode(bufferOf(bytes), lengthOf(bytes)).words;
   } catch {

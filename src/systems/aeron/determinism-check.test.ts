@@ -9,19 +9,19 @@ import { auction, auctionProtocol } from './services/auction.ts';
 const requests = [100, 90, 120, 130, 130, 110, 150, 160].map(
   (price, index) => `bid ${price} by ${index % 3}`,
 );
-const drilled = (service: () => ClusteredService, more = {}) =>
+const check = (service: () => ClusteredService, more = {}) =>
   drill({ service, protocol: auctionProtocol }, { requests, ...more });
 /** An auction with a bug. */
-const spoilt = (
-  spoil: (service: AuctionClusteredService) => Partial<ClusteredService>,
+const withBug = (
+  overrides: (service: AuctionClusteredService) => Partial<ClusteredService>,
 ): Application['service'] => {
   return () => {
     const service = new AuctionClusteredService();
-    return Object.assign(service, spoil(service));
+    return Object.assign(service, overrides(service));
   };
 };
 
-describe('a drill', () => {
+describe('the determinism check', () => {
   it.each([1, 2, 3, 4, 5, 6])('finds nothing wrong with a correct auction (seed %i)', (seed) => {
     const { sentence, answers } = drill(auction, { requests, seed, refusals: seed % 2 });
     expect(sentence).toBeNull();
@@ -30,7 +30,7 @@ describe('a drill', () => {
   });
 
   it('finds a service that reads the clock', () => {
-    const service = spoilt((it) => {
+    const service = withBug((it) => {
       const { onSessionMessage } = AuctionClusteredService.prototype;
       return {
         onSessionMessage(...values: Parameters<ClusteredService['onSessionMessage']>) {
@@ -39,20 +39,20 @@ describe('a drill', () => {
         },
       };
     });
-    expect(drilled(service).sentence).toMatch(
+    expect(check(service).sentence).toMatch(
       /^Member \d differs from member \d at log position \d+, after “.*”: lastBidAt is \d+ on member \d, and \d+ on member \d\. Both applied/,
     );
   });
 
   it('finds a service that uses random numbers', () => {
-    const service = spoilt((it) => ({
+    const service = withBug((it) => ({
       onSessionOpen: () => Object.assign(it, { ticket: Math.floor(1_000_000 * Math.random()) }),
     }));
-    expect(drilled(service).sentence).toMatch(/after SessionOpenEvent: ticket is/);
+    expect(check(service).sentence).toMatch(/after SessionOpenEvent: ticket is/);
   });
 
   it('finds a service whose state depends on its role', () => {
-    const service = spoilt((it) => {
+    const service = withBug((it) => {
       let cluster: Cluster;
       return {
         onStart: (given: Cluster, image: Image | null) => {
@@ -62,12 +62,12 @@ describe('a drill', () => {
         onNewLeadershipTermEvent: () => Object.assign(it, { wasLeader: cluster.role === 'LEADER' }),
       };
     });
-    expect(drilled(service).sentence).toMatch(/wasLeader is (true|false)/);
-    expect(drilled(service, { local: ['wasLeader'] }).sentence).toBeNull();
+    expect(check(service).sentence).toMatch(/wasLeader is (true|false)/);
+    expect(check(service, { local: ['wasLeader'] }).sentence).toBeNull();
   });
 
   it('finds state that is not in the snapshot, and names the snapshot', () => {
-    const service = spoilt((it) => {
+    const service = withBug((it) => {
       const { onSessionMessage } = AuctionClusteredService.prototype;
       return {
         onSessionMessage(...values: Parameters<ClusteredService['onSessionMessage']>) {
@@ -77,29 +77,29 @@ describe('a drill', () => {
         },
       };
     });
-    expect(drilled(service).sentence).toMatch(
+    expect(check(service).sentence).toMatch(
       /bids is .*Member \d had been restarted, from the snapshot at position \d+ and the log\./,
     );
   });
 
   it('finds a snapshot that is read but not restored', () => {
-    const service = spoilt((it) => ({
+    const service = withBug((it) => ({
       onStart: (cluster: Cluster, image: Image | null) => {
         AuctionClusteredService.prototype.onStart.call(it, cluster, null);
         while (image && !image.isEndOfStream) image.poll(() => undefined, 1);
       },
     }));
-    expect(drilled(service).sentence).toMatch(/auction\.bestPrice is \d+ on member \d, and \d+ on member \d/);
+    expect(check(service).sentence).toMatch(/auction\.bestPrice is \d+ on member \d, and \d+ on member \d/);
   });
 
-  it('finds a service that ignores a refused offer, because its snapshot lacks the state', () => {
-    const service = spoilt(() => ({
+  it('finds a service that ignores a rejected offer, because its snapshot lacks the state', () => {
+    const service = withBug(() => ({
       onTakeSnapshot: (publication: ExclusivePublication) => {
         const buffer = new ExpandableArrayBuffer();
         publication.offer(buffer, 0, 16);
       },
     }));
-    expect(drilled(service, { refusals: 1 }).sentence).toMatch(/auction\.bestPrice is 0 on member \d/);
+    expect(check(service, { refusals: 1 }).sentence).toMatch(/auction\.bestPrice is 0 on member \d/);
   });
 
   it.each([
@@ -110,28 +110,28 @@ describe('a drill', () => {
     'onRoleChange',
     'onNewLeadershipTermEvent',
   ] as const)('names the member, callback and position when a service throws in %s', (callback) => {
-    const service = spoilt(() => ({
+    const service = withBug(() => ({
       [callback]: () => {
         throw new Error('the file is missing');
       },
     }));
-    expect(drilled(service).sentence).toMatch(
+    expect(check(service).sentence).toMatch(
       new RegExp(`The service of member \\d threw in ${callback} at log position \\d+: the file is missing`),
     );
   });
 
   it('does not let a service schedule a timer in a callback without a log entry', () => {
-    const service = spoilt((it) => ({
+    const service = withBug((it) => ({
       onStart: (cluster: Cluster, image: Image | null) => {
         AuctionClusteredService.prototype.onStart.call(it, cluster, image);
         cluster.scheduleTimer(1, 100);
       },
     }));
-    expect(drilled(service).sentence).toMatch(/scheduling timers is not allowed from onStart/);
+    expect(check(service).sentence).toMatch(/scheduling timers is not allowed from onStart/);
   });
 
   it('passes messages at an offset: a service that reads from 0 reads the wrong bytes', () => {
-    const service = spoilt((it) => ({
+    const service = withBug((it) => ({
       onSessionMessage: (
         session: ClientSession | null,
         timestamp: number,
@@ -150,6 +150,6 @@ describe('a drill', () => {
           header,
         ),
     }));
-    expect(drilled(service).answers).not.toContain('accepted, best is 160 by 1');
+    expect(check(service).answers).not.toContain('accepted, best is 160 by 1');
   });
 });

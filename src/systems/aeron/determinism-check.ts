@@ -8,22 +8,27 @@ export interface DrillOptions extends ClusterOptions, InvariantOptions {
   readonly requests: readonly string[];
 }
 
-export interface Drilled {
-  /** What went wrong, in a sentence that names the member, the position and the first difference; null if nothing did. */
+/** The result of `drill`. */
+export interface DrillResult {
+  /**
+   * The failure message, which names the member, the position and the first difference. Null if the check
+   * passed.
+   */
   readonly sentence: string | null;
   readonly answers: readonly string[];
   readonly trace: Trace;
 }
 
 /**
- * Tests whether a service has the same state on all members through two snapshots, a restart of every member from a
- * snapshot, and a failover, while clients send requests. The drill finds services that use clocks, random numbers or an
- * order that is not fixed, and state that is missing from the snapshot.
+ * Checks that a service is deterministic: it must have the same state on all members through two snapshots, a
+ * restart of every member from a snapshot, and a failover, while clients send requests. This finds services
+ * that use clocks, random numbers or an unspecified iteration order, and state that's missing from the
+ * snapshot.
  */
 export function drill(
   application: Application,
   { seed = 1, requests, local, ...options }: DrillOptions,
-): Drilled {
+): DrillResult {
   const members = membersOf(options.members ?? 3);
   const system = {
     ...clusterSystem(application, { retries: true, ...options }),
@@ -31,16 +36,16 @@ export function drill(
   };
   const snapshot = (at: number) => members.map((member) => `at ${at}ms fire snapshot of ${member}`);
   const half = Math.ceil(requests.length / 2);
-  const asked = requests.map((words, index) => {
+  const requestLines = requests.map((text, index) => {
     const at = 500 + 80 * index + (index >= half ? 2_000 : 0);
-    return `at ${at}ms client user sends ${JSON.stringify(words)} to client`;
+    return `at ${at}ms client user sends ${JSON.stringify(text)} to client`;
   });
   const middle = 500 + 80 * half;
   const end = middle + 2_000 + 80 * half;
   const lines = [
     `seed ${seed}`,
     'latency 1ms to 15ms',
-    ...asked,
+    ...requestLines,
     ...snapshot(middle + 100),
     // One member restarts at a time, so that a majority is always running. One of them is the leader.
     ...members.flatMap((member, index) => [

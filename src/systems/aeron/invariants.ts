@@ -1,8 +1,8 @@
 import type { World } from '../../sim/index.ts';
-import { isMember, type ClusterState } from './cluster.ts';
-import type { MemberState } from './consensus/state.ts';
-import { firstDifference } from './difference.ts';
-import { between, type LogEntry } from './log.ts';
+import { isMember, type AeronNodeState } from './cluster.ts';
+import type { AeronMemberState } from './consensus/state.ts';
+import { firstDifference } from './first-difference.ts';
+import { entriesBetween, type AeronLogEntry } from './log.ts';
 import type { SnapshotEntry } from './recording-log.ts';
 
 export interface InvariantOptions {
@@ -11,27 +11,28 @@ export interface InvariantOptions {
 }
 
 /**
- * What must hold in a cluster after every event: a term has one leader, all members have the same committed log and lose
- * none of it, time never goes back, and at each position the service, its sessions and its timers have the same state on
- * every member. The result is a sentence if one of these is broken.
+ * Creates a check of the safety invariants, to run after every event: a term has one leader, all members have
+ * the same committed log and lose none of it, cluster time is monotonic, and at each position the service,
+ * its sessions and its timers have the same state on every member. The check returns a message for the first
+ * violation, or undefined.
  */
-export function clusterInvariants(options: InvariantOptions = {}): Watch {
-  const watches = new WeakMap<World<ClusterState, string>, Watch>();
+export function clusterInvariants(options: InvariantOptions = {}): InvariantCheck {
+  const checks = new WeakMap<World<AeronNodeState, string>, InvariantCheck>();
   return (world) => {
-    const watch = watches.get(world) ?? watchOne(options);
-    watches.set(world, watch);
-    return watch(world);
+    const check = checks.get(world) ?? createRunCheck(options);
+    checks.set(world, check);
+    return check(world);
   };
 }
 
-type Watch = (world: World<ClusterState, string>) => string | undefined;
+type InvariantCheck = (world: World<AeronNodeState, string>) => string | undefined;
 
-/** Checks one run, and remembers what it has seen so far. */
-function watchOne({ local = [] }: InvariantOptions): Watch {
+/** Creates the check for one run. It keeps the leaders, entries and service states that it has seen. */
+function createRunCheck({ local = [] }: InvariantOptions): InvariantCheck {
   const leaders = new Map<number, number>();
-  const entries = new Map<number, { readonly told: string; readonly timestamp: number }>();
-  const services = new Map<number, Holding>();
-  const seen = new Map<string, MemberState>();
+  const entries = new Map<number, { readonly json: string; readonly timestamp: number }>();
+  const services = new Map<number, ReplicatedState>();
+  const seen = new Map<string, AeronMemberState>();
   /** The position up to which each member's log has been checked. It goes back when a restarted member replays its log. */
   const checked = new Map<string, number>();
 
@@ -41,16 +42,16 @@ function watchOne({ local = [] }: InvariantOptions): Watch {
       const before = seen.get(node);
       if (!isMember(state) || before === state) continue;
       seen.set(node, state);
-      const sentence =
-        flawOfRole(state) ??
-        flawOfLog(node, state) ??
-        (before && holdsTheSame(before, state) ? undefined : flawOfService(state, world.view(node).starts));
-      if (sentence !== undefined) return sentence;
+      const violation =
+        checkRole(state) ??
+        checkLog(node, state) ??
+        (before && isUnchanged(before, state) ? undefined : checkService(state, world.view(node).starts));
+      if (violation !== undefined) return violation;
     }
     return undefined;
   };
 
-  function flawOfRole({ role, leadershipTermId: term, memberId }: MemberState): string | undefined {
+  function checkRole({ role, leadershipTermId: term, memberId }: AeronMemberState): string | undefined {
     if (role !== 'leader') return undefined;
     const leader = leaders.get(term) ?? memberId;
     leaders.set(term, leader);
@@ -59,29 +60,29 @@ function watchOne({ local = [] }: InvariantOptions): Watch {
       : `Members ${leader} and ${memberId} are both leaders of term ${term}.`;
   }
 
-  function flawOfLog(node: string, { memberId, log, commitPosition }: MemberState): string | undefined {
+  function checkLog(node: string, { memberId, log, commitPosition }: AeronMemberState): string | undefined {
     const from = Math.min(checked.get(node) ?? 0, commitPosition);
     checked.set(node, commitPosition);
     let last = entries.get(from)?.timestamp ?? 0;
-    for (const entry of between(log, from, commitPosition)) {
+    for (const entry of entriesBetween(log, from, commitPosition)) {
       if (entry.timestamp < last)
         return `On member ${memberId}, time goes backward at position ${entry.position}, from ${last} to ${entry.timestamp}.`;
       last = entry.timestamp;
-      const told = JSON.stringify(entry);
+      const json = JSON.stringify(entry);
       const known = entries.get(entry.position);
-      if (known === undefined) entries.set(entry.position, { told, timestamp: entry.timestamp });
-      else if (known.told !== told)
-        return `At position ${entry.position}, member ${memberId} has committed ${told}, but another member has committed ${known.told}.`;
+      if (known === undefined) entries.set(entry.position, { json, timestamp: entry.timestamp });
+      else if (known.json !== json)
+        return `At position ${entry.position}, member ${memberId} has committed ${json}, but another member has committed ${known.json}.`;
     }
     return undefined;
   }
 
-  function flawOfService(state: MemberState, starts: number): string | undefined {
+  function checkService(state: AeronMemberState, starts: number): string | undefined {
     const { memberId, commitPosition, service, log, recordingLog } = state;
     const snapshot = recordingLog.findLast(
       (entry): entry is SnapshotEntry => entry.type === 'SNAPSHOT' && entry.logPosition <= commitPosition,
     );
-    const held: Holding = {
+    const current: ReplicatedState = {
       memberId,
       service: without(local, service),
       module: moduleOf(state),
@@ -89,16 +90,16 @@ function watchOne({ local = [] }: InvariantOptions): Watch {
       snapshotPosition: snapshot?.logPosition ?? 0,
     };
     const other = services.get(commitPosition);
-    if (other === undefined) services.set(commitPosition, held);
+    if (other === undefined) services.set(commitPosition, current);
     if (other === undefined || commitPosition === 0) return undefined;
-    const inService = firstDifference(other.service, held.service);
-    const differs = inService ?? firstDifference(other.module, held.module);
-    if (differs === undefined) return undefined;
-    const [restarted] = [held, other].filter(({ starts }) => starts > 1);
-    const isTimer = inService === undefined && differs.path.startsWith('timers');
+    const inService = firstDifference(other.service, current.service);
+    const difference = inService ?? firstDifference(other.module, current.module);
+    if (difference === undefined) return undefined;
+    const [restarted] = [current, other].filter(({ starts }) => starts > 1);
+    const isTimer = inService === undefined && difference.path.startsWith('timers');
     return [
-      `Member ${memberId} differs from member ${other.memberId} at log position ${commitPosition}, ${tellEntry(log, commitPosition)}:`,
-      `${differs.path} is ${differs.other} on member ${memberId}, and ${differs.one} on member ${other.memberId}.`,
+      `Member ${memberId} differs from member ${other.memberId} at log position ${commitPosition}, ${describeEntry(log, commitPosition)}:`,
+      `${difference.path} is ${difference.other} on member ${memberId}, and ${difference.one} on member ${other.memberId}.`,
       isTimer
         ? 'A timer exists on only one of them. There are three likely causes: the service didn’t schedule it on every member, reused the ID of a canceled timer, or moved a timer and didn’t reschedule it when the old one fired.'
         : restarted
@@ -108,7 +109,7 @@ function watchOne({ local = [] }: InvariantOptions): Watch {
   }
 }
 
-interface Holding {
+interface ReplicatedState {
   readonly memberId: number;
   readonly service: unknown;
   readonly module: unknown;
@@ -117,7 +118,12 @@ interface Holding {
 }
 
 /** What the consensus module stores for the service. It is the same on every member, so it is part of the snapshot. */
-const moduleOf = ({ sessions, timers, serviceMessages, nextServiceMessageId }: MemberState): unknown => ({
+const moduleOf = ({
+  sessions,
+  timers,
+  serviceMessages,
+  nextServiceMessageId,
+}: AeronMemberState): unknown => ({
   sessions: sessions.map(({ id, responseChannel, isClosing }) => ({ id, responseChannel, isClosing })),
   timers,
   serviceMessages,
@@ -125,7 +131,7 @@ const moduleOf = ({ sessions, timers, serviceMessages, nextServiceMessageId }: M
 });
 
 /** Most events change neither the service nor what the consensus module stores for it. They need no comparison. */
-const holdsTheSame = (one: MemberState, other: MemberState): boolean =>
+const isUnchanged = (one: AeronMemberState, other: AeronMemberState): boolean =>
   one.commitPosition === other.commitPosition &&
   one.service === other.service &&
   one.sessions === other.sessions &&
@@ -138,7 +144,7 @@ const without = (names: readonly string[], service: unknown): unknown =>
     ? service
     : Object.fromEntries(Object.entries(service).filter(([name]) => !names.includes(name)));
 
-function tellEntry(log: readonly LogEntry[], position: number): string {
+function describeEntry(log: readonly AeronLogEntry[], position: number): string {
   const entry = log.find((each) => each.position === position);
   if (!entry) return 'the position of a snapshot';
   if (entry.kind === 'SessionMessage' || entry.kind === 'ServiceMessage')

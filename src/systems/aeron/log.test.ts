@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { between, frameLength, isBoundary, truncate, type LogEvent } from './log.ts';
+import { entriesBetween, frameLength, isBoundary, truncate, type LogEvent } from './log.ts';
 import { logOf, tick } from './testing.ts';
 
 const payload = (length: number) => ({ bytes: '00'.repeat(length), says: '' });
@@ -44,9 +44,9 @@ describe('a log', () => {
   });
 
   it('returns the entries after one position, up to another', () => {
-    expect(between(log, 64).map(({ position }) => position)).toEqual([128, 192]);
-    expect(between(log, 64, 128).map(({ position }) => position)).toEqual([128]);
-    expect(between(log, 192)).toEqual([]);
+    expect(entriesBetween(log, 64).map(({ position }) => position)).toEqual([128, 192]);
+    expect(entriesBetween(log, 64, 128).map(({ position }) => position)).toEqual([128]);
+    expect(entriesBetween(log, 192)).toEqual([]);
   });
 
   it('knows where an entry ends', () => {

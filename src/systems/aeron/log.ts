@@ -3,9 +3,9 @@ import { lengthOf, type Bytes } from './buffer.ts';
 import type { CloseReason } from './service.ts';
 
 /** An entry of the cluster's log. Its id is the position at which it ends, in bytes from the beginning of the log. */
-export type LogEntry = Stamp & LogEvent;
+export type AeronLogEntry = EntryHeader & LogEvent;
 
-interface Stamp {
+interface EntryHeader {
   readonly position: number;
   readonly leadershipTermId: number;
   /** The leader's cluster time when it appended the entry, in milliseconds. */
@@ -39,13 +39,13 @@ export type ClusterAction = 'SUSPEND' | 'RESUME' | 'SNAPSHOT';
 
 export interface Payload {
   readonly bytes: Bytes;
-  /** The message as text, for readers of the run. Services do not see it. */
+  /** The message as text, for the trace. Services don't see it. */
   readonly says: string;
 }
 
-export const frameHeader = 32;
+export const frameHeaderLength = 32;
 const frameAlignment = 32;
-const sbeHeader = 8;
+const sbeHeaderLength = 8;
 
 /** The fixed part of each message, from Aeron's `aeron-cluster-codecs.xml`. */
 const blockLength: Readonly<Record<LogEvent['kind'], number>> = {
@@ -64,12 +64,12 @@ export const maxPayloadLength = 1_376;
 /** How many bytes a message takes in a stream, with a header for each frame and the padding of the last one. */
 export function lengthInStream(length: number): number {
   const frames = Math.max(1, Math.ceil(length / maxPayloadLength));
-  return Math.ceil((length + frames * frameHeader) / frameAlignment) * frameAlignment;
+  return Math.ceil((length + frames * frameHeaderLength) / frameAlignment) * frameAlignment;
 }
 
 /** How many bytes an entry takes in the log. */
 export const frameLength = (event: LogEvent): number =>
-  lengthInStream(sbeHeader + blockLength[event.kind] + variableLength(event));
+  lengthInStream(sbeHeaderLength + blockLength[event.kind] + variableLength(event));
 
 const variableLength = (event: LogEvent): number => {
   if (event.kind === 'SessionMessage' || event.kind === 'ServiceMessage')
@@ -80,20 +80,20 @@ const variableLength = (event: LogEvent): number => {
 };
 
 /** The recorded log: entries without a gap, from position 0. */
-export type Log = readonly LogEntry[];
+export type AeronLog = readonly AeronLogEntry[];
 
-export const appendPositionOf = (log: Log): number => log.at(-1)?.position ?? 0;
+export const appendPositionOf = (log: AeronLog): number => log.at(-1)?.position ?? 0;
 
 /** How many entries end at the position or before it. */
-const countUpTo = (log: Log, position: number): number =>
+const countUpTo = (log: AeronLog, position: number): number =>
   partitionPoint(log, (entry) => entry.position <= position);
 
 /** The entries after one position, up to another. An entry must end at each of them. */
-export const between = (log: Log, from: number, to = Infinity): Log =>
+export const entriesBetween = (log: AeronLog, from: number, to = Infinity): AeronLog =>
   log.slice(countUpTo(log, from), to === Infinity ? undefined : countUpTo(log, to));
 
-export const truncate = (log: Log, position: number): Log => log.slice(0, countUpTo(log, position));
+export const truncate = (log: AeronLog, position: number): AeronLog => log.slice(0, countUpTo(log, position));
 
 /** Whether an entry ends at the position. */
-export const isBoundary = (log: Log, position: number): boolean =>
+export const isBoundary = (log: AeronLog, position: number): boolean =>
   position === 0 || log[countUpTo(log, position) - 1]?.position === position;

@@ -8,7 +8,7 @@ import {
   onRequestVote,
   onVote,
 } from './consensus/election.ts';
-import { onCommitPosition, onLog, onReplicationTimer, tellAppendPosition } from './consensus/joining.ts';
+import { onCommitPosition, onLog, onReplicationTimer, sendAppendPosition } from './consensus/joining.ts';
 import {
   commit,
   onAppendPosition,
@@ -17,159 +17,169 @@ import {
   onReplicateLog,
 } from './consensus/leading.ts';
 import { publish } from './consensus/log-publisher.ts';
-import { onIngress, onSessionsTimer, onTimersTimer } from './consensus/sessions.ts';
+import { onIngress, expireSessions, expireServiceTimers } from './consensus/sessions.ts';
 import { initialState, start } from './consensus/starting.ts';
-import { isLeading, type MemberState } from './consensus/state.ts';
-import { arm, say, set, tellMembers, type MemberOptions, type Turn } from './consensus/turn.ts';
+import { isLeading, type AeronMemberState } from './consensus/state.ts';
+import {
+  startTimer,
+  addNote,
+  updateState,
+  broadcast,
+  type MemberOptions,
+  type MemberStepContext,
+} from './consensus/step-context.ts';
 import { createContainer, type ContainerOptions } from './container.ts';
 import { appendPositionOf, type ClusterAction } from './log.ts';
-import type { ClusterMessage, Message } from './messages.ts';
+import type { ClusterMessage, ClusterMessageOf } from './messages.ts';
 
-export type Options = MemberOptions & ContainerOptions & { readonly members: readonly string[] };
+export type MemberProgramOptions = MemberOptions & ContainerOptions & { readonly members: readonly string[] };
 
 /**
  * A member of the cluster: its consensus module, and the container with its service.
  *
- * Read the files of `consensus` in this order. Each one uses only earlier ones. `state` is what a member knows, and
- * `turn` is one step of a member. `log-publisher` writes to the log, `sessions` serves clients, and `applying` passes
- * committed entries to the service. A member that has lost its leader returns to `canvassing`. Then it leads (`leading`)
- * or follows (`joining`), which `election` decides. `starting` reads the disk.
+ * Read the files of `consensus` in this order. Each one uses only earlier ones. `state` is a member's state,
+ * and `step-context` has the helpers for one step. `log-publisher` writes to the log, `sessions` serves
+ * clients, and `applying` passes committed entries to the service. A member that has lost its leader returns
+ * to `canvassing`. Then it leads (`leading`) or follows (`joining`), which `election` decides. `starting`
+ * reads the disk.
  */
-export function member(options: Options): Program<MemberState, ClusterMessage, never, never> {
+export function member(
+  options: MemberProgramOptions,
+): Program<AeronMemberState, ClusterMessage, never, never> {
   const container = createContainer(options);
   return {
     init: (self) => initialState(self, options.members),
     step(state, input) {
       if (state.moduleState === 'CLOSED' && input.kind !== 'start') return { state, effects: [] };
       const effects: Effect<ClusterMessage, never>[] = [];
-      const turn: Turn = { state, effects, clock: input.clock, options, container };
-      react(turn, input);
-      commit(turn);
-      return { state: turn.state, effects };
+      const context: MemberStepContext = { state, effects, clock: input.clock, options, container };
+      handleInput(context, input);
+      commit(context);
+      return { state: context.state, effects };
     },
   };
 }
 
-function react(turn: Turn, input: Input<ClusterMessage, never>): void {
+function handleInput(context: MemberStepContext, input: Input<ClusterMessage, never>): void {
   switch (input.kind) {
     case 'start':
-      start(turn, input.disk);
+      start(context, input.disk);
       return;
     case 'timer':
-      onTimer(turn, input.timer);
+      onTimer(context, input.timer);
       return;
     case 'message':
-      onMessage(turn, input.from, input.message);
+      onMessage(context, input.from, input.message);
       return;
     case 'request':
       return;
   }
 }
 
-function onTimer(turn: Turn, timer: string): void {
+function onTimer(context: MemberStepContext, timer: string): void {
   switch (timer) {
     case 'status':
-      return onStatusTimer(turn);
+      return onStatusTimer(context);
     case 'election':
-      return onElectionTimer(turn);
+      return onElectionTimer(context);
     case 'replication':
-      return onReplicationTimer(turn);
+      return onReplicationTimer(context);
     case 'leader':
-      return onLeaderTimer(turn);
+      return onLeaderTimer(context);
     case 'heartbeat':
-      return turn.state.role === 'leader' ? onHeartbeatTimer(turn) : onFollowerHeartbeat(turn);
+      return context.state.role === 'leader' ? onHeartbeatTimer(context) : onFollowerHeartbeat(context);
     case 'sessions':
-      return onSessionsTimer(turn);
+      return expireSessions(context);
     case 'timers':
-      return onTimersTimer(turn);
+      return expireServiceTimers(context);
     case 'snapshot':
-      return toggle(turn, 'SNAPSHOT');
+      return requestClusterAction(context, 'SNAPSHOT');
     case 'suspend':
-      return toggle(turn, 'SUSPEND');
+      return requestClusterAction(context, 'SUSPEND');
     case 'resume':
-      return toggle(turn, 'RESUME');
+      return requestClusterAction(context, 'RESUME');
     case 'shutdown':
-      return shutDown(turn);
+      return shutDown(context);
   }
 }
 
-function onLeaderTimer(turn: Turn): void {
-  const { role, electionState } = turn.state;
-  if (role === 'follower' && electionState === 'CLOSED') canvass(turn, 'no message from the leader');
+function onLeaderTimer(context: MemberStepContext): void {
+  const { role, electionState } = context.state;
+  if (role === 'follower' && electionState === 'CLOSED') canvass(context, 'no message from the leader');
 }
 
-function onFollowerHeartbeat(turn: Turn): void {
-  if (turn.state.electionState !== 'CLOSED') return;
-  tellAppendPosition(turn);
-  arm(turn, 'heartbeat', turn.options.timings.leaderHeartbeatInterval);
+function onFollowerHeartbeat(context: MemberStepContext): void {
+  if (context.state.electionState !== 'CLOSED') return;
+  sendAppendPosition(context);
+  startTimer(context, 'heartbeat', context.options.timings.leaderHeartbeatInterval);
 }
 
 /** Handles a request that an operator makes with `ClusterTool`. Only the leader accepts it, and appends it to the log. */
-function toggle(turn: Turn, action: ClusterAction): void {
-  const { moduleState, underWay } = turn.state;
-  const isTimely = action === 'RESUME' ? moduleState === 'SUSPENDED' : moduleState === 'ACTIVE';
-  if (!isLeading(turn.state)) say(turn, `ignores ${action}: it isn’t the leader`);
-  else if (!isTimely || underWay.action !== null)
-    say(
-      turn,
+function requestClusterAction(context: MemberStepContext, action: ClusterAction): void {
+  const { moduleState, underWay } = context.state;
+  const isAllowed = action === 'RESUME' ? moduleState === 'SUSPENDED' : moduleState === 'ACTIVE';
+  if (!isLeading(context.state)) addNote(context, `ignores ${action}: it isn’t the leader`);
+  else if (!isAllowed || underWay.action !== null)
+    addNote(
+      context,
       `ignores ${action}: ${underWay.action ? `${underWay.action} is in progress` : `the cluster is ${moduleState}`}`,
     );
   else {
-    set(turn, { underWay: { ...underWay, action } });
-    publish(turn, { kind: 'ClusterActionRequest', action });
+    updateState(context, { underWay: { ...underWay, action } });
+    publish(context, { kind: 'ClusterActionRequest', action });
   }
 }
 
 /** Takes a last snapshot, and then terminates every member. In Aeron, the leader waits until the others confirm that they did. */
-function shutDown(turn: Turn): void {
-  const before = turn.state.log;
-  toggle(turn, 'SNAPSHOT');
-  const { leadershipTermId, log } = turn.state;
+function shutDown(context: MemberStepContext): void {
+  const before = context.state.log;
+  requestClusterAction(context, 'SNAPSHOT');
+  const { leadershipTermId, log } = context.state;
   if (log === before) return;
   const logPosition = appendPositionOf(log);
-  set(turn, { terminationPosition: logPosition });
-  tellMembers(turn, { kind: 'TerminationPosition', leadershipTermId, logPosition });
+  updateState(context, { terminationPosition: logPosition });
+  broadcast(context, { kind: 'TerminationPosition', leadershipTermId, logPosition });
 }
 
 function onTerminationPosition(
-  turn: Turn,
+  context: MemberStepContext,
   from: number,
-  { leadershipTermId, logPosition }: Message<'TerminationPosition'>,
+  { leadershipTermId, logPosition }: ClusterMessageOf<'TerminationPosition'>,
 ): void {
-  const { state } = turn;
+  const { state } = context;
   if (from !== state.leaderMemberId || leadershipTermId !== state.leadershipTermId) return;
-  set(turn, { terminationPosition: logPosition });
-  terminateIfDue(turn);
+  updateState(context, { terminationPosition: logPosition });
+  terminateIfDue(context);
 }
 
-function onMessage(turn: Turn, sender: string, message: ClusterMessage): void {
-  const from = turn.state.members.indexOf(sender);
+function onMessage(context: MemberStepContext, sender: string, message: ClusterMessage): void {
+  const from = context.state.members.indexOf(sender);
   switch (message.kind) {
     case 'CanvassPosition':
-      return onCanvassPosition(turn, from, message);
+      return onCanvassPosition(context, from, message);
     case 'RequestVote':
-      return onRequestVote(turn, from, message);
+      return onRequestVote(context, from, message);
     case 'Vote':
-      return onVote(turn, from, message);
+      return onVote(context, from, message);
     case 'NewLeadershipTerm':
-      return onNewLeadershipTerm(turn, from, message);
+      return onNewLeadershipTerm(context, from, message);
     case 'AppendPosition':
-      return onAppendPosition(turn, from, message);
+      return onAppendPosition(context, from, message);
     case 'CommitPosition':
-      return onCommitPosition(turn, from, message);
+      return onCommitPosition(context, from, message);
     case 'TerminationPosition':
-      return onTerminationPosition(turn, from, message);
+      return onTerminationPosition(context, from, message);
     case 'CatchupPosition':
-      return onCatchupPosition(turn, from, message);
+      return onCatchupPosition(context, from, message);
     case 'Log':
-      return onLog(turn, from, message);
+      return onLog(context, from, message);
     case 'ReplicateLog':
-      return onReplicateLog(turn, from, message);
+      return onReplicateLog(context, from, message);
     case 'SessionConnectRequest':
     case 'SessionMessage':
     case 'SessionKeepAlive':
     case 'SessionCloseRequest':
-      return onIngress(turn, sender, message);
+      return onIngress(context, sender, message);
     case 'SessionEvent':
     case 'NewLeaderEvent':
     case 'SessionEgress':

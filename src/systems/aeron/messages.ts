@@ -1,5 +1,5 @@
 import type { NewLeaderEvent, SessionEvent } from '#solution/aeron-cluster/retry-after-failover';
-import type { Log, Payload } from './log.ts';
+import type { AeronLog, Payload } from './log.ts';
 
 /** Messages between members, with the names and fields of Aeron's consensus protocol. Only the sender's id is missing: the network adds it. */
 export type ConsensusMessage =
@@ -52,9 +52,9 @@ export type ConsensusMessage =
       readonly kind: 'Log';
       readonly leadershipTermId: number;
       readonly from: number;
-      readonly entries: Log;
+      readonly entries: AeronLog;
     }
-  /** Asks the leader's archive for part of its log. */
+  /** Requests part of the log from the leader's archive. */
   | {
       readonly kind: 'ReplicateLog';
       readonly leadershipTermId: number;
@@ -96,4 +96,7 @@ export type EgressMessage =
 
 export type ClusterMessage = ConsensusMessage | IngressMessage | EgressMessage;
 
-export type Message<Kind extends ClusterMessage['kind']> = Extract<ClusterMessage, { readonly kind: Kind }>;
+export type ClusterMessageOf<Kind extends ClusterMessage['kind']> = Extract<
+  ClusterMessage,
+  { readonly kind: Kind }
+>;

@@ -11,8 +11,8 @@ export interface Publication {
   claim(length: number): number;
 }
 
-/** @param isRefused whether back-pressure refuses the current message */
-export function createPublication(isRefused: () => boolean): Publication {
+/** @param isBackPressured whether back pressure rejects the current message */
+export function createPublication(isBackPressured: () => boolean): Publication {
   let position = 0;
   /** A message that got `ADMIN_ACTION` is past back-pressure, so its next attempt succeeds. */
   let hasRotated = false;
@@ -21,7 +21,7 @@ export function createPublication(isRefused: () => boolean): Publication {
       return position;
     },
     claim(length) {
-      if (!hasRotated && isRefused()) return BACK_PRESSURED;
+      if (!hasRotated && isBackPressured()) return BACK_PRESSURED;
       hasRotated = false;
       const used = position % termLength;
       const needed = lengthInStream(length);

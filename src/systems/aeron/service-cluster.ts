@@ -11,7 +11,7 @@ import {
   type Role,
 } from './service.ts';
 
-/** Something that a service asked for during a callback. Lists of calls have the order in which it asked. */
+/** A call that a service made to the cluster during a callback. Lists of calls are in call order. */
 export type ServiceCall =
   | { readonly kind: 'schedule'; readonly correlationId: number; readonly deadline: Time }
   | { readonly kind: 'cancel'; readonly correlationId: number }
@@ -19,7 +19,8 @@ export type ServiceCall =
   | { readonly kind: 'offer'; readonly payload: Payload }
   | { readonly kind: 'egress'; readonly clusterSessionId: number; readonly payload: Payload };
 
-export interface Circumstances {
+/** The member's state as a service sees it during one callback. */
+export interface CallbackContext {
   readonly role: Role;
   /** The clock of the member, which a service must not read. */
   readonly clock: Time;
@@ -32,16 +33,28 @@ export interface Circumstances {
   }[];
 }
 
-/** The cluster as its service sees it. It records what the service asks for during a callback. */
+/** The `Cluster` implementation that a service receives. It records the service's calls during a callback. */
 export interface ServiceCluster {
   readonly cluster: Cluster;
-  /** Runs a callback. @returns what the service asked for during it */
-  during(callback: keyof ClusteredService, where: Circumstances, run: () => void): readonly ServiceCall[];
+  /**
+   * Runs a callback.
+   *
+   * @returns the calls that the service made during it
+   */
+  during(
+    callback: keyof ClusteredService,
+    nextContext: CallbackContext,
+    run: () => void,
+  ): readonly ServiceCall[];
   sessionOf(id: number): ClientSession | null;
-  /** Removes a session from the list of the cluster. @returns the session */
+  /**
+   * Removes a session from the cluster's list.
+   *
+   * @returns the session, or null if it's unknown
+   */
   removeSession(id: number): ClientSession | null;
-  /** Whether back-pressure refuses the current offer. Each call counts as one attempt. */
-  isRefused(): boolean;
+  /** Whether back pressure rejects the current offer. Each call counts as one attempt. */
+  isBackPressured(): boolean;
 }
 
 export interface ServiceClusterOptions {
@@ -55,28 +68,28 @@ export function createServiceCluster({
   refusals,
   describe,
 }: ServiceClusterOptions): ServiceCluster {
-  let at: Circumstances;
+  let context: CallbackContext;
   let callback: keyof ClusteredService | null = null;
   let calls: ServiceCall[] = [];
-  let refused = 0;
+  let rejectedAttempts = 0;
   const sessions = new Map<number, ClientSession>();
-  const isRefused = (): boolean => {
-    if (refused >= refusals) {
-      refused = 0;
+  const isBackPressured = (): boolean => {
+    if (rejectedAttempts >= refusals) {
+      rejectedAttempts = 0;
       return false;
     }
-    refused += 1;
+    rejectedAttempts += 1;
     return true;
   };
-  let toConsensusModule = createPublication(isRefused);
+  let toConsensusModule = createPublication(isBackPressured);
 
   /** As in Aeron, a callback that runs only on one member must not add anything to the log that all members share. */
-  function check(what: string): void {
+  function assertAllowed(method: string): void {
     if (callback === null)
       throw new Error(
-        `${what} was called outside of a callback. A service can only act in response to a log event.`,
+        `${method} was called outside of a callback. A service can only act in response to a log event.`,
       );
-    if (lifecycle.includes(callback))
+    if (lifecycleCallbacks.includes(callback))
       throw new Error(`Sending messages or scheduling timers is not allowed from ${callback}.`);
   }
 
@@ -86,7 +99,7 @@ export function createServiceCluster({
   };
 
   function sessionOf(id: number): ClientSession | null {
-    if (!at.sessions.some((session) => session.id === id)) return null;
+    if (!context.sessions.some((session) => session.id === id)) return null;
     let session = sessions.get(id);
     if (!session) sessions.set(id, (session = createSession(id)));
     return session;
@@ -94,14 +107,14 @@ export function createServiceCluster({
 
   function removeSession(id: number): ClientSession | null {
     const session = sessionOf(id);
-    at = { ...at, sessions: at.sessions.filter((other) => other.id !== id) };
+    context = { ...context, sessions: context.sessions.filter((other) => other.id !== id) };
     return session;
   }
 
   const createSession = (id: number): ClientSession => {
-    const known = () => at.sessions.find((session) => session.id === id);
+    const known = () => context.sessions.find((session) => session.id === id);
     const { responseChannel } = known()!;
-    const egress = createPublication(isRefused);
+    const egress = createPublication(isBackPressured);
     return {
       id,
       responseChannel,
@@ -110,10 +123,10 @@ export function createServiceCluster({
       },
       close: () => void (known() && cluster.closeClientSession(id)),
       offer(buffer, offset, length) {
-        check('offer');
-        if (at.role !== 'LEADER') return MOCKED_OFFER;
+        assertAllowed('offer');
+        if (context.role !== 'LEADER') return MOCKED_OFFER;
         if (known() === undefined) return NOT_CONNECTED;
-        const result = egress.claim(sessionHeader + length);
+        const result = egress.claim(sessionHeaderLength + length);
         if (result > 0)
           calls.push({ kind: 'egress', clusterSessionId: id, payload: payloadOf(buffer, offset, length) });
         return result;
@@ -124,36 +137,36 @@ export function createServiceCluster({
   const cluster: Cluster = {
     memberId,
     get role() {
-      return at.role;
+      return context.role;
     },
     get logPosition() {
-      return at.logPosition;
+      return context.logPosition;
     },
-    time: () => at.timestamp,
+    time: () => context.timestamp,
     timeUnit: 'MILLISECONDS',
     getClientSession: (id) => sessionOf(id),
-    clientSessions: () => at.sessions.map(({ id }) => sessionOf(id)!),
+    clientSessions: () => context.sessions.map(({ id }) => sessionOf(id)!),
     closeClientSession(id) {
-      check('closeClientSession');
+      assertAllowed('closeClientSession');
       if (sessionOf(id) === null) throw new Error(`There is no session ${id} to close.`);
       calls.push({ kind: 'close', clusterSessionId: id });
       return true;
     },
     scheduleTimer(correlationId, deadline) {
-      check('scheduleTimer');
-      if (isRefused()) return false;
+      assertAllowed('scheduleTimer');
+      if (isBackPressured()) return false;
       calls.push({ kind: 'schedule', correlationId, deadline });
       return true;
     },
     cancelTimer(correlationId) {
-      check('cancelTimer');
-      if (isRefused()) return false;
+      assertAllowed('cancelTimer');
+      if (isBackPressured()) return false;
       calls.push({ kind: 'cancel', correlationId });
       return true;
     },
     offer(buffer, offset, length) {
-      check('offer');
-      const result = toConsensusModule.claim(sessionHeader + length);
+      assertAllowed('offer');
+      const result = toConsensusModule.claim(sessionHeaderLength + length);
       if (result > 0) calls.push({ kind: 'offer', payload: payloadOf(buffer, offset, length) });
       return result;
     },
@@ -162,17 +175,17 @@ export function createServiceCluster({
 
   function during(
     name: keyof ClusteredService,
-    where: Circumstances,
+    nextContext: CallbackContext,
     run: () => void,
   ): readonly ServiceCall[] {
-    at = where;
+    context = nextContext;
     callback = name;
     calls = [];
-    refused = 0;
+    rejectedAttempts = 0;
     // A new service runs in a new process, without the objects of the old one.
     if (name === 'onStart') {
       sessions.clear();
-      toConsensusModule = createPublication(isRefused);
+      toConsensusModule = createPublication(isBackPressured);
     }
     try {
       run();
@@ -182,11 +195,11 @@ export function createServiceCluster({
     return calls;
   }
 
-  return { cluster, during, sessionOf, removeSession, isRefused };
+  return { cluster, during, sessionOf, removeSession, isBackPressured };
 }
 
 /** The length of the header that Aeron writes before each message of a service. */
-const sessionHeader = 32;
+const sessionHeaderLength = 32;
 
 /** Aeron's lifecycle callbacks. `onTakeSnapshot` is not one of them, although Aeron's documentation forbids the same calls there. */
-const lifecycle: readonly (keyof ClusteredService)[] = ['onStart', 'onRoleChange', 'onTerminate'];
+const lifecycleCallbacks: readonly (keyof ClusteredService)[] = ['onStart', 'onRoleChange', 'onTerminate'];

@@ -59,12 +59,13 @@ export interface Cluster {
   closeClientSession(clusterSessionId: number): boolean;
   /**
    * Requests a call of `onTimerEvent(correlationId)` at `deadline` or later. A second request with the same
-   * correlation id moves the deadline.
+   * correlation ID moves the deadline.
    *
-   * @returns false if back-pressure refused the request: idle, and try again
+   * @param deadline in milliseconds of cluster time
+   * @returns false under back pressure: idle, and try again
    */
   scheduleTimer(correlationId: number, deadline: number): boolean;
-  /** @returns false if back-pressure refused the request. A timer that has already expired may still fire. */
+  /** @returns false under back pressure. A timer that has already expired may still fire. */
   cancelTimer(correlationId: number): boolean;
   /**
    * Requests that a message from the service is appended to the log. The message arrives in `onSessionMessage`

@@ -3,7 +3,7 @@ import { bytesOf, ExpandableArrayBuffer } from './buffer.ts';
 import { timedAuction } from './services/index.ts';
 import { createSolo } from './single-member.ts';
 
-it('a service alone hears, answers, keeps its timers, and starts again from its snapshot', () => {
+it('a service on a single member responds to messages, keeps its timers, and restarts from its snapshot', () => {
   const solo = createSolo({ service: timedAuction.service, refusals: 1 });
   const ask = (words: string, timestamp: number) => {
     const buffer = new ExpandableArrayBuffer();

@@ -4,8 +4,12 @@ import { frameLength, type LogEvent } from './log.ts';
 import type { Role } from './service.ts';
 
 /** One member with a service and three clients, without a cluster around it: enough to compare two services. */
-export interface Solo {
-  /** Passes an entry of the log to the service. @returns session → the messages that it hears */
+export interface SingleMember {
+  /**
+   * Passes a log entry to the service.
+   *
+   * @returns `session N receives` → the messages sent to that session
+   */
   take(event: LogEvent, timestamp: Time): Readonly<Record<string, readonly string[]>>;
   /** The pending timers. The event of a timer removes it. */
   readonly timers: ReadonlyMap<number, Time>;
@@ -14,37 +18,37 @@ export interface Solo {
   restart(): void;
 }
 
-export function createSolo(options: Omit<ContainerOptions, 'memberId'>): Solo {
+export function createSolo(options: Omit<ContainerOptions, 'memberId'>): SingleMember {
   const container = createContainer({ memberId: 0, ...options });
   const timers = new Map<number, Time>();
   const sessions = [1, 2, 3].map((id) => ({ id, responseChannel: `client-${id}`, isClosing: false }));
-  let at = { role: 'LEADER' as Role, clock: 0, logPosition: 0, timestamp: 0, sessions };
-  container.start(at, null);
-  container.changeRole(at);
+  let context = { role: 'LEADER' as Role, clock: 0, logPosition: 0, timestamp: 0, sessions };
+  container.start(context, null);
+  container.changeRole(context);
   return {
     timers,
     take(event, timestamp) {
-      const position = at.logPosition + frameLength(event);
+      const position = context.logPosition + frameLength(event);
       // The clock of the member is ahead of the log.
-      at = { ...at, clock: timestamp + 60_000, logPosition: position, timestamp };
+      context = { ...context, clock: timestamp + 60_000, logPosition: position, timestamp };
       if (event.kind === 'TimerEvent') timers.delete(event.correlationId);
-      const heard: Record<string, string[]> = {};
-      for (const call of container.apply({ ...event, position, leadershipTermId: 0, timestamp }, at)) {
+      const received: Record<string, string[]> = {};
+      for (const call of container.apply({ ...event, position, leadershipTermId: 0, timestamp }, context)) {
         if (call.kind === 'schedule') timers.set(call.correlationId, call.deadline);
         if (call.kind === 'cancel') timers.delete(call.correlationId);
         if (call.kind === 'egress')
-          (heard[`session ${call.clusterSessionId} receives`] ??= []).push(call.payload.says);
+          (received[`session ${call.clusterSessionId} receives`] ??= []).push(call.payload.says);
       }
-      return heard;
+      return received;
     },
     become(role) {
-      at = { ...at, role };
-      container.changeRole(at);
+      context = { ...context, role };
+      container.changeRole(context);
     },
     restart() {
-      const { messages } = container.takeSnapshot(at);
-      container.start({ ...at, role: 'FOLLOWER' }, messages);
-      container.changeRole(at);
+      const { messages } = container.takeSnapshot(context);
+      container.start({ ...context, role: 'FOLLOWER' }, messages);
+      container.changeRole(context);
     },
   };
 }

@@ -1,5 +1,5 @@
 import { bytesOf, type Bytes } from './buffer.ts';
-import { handOver } from './callbacks.ts';
+import { deliverFragment } from './callbacks.ts';
 import { maxPayloadLength } from './log.ts';
 import { createPublication } from './publication.ts';
 import type { ExclusivePublication, Image } from './service.ts';
@@ -14,7 +14,7 @@ export function imageOf(messages: readonly Bytes[]): Image {
       while (next < fragments.length && next - from < fragmentLimit) {
         const bytes = fragments[next]!;
         next += 1;
-        handOver(bytes, next, handler);
+        deliverFragment(bytes, next, handler);
       }
       return next - from;
     },
@@ -28,8 +28,9 @@ export function imageOf(messages: readonly Bytes[]): Image {
 const fragmentsOf = (message: Bytes): readonly Bytes[] =>
   message.match(new RegExp(`.{1,${2 * maxPayloadLength}}`, 'g')) ?? [''];
 
-export function publicationInto(messages: Bytes[], isRefused: () => boolean): ExclusivePublication {
-  const publication = createPublication(isRefused);
+/** A snapshot publication that collects the accepted messages in `messages`. */
+export function publicationInto(messages: Bytes[], isBackPressured: () => boolean): ExclusivePublication {
+  const publication = createPublication(isBackPressured);
   return {
     offer(buffer, offset, length) {
       const result = publication.claim(length);

@@ -1,29 +1,29 @@
 import { parseScenario, runScenario, type Effect, type Input, type NodeId } from '../../sim/index.ts';
 import { clusterSystem, isMember, membersOf, type Application, type ClusterOptions } from './cluster.ts';
-import type { MemberState } from './consensus/state.ts';
+import type { AeronMemberState } from './consensus/state.ts';
 import { initialState } from './consensus/starting.ts';
 import { member } from './member.ts';
-import type { ClusterMessage, Message } from './messages.ts';
+import type { ClusterMessage, ClusterMessageOf } from './messages.ts';
 import { clusterInvariants } from './invariants.ts';
 import { echo } from './services/echo.ts';
-import { frameLength, type Log, type LogEntry, type LogEvent } from './log.ts';
+import { frameLength, type AeronLog, type AeronLogEntry, type LogEvent } from './log.ts';
 import type { RecordingLogEntry, TermEntry } from './recording-log.ts';
 import { quick } from './timings.ts';
 
-/** Member 0 without a world. A test runs it one step at a time. */
-export interface Alone {
-  readonly state: MemberState;
+/** Member 0 without a simulated world. A test drives it one step at a time. */
+export interface TestMember {
+  readonly state: AeronMemberState;
   /** The effects of the last step. */
   readonly effects: readonly Effect<ClusterMessage>[];
   /** The messages of the last step, each with its receiver. */
   readonly sent: readonly (readonly [NodeId, ClusterMessage])[];
   readonly notes: readonly string[];
   start(disk?: Readonly<Record<string, unknown>>, clock?: number): void;
-  hear(from: NodeId, message: ClusterMessage, clock?: number): void;
+  receive(from: NodeId, message: ClusterMessage, clock?: number): void;
   fire(timer: string, clock?: number): void;
 }
 
-export function alone({ service }: Application = echo, options: ClusterOptions = {}): Alone {
+export function createTestMember({ service }: Application = echo, options: ClusterOptions = {}): TestMember {
   const names = membersOf(options.members ?? 3);
   const program = member({
     members: names,
@@ -56,17 +56,17 @@ export function alone({ service }: Application = echo, options: ClusterOptions =
       return effects.flatMap((effect) => (effect.kind === 'note' ? [effect.text] : []));
     },
     start: (disk = {}, clock = now) => step({ kind: 'start', disk, clock }),
-    hear: (from, message, clock = now) => step({ kind: 'message', from, message, clock }),
+    receive: (from, message, clock = now) => step({ kind: 'message', from, message, clock }),
     fire: (timer, clock = now) => step({ kind: 'timer', timer, clock }),
   };
 }
 
 /** A log of these events. Each event is in term 0 unless it names another. */
-export function logOf(...events: readonly (LogEvent & { readonly term?: number })[]): Log {
+export function logOf(...events: readonly (LogEvent & { readonly term?: number })[]): AeronLog {
   let position = 0;
-  return events.map(({ term = 0, ...event }, nth): LogEntry => {
+  return events.map(({ term = 0, ...event }, index): AeronLogEntry => {
     position += frameLength(event as LogEvent);
-    return { position, leadershipTermId: term, timestamp: nth, ...(event as LogEvent) };
+    return { position, leadershipTermId: term, timestamp: index, ...(event as LogEvent) };
   });
 }
 
@@ -83,13 +83,13 @@ export const term = (leadershipTermId: number, termBaseLogPosition: number): Ter
 
 /** The contents of a member's disk. */
 export const diskOf = (
-  log: Log,
+  log: AeronLog,
   recordingLog: readonly RecordingLogEntry[],
   candidateTermId = recordingLog.at(-1)?.leadershipTermId ?? -1,
 ) => ({ log, 'recording-log': recordingLog, 'node-state': { candidateTermId } });
 
 /** Runs the lines of a scenario, by default with three members and a client. */
-export function ran(application: Application, lines: readonly string[], options: ClusterOptions = {}) {
+export function runCluster(application: Application, lines: readonly string[], options: ClusterOptions = {}) {
   const system = { ...clusterSystem(application, options), always: clusterInvariants() };
   const { world, trace, failure } = runScenario(
     system,
@@ -110,7 +110,7 @@ export function ran(application: Application, lines: readonly string[], options:
             at: event.at,
             from: event.node,
             to: event.to,
-            message: message as Message<Kind>,
+            message: message as ClusterMessageOf<Kind>,
           },
         ];
       }),

@@ -1,15 +1,19 @@
+/**
+ * Differential testing of the learner's bank: each committed command is applied to it and to the reference
+ * bank, and the results are compared.
+ */
 import { sameState } from '../voting/index.ts';
 import type { CommitHistory } from '../raft/invariants/commit-history.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { applyCarefully } from './guarded-apply.ts';
-import { feeRules, inMoney, readLine, type Line } from './line.ts';
+import { applyGuarded } from './guarded-apply.ts';
+import { feeRules, formatMoney, readLine, type Line } from './commands-and-fees.ts';
 import { machineOf } from './parts.ts';
 import { balanceOf, reference, total } from './reference.ts';
-import { deed, matter, twice } from './format.ts';
+import { describeAction, describeOrder, describeDuplicateEffect } from './format.ts';
 import type { Bank, BankMachine, Entry, Order } from './types.ts';
 
-/** What the bank promises, in the order in which a broken promise is told. */
-export const promises = [
+/** The properties that the bank must satisfy, in the order in which violations are reported. */
+export const bankProperties = [
   'rules',
   'once',
   'money',
@@ -20,67 +24,71 @@ export const promises = [
   'answered',
 ] as const;
 
-export type BankProperty = (typeof promises)[number];
+export type BankProperty = (typeof bankProperties)[number];
 
-/** A promise that a run broke, and how, in money where it can be. */
+/** A violated property (`promise`), and a message that explains it, with amounts where possible. */
 export interface BankViolation {
   readonly promise: BankProperty;
   readonly sentence: string;
 }
 
-/** A line, and the request that brought it. */
-export interface Said {
+/** A command's text, and the request that carried it. */
+export interface SubmittedCommand {
   readonly client: NodeId;
   readonly request: number;
   readonly text: string;
 }
 
-/** A line that took effect. A request that is in the log again does not (§8 of the Raft paper). */
-export interface Applied extends Said {
+/** A command that took effect. A request that appears in the log again doesn't (§8 of the Raft paper). */
+export interface AppliedCommand extends SubmittedCommand {
   readonly line: Line | null;
   readonly output: string;
 }
 
-/** The learner’s bank alone, without a cluster: it goes through the committed log, one entry after another. */
+/** Runs the learner's bank without a cluster, applying the committed log one entry at a time. */
 export interface Audit {
-  /** Continues to the last committed entry. Returns the first flaw. @throws WorldError if the bank breaks a rule of state machines */
+  /**
+   * Applies entries up to the last committed one, and returns the first violation.
+   *
+   * @throws WorldError if the bank throws, mutates its arguments or isn't deterministic
+   */
   follow(committed: CommitHistory): BankViolation | undefined;
-  apply(said: Said): BankViolation | undefined;
-  /** The bank after so many entries of the log. */
+  apply(submitted: SubmittedCommand): BankViolation | undefined;
+  /** The bank's state after `index` log entries. */
   after(index: number): Bank | undefined;
-  /** How many banks there are: one before the first entry, and one after each. */
+  /** The number of states: one before the first entry, and one after each. */
   readonly length: number;
-  readonly applied: readonly Applied[];
-  /** Also contains a line at which the bank threw. */
-  readonly heard: readonly Said[];
+  readonly applied: readonly AppliedCommand[];
+  /** Every command passed to the bank, including one at which it threw. */
+  readonly received: readonly SubmittedCommand[];
 }
 
 export function createAudit(machine: BankMachine): Audit {
-  const right = machineOf(reference, feeRules);
-  const applied: Applied[] = [];
-  const heard: Said[] = [];
+  const referenceMachine = machineOf(reference, feeRules);
+  const applied: AppliedCommand[] = [];
+  const received: SubmittedCommand[] = [];
   const latest = new Map<NodeId, number>();
   const banks: Bank[] = [machine.initial];
-  let expected = right.initial;
+  let expected = referenceMachine.initial;
 
-  function apply(said: Said): BankViolation | undefined {
-    heard.push(said);
-    const { client, text } = said;
+  function apply(submitted: SubmittedCommand): BankViolation | undefined {
+    received.push(submitted);
+    const { client, text } = submitted;
     const before = banks.at(-1)!;
-    const { state: after, output } = applyCarefully(machine, before, text);
-    const answer = right.apply(expected, text);
+    const { state: after, output } = applyGuarded(machine, before, text);
+    const referenceResult = referenceMachine.apply(expected, text);
     const line = readLine(text);
-    const step: Step = { client, text, line, before, after, output, expected, right: answer };
-    const flaw = flawOf(step, applied);
-    applied.push({ ...said, line, output });
+    const step: AuditStep = { client, text, line, before, after, output, expected, referenceResult };
+    const violation = checkStep(step, applied);
+    applied.push({ ...submitted, line, output });
     banks.push(after);
-    expected = answer.state;
-    return flaw;
+    expected = referenceResult.state;
+    return violation;
   }
 
   return {
     applied,
-    heard,
+    received,
     apply,
     get length() {
       return banks.length;
@@ -95,16 +103,16 @@ export function createAudit(machine: BankMachine): Audit {
         }
         const { client, request, command } = entry;
         latest.set(client, request);
-        const flaw = apply({ client, request, text: String(command) });
-        if (flaw) return flaw;
+        const violation = apply({ client, request, text: String(command) });
+        if (violation) return violation;
       }
       return undefined;
     },
   };
 }
 
-/** One line that took effect, and what the course’s bank makes of it. */
-export interface Step {
+/** One applied command, with the states of the learner's bank and the reference bank. */
+export interface AuditStep {
   readonly client: NodeId;
   readonly text: string;
   readonly line: Line | null;
@@ -112,60 +120,66 @@ export interface Step {
   readonly after: Bank;
   readonly output: string;
   readonly expected: Bank;
-  readonly right: { readonly state: Bank; readonly output: string };
+  readonly referenceResult: { readonly state: Bank; readonly output: string };
 }
 
-export function flawOf(step: Step, earlier: readonly Applied[]): BankViolation | undefined {
-  const { line, text, after, right } = step;
-  if (line?.kind === 'order') return flawOfOrder(step, line.order, earlier);
-  if (changedBalance(after, right.state) !== undefined)
+/** Compares the result of one command with the reference bank's. */
+export function checkStep(step: AuditStep, earlier: readonly AppliedCommand[]): BankViolation | undefined {
+  const { line, text, after, referenceResult } = step;
+  if (line?.kind === 'order') return checkOrder(step, line.order, earlier);
+  if (changedBalance(after, referenceResult.state) !== undefined)
     return { promise: 'money', sentence: `The command “${text}” moved money, but it isn’t an order.` };
-  if (after.book.today !== right.state.book.today)
+  if (after.book.today !== referenceResult.state.book.today)
     return {
       promise: 'once',
-      sentence: `After the command “${text}”, the bank is at day ${after.book.today}, but should be at day ${right.state.book.today}.`,
+      sentence: `After the command “${text}”, the bank is at day ${after.book.today}, but should be at day ${referenceResult.state.book.today}.`,
     };
   if (after.trail.length !== step.before.trail.length)
     return {
       promise: 'trail',
-      sentence: `The command “${text}” moved no money, but the audit trail went from ${entries(step.before)} to ${entries(after)}.`,
+      sentence: `The command “${text}” moved no money, but the audit trail went from ${formatEntryCount(step.before)} to ${formatEntryCount(after)}.`,
     };
   return undefined;
 }
 
-function flawOfOrder(step: Step, order: Order, earlier: readonly Applied[]): BankViolation | undefined {
-  const { before, after, right, output } = step;
-  const name = changedBalance(after, right.state);
+function checkOrder(
+  step: AuditStep,
+  order: Order,
+  earlier: readonly AppliedCommand[],
+): BankViolation | undefined {
+  const { before, after, referenceResult, output } = step;
+  const name = changedBalance(after, referenceResult.state);
   const first = earlier.find(
     ({ line, output }) => line?.kind === 'order' && line.order.id === order.id && output === 'done',
   );
-  if (name !== undefined && first && changedBalance(step.expected, right.state) === undefined)
-    return { promise: 'once', sentence: tellTwice(step, order, first) };
-  if (name !== undefined) return { promise: 'money', sentence: tellMoney(step, order, name) };
-  const [was, should] = [output === 'done', right.output === 'done'];
-  if (was !== should || statusOf(after) !== statusOf(right.state))
+  if (name !== undefined && first && changedBalance(step.expected, referenceResult.state) === undefined)
+    return { promise: 'once', sentence: describeDuplicate(step, order, first) };
+  if (name !== undefined) return { promise: 'money', sentence: describeWrongBalance(step, order, name) };
+  const [was, should] = [output === 'done', referenceResult.output === 'done'];
+  if (was !== should || statusOf(after) !== statusOf(referenceResult.state))
     return {
       promise: 'once',
       sentence: first
-        ? `For order ${order.id}, ${matter(order)}, the bank first responded “${first.output}”. When the order was retried, it responded “${output}”.`
-        : `For order ${order.id}, ${matter(order)}, expected the response “${right.output}”, but received “${output}”.`,
+        ? `For order ${order.id}, ${describeOrder(order)}, the bank first responded “${first.output}”. When the order was retried, it responded “${output}”.`
+        : `For order ${order.id}, ${describeOrder(order)}, expected the response “${referenceResult.output}”, but received “${output}”.`,
     };
-  const flaw = flawOfTrail(
+  const violation = checkTrail(
     before.trail,
     after.trail,
-    right.state.trail.slice(step.expected.trail.length),
+    referenceResult.state.trail.slice(step.expected.trail.length),
     order,
   );
-  return flaw === undefined ? undefined : { promise: 'trail', sentence: flaw };
+  return violation === undefined ? undefined : { promise: 'trail', sentence: violation };
 }
 
-const entries = ({ trail }: Bank): string => (trail.length === 1 ? '1 entry' : `${trail.length} entries`);
+const formatEntryCount = ({ trail }: Bank): string =>
+  trail.length === 1 ? '1 entry' : `${trail.length} entries`;
 
-/** An account that does not have the same balance in both. */
+/** The name of an account whose balance differs between two banks. */
 function changedBalance({ book: one }: Bank, { book: other }: Bank): string | undefined {
   if (one.accounts === other.accounts) return undefined;
   const names = [...new Set([...Object.keys(one.accounts), ...Object.keys(other.accounts)])];
-  // A customer makes a better story than the bank's own account, which is the first.
+  // Prefer a customer to the bank's own account, which comes first, because the message is easier to follow.
   return names.findLast((name) => balanceOf(one.accounts, name) !== balanceOf(other.accounts, name));
 }
 
@@ -175,37 +189,45 @@ const statusOf = ({ book }: Bank): string =>
     .sort()
     .join();
 
-function tellTwice({ client, before }: Step, { id, command }: Order, first: Applied): string {
+function describeDuplicate(
+  { client, before }: AuditStep,
+  { id, command }: Order,
+  first: AppliedCommand,
+): string {
   const again =
     first.client === client ? `from ${client} again` : `from ${first.client}, and again from ${client}`;
   const { today } = before.book;
   const day = first.line?.kind === 'order' && first.line.order.day < today ? ` on day ${today}` : '';
-  return `${deed(command)} once and ${twice(command)}, because order ${id} came ${again}${day}, and the bank executed it again.`;
+  return `${describeAction(command)} once and ${describeDuplicateEffect(command)}, because order ${id} came ${again}${day}, and the bank executed it again.`;
 }
 
-function tellMoney({ before, after, right, output }: Step, { id, command }: Order, name: string): string {
-  const [was, is, should] = [before, after, right.state].map(({ book }) =>
-    inMoney(balanceOf(book.accounts, name)),
+function describeWrongBalance(
+  { before, after, referenceResult, output }: AuditStep,
+  { id, command }: Order,
+  name: string,
+): string {
+  const [was, is, should] = [before, after, referenceResult.state].map(({ book }) =>
+    formatMoney(balanceOf(book.accounts, name)),
   );
-  const lost = total(right.state.book.accounts) - total(after.book.accounts);
-  const story = `${deed(command)} under fee rule ${right.state.rule}, as order ${id}, and the bank responded “${output}”.`;
+  const lost = total(referenceResult.state.book.accounts) - total(after.book.accounts);
+  const summary = `${describeAction(command)} under fee rule ${referenceResult.state.rule}, as order ${id}, and the bank responded “${output}”.`;
   const account = `The balance of ${name} went from ${was} to ${is}. It should be ${should}.`;
-  if (lost === 0) return `${story} ${account}`;
-  return `${story} ${account} So ${inMoney(Math.abs(lost))} ${lost > 0 ? 'vanished from the bank' : 'appeared from nowhere'}.`;
+  if (lost === 0) return `${summary} ${account}`;
+  return `${summary} ${account} So ${formatMoney(Math.abs(lost))} ${lost > 0 ? 'vanished from the bank' : 'appeared from nowhere'}.`;
 }
 
-/** Compares the new entries of the trail with the right ones. The order of postings does not matter. */
-function flawOfTrail(
+/** Compares the new audit trail entries with the expected ones. The order of postings doesn't matter. */
+function checkTrail(
   before: readonly Entry[],
   after: readonly Entry[],
-  right: readonly Entry[],
+  expectedEntries: readonly Entry[],
   order: Order,
 ): string | undefined {
-  const what = `order ${order.id}, ${matter(order)}`;
+  const what = `order ${order.id}, ${describeOrder(order)}`;
   if (after.length < before.length || before.some((entry, at) => !sameState(entry, after[at])))
     return `When the bank executed ${what}, it changed earlier entries of the audit trail.`;
   const [entry, second] = after.slice(before.length);
-  const [expected] = right;
+  const [expected] = expectedEntries;
   if (!entry && expected) return `The audit trail has no entry for ${what}, although it moved money.`;
   if (entry && !expected) return `The audit trail has a new entry for ${what}, although it moved no money.`;
   if (second) return `The audit trail has two entries for ${what}.`;
@@ -217,7 +239,7 @@ function flawOfTrail(
       return `In the audit trail, the entry for ${what}, has ${field} ${entry[field]}. It should be ${expected[field]}.`;
   const sums = (postings: Entry['postings']) =>
     postings
-      .map(({ account, cents }) => `${account} ${inMoney(cents)}`)
+      .map(({ account, cents }) => `${account} ${formatMoney(cents)}`)
       .sort()
       .join(', ');
   return sums(entry.postings) === sums(expected.postings)

@@ -7,18 +7,18 @@ import { reference } from './reference.ts';
 import { stormInSteps } from './check-bank.ts';
 import type { BankMachine } from './types.ts';
 
-/** The first storm that breaks a promise of this bank. */
-function firstBroken(parts: Partial<BankParts>) {
+/** The first storm in which this bank violates a property. */
+function firstFailure(parts: Partial<BankParts>) {
   for (let seed = 1; seed <= 60; seed++) {
-    const broken = runToCompletion(stormInSteps({ ...reference, ...parts }, seed));
-    if (broken) return broken;
+    const failure = runToCompletion(stormInSteps({ ...reference, ...parts }, seed));
+    if (failure) return failure;
   }
   return null;
 }
 
 type Apply = BankParts['applyLine'];
 
-const forgetful: Partial<BankParts> = {
+const dropsReceipts: Partial<BankParts> = {
   applyLine(bank, text, rules) {
     const { state, output } = reference.applyLine(bank, text, rules);
     const isDay = text.startsWith('day ');
@@ -26,20 +26,20 @@ const forgetful: Partial<BankParts> = {
   },
 };
 
-const twice = firstBroken(forgetful)!;
+const duplicatePayment = firstFailure(dropsReceipts)!;
 
-describe('the story of a storm', () => {
-  it('tells in money how often somebody paid', () => {
-    const { promise, story } = twice;
+describe('the failure report of a storm', () => {
+  it('describes a duplicate payment with its amount', () => {
+    const { promise, story } = duplicatePayment;
     expect(promise).toBe('once');
     expect(story).toMatch(
       /^With seed \d+: (Ana|Ben|Cleo) .+ once and was (charged|credited) twice, because order [abc]\d+ came from \S+/,
     );
   });
 
-  it('contains a scenario that breaks the same promise', () => {
-    const { scenario, story } = twice;
-    const system = bankSystem({ ...reference, ...forgetful });
+  it('contains a scenario that violates the same property', () => {
+    const { scenario, story } = duplicatePayment;
+    const system = bankSystem({ ...reference, ...dropsReceipts });
     const { failure } = runScenario(system, parseScenario(scenario, system));
     expect(story).toContain(failure!.sentence);
   });
@@ -49,7 +49,7 @@ describe('the story of a storm', () => {
       if (text.includes('withdraw')) throw new RangeError('no cash today');
       return reference.applyLine(bank, text, rules);
     };
-    const { promise, story } = firstBroken({ applyLine })!;
+    const { promise, story } = firstFailure({ applyLine })!;
     expect(promise).toBe('rules');
     expect(story).toMatch(/applyLine threw at “[abc]\d+ on day \d: withdraw .+”: RangeError: no cash today/);
   });
@@ -73,18 +73,18 @@ describe('the story of a storm', () => {
         return { state: bank, output: 'done' };
       },
     ],
-  ])('says so if the bank %s', (_, sentence, applyLine) => {
-    expect(firstBroken({ applyLine })!.story).toMatch(sentence);
+  ])('reports it if the bank %s', (_, sentence, applyLine) => {
+    expect(firstFailure({ applyLine })!.story).toMatch(sentence);
   });
 
-  it('blames the Raft server if the bank survives on the course’s', () => {
+  it('points to the Raft server if the bank passes on the reference servers', () => {
     const createRaftNode = (machine: BankMachine) =>
       raftServer(machine, {
         preVote: false,
         snapshotAfter: Infinity,
         rules: { grantVote: () => true },
       });
-    const { promise, story } = firstBroken({ createRaftNode })!;
+    const { promise, story } = firstFailure({ createRaftNode })!;
     expect(promise).toBe('raft');
     expect(story).toContain('The bug isn’t in your bank: this run passes on the reference Raft servers');
   });

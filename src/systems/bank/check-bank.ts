@@ -6,74 +6,77 @@ import {
   type RunViolation,
   type Intervention,
   type Scenario,
-  type Shrunk,
+  type ShrinkResult,
   type Steps,
   type Time,
   type World,
 } from '../../sim/index.ts';
-import type { BankProperty, Said } from './audit.ts';
-import { isOfPart } from './guarded-apply.ts';
+import type { BankProperty, SubmittedCommand } from './audit.ts';
+import { isBankFunctionError } from './guarded-apply.ts';
 import { bankSystem, type BankSystem } from './cluster.ts';
 import type { BankParts } from './parts.ts';
 import { createRaftNode } from './reference.ts';
-import { shortestCalm } from './shrink.ts';
-import { drawBankStorm } from './storm.ts';
+import { shrinkWithoutFaults } from './shrink.ts';
+import { generateBankStorm } from './storm.ts';
 
-/** A storm that broke a promise, in its shortest form. */
+/** A storm that violated a property (`promise`), shrunk to a minimal scenario. */
 export interface BrokenStorm {
   readonly promise: BankProperty;
-  /** What went wrong, and the lines that cause it. */
+  /** What went wrong, and the scenario lines that cause it. */
   readonly story: string;
   /** The text of the shortest scenario. */
   readonly scenario: string;
 }
 
-/** How often a failing storm may be repeated to find a shorter one. Someone is waiting for the result. */
-const enough = { runs: 45, events: 5_000, fewest: 4 };
+/** Limits the shrinking of a failing storm, because the learner is waiting for the result. */
+const shrinkBudget = { runs: 45, events: 5_000, fewest: 4 };
 
 /**
- * Runs the storm of a seed over a learner’s bank. If it breaks a promise, leaves out one line of the storm after another, as long as the same
- * promise still breaks. Yields before each attempt, for callers that must not block for long.
+ * Runs the storm of a seed against a learner's bank. If a property is violated, shrinks the scenario by
+ * removing lines for as long as the same property is still violated. Yields before each attempt, so that
+ * callers can stay responsive.
+ *
+ * @returns null if the bank passes
  */
 export function* stormInSteps(parts: BankParts, seed: number): Steps<BrokenStorm | null> {
-  const scenario = drawBankStorm(seed);
-  const first = attempt(parts, scenario);
+  const scenario = generateBankStorm(seed);
+  const first = runOnce(parts, scenario);
   if (!first) return null;
-  const { promise } = first;
+  const { promise: property } = first;
   const shrunk =
-    (yield* shortestCalm(parts, promise, first.heard, scenario)) ??
-    (yield* shortestStorm(parts, promise, upTo(first.at, scenario)));
+    (yield* shrinkWithoutFaults(parts, property, first.received, scenario)) ??
+    (yield* shrinkStorm(parts, property, upTo(first.at, scenario)));
   if (!shrunk)
     return {
-      promise,
+      promise: property,
       story: `With seed ${seed}: ${first.sentence} This didn’t happen again when the run was repeated, so the bank is not deterministic.`,
       scenario: printScenario(scenario),
     };
   yield;
-  const [sentence, ...story] = describeShrunk(shrunk);
+  const [sentence, ...details] = describeShrunk(shrunk);
   return {
-    promise,
-    story: [sentence, ...blameRaft(parts, scenario, first), ...story].join('\n'),
+    promise: property,
+    story: [sentence, ...blameRaft(parts, scenario, first), ...details].join('\n'),
     scenario: printScenario(shrunk.scenario),
   };
 }
 
-/** Leaves out all faults of one kind first, and then one after another. */
-function* shortestStorm(parts: BankParts, promise: BankProperty, storm: Scenario): Steps<Shrunk | null> {
-  const system = bankSystem(parts, promise);
+/** Shrinks a storm: first removes all faults of one kind at a time, and then single lines. */
+function* shrinkStorm(parts: BankParts, property: BankProperty, storm: Scenario): Steps<ShrinkResult | null> {
+  const system = bankSystem(parts, property);
   let scenario = storm;
-  for (const kinds of kindsOfFaults) {
+  for (const kinds of faultKindGroups) {
     const script = scenario.script.filter(({ do: what }) => !kinds.includes(what.kind));
     if (script.length === scenario.script.length) continue;
     yield;
     const { failure, world } = runScenario(system, { ...scenario, script });
-    if (failure && (failure.of === 'rule') === (promise === 'rules'))
+    if (failure && (failure.of === 'rule') === (property === 'rules'))
       scenario = upTo(world.now, { ...scenario, script });
   }
-  return yield* shrinkInSteps(system, scenario, enough);
+  return yield* shrinkInSteps(system, scenario, shrinkBudget);
 }
 
-const kindsOfFaults: readonly (readonly Intervention['kind'][])[] = [
+const faultKindGroups: readonly (readonly Intervention['kind'][])[] = [
   ['delay', 'duplicate', 'lose'],
   ['clock', 'disk'],
   ['network'],
@@ -84,45 +87,57 @@ const kindsOfFaults: readonly (readonly Intervention['kind'][])[] = [
   ['fire'],
 ];
 
-/** What comes after the failure did not cause it. */
+/** Drops the script lines after `end`, because they can't have caused the failure. */
 const upTo = (end: Time, scenario: Scenario): Scenario => ({
   ...scenario,
   script: scenario.script.filter(({ at }) => at <= end),
   until: end,
 });
 
-/** The promise that the storm of a seed breaks; null if it breaks none. */
-export const brokenBy = (parts: BankParts, seed: number): Attempt | null =>
-  attempt(parts, drawBankStorm(seed));
+/** The violation that the storm of a seed causes, or null if there is none. */
+export const findViolation = (parts: BankParts, seed: number): StormFailure | null =>
+  runOnce(parts, generateBankStorm(seed));
 
-interface Attempt {
+interface StormFailure {
   readonly promise: BankProperty;
   readonly sentence: string;
   readonly at: Time;
-  /** What the bank had heard when the promise broke. */
-  readonly heard: readonly Said[];
+  /** The commands that the bank had received when the property was violated. */
+  readonly received: readonly SubmittedCommand[];
 }
 
-function attempt(parts: BankParts, scenario: Scenario): Attempt | null {
+function runOnce(parts: BankParts, scenario: Scenario): StormFailure | null {
   const system = bankSystem(parts);
   const { failure, world } = runScenario(system, scenario);
   if (!failure) return null;
-  const { heard } = system.auditOf(world);
-  return { promise: promiseIn(system, world, failure), sentence: failure.sentence, at: world.now, heard };
+  const { received: heard } = system.auditOf(world);
+  return {
+    promise: violatedPropertyIn(system, world, failure),
+    sentence: failure.sentence,
+    at: world.now,
+    received: heard,
+  };
 }
 
-/** A machine that throws, or returns nonsense, breaks the rules that every state machine has. */
-const promiseIn = (system: BankSystem, world: World, { of }: RunViolation): BankProperty =>
+/** A state machine that throws or returns an invalid result violates the `rules` property. */
+const violatedPropertyIn = (system: BankSystem, world: World, { of }: RunViolation): BankProperty =>
   of === 'rule' ? 'rules' : system.flawIn(world)!.promise;
 
 /**
- * The bank is not to blame for a storm that it survives on the course’s servers. What the bank does with the lines of the log is its own fault,
- * whatever server brings them.
+ * Adds a hint if the bug is in the learner's Raft server, which is the case if the same storm passes on the
+ * reference servers. How the bank applies the log doesn't depend on the server, so only some violations
+ * qualify.
  */
-function blameRaft(parts: BankParts, scenario: Scenario, { promise, sentence }: Attempt): readonly string[] {
+function blameRaft(
+  parts: BankParts,
+  scenario: Scenario,
+  { promise: property, sentence }: StormFailure,
+): readonly string[] {
   const mayBeRaft =
-    promise === 'raft' || promise === 'answered' || (promise === 'rules' && !isOfPart(sentence));
-  if (!mayBeRaft || attempt({ ...parts, createRaftNode }, scenario)) return [];
+    property === 'raft' ||
+    property === 'answered' ||
+    (property === 'rules' && !isBankFunctionError(sentence));
+  if (!mayBeRaft || runOnce({ ...parts, createRaftNode }, scenario)) return [];
   return [
     'The bug isn’t in your bank: this run passes on the reference Raft servers. Check your solution to raft/raft-node.',
   ];

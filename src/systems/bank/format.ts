@@ -1,40 +1,40 @@
-import { inMoney } from './line.ts';
+import { formatMoney } from './commands-and-fees.ts';
 import type { Command, Order } from './types.ts';
 
-/** `Ana paid Ben 40.00` */
-export function deed(command: Command): string {
+/** Describes a command as an action: `Ana paid Ben 40.00`. */
+export function describeAction(command: Command): string {
   switch (command.kind) {
     case 'open':
       return `${command.account} opened an account`;
     case 'close':
       return `${command.account} closed the account`;
     case 'deposit':
-      return `${command.account} deposited ${inMoney(command.cents)}`;
+      return `${command.account} deposited ${formatMoney(command.cents)}`;
     case 'withdraw':
-      return `${command.account} withdrew ${inMoney(command.cents)}`;
+      return `${command.account} withdrew ${formatMoney(command.cents)}`;
     case 'transfer':
-      return `${command.from} paid ${command.to} ${inMoney(command.cents)}`;
+      return `${command.from} paid ${command.to} ${formatMoney(command.cents)}`;
   }
 }
 
-/** What happened the second time: `was charged twice`. */
-export function twice(command: Command): string {
+/** Describes the effect of executing a command twice: `was charged twice`. */
+export function describeDuplicateEffect(command: Command): string {
   if (command.kind === 'deposit') return 'was credited twice';
   return command.kind === 'open' || command.kind === 'close' ? 'was debited twice' : 'was charged twice';
 }
 
-/** `the payment of 40.00 from Ana to Ben` */
-export function matter({ command }: Pick<Order, 'command'>): string {
+/** Describes an order as a noun phrase: `the payment of 40.00 from Ana to Ben`. */
+export function describeOrder({ command }: Pick<Order, 'command'>): string {
   switch (command.kind) {
     case 'open':
       return `the account of ${command.account}`;
     case 'close':
       return `closing the account of ${command.account}`;
     case 'deposit':
-      return `the deposit of ${inMoney(command.cents)} to ${command.account}`;
+      return `the deposit of ${formatMoney(command.cents)} to ${command.account}`;
     case 'withdraw':
-      return `the withdrawal of ${inMoney(command.cents)} from ${command.account}`;
+      return `the withdrawal of ${formatMoney(command.cents)} from ${command.account}`;
     case 'transfer':
-      return `the payment of ${inMoney(command.cents)} from ${command.from} to ${command.to}`;
+      return `the payment of ${formatMoney(command.cents)} from ${command.from} to ${command.to}`;
   }
 }

@@ -1,44 +1,50 @@
-import { firstDifference } from '../aeron/difference.ts';
-import { freeze, NotDeterministic, sealed } from '../events/determinism-guard.ts';
+import { firstDifference } from '../aeron/first-difference.ts';
+import { deepFreeze, NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
 import { describe } from '../../lib/text/describe-value.ts';
 import { WorldError } from '../../sim/index.ts';
 import type { Bank, BankMachine, Transition } from './types.ts';
 
 /**
- * Applies a line with the learner’s machine. @throws WorldError with a sentence that names the function and the line, if it throws or returns
- * something else than a bank and an answer
+ * Applies a command with the learner's state machine.
+ *
+ * @throws WorldError that names the function and the command, if it throws or returns anything but a bank and
+ * an output
  */
-export function applyExplained({ apply }: BankMachine, bank: Bank, text: string): Transition {
-  const result = explained('applyLine', `at “${text}”`, () => apply(bank, text));
-  const flaw = flawOfResult(result);
-  if (flaw !== undefined) throw new WorldError(`applyLine ${flaw} at “${text}”.`);
+export function applyValidated({ apply }: BankMachine, bank: Bank, text: string): Transition {
+  const result = withErrorContext('applyLine', `at “${text}”`, () => apply(bank, text));
+  const problem = validateResult(result);
+  if (problem !== undefined) throw new WorldError(`applyLine ${problem} at “${text}”.`);
   return result;
 }
 
-/** The same without a clock and random numbers, and twice: the second result must be the first one. */
-export function applyCarefully({ initial, apply }: BankMachine, bank: Bank, text: string): Transition {
-  const alone = () => sealed('applyLine', () => apply(bank, text), 'use only the function’s arguments');
-  freeze(bank);
-  const result = freeze(applyExplained({ initial, apply: alone }, bank, text));
-  const differs = firstDifference(result, apply(bank, text));
-  if (differs)
+/**
+ * Like `applyValidated`, but also checks determinism: it freezes the input, blocks clocks and random numbers,
+ * and applies the command twice.
+ */
+export function applyGuarded({ initial, apply }: BankMachine, bank: Bank, text: string): Transition {
+  const applySealed = () =>
+    runDeterministic('applyLine', () => apply(bank, text), 'use only the function’s arguments');
+  deepFreeze(bank);
+  const result = deepFreeze(applyValidated({ initial, apply: applySealed }, bank, text));
+  const difference = firstDifference(result, apply(bank, text));
+  if (difference)
     throw new WorldError(
-      `applyLine isn’t deterministic. Called twice with the same bank and “${text}”, it returned different results: ${differs.path} was ${differs.one}, and then ${differs.other}. Keep all of its state in the bank.`,
+      `applyLine isn’t deterministic. Called twice with the same bank and “${text}”, it returned different results: ${difference.path} was ${difference.one}, and then ${difference.other}. Keep all of its state in the bank.`,
     );
   return result;
 }
 
-/** Adds the name of the learner’s function to what it throws. */
-export function explained<Result>(name: string, where: string, run: () => Result): Result {
+/** Runs a learner's function, and adds its name to any error that it throws. */
+export function withErrorContext<Result>(name: string, where: string, run: () => Result): Result {
   try {
     return run();
   } catch (error) {
     if (error instanceof WorldError) throw error;
-    throw new WorldError(sentenceOn(name, where, error), undefined, error);
+    throw new WorldError(formatError(name, where, error), undefined, error);
   }
 }
 
-function sentenceOn(name: string, where: string, error: unknown): string {
+function formatError(name: string, where: string, error: unknown): string {
   if (error instanceof NotDeterministic) return `${error.message} It happened ${where}.`;
   const what = error instanceof Error ? `${error.name}: ${error.message}` : describe(error);
   const isInPlace =
@@ -46,12 +52,15 @@ function sentenceOn(name: string, where: string, error: unknown): string {
   return `${name} ${isInPlace ? 'mutated its arguments' : 'threw'} ${where}: ${what}`;
 }
 
-/** Whether a sentence is about one of the learner’s functions for the bank, and not about the server that calls them. */
-export const isOfPart = (sentence: string): boolean =>
+/**
+ * Whether an error message is about one of the learner's bank functions, rather than the Raft server that
+ * calls them.
+ */
+export const isBankFunctionError = (sentence: string): boolean =>
   /^(applyLine|entriesAfter|take|statementOf)\b/.test(sentence);
 
-/** What is wrong with a result, as the rest of a sentence. */
-function flawOfResult(result: unknown): string | undefined {
+/** What's wrong with a result, as a phrase that follows the function's name. Undefined if it's valid. */
+function validateResult(result: unknown): string | undefined {
   if (!isRecord(result) || !isRecord(result['state'])) return 'did not return { state, output }';
   const { state, output } = result;
   if (typeof output !== 'string') return `returned an output that is not a string: ${JSON.stringify(output)}`;

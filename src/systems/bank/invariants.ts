@@ -2,76 +2,85 @@ import { sameState } from '../voting/index.ts';
 import { createChecker, observe, watchInvariants, type RaftServerView } from '../raft/index.ts';
 import type { NodeId, World } from '../../sim/index.ts';
 import { createAudit, type Audit, type BankViolation } from './audit.ts';
-import { explained } from './guarded-apply.ts';
-import { feeRules, inMoney } from './line.ts';
-import { machineOf, type BankParts, type View } from './parts.ts';
+import { withErrorContext } from './guarded-apply.ts';
+import { feeRules, formatMoney } from './commands-and-fees.ts';
+import { machineOf, type BankParts, type StatementView } from './parts.ts';
 import { balanceOf } from './reference.ts';
-import { statementNode, type StatementState } from './statement.ts';
+import { statementNode, type StatementState } from './statement-node.ts';
 import type { Bank } from './types.ts';
 
-/** Checks one run after every event. */
-export interface Watch {
+/** Checks the invariants of one run. Call `check` after every event. */
+export interface BankMonitor {
   readonly audit: Audit;
-  look(): BankViolation | undefined;
+  check(): BankViolation | undefined;
 }
 
-export function createWatch(parts: BankParts, world: World): Watch {
+export function createBankMonitor(parts: BankParts, world: World): BankMonitor {
   const checker = createChecker({ machines: false });
-  const lookAtRaft = watchInvariants(world, checker);
+  const checkRaft = watchInvariants(world, checker);
   const audit = createAudit(machineOf(parts, feeRules));
-  const lookAtStatement = watchStatement(parts, world, audit);
+  const checkFinalStatements = watchStatement(parts, world, audit);
   const members = world.nodes
     .filter((node) => node !== statementNode)
     .map((node) => ({ node, view: world.view(node), state: null as unknown }));
   return {
     audit,
-    look() {
-      const broken = lookAtRaft();
-      if (broken) return { promise: 'raft', sentence: broken.sentence };
+    check() {
+      const raftViolation = checkRaft();
+      if (raftViolation) return { promise: 'raft', sentence: raftViolation.sentence };
       const changed = members.filter(({ view, state }) => view.state !== state);
       for (const member of changed) member.state = member.view.state;
-      const flaw = audit.follow(checker.committed);
-      if (flaw) return flaw;
+      const violation = audit.follow(checker.committed);
+      if (violation) return violation;
       for (const { node, state } of changed) {
-        const flaw = flawOfMember(node, observe(state)!, audit);
-        if (flaw) return flaw;
+        const violation = checkMember(node, observe(state)!, audit);
+        if (violation) return violation;
       }
-      return lookAtStatement();
+      return checkFinalStatements();
     },
   };
 }
 
-/** Every member must hold the bank that its entries make. Whole banks are compared at the end. */
-function flawOfMember(
+/**
+ * A member's bank must match a replay of its applied entries. This compares balances and the trail's length;
+ * full states are compared at the end.
+ */
+function checkMember(
   node: NodeId,
   { machine, lastApplied }: RaftServerView,
   { after }: Audit,
 ): BankViolation | undefined {
-  const [own, alone] = [machine as Bank, after(lastApplied)];
-  if (!alone) return undefined;
-  const name = Object.keys(alone.book.accounts).find(
-    (name) => balanceOf(own.book.accounts, name) !== balanceOf(alone.book.accounts, name),
+  const [actual, replayed] = [machine as Bank, after(lastApplied)];
+  if (!replayed) return undefined;
+  const name = Object.keys(replayed.book.accounts).find(
+    (name) => balanceOf(actual.book.accounts, name) !== balanceOf(replayed.book.accounts, name),
   );
-  if (name === undefined && own.trail.length === alone.trail.length) return undefined;
-  return { promise: 'raft', sentence: tellMember(node, lastApplied, own, alone, name) };
+  if (name === undefined && actual.trail.length === replayed.trail.length) return undefined;
+  return { promise: 'raft', sentence: describeMismatch(node, lastApplied, actual, replayed, name) };
 }
 
-function tellMember(node: string, entries: number, own: Bank, alone: Bank, name: string | undefined): string {
+function describeMismatch(
+  node: string,
+  entries: number,
+  actual: Bank,
+  replayed: Bank,
+  name: string | undefined,
+): string {
   if (name === undefined)
-    return `After ${entries} log entries, the audit trail on ${node} has ${own.trail.length} entries, but should have ${alone.trail.length}.`;
-  const [is, should] = [own, alone].map(({ book }) => inMoney(balanceOf(book.accounts, name)));
+    return `After ${entries} log entries, the audit trail on ${node} has ${actual.trail.length} entries, but should have ${replayed.trail.length}.`;
+  const [is, should] = [actual, replayed].map(({ book }) => formatMoney(balanceOf(book.accounts, name)));
   return `After ${entries} log entries, ${name} has ${is} on ${node}, but should have ${should}.`;
 }
 
-/** The whole banks of all members that are up. */
-export function flawOfMembers({ nodes, state, status }: World, { after }: Audit): BankViolation | undefined {
+/** Compares the full state of each running member with a replay of the same entries. */
+export function checkMembers({ nodes, state, status }: World, { after }: Audit): BankViolation | undefined {
   for (const node of nodes) {
-    const seen = status(node) === 'down' ? null : observe(state(node));
-    const alone = seen && after(seen.lastApplied);
-    if (!alone || sameState(seen.machine, alone)) continue;
+    const server = status(node) === 'down' ? null : observe(state(node));
+    const replayed = server && after(server.lastApplied);
+    if (!replayed || sameState(server.machine, replayed)) continue;
     return {
       promise: 'raft',
-      sentence: `After ${seen.lastApplied} log entries, the bank on ${node} differs from a replay of the same entries.`,
+      sentence: `After ${server.lastApplied} log entries, the bank on ${node} differs from a replay of the same entries.`,
     };
   }
   return undefined;
@@ -91,9 +100,9 @@ function watchStatement(parts: BankParts, world: World, audit: Audit): () => Ban
     for (const name of Object.keys(bank.book.accounts))
       for (let day = 1; day < bank.book.today; day++) {
         const { closing, isFinal } = statementIn(parts, view, name, day);
-        // After a crash, a view can be older than before. Then it must not call this day final.
+        // After a crash, the view can be older than before, and then it doesn't report this day as final.
         if (!isFinal) continue;
-        const [key, now] = [`${name} ${day}`, inMoney(closing)];
+        const [key, now] = [`${name} ${day}`, formatMoney(closing)];
         const before = final.get(key);
         if (before !== undefined && before !== now)
           return {
@@ -106,11 +115,11 @@ function watchStatement(parts: BankParts, world: World, audit: Audit): () => Ban
   };
 }
 
-const statementIn = (parts: BankParts, view: View, name: string, day: number) =>
-  explained('statementOf', `for ${name} on day ${day}`, () => parts.statementOf(view, name, day));
+const statementIn = (parts: BankParts, view: StatementView, name: string, day: number) =>
+  withErrorContext('statementOf', `for ${name} on day ${day}`, () => parts.statementOf(view, name, day));
 
 /** A statement that has caught up with the trail shows the balances of the bank. */
-export function flawOfStatement(
+export function checkStatement(
   parts: BankParts,
   { nodes, state }: World,
   bank: Bank,
@@ -131,7 +140,7 @@ export function flawOfStatement(
     if (closing !== balance)
       return {
         promise: 'statement',
-        sentence: `${name} has ${inMoney(balance)} in the bank, but the statement’s closing balance is ${inMoney(closing)}.`,
+        sentence: `${name} has ${formatMoney(balance)} in the bank, but the statement’s closing balance is ${formatMoney(closing)}.`,
       };
   }
   return undefined;

@@ -1,21 +1,21 @@
 import { raftServer, type AnyServer } from '../raft/index.ts';
 import { send, type Disk, type NodeId } from '../../sim/index.ts';
-import { applyExplained, explained } from './guarded-apply.ts';
-import { feeRules } from './line.ts';
+import { applyValidated, withErrorContext } from './guarded-apply.ts';
+import { feeRules } from './commands-and-fees.ts';
 import { machineOf, type BankParts } from './parts.ts';
-import { statementNode, type TrailMessage } from './statement.ts';
+import { statementNode, type TrailMessage } from './statement-node.ts';
 import type { Bank, BankMachine } from './types.ts';
 
 /** How many entries a member sends to the statement in one message. */
-const batch = 3;
+const entriesPerBatch = 3;
 
 /**
- * A member of the bank’s cluster. The names of `s1`, `s2` … say that they run the course’s Raft server, which takes snapshots. All others run
- * the server of the parts.
+ * A member of the bank's cluster. Nodes named `s1`, `s2`, … run the reference Raft server with snapshots. All
+ * others run `parts.createRaftNode`.
  */
 export function memberProgram(parts: BankParts, node: NodeId): AnyServer {
   const bank = machineOf(parts, feeRules);
-  const machine: BankMachine = { ...bank, apply: (state, text) => applyExplained(bank, state, text) };
+  const machine: BankMachine = { ...bank, apply: (state, text) => applyValidated(bank, state, text) };
   const server = takesSnapshots(node) ? withSnapshots(machine) : parts.createRaftNode(machine);
   return {
     init: (self, nodes) =>
@@ -24,17 +24,17 @@ export function memberProgram(parts: BankParts, node: NodeId): AnyServer {
         nodes.filter((each) => each !== statementNode),
       ) as unknown,
     step(state: { readonly machine: Bank }, input) {
-      if (input.kind === 'start') return server.step(state, { ...input, disk: throughText(input.disk) });
-      const asked = input.kind === 'message' ? (input.message as TrailMessage) : null;
-      if (asked?.kind !== 'TrailRequest') return server.step(state, input);
-      const { position } = asked;
-      const entries = explained('entriesAfter', `at position ${position}`, () =>
+      if (input.kind === 'start') return server.step(state, { ...input, disk: jsonRoundTrip(input.disk) });
+      const request = input.kind === 'message' ? (input.message as TrailMessage) : null;
+      if (request?.kind !== 'TrailRequest') return server.step(state, input);
+      const { position } = request;
+      const entries = withErrorContext('entriesAfter', `at position ${position}`, () =>
         parts.entriesAfter(state.machine, position),
       );
-      const effects = Array.from({ length: Math.ceil(entries.length / batch) }, (_, nth) =>
+      const effects = Array.from({ length: Math.ceil(entries.length / entriesPerBatch) }, (_, index) =>
         send<TrailMessage>(statementNode, {
           kind: 'TrailBatch',
-          entries: entries.slice(nth * batch, (nth + 1) * batch),
+          entries: entries.slice(index * entriesPerBatch, (index + 1) * entriesPerBatch),
         }),
       );
       return { state, effects };
@@ -44,9 +44,12 @@ export function memberProgram(parts: BankParts, node: NodeId): AnyServer {
 
 export const takesSnapshots = (node: NodeId): boolean => /^s\d$/.test(node);
 
-/** So few entries that each member takes several snapshots in a storm. */
+/** The threshold is low, so that each member takes several snapshots in a storm. */
 const withSnapshots = (machine: BankMachine): AnyServer =>
   raftServer(machine, { preVote: false, snapshotAfter: 5, entriesPerMessage: 4 });
 
-/** What a real disk returns: the same text, but no object of the program that wrote it. */
-const throughText = (disk: Disk): Disk => JSON.parse(JSON.stringify(disk)) as Disk;
+/**
+ * Serializes and parses the disk's contents, as a real disk would, so that no object identity survives a
+ * restart.
+ */
+const jsonRoundTrip = (disk: Disk): Disk => JSON.parse(JSON.stringify(disk)) as Disk;

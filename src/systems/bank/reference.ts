@@ -16,8 +16,8 @@ export const createRaftNode = (machine: BankMachine): AnyServer =>
   raftServer(machine, { preVote: false, snapshotAfter: Infinity });
 
 /**
- * The bank of the course: the reference solutions on the course's servers. The storm compares the learner’s with it, order by order. It also
- * does the work of functions that the learner has not written yet.
+ * The reference bank: the reference solutions on the reference Raft servers. A storm compares the learner's
+ * bank with it, order by order. It's also the fallback for functions that the learner hasn't written yet.
  */
 export const reference: BankParts = {
   initial: bank.initial,

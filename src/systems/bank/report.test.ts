@@ -3,10 +3,10 @@ import { runScenario } from '../../sim/index.ts';
 import { bankSystem } from './cluster.ts';
 import { reference } from './reference.ts';
 import { reportOf } from './report.ts';
-import { drawBankStorm } from './storm.ts';
+import { generateBankStorm } from './storm.ts';
 
 const reports = Array.from({ length: 30 }, (_, nth) =>
-  reportOf(runScenario(bankSystem(reference), drawBankStorm(nth + 1)).trace),
+  reportOf(runScenario(bankSystem(reference), generateBankStorm(nth + 1)).trace),
 );
 const sum = (of: (report: (typeof reports)[number]) => number) =>
   reports.reduce((all, report) => all + of(report), 0);
@@ -23,7 +23,7 @@ it('each kind of fault happens in some storm', () => {
   expect(kinds.filter((kind) => sum(({ faults }) => faults[kind]) === 0)).toEqual([]);
 });
 
-it('money that was paid in was paid out again, or is still there', () => {
+it('money that was deposited was withdrawn, or is still there', () => {
   for (const { money, orders } of reports) {
     expect(money.held).toBe(money.paidIn - money.paidOut);
     expect(orders.done + orders.refused).toBe(orders.given);

@@ -6,16 +6,19 @@ import { lastIndex, termAt } from '../raft/log.ts';
 import { quorumValue } from '../raft/majority.ts';
 import type { Candidacy, Leader } from '../raft/types.ts';
 import type { NodeId, Time, Trace, TraceEvent } from '../../sim/index.ts';
-import { feeRules, readLine } from './line.ts';
+import { feeRules, readLine } from './commands-and-fees.ts';
 import { reference } from './reference.ts';
-import { statementNode, type StatementState, type TrailMessage } from './statement.ts';
+import { statementNode, type StatementState, type TrailMessage } from './statement-node.ts';
 import type { Bank } from './types.ts';
 
-/** What the learner’s bank went through in one storm, and what each rule of the course prevented in it. All of it is counted in the trace. */
+/**
+ * Statistics for one storm: the faults, the orders, and what each safety rule prevented. All of them are
+ * computed from the trace.
+ */
 export interface BankReport {
   readonly seed: number;
   readonly members: readonly NodeId[];
-  /** How long the run was, in milliseconds of the simulated world. */
+  /** The length of the run, in simulated milliseconds. */
   readonly lasted: Time;
   readonly faults: {
     readonly crashes: number;
@@ -28,13 +31,16 @@ export interface BankReport {
     readonly cuts: number;
     readonly lost: number;
     readonly doubled: number;
-    /** Messages that the network held up, so that later ones could overtake them. */
+    /** Messages that the network delayed, so that later ones could overtake them. */
     readonly late: number;
   };
-  /** The time during which no member that was up led the latest term: in all, and the longest part of it. */
+  /**
+   * The time during which no running member led the latest term, in milliseconds: the total, and the longest
+   * interval.
+   */
   readonly withoutLeader: { readonly total: Time; readonly longest: Time };
   readonly orders: {
-    /** Different orders that customers gave. */
+    /** The number of distinct orders that customers submitted. */
     readonly given: number;
     readonly done: number;
     readonly refused: number;
@@ -51,14 +57,14 @@ export interface Prevented {
   readonly rule: PreventedBy;
   /** 0 if the storm never needed this rule. */
   readonly times: number;
-  /** “3 votes were refused, because the candidate’s log lacked entries.” */
+  /** For example, “3 votes were denied because the candidate’s log was missing entries.” */
   readonly sentence: string;
   /** What would have happened without the rule. */
   readonly otherwise: string;
   /** Where the learner wrote the rule. */
   readonly exercise: string;
   readonly function: string;
-  /** The first time, so that a picture can open there; null if `times` is 0. */
+  /** The first occurrence, so that a diagram can open there. Null if `times` is 0. */
   readonly first: { readonly event: number; readonly at: Time } | null;
 }
 
@@ -75,8 +81,8 @@ export type PreventedBy =
 export function reportOf(trace: Trace): BankReport {
   const { seed, nodes, events } = trace;
   const counts = createCounts();
-  const follow = createFollower(events, counts);
-  events.forEach((_, index) => follow(index));
+  const countEvent = createEventCounter(events, counts);
+  events.forEach((_, index) => countEvent(index));
   return {
     seed,
     members: nodes.filter((node) => node !== statementNode),
@@ -85,7 +91,7 @@ export function reportOf(trace: Trace): BankReport {
     withoutLeader: withoutLeader(events),
     orders: ordersIn(events),
     money: moneyIn(events),
-    prevented: rules.map(({ rule, say, ...rest }) => {
+    prevented: rules.map(({ rule, describe: say, ...rest }) => {
       const { times, first } = counts.of(rule);
       return { rule, times, first, sentence: say(times), ...rest };
     }),
@@ -93,17 +99,18 @@ export function reportOf(trace: Trace): BankReport {
 }
 
 interface Rule extends Omit<Prevented, 'times' | 'first' | 'sentence'> {
-  say(times: number): string;
+  describe(times: number): string;
 }
 
-const count = (times: number, one: string, many = `${one}s`): string =>
+const formatCount = (times: number, one: string, many = `${one}s`): string =>
   times === 1 ? `1 ${one} was` : `${times} ${many} were`;
 
-/** The functions have the names that their stubs give them. */
+/** The function names match those in the exercise stubs. */
 const rules: readonly Rule[] = [
   {
     rule: 'vote-needs-log',
-    say: (times) => `${count(times, 'vote')} denied because the candidate’s log was missing entries.`,
+    describe: (times) =>
+      `${formatCount(times, 'vote')} denied because the candidate’s log was missing entries.`,
     otherwise:
       'A leader without these entries would have overwritten them on the other servers, losing the orders in them.',
     exercise: 'raft/raft-node',
@@ -111,38 +118,38 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'one-vote',
-    say: (times) =>
-      `${count(times, 'vote')} denied because the server had already voted for another candidate.`,
+    describe: (times) =>
+      `${formatCount(times, 'vote')} denied because the server had already voted for another candidate.`,
     otherwise: 'Two servers could have become leaders of the same term, each with different orders.',
     exercise: 'raft/raft-node',
     function: 'onRequestVote',
   },
   {
     rule: 'conflict-deleted',
-    say: (times) =>
-      `${count(times, 'entry', 'entries')} discarded because an earlier leader hadn’t committed them.`,
+    describe: (times) =>
+      `${formatCount(times, 'entry', 'entries')} discarded because an earlier leader hadn’t committed them.`,
     otherwise: 'These servers would have executed orders that the others never saw.',
     exercise: 'raft/raft-node',
     function: 'onAppendEntries',
   },
   {
     rule: 'not-committed-by-counting',
-    say: (times) =>
-      `${count(times, 'entry', 'entries')} stored on a majority but not yet committed, because they came from an older term.`,
+    describe: (times) =>
+      `${formatCount(times, 'entry', 'entries')} stored on a majority but not yet committed, because they came from an older term.`,
     otherwise: 'Another leader could still have overwritten an order that had been confirmed to a customer.',
     exercise: 'raft/raft-node',
     function: 'commitIndexOf',
   },
   {
     rule: 'request-once',
-    say: (times) => `${count(times, 'request')} duplicated in the log, but took effect only once.`,
+    describe: (times) => `${formatCount(times, 'request')} duplicated in the log, but took effect only once.`,
     otherwise: 'The same request would have been executed twice.',
     exercise: 'raft/raft-node',
     function: 'applyCommitted',
   },
   {
     rule: 'order-once',
-    say: (times) =>
+    describe: (times) =>
       `${times} ${times === 1 ? 'request' : 'requests'} repeated a completed order and received its stored response.`,
     otherwise: 'The same money would have moved again.',
     exercise: 'capstone/transfers',
@@ -150,8 +157,8 @@ const rules: readonly Rule[] = [
   },
   {
     rule: 'entry-once',
-    say: (times) =>
-      `${count(times, 'entry', 'entries')} redelivered to the statement, but counted only once.`,
+    describe: (times) =>
+      `${formatCount(times, 'entry', 'entries')} redelivered to the statement, but counted only once.`,
     otherwise: 'The statement would have shown payments that never happened.',
     exercise: 'capstone/statement',
     function: 'take',
@@ -172,8 +179,11 @@ function createCounts() {
   };
 }
 
-/** Looks at each event, and at the states of its node before and after it. */
-function createFollower(events: readonly TraceEvent[], counts: Counts): (index: number) => void {
+/**
+ * Creates a function that counts what the rules prevented at one event, from its node's state before and
+ * after. Call it for each event in order.
+ */
+function createEventCounter(events: readonly TraceEvent[], counts: Counts): (index: number) => void {
   const states = new Map<NodeId, unknown>();
   const messages = new Map<number, unknown>();
   const checker = createChecker({ machines: false });
@@ -209,7 +219,7 @@ function createFollower(events: readonly TraceEvent[], counts: Counts): (index: 
 
 type Add = (rule: PreventedBy, more?: number) => void;
 
-/** A vote for a term that is not over. The state is that after the request. */
+/** Counts a denied vote in a current term. The state is the voter's after it handled the request. */
 function countVote(
   candidate: NodeId,
   request: Candidacy,
@@ -226,7 +236,10 @@ function countVote(
 }
 
 /** The entries of older terms that a majority has, and that the leader does not commit yet. */
-function heldBackBy(state: unknown, { role, log, commitIndex, currentTerm }: RaftServerView): readonly string[] {
+function heldBackBy(
+  state: unknown,
+  { role, log, commitIndex, currentTerm }: RaftServerView,
+): readonly string[] {
   if (role !== 'leader') return [];
   const { members, role: leader } = state as { readonly members: readonly NodeId[]; readonly role: Leader };
   const reached = quorumValue(members.map((member) => leader.matchIndex[member] ?? lastIndex(log)));
@@ -243,7 +256,7 @@ function countEntries({ view }: StatementState, message: TrailMessage, add: Add)
   add('entry-once', message.entries.filter(({ position }) => position <= view.position).length);
 }
 
-/** Requests that were committed again, and orders that came in another request. */
+/** Counts requests that were committed twice, and orders that were repeated in a different request. */
 function countCommitted(committed: CommitHistory, counts: Counts): (event: number, at: Time) => void {
   const latest = new Map<NodeId, number>();
   let bank = reference.initial;
@@ -333,7 +346,7 @@ function ordersIn(events: readonly TraceEvent[]): BankReport['orders'] {
   return { given, done, refused: outcomes.size - done, sentAgain: requests - given };
 }
 
-/** From the trail of the member that has applied most. */
+/** Totals from the audit trail of the member that has applied the most entries. */
 function moneyIn(events: readonly TraceEvent[]): BankReport['money'] {
   let trail: Bank['trail'] = [];
   for (const event of events) {

@@ -1,32 +1,38 @@
 import type { Reply } from '../raft/index.ts';
 import type { NodeId, Time, Trace, TraceEvent, World } from '../../sim/index.ts';
-import type { Applied, BankViolation } from './audit.ts';
-import { readLine } from './line.ts';
-import { matter } from './format.ts';
+import type { AppliedCommand, BankViolation } from './audit.ts';
+import { readLine } from './commands-and-fees.ts';
+import { describeOrder } from './format.ts';
 
-interface Asked {
+interface ClientCall {
   readonly client: NodeId;
   readonly text: string;
-  /** The number of the event at which the client asked. */
+  /** The index of the event at which the client sent the request. */
   readonly from: number;
-  /** The number of the event at which it was told what the bank answers. */
+  /** The index of the event at which it received the bank's output, or `Infinity`. */
   until: number;
   output: unknown;
-  /** Whether it was told anything, even if only that a later request of the same client came first. */
-  isTold: boolean;
+  /**
+   * Whether it received any response, even one that only says that a later request from the same client came
+   * first.
+   */
+  hasResponse: boolean;
 }
 
 /**
- * The customers must be answered as by a single bank that takes one line after another, in the order of the log. A line that was asked for after
- * another one was answered comes after it (linearizability).
+ * Checks linearizability, with the log as the witness order: responses must match a single bank that applies
+ * the commands in log order, and a command that was sent after another one completed must come after it.
  */
-export function flawOfAnswers({ events }: Trace, applied: readonly Applied[]): BankViolation | undefined {
-  const asked = askedIn(events);
+export function checkResponses(
+  { events }: Trace,
+  applied: readonly AppliedCommand[],
+): BankViolation | undefined {
+  const calls = callsIn(events);
   const raft = (sentence: string): BankViolation => ({ promise: 'raft', sentence });
-  const known = new Set<Asked>();
-  let latest: Asked | undefined;
+  const known = new Set<ClientCall>();
+  let latest: ClientCall | undefined;
   for (const { client, request, output } of applied) {
-    const each = asked.get(`${client} ${request}`);
+    const each = calls.get(`${client} ${request}`);
     if (!each) continue;
     known.add(each);
     if (each.until !== Infinity && each.output !== output)
@@ -39,7 +45,7 @@ export function flawOfAnswers({ events }: Trace, applied: readonly Applied[]): B
       );
     if (!latest || each.from > latest.from) latest = each;
   }
-  for (const each of asked.values())
+  for (const each of calls.values())
     if (each.until !== Infinity && !known.has(each))
       return raft(
         `${each.client} received “${String(each.output)}” for “${each.text}”, but according to the log it never took effect.`,
@@ -47,49 +53,60 @@ export function flawOfAnswers({ events }: Trace, applied: readonly Applied[]): B
   return undefined;
 }
 
-function askedIn(events: Trace['events']): ReadonlyMap<string, Asked> {
-  const asked = new Map<string, Asked>();
+function callsIn(events: Trace['events']): ReadonlyMap<string, ClientCall> {
+  const calls = new Map<string, ClientCall>();
   events.forEach((event, from) => {
     if (event.kind === 'invoke') {
       const { node: client, request, command } = event;
-      const open = { client, text: String(command), from, until: Infinity, output: undefined, isTold: false };
-      asked.set(`${client} ${request}`, open);
+      const open = {
+        client,
+        text: String(command),
+        from,
+        until: Infinity,
+        output: undefined,
+        hasResponse: false,
+      };
+      calls.set(`${client} ${request}`, open);
     }
     if (event.kind !== 'return') return;
     const reply = event.reply as Reply;
-    const open = asked.get(`${event.node} ${event.request}`);
+    const open = calls.get(`${event.node} ${event.request}`);
     if (!open) return;
-    open.isTold = true;
+    open.hasResponse = true;
     if (reply.kind === 'done') Object.assign(open, { until: from, output: reply.output });
   });
-  return asked;
+  return calls;
 }
 
-/** An order that nobody ever answered. */
-export function flawOfSilence({ events }: Trace): BankViolation | undefined {
-  const last = new Map<string, Asked>();
-  for (const each of askedIn(events).values()) {
+/** Checks liveness: every order must have received a response. */
+export function checkAllAnswered({ events }: Trace): BankViolation | undefined {
+  const last = new Map<string, ClientCall>();
+  for (const each of callsIn(events).values()) {
     const line = readLine(each.text);
     const key = line?.kind === 'order' ? line.order.id : each.text;
-    // One answer is enough, whatever device gets it.
-    if (each.isTold || !last.has(key)) last.set(key, each);
+    // One response is enough, whichever device receives it.
+    if (each.hasResponse || !last.has(key)) last.set(key, each);
   }
-  const silent = [...last.values()].find(({ isTold }) => !isTold);
-  if (!silent) return undefined;
-  const line = readLine(silent.text);
-  const what = line?.kind === 'order' ? `order ${line.order.id}, ${matter(line.order)}` : `“${silent.text}”`;
+  const unanswered = [...last.values()].find(({ hasResponse: hasResponse }) => !isTold);
+  if (!unanswered) return undefined;
+  const line = readLine(unanswered.text);
+  const what =
+    line?.kind === 'order' ? `order ${line.order.id}, ${describeOrder(line.order)}` : `“${unanswered.text}”`;
   return {
     promise: 'answered',
-    sentence: `${silent.client} never received a response to ${what}, although the faults stopped long before the run ended.`,
+    sentence: `${unanswered.client} never received a response to ${what}, although the faults stopped long before the run ended.`,
   };
 }
 
-/** How long ago the last fault must have been, and the last request, before a cluster must have answered everything. */
-const calm: Time = 1_500;
-const patience: Time = 500;
+/**
+ * How long ago the last fault and the last request must be before the cluster must have responded to
+ * everything.
+ */
+const recoveryTimeMs: Time = 1_500;
+const responseTimeoutMs: Time = 500;
 
-/** Whether all nodes are up, all links are whole, and nothing has happened for some time that a cluster has to recover from. */
-export function isCalm({ events }: Trace, { nodes, status, now }: World): boolean {
+/** Whether all nodes are up, no link is cut, and the cluster has had time to recover from the last fault. */
+export function hasRecovered({ events }: Trace, { nodes, status, now }: World): boolean {
   if (nodes.some((node) => status(node) !== 'up')) return false;
   const cut = new Set<string>();
   let lastFault = 0;
@@ -100,7 +117,7 @@ export function isCalm({ events }: Trace, { nodes, status, now }: World): boolea
     if (event.kind === 'invoke') lastRequest = event.at;
     if (faults.has(event.kind)) lastFault = event.at;
   }
-  return cut.size === 0 && lastFault <= now - calm && lastRequest <= now - patience;
+  return cut.size === 0 && lastFault <= now - recoveryTimeMs && lastRequest <= now - responseTimeoutMs;
 }
 
 const faults: ReadonlySet<TraceEvent['kind']> = new Set([

@@ -1,67 +1,70 @@
 import { ddmin } from '../../sim/shrink/ddmin.ts';
-import { runScenario, WorldError, type Scenario, type Shrunk, type Steps } from '../../sim/index.ts';
-import { createAudit, type BankProperty, type Said } from './audit.ts';
+import { runScenario, WorldError, type Scenario, type ShrinkResult, type Steps } from '../../sim/index.ts';
+import { createAudit, type BankProperty, type SubmittedCommand } from './audit.ts';
 import { bankSystem } from './cluster.ts';
-import { feeRules } from './line.ts';
+import { feeRules } from './commands-and-fees.ts';
 import { machineOf, type BankParts } from './parts.ts';
-import { flawOfRelease } from './release.ts';
+import { checkNextRelease } from './release-check.ts';
 
 /**
- * Most of what a bank or a statement does wrong, it does in fine weather, too. So this search leaves out the storm, and then one line of the
- * customers after another. It gives the lines to the bank alone, which takes no time, or to a calm cluster if only the statement is wrong.
+ * Shrinks a failure with delta debugging (ddmin, Zeller and Hildebrandt 2002). Most bugs in a bank or a
+ * statement also occur without faults, so this removes all faults and then minimizes the customers' commands.
+ * It applies them directly to the bank, which is fast, or to a fault-free cluster if only the statement is
+ * wrong.
  *
- * @param heard the lines that the bank had heard when the promise broke
- * @returns null if the promise breaks only under the storm
+ * @param received the commands that the bank had received when the property was violated
+ * @returns null if the violation needs faults
  */
-export function* shortestCalm(
+export function* shrinkWithoutFaults(
   parts: BankParts,
-  promise: BankProperty,
-  heard: readonly Said[],
+  property: BankProperty,
+  received: readonly SubmittedCommand[],
   { seed, script }: Scenario,
-): Steps<Shrunk | null> {
-  const system = bankSystem(parts, promise);
-  const runCalm = (lines: readonly Said[]) => runScenario(system, calm(lines, seed)).failure;
-  const isBroken =
-    promise === 'statement'
-      ? (lines: readonly Said[]) => runCalm(lines) !== null
-      : (lines: readonly Said[]) => promiseBrokenBy(parts, lines) === promise;
+): Steps<ShrinkResult | null> {
+  const system = bankSystem(parts, property);
+  const runWithoutFaults = (lines: readonly SubmittedCommand[]) =>
+    runScenario(system, faultFreeScenario(lines, seed)).failure;
+  const isViolated =
+    property === 'statement'
+      ? (lines: readonly SubmittedCommand[]) => runWithoutFaults(lines) !== null
+      : (lines: readonly SubmittedCommand[]) => propertyViolatedBy(parts, lines) === property;
   let runs = 0;
-  function* breaks(lines: readonly Said[]): Steps<boolean> {
+  function* stillFails(lines: readonly SubmittedCommand[]): Steps<boolean> {
     runs += 1;
-    // The bank alone needs less than a millisecond.
-    if (promise === 'statement' || runs % 10 === 0) yield;
-    return isBroken(lines);
+    // Without a cluster, a run takes less than a millisecond, so yield less often.
+    if (property === 'statement' || runs % 10 === 0) yield;
+    return isViolated(lines);
   }
-  if (!(yield* breaks(heard))) return null;
-  const lines = yield* ddmin(heard, breaks);
-  const failure = runCalm(lines);
-  return failure && { scenario: calm(lines, seed), failure, lines: script.length, runs };
+  if (!(yield* stillFails(received))) return null;
+  const lines = yield* ddmin(received, stillFails);
+  const failure = runWithoutFaults(lines);
+  return failure && { scenario: faultFreeScenario(lines, seed), failure, lines: script.length, runs };
 }
 
-/** The cluster has a leader by then, and takes each line before the next one. */
-const firstAt = 600;
-const apart = 60;
+/** The cluster has a leader by then, and commits each command before the next one arrives. */
+const firstRequestMs = 600;
+const requestIntervalMs = 60;
 
-const calm = (lines: readonly Said[], seed: number): Scenario => ({
+const faultFreeScenario = (lines: readonly SubmittedCommand[], seed: number): Scenario => ({
   title: '',
   system: '',
   seed,
   nodes: [],
-  script: lines.map(({ client, text: command }, nth) => ({
-    at: firstAt + nth * apart,
+  script: lines.map(({ client, text: command }, index) => ({
+    at: firstRequestMs + index * requestIntervalMs,
     do: { kind: 'request', client, to: 'n1', command },
   })),
-  until: firstAt + lines.length * apart + 1_600,
+  until: firstRequestMs + lines.length * requestIntervalMs + 1_600,
 });
 
-function promiseBrokenBy(parts: BankParts, lines: readonly Said[]): BankProperty | undefined {
+function propertyViolatedBy(parts: BankParts, lines: readonly SubmittedCommand[]): BankProperty | undefined {
   const audit = createAudit(machineOf(parts, feeRules));
   try {
-    for (const said of lines) {
-      const flaw = audit.apply(said);
-      if (flaw) return flaw.promise;
+    for (const line of lines) {
+      const violation = audit.apply(line);
+      if (violation) return violation.promise;
     }
-    return flawOfRelease(parts, audit)?.promise;
+    return checkNextRelease(parts, audit)?.promise;
   } catch (error) {
     if (error instanceof WorldError) return 'rules';
     throw error;

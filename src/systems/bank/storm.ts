@@ -4,61 +4,65 @@ import { randomBetween, scriptLine, faultsEndMs, randomTimes } from '../raft/fuz
 import { crashesWithinSteps, delayedMessages, environmentFaults, randomFaults } from '../raft/fuzz/faults.ts';
 import { healAll } from '../raft/fuzz/storm.ts';
 import { feesAccount } from './reference.ts';
-import { inMoney } from './line.ts';
-import { statementNode } from './statement.ts';
+import { formatMoney } from './commands-and-fees.ts';
+import { statementNode } from './statement-node.ts';
 
-/** Until then, the weather is fine: the cluster elects its first leader, and the customers open their accounts. */
-const begins: Time = 700;
-const ends: Time = begins + faultsEndMs;
-/** When the storm is over, all customers come to the counter, and ask for all their orders again. */
-const counter: Time = ends + 700;
+/**
+ * There are no faults before this time: the cluster elects its first leader, and the customers open their
+ * accounts.
+ */
+const faultsStartAt: Time = 700;
+const faultsEndAt: Time = faultsStartAt + faultsEndMs;
+/** After the faults end, every customer resends all their orders from the bank's counter. */
+const resendAllAt: Time = faultsEndAt + 700;
 
 const customers = ['Ana', 'Ben', 'Cleo'] as const;
 
 /**
- * A storm over the bank, determined by one seed. Customers send orders, and send them again from another device. Meanwhile days begin, the fee
- * rule changes, members crash, and messages get lost. Servers of every second seed take snapshots.
+ * Generates a random scenario for the bank from a seed. Customers send orders, and retry them from another
+ * device. Meanwhile the day advances, the fee rule changes, members crash, and messages are lost. With even
+ * seeds, the servers take snapshots.
  */
-export function drawBankStorm(seed: number): Scenario {
+export function generateBankStorm(seed: number): Scenario {
   const random = randomStream(seed, 'bank storm');
   const letter = seed % 2 === 0 ? 's' : 'n';
   const members = Array.from({ length: random.pick([3, 3, 5]) }, (_, at) => `${letter}${at + 1}`);
-  const trouble = [
+  const generatedFaults = [
     ...environmentFaults(random, members),
     ...randomFaults(random, members),
     ...crashesWithinSteps(random, [...members, statementNode]),
     ...delayedMessages(random, [...members, statementNode]),
-    ...candidates(random, members),
+    ...spuriousElections(random, members),
   ];
   const nodes = [...members, statementNode];
-  const faults = [...trouble, ...healAll(nodes, trouble)].map(later);
-  const nights = nightsOf(random);
-  const orders = customers.flatMap((name) => ordersOf(random, name, members, nights));
+  const faults = [...generatedFaults, ...healAll(nodes, generatedFaults)].map(afterSetup);
+  const dayEnds = randomDayEnds(random);
+  const orders = customers.flatMap((name) => ordersOf(random, name, members, dayEnds));
   const last = Math.max(...orders.map(({ at }) => at));
-  const script = [...faults, ...orders, ...office(random, members, nights)].sort(
+  const script = [...faults, ...orders, ...adminRequests(random, members, dayEnds)].sort(
     (one, other) => one.at - other.at,
   );
   return { title: `Storm ${seed}`, system: '', seed, nodes, script, until: last + 800 };
 }
 
-/** The faults of a storm of Raft begin at 0. */
-function later({ at, do: what }: ScriptLine): ScriptLine {
-  const moved: Intervention = what.kind === 'storm' ? { ...what, until: what.until + begins } : what;
-  return { at: at + begins, do: moved };
+/** Shifts a fault to after the setup phase, because Raft's fault generators start at time 0. */
+function afterSetup({ at, do: what }: ScriptLine): ScriptLine {
+  const moved: Intervention = what.kind === 'storm' ? { ...what, until: what.until + faultsStartAt } : what;
+  return { at: at + faultsStartAt, do: moved };
 }
 
-/** In some storms, servers stand for election although they hear a leader. */
-const candidates = (random: Random, members: readonly NodeId[]): ScriptLine[] =>
+/** In some storms, servers start elections although they have a live leader. */
+const spuriousElections = (random: Random, members: readonly NodeId[]): ScriptLine[] =>
   random.chance(0.5)
     ? randomTimes(random, 150).map((at) =>
         scriptLine(at, { kind: 'fire', node: random.pick(members), timer: 'election' }),
       )
     : [];
 
-type Ask = (at: Time, client: NodeId, command: string) => ScriptLine;
+type RequestLineBuilder = (at: Time, client: NodeId, command: string) => ScriptLine;
 
-const askAny =
-  (random: Random, members: readonly NodeId[]): Ask =>
+const requestToAnyMember =
+  (random: Random, members: readonly NodeId[]): RequestLineBuilder =>
   (at, client, command) =>
     scriptLine(at, { kind: 'request', client, to: random.pick(members), command });
 
@@ -67,32 +71,35 @@ function ordersOf(
   random: Random,
   name: string,
   members: readonly NodeId[],
-  nights: readonly Time[],
+  dayEnds: readonly Time[],
 ): ScriptLine[] {
-  const ask = askAny(random, members);
-  const dayAt = (time: Time) => 1 + nights.filter((night) => night <= time).length;
+  const request = requestToAnyMember(random, members);
+  const dayAt = (time: Time) => 1 + dayEnds.filter((dayEnd) => dayEnd <= time).length;
   const letter = name[0]!.toLowerCase();
   const [phone, laptop] = [`${name}-phone`, `${name}-laptop`];
   const orders = [`open ${name}`, `deposit ${random.pick(['60.00', '100.00', '250.00'])} to ${name}`];
   const lines = [
-    ask(400, phone, `${letter}1 on day 1: ${orders[0]}`),
-    ask(550, phone, `${letter}2 on day 1: ${orders[1]}`),
+    request(400, phone, `${letter}1 on day 1: ${orders[0]}`),
+    request(550, phone, `${letter}2 on day 1: ${orders[1]}`),
   ];
-  const given = lines.map(({ do: what }) => (what as { readonly command: string }).command);
+  const commands = lines.map(({ do: what }) => (what as { readonly command: string }).command);
   for (const at of randomTimes(random, random.pick([200, 350]))) {
-    const command = `${letter}${given.length + 1} on day ${dayAt(begins + at)}: ${wish(random, name)}`;
+    const command = `${letter}${commands.length + 1} on day ${dayAt(faultsStartAt + at)}: ${randomCommand(random, name)}`;
     const [first, other] = random.chance(0.5) ? [phone, laptop] : [laptop, phone];
-    given.push(command);
-    lines.push(ask(begins + at, first, command));
-    // After a while without an answer, the customer tries another device.
-    for (let again = at; random.chance(0.5);)
-      lines.push(ask(begins + (again += randomBetween(random, 60, 500)), other, command));
+    commands.push(command);
+    lines.push(request(faultsStartAt + at, first, command));
+    // After a while without a response, the customer retries from another device.
+    for (let retryAt = at; random.chance(0.5);)
+      lines.push(request(faultsStartAt + (retryAt += randomBetween(random, 60, 500)), other, command));
   }
-  return [...lines, ...given.map((command, nth) => ask(counter + nth * 60, `${name}-counter`, command))];
+  return [
+    ...lines,
+    ...commands.map((command, index) => request(resendAllAt + index * 60, `${name}-counter`, command)),
+  ];
 }
 
-function wish(random: Random, name: string): string {
-  const amount = inMoney(random.pick([100, 500, 1_999, 4_000, 4_000, 12_050]));
+function randomCommand(random: Random, name: string): string {
+  const amount = formatMoney(random.pick([100, 500, 1_999, 4_000, 4_000, 12_050]));
   const others = [...customers.filter((each) => each !== name)];
   const transfer = `${name} pays ${amount} to ${random.pick(others)}`;
   return random.pick([
@@ -106,19 +113,19 @@ function wish(random: Random, name: string): string {
 }
 
 /** The times at which a day ends. */
-const nightsOf = (random: Random): readonly Time[] =>
-  Array.from({ length: random.pick([1, 2, 2, 5]) }, () => randomBetween(random, begins, ends)).sort(
-    (one, other) => one - other,
-  );
+const randomDayEnds = (random: Random): readonly Time[] =>
+  Array.from({ length: random.pick([1, 2, 2, 5]) }, () =>
+    randomBetween(random, faultsStartAt, faultsEndAt),
+  ).sort((one, other) => one - other);
 
 /** New days, each announced by two clocks, and a new fee rule. */
-function office(random: Random, members: readonly NodeId[], nights: readonly Time[]): ScriptLine[] {
-  const ask = askAny(random, members);
+function adminRequests(random: Random, members: readonly NodeId[], dayEnds: readonly Time[]): ScriptLine[] {
+  const request = requestToAnyMember(random, members);
   return [
-    ...nights.flatMap((at, nth) => [
-      ask(at, 'clock', `day ${nth + 2}`),
-      ask(at + randomBetween(random, 0, 300), 'clock-2', `day ${nth + 2}`),
+    ...dayEnds.flatMap((at, index) => [
+      request(at, 'clock', `day ${index + 2}`),
+      request(at + randomBetween(random, 0, 300), 'clock-2', `day ${index + 2}`),
     ]),
-    ask(randomBetween(random, begins, ends), 'office', 'fee rule 2'),
+    request(randomBetween(random, faultsStartAt, faultsEndAt), 'office', 'fee rule 2'),
   ];
 }

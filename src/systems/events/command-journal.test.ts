@@ -61,7 +61,7 @@ describe('a replay', () => {
     expect(replay(book, journal, 1).state).toEqual({ cents: 200 });
   });
 
-  it('refuses the same commands again, and continues', () => {
+  it('rejects the same commands again, and continues', () => {
     expect(outcomesOf(book, journalOf([50, 1], [-5, 1], [60, 1]))).toEqual([
       'receipt over 50',
       '-5 is no price.',
@@ -70,8 +70,8 @@ describe('a replay', () => {
   });
 
   it('starts with the initial state of the first rules that it needs', () => {
-    const born = (cents: number) => ({ ...rules(() => false), initialState: () => ({ cents }) });
-    const shops = [born(1_000), born(2_000)];
+    const startingAt = (cents: number) => ({ ...rules(() => false), initialState: () => ({ cents }) });
+    const shops = [startingAt(1_000), startingAt(2_000)];
     expect(replay(shops, emptyJournal).state).toEqual({ cents: 1_000 });
     expect(replay(shops, journalOf([5, 2])).state).toEqual({ cents: 2_005 });
     expect(replay(shops, journalOf([5, 1]), 2).state).toEqual({ cents: 2_005 });
@@ -80,15 +80,15 @@ describe('a replay', () => {
   it('gives the original results, whatever the commands were and whenever the rules changed', () => {
     const entry = fc.tuple(fc.integer({ min: -10, max: 200 }), fc.constantFrom(1, 2));
     fc.assert(
-      fc.property(fc.array(entry, { maxLength: 30 }), (asked) => {
+      fc.property(fc.array(entry, { maxLength: 30 }), (commands) => {
         let state = book[0]!.initialState();
-        const lived = asked.map(([cents, under]): Executed<Takings, string> => {
+        const original = commands.map(([cents, under]): Executed<Takings, string> => {
           const outcome = book[under - 1]!.execute(state, { cents });
           if (outcome.kind === 'done') ({ state } = outcome);
           return outcome;
         });
-        const replayed = replay(book, journalOf(...asked));
-        expect(replayed.outcomes.map(({ outcome }) => outcome)).toEqual(lived);
+        const replayed = replay(book, journalOf(...commands));
+        expect(replayed.outcomes.map(({ outcome }) => outcome)).toEqual(original);
         expect(replayed.state).toEqual(state);
       }),
     );
@@ -117,11 +117,11 @@ describe('a replay', () => {
     );
   });
 
-  it('cannot read a clock, because every answer from outside must be in the journal', () => {
-    const asking = {
+  it('cannot read a clock, because every external response must be in the journal', () => {
+    const withClock = {
       ...book[0]!,
       execute: () => ({ kind: 'done', state: { cents: Date.now() }, effects: [] }) as const,
     };
-    expect(() => replay([asking], journalOf([5, 1]))).toThrow('execute called Date.now.');
+    expect(() => replay([withClock], journalOf([5, 1]))).toThrow('execute called Date.now.');
   });
 });

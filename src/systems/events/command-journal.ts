@@ -1,22 +1,23 @@
-import { sealed } from './determinism-guard.ts';
+import { runDeterministic } from './determinism-guard.ts';
 
 /**
- * A log of commands. Each command is recorded before it is executed. State and effects are computed by executing the
- * commands again. The rules must therefore be deterministic, and every answer from outside must be recorded as a
- * command of its own.
+ * A log of commands (command sourcing). Each command is recorded before it's executed, and state and effects
+ * are recovered by executing the commands again. The rules must therefore be deterministic, and every
+ * response from another system must be recorded as a command of its own.
  */
 export interface CommandJournal<Command> {
   readonly entries: readonly JournalEntry<Command>[];
 }
 
 export interface JournalEntry<Command> {
-  /** From 1. */
+  /** Starts at 1. */
   readonly position: number;
   readonly command: Command;
-  /** The number of the rules under which the command was first executed. */
+  /** The version of the rules under which the command was first executed. */
   readonly rules: number;
 }
 
+/** One version of the business logic that executes commands. It must be deterministic. */
 export interface Rules<State, Command, Effect> {
   initialState(): State;
   execute(state: State, command: Command): Executed<State, Effect>;
@@ -24,14 +25,18 @@ export interface Rules<State, Command, Effect> {
 
 export type Executed<State, Effect> =
   | { readonly kind: 'done'; readonly state: State; readonly effects: readonly Effect[] }
-  /** The command stays in the journal, and every replay under the same rules refuses it again. */
+  /** The command stays in the journal, and every replay under the same rules rejects it again. */
   | { readonly kind: 'refused'; readonly sentence: string };
 
-/** All rules that were ever deployed, in order, because a replay needs them. The first rules have number 1. */
+/**
+ * Every version of the rules that was ever deployed, in order, because a replay needs them. Versions start at
+ * 1.
+ */
 export type RuleBook<State, Command, Effect> = readonly Rules<State, Command, Effect>[];
 
 export const emptyJournal: CommandJournal<never> = { entries: [] };
 
+/** Returns the journal with the command appended. `rules` is the version of the rules in force. */
 export const record = <Command>(
   { entries }: CommandJournal<Command>,
   command: Command,
@@ -40,7 +45,7 @@ export const record = <Command>(
   entries: [...entries, { position: entries.length + 1, command, rules }],
 });
 
-export interface Replayed<State, Command, Effect> {
+export interface JournalReplay<State, Command, Effect> {
   readonly state: State;
   readonly outcomes: readonly {
     readonly entry: JournalEntry<Command>;
@@ -49,31 +54,32 @@ export interface Replayed<State, Command, Effect> {
 }
 
 /**
- * Executes the whole journal again. Effects are listed but not carried out, because they were carried out the first
+ * Executes the whole journal again. Effects are listed but not executed, because that happened the first
  * time.
  *
- * @param under `'recorded'` executes each command under the rules that were in force when it was recorded (a version
- * gate). A number executes all commands under those rules, which rewrites history where the rules differ
- * @throws Error when an entry names rules that are not in the book, or when an entry is missing
+ * @param under `'recorded'` executes each command under the rules that were in force when it was recorded (a
+ * version gate). A number executes all commands under that version, which rewrites history where the rules
+ * differ
+ * @throws Error if an entry needs a version that isn't in the book, or if an entry is missing
  */
 export function replay<State, Command, Effect>(
   book: RuleBook<State, Command, Effect>,
   { entries }: CommandJournal<Command>,
   under: 'recorded' | number = 'recorded',
-): Replayed<State, Command, Effect> {
+): JournalReplay<State, Command, Effect> {
   const first = rulesFor(book, under === 'recorded' ? (entries[0]?.rules ?? 1) : under);
-  let state = sealed('initialState', () => first.initialState());
+  let state = runDeterministic('initialState', () => first.initialState());
   const outcomes = entries.map((entry, index) => {
-    refuseUnlessNext(entry, index + 1);
+    assertNextPosition(entry, index + 1);
     const rules = rulesFor(book, under === 'recorded' ? entry.rules : under, entry.position);
-    const outcome = sealed('execute', () => rules.execute(state, entry.command));
+    const outcome = runDeterministic('execute', () => rules.execute(state, entry.command));
     if (outcome.kind === 'done') state = outcome.state;
     return { entry, outcome };
   });
   return { state, outcomes };
 }
 
-function refuseUnlessNext({ position }: JournalEntry<unknown>, expected: number): void {
+function assertNextPosition({ position }: JournalEntry<unknown>, expected: number): void {
   if (position !== expected)
     throw new Error(
       `Expected position ${expected} next in the journal, but found position ${position}. A replay needs every command, in order.`,

@@ -12,14 +12,14 @@ describe('decideOn', () => {
     expect(decideOn(till, state, payOut(200))).toEqual({ kind: 'decided', events: [paidOut(200)] });
   });
 
-  it('returns the reason for a refusal', () => {
+  it('returns the reason for a rejection', () => {
     expect(decideOn(till, { cents: 100 }, payOut(200))).toEqual({
       kind: 'refused',
       sentence: 'The till holds 100, and 200 are wanted.',
     });
   });
 
-  it('passes on any other error, because a bug is not a refusal', () => {
+  it('passes on any other error, because a bug is not a rejection', () => {
     const broken = {
       ...till,
       decide: (): TillEvent[] => {

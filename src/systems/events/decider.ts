@@ -1,9 +1,9 @@
 import type { DomainEvent, RecordedEvent } from './event.ts';
-import { sealed } from './determinism-guard.ts';
+import { runDeterministic } from './determinism-guard.ts';
 
 /**
- * A model that records only events: a command leads to events, and the state is computed from them. This is Chassaing's
- * decider, in the form that Emmett uses. `decide` refuses a command by throwing `Refused`. `evolve` cannot refuse an
+ * The decider pattern (Jérémie Chassaing), in the form that Emmett uses: a command produces events, and the
+ * state is computed from them. `decide` rejects a command by throwing `Refused`. `evolve` can't reject an
  * event, because it has already happened.
  */
 export interface Decider<State, Command, Event extends DomainEvent> {
@@ -21,32 +21,35 @@ export class Refused extends Error {
 export const fold = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
   events: readonly Event[],
-  from: State = begin(decider),
-): State => sealed('evolve', () => events.reduce((state, event) => decider.evolve(state, event), from));
+  from: State = initialStateOf(decider),
+): State =>
+  runDeterministic('evolve', () => events.reduce((state, event) => decider.evolve(state, event), from));
 
 type Evolving<State, Event extends DomainEvent> = Pick<
   Decider<State, never, Event>,
   'initialState' | 'evolve'
 >;
 
-const begin = <State>(decider: Pick<Decider<State, never, never>, 'initialState'>): State =>
-  sealed('initialState', () => decider.initialState());
+const initialStateOf = <State>(decider: Pick<Decider<State, never, never>, 'initialState'>): State =>
+  runDeterministic('initialState', () => decider.initialState());
 
-export type Decision<Event extends DomainEvent> =
+export type CommandDecision<Event extends DomainEvent> =
   | { readonly kind: 'decided'; readonly events: readonly Event[] }
   | { readonly kind: 'refused'; readonly sentence: string };
 
 /**
- * @throws NotDeterministic when `decide` reads the time or a random number. Any other error except `Refused` is passed
- * on
+ * Runs `decide` without access to clocks or random numbers, and turns a thrown `Refused` into a result. Other
+ * errors propagate.
+ *
+ * @throws NotDeterministic if `decide` reads the time or a random number
  */
 export function decideOn<State, Command, Event extends DomainEvent>(
   decider: Decider<State, Command, Event>,
   state: State,
   command: Command,
-): Decision<Event> {
+): CommandDecision<Event> {
   try {
-    return { kind: 'decided', events: sealed('decide', () => decider.decide(state, command)) };
+    return { kind: 'decided', events: runDeterministic('decide', () => decider.decide(state, command)) };
   } catch (error) {
     if (error instanceof Error && error.name === 'Refused')
       return { kind: 'refused', sentence: error.message };
@@ -69,10 +72,10 @@ export interface Snapshot<State> {
 export function rebuild<State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
   events: readonly RecordedEvent<Event>[],
-  snapshot: Snapshot<State> = { version: 0, state: begin(decider) },
+  snapshot: Snapshot<State> = { version: 0, state: initialStateOf(decider) },
 ): Snapshot<State> {
   const tail = events.filter(({ version }) => version > snapshot.version);
-  tail.forEach((next, index) => refuseUnlessNext(next, tail[0]!.stream, snapshot.version + index + 1));
+  tail.forEach((next, index) => assertNextVersion(next, tail[0]!.stream, snapshot.version + index + 1));
   return {
     version: tail.at(-1)?.version ?? snapshot.version,
     state: fold(
@@ -83,7 +86,7 @@ export function rebuild<State, Event extends DomainEvent>(
   };
 }
 
-function refuseUnlessNext({ stream, version }: RecordedEvent, of: string, expected: number): void {
+function assertNextVersion({ stream, version }: RecordedEvent, of: string, expected: number): void {
   if (stream !== of)
     throw new Error(
       `Found an event from ${stream} while replaying ${of}. Rebuild a state from only one stream.`,

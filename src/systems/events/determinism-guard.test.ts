@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NotDeterministic, sealed } from './determinism-guard.ts';
+import { NotDeterministic, runDeterministic } from './determinism-guard.ts';
 
 const all = () => [Date, Math.random, performance.now, crypto.randomUUID, crypto.getRandomValues];
 const own = () => [Math, performance, crypto].map((holder) => Object.getOwnPropertyNames(holder));
@@ -15,13 +15,13 @@ describe('a sealed function', () => {
     ['performance.now', () => performance.now()],
     ['crypto.randomUUID', () => crypto.randomUUID()],
     ['crypto.getRandomValues', () => crypto.getRandomValues(new Uint8Array(1))],
-  ])('cannot call %s, and the error names both functions', (asked, ask) => {
-    const sentence = `decide called ${asked}. A replay would get a different value and produce a different result: pass the value in with the command.`;
-    expect(() => sealed('decide', ask)).toThrow(new NotDeterministic(sentence));
+  ])('cannot call %s, and the error names both functions', (name, call) => {
+    const sentence = `decide called ${name}. A replay would get a different value and produce a different result: pass the value in with the command.`;
+    expect(() => runDeterministic('decide', call)).toThrow(new NotDeterministic(sentence));
   });
 
   it('can use a date that it receives', () => {
-    const read = sealed('decide', () => {
+    const read = runDeterministic('decide', () => {
       const date = new Date('2017-02-07T00:00:00Z');
       return [date.getTime(), Date.UTC(2017, 1, 7), Date.parse('2017-02-07'), date instanceof Date];
     });
@@ -29,16 +29,18 @@ describe('a sealed function', () => {
   });
 
   it('returns its result, and passes on its errors', () => {
-    expect(sealed('decide', () => Math.max(1, 2))).toBe(2);
+    expect(runDeterministic('decide', () => Math.max(1, 2))).toBe(2);
     expect(() =>
-      sealed('decide', () => {
+      runDeterministic('decide', () => {
         throw new RangeError('too much');
       }),
     ).toThrow(RangeError);
   });
 
   it('restores the clock and random numbers afterwards, even after an error or a nested call', () => {
-    expect(() => sealed('decide', () => sealed('evolve', () => Math.random()))).toThrow('evolve called');
+    expect(() => runDeterministic('decide', () => runDeterministic('evolve', () => Math.random()))).toThrow(
+      'evolve called',
+    );
     all().forEach((each, index) => expect(each).toBe(before.all[index]));
     expect(own()).toEqual(before.own);
     expect(new Date().getTime()).toBeGreaterThan(0);

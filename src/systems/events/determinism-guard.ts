@@ -21,18 +21,18 @@ const sources = [
 /**
  * Runs a function that must be deterministic, without access to a clock or to random numbers.
  *
- * @param who the name of the function, for the error message: `decide`
- * @param instead what its author can do, for the error message
- * @throws NotDeterministic when the function reads the time or a random number. The message names the call
+ * @param functionName the function's name for the error message, such as `decide`
+ * @param advice what its author can do instead, for the error message
+ * @throws NotDeterministic if the function reads the time or a random number. The message names the call
  */
-export function sealed<Result>(
-  who: string,
+export function runDeterministic<Result>(
+  functionName: string,
   run: () => Result,
-  instead = 'pass the value in with the command',
+  advice = 'pass the value in with the command',
 ): Result {
-  const refuse = (asked: string) => () => {
+  const forbid = (call: string) => () => {
     throw new NotDeterministic(
-      `${who} called ${asked}. A replay would get a different value and produce a different result: ${instead}.`,
+      `${functionName} called ${call}. A replay would get a different value and produce a different result: ${advice}.`,
     );
   };
   return withReplaced(
@@ -40,29 +40,29 @@ export function sealed<Result>(
       ...sources.map(([name, property]) => ({
         holder: host[name],
         property,
-        value: refuse(`${name}.${property}`),
+        value: forbid(`${name}.${property}`),
       })),
-      { holder: globalThis, property: 'Date', value: withoutNow(refuse) },
+      { holder: globalThis, property: 'Date', value: withoutNow(forbid) },
     ],
     run,
   );
 }
 
-function withoutNow(refuse: (asked: string) => () => never): unknown {
+function withoutNow(forbid: (call: string) => () => never): unknown {
   const withNow = host['Date'] as unknown as typeof globalThis.Date;
   return new Proxy(withNow, {
     get: (date, property) =>
-      property === 'now' ? refuse('Date.now') : (Reflect.get(date, property) as unknown),
-    apply: refuse('Date'),
+      property === 'now' ? forbid('Date.now') : (Reflect.get(date, property) as unknown),
+    apply: forbid('Date'),
     construct: (date, values: unknown[]) =>
-      values.length === 0 ? refuse('new Date()')() : (Reflect.construct(date, values) as object),
+      values.length === 0 ? forbid('new Date()')() : (Reflect.construct(date, values) as object),
   });
 }
 
-/** Freezes plain data and everything in it. A function that changes what it was given then throws. */
-export function freeze<Data>(data: Data): Data {
+/** Deep-freezes plain data, so that a function that mutates its arguments throws. */
+export function deepFreeze<Data>(data: Data): Data {
   if (typeof data !== 'object' || data === null || Object.isFrozen(data)) return data;
   Object.freeze(data);
-  Object.values(data).forEach(freeze);
+  Object.values(data).forEach(deepFreeze);
   return data;
 }

@@ -129,7 +129,7 @@ describe('an append', () => {
     });
   });
 
-  it('that is repeated is recognised when the keys of its data are in another order', () => {
+  it('that is repeated is recognized when the keys of its data are in another order', () => {
     const event = (data: unknown): NewEvent => ({ event: { type: 'Moved', data }, metadata: { id: 'm' } });
     const first = append(emptyStore as EventStore, 'ana', [event({ from: 'Bonn', to: 'Köln' })], 0);
     if (first.kind !== 'appended') throw new Error(first.sentence);
@@ -162,7 +162,7 @@ describe('an append', () => {
       [placed('a'), placed('b')],
       'order-7 already has 1 of these 2 events. A retry must append exactly the same batch.',
     ],
-  ])('of %s is refused', (_name, stream, events, sentence) => {
+  ])('of %s is rejected', (_name, stream, events, sentence) => {
     const result = append(one, stream, events, 'any');
     expect([result.kind, sentenceOf(result)]).toEqual(['duplicate-id', sentence]);
   });

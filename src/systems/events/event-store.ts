@@ -24,7 +24,7 @@ export type Appended<Event extends DomainEvent> =
       readonly store: EventStore<Event>;
       /** The events as the store has recorded them. */
       readonly recorded: readonly RecordedEvent<Event>[];
-      /** True if the store already had them, because a writer without an answer tried again. */
+      /** True if the store already had the events, because a writer retried. */
       readonly repeated: boolean;
     }
   | { readonly kind: 'wrong-expected-version'; readonly actual: number; readonly sentence: string }
@@ -67,10 +67,10 @@ export function append<Event extends DomainEvent>(
   events: readonly NewEvent<Event>[],
   expected: ExpectedVersion,
 ): Appended<Event> {
-  const known = knownAlready(store, stream, events);
+  const known = findExisting(store, stream, events);
   if (known !== undefined) return typeof known === 'string' ? duplicate(known) : repeated(store, known);
   const actual = versionOf(store, stream);
-  if (!isMet(expected, actual)) return refused(stream, expected, actual);
+  if (!isMet(expected, actual)) return wrongVersion(stream, expected, actual);
   const recorded = events.map((each, index) => ({
     ...each,
     stream,
@@ -89,14 +89,15 @@ export function append<Event extends DomainEvent>(
  * The recorded events if the stream has all of them, an error message if an id belongs to another event, and undefined
  * if all ids are new.
  */
-function knownAlready<Event extends DomainEvent>(
+function findExisting<Event extends DomainEvent>(
   { events: stored }: EventStore<Event>,
   stream: string,
   events: readonly NewEvent<Event>[],
 ): readonly RecordedEvent<Event>[] | string | undefined {
   const ids = events.map(({ metadata }) => metadata.id);
-  const twice = ids.find((id, index) => ids.indexOf(id) !== index);
-  if (twice !== undefined) return `Two of the events have the id ${twice}. Give each event a unique ID.`;
+  const duplicateId = ids.find((id, index) => ids.indexOf(id) !== index);
+  if (duplicateId !== undefined)
+    return `Two of the events have the id ${duplicateId}. Give each event a unique ID.`;
   const known = stored.filter(({ metadata }) => ids.includes(metadata.id));
   if (known.length === 0) return undefined;
   const elsewhere = known.find((recorded) => recorded.stream !== stream);
@@ -127,13 +128,13 @@ const isMet = (expected: ExpectedVersion, actual: number): boolean => {
   return expected === actual;
 };
 
-function refused(stream: string, expected: ExpectedVersion, actual: number): Appended<never> {
-  const wanted = {
+function wrongVersion(stream: string, expected: ExpectedVersion, actual: number): Appended<never> {
+  const expectations = {
     'no-stream': 'not to exist',
     'stream-exists': 'to exist',
     any: 'to be at any version',
   };
-  const was = typeof expected === 'number' ? `to be at version ${expected}` : wanted[expected];
+  const was = typeof expected === 'number' ? `to be at version ${expected}` : expectations[expected];
   const is = actual === 0 ? 'it does not exist' : `it is at version ${actual}`;
   return {
     kind: 'wrong-expected-version',

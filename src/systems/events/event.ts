@@ -6,13 +6,13 @@ export interface DomainEvent<Type extends string = string, Data = unknown> {
 
 /** Where an event comes from. Without its cause, a log cannot say why an event happened. */
 export interface Metadata {
-  /** Stays the same when the event is sent again, so that a store and a consumer can recognise it. */
+  /** Stays the same when the event is resent, so that stores and consumers can deduplicate it. */
   readonly id: string;
   /** The id of the command or event that directly caused this one. */
   readonly causationId?: string;
   /** The id of the first cause. All events and commands that follow from it have the same correlation id. */
   readonly correlationId?: string;
-  /** The schema of the data; 1 when left out. */
+  /** The schema version of the data. The default is 1. */
   readonly schema?: number;
 }
 

@@ -7,7 +7,7 @@ const empty: EventStore<TillEvent> = emptyStore;
 const sent = (store: EventStore<TillEvent>, envelope: Envelope<TillCommand>, stream = 'till') =>
   handle(till, store, stream, envelope);
 
-/** The store after a series of commands. Refused commands do not change it. */
+/** The store after a series of commands. Rejected commands do not change it. */
 const after = (...envelopes: Envelope<TillCommand>[]) =>
   envelopes.reduce((store, envelope) => {
     const handled = sent(store, envelope);
@@ -65,7 +65,7 @@ describe('a command', () => {
     });
   });
 
-  it('that is refused appends nothing, and is decided on again when it is repeated', () => {
+  it('that is rejected appends nothing, and is decided on again when it is repeated', () => {
     const envelope = { id: 'c1', command: payOut(200) };
     expect(sent(empty, envelope).kind).toBe('refused');
     const store = after(envelope, { id: 'c2', command: payIn(500) });
@@ -100,7 +100,7 @@ describe('a command', () => {
     expect(handle(till, store, 'till', envelope, snapshot)).toEqual(sent(store, envelope));
   });
 
-  it('is refused if the snapshot is ahead of the stream', () => {
+  it('is rejected if the snapshot is ahead of the stream', () => {
     const snapshot = { version: 9, state: { cents: 500 } };
     expect(handle(till, empty, 'till', { id: 'c1', command: payOut(1) }, snapshot)).toEqual({
       kind: 'refused',

@@ -2,7 +2,7 @@ import { decideOn, rebuild, type Decider, type Snapshot } from './decider.ts';
 import type { DomainEvent, Metadata, RecordedEvent } from './event.ts';
 import { append, readStream, type EventStore } from './event-store.ts';
 
-export type Handled<State, Event extends DomainEvent> =
+export type HandleResult<State, Event extends DomainEvent> =
   | {
       readonly kind: 'recorded';
       readonly store: EventStore<Event>;
@@ -26,12 +26,13 @@ export interface Envelope<Command> {
 }
 
 /**
- * Reads a stream, decides, and appends the new events at the version that was read. For a repeated command, it returns
- * the events that the command caused the first time.
+ * Handles a command with optimistic concurrency: reads a stream, decides, and appends the new events at the
+ * version that was read. For a duplicate command, it returns the events that the command produced the first
+ * time.
  *
- * A command without events cannot be recognised. If it was refused or had nothing to do, it is decided on again when it
- * is repeated, and may then be accepted. If the first answer must not change, `decide` has to record it as an event,
- * such as `PaymentRefused`.
+ * A command that produced no events can't be deduplicated. If it was rejected or had nothing to do, a retry
+ * is decided again, and may then be accepted. If the first result must not change, `decide` has to record it
+ * as an event, such as `PaymentRefused`.
  *
  * @throws NotDeterministic see `decideOn`
  */
@@ -41,7 +42,7 @@ export function handle<State, Command, Event extends DomainEvent>(
   stream: string,
   { id, command, correlationId = id, causationId = id }: Envelope<Command>,
   snapshot?: Snapshot<State>,
-): Handled<State, Event> {
+): HandleResult<State, Event> {
   const history = readStream(store, stream);
   const before = rebuild(decider, history, snapshot);
   const known = history.filter(({ metadata }) => metadata.causationId === causationId);

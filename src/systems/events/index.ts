@@ -1,4 +1,7 @@
-/** The exports that the programs of chapter 5 can import, with the types of their arguments and results. */
+/**
+ * The `#course/events` entry point: an event store, deciders, projections and a command journal for lessons
+ * and exercises.
+ */
 export type { DomainEvent, Metadata, NewEvent, RecordedEvent } from './event.ts';
 export {
   append,
@@ -11,8 +14,24 @@ export {
   type EventStore,
   type ExpectedVersion,
 } from './event-store.ts';
-export { decideOn, fold, rebuild, Refused, type Decider, type Decision, type Snapshot } from './decider.ts';
-export { handle, type Envelope, type Handled } from './handle.ts';
+export {
+  decideOn,
+  fold,
+  rebuild,
+  Refused,
+  type Decider,
+  type CommandDecision,
+  /** @deprecated Use `CommandDecision`. */
+  type CommandDecision as Decision,
+  type Snapshot,
+} from './decider.ts';
+export {
+  handle,
+  type Envelope,
+  type HandleResult,
+  /** @deprecated Use `HandleResult`. */
+  type HandleResult as Handled,
+} from './handle.ts';
 export { upcast, type Upcasters } from './upcasting.ts';
 export { catchUp, lagOf, unread, type CaughtUp, type Projected, type Projection } from './projection.ts';
 export {
@@ -22,7 +41,9 @@ export {
   type CommandJournal,
   type Executed,
   type JournalEntry,
-  type Replayed,
+  type JournalReplay,
+  /** @deprecated Use `JournalReplay`. */
+  type JournalReplay as Replayed,
   type RuleBook,
   type Rules,
 } from './command-journal.ts';

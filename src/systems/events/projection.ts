@@ -1,9 +1,9 @@
 import type { DomainEvent, RecordedEvent } from './event.ts';
-import { sealed } from './determinism-guard.ts';
+import { runDeterministic } from './determinism-guard.ts';
 
 /**
- * Derives a view from the events to answer one question. No decision is based on a view, and it can be deleted and
- * rebuilt.
+ * Derives a view (a read model) from the events to serve one query. No decision is based on a view, so it can
+ * be deleted and rebuilt.
  */
 export interface Projection<View, Event extends DomainEvent> {
   initialView(): View;
@@ -35,8 +35,9 @@ export type CaughtUp<View> =
       readonly sentence: string;
     };
 
+/** The initial view of a projection, at checkpoint 0. */
 export const unread = <View>(projection: Projection<View, never>): Projected<View> => ({
-  view: sealed('initialView', () => projection.initialView()),
+  view: runDeterministic('initialView', () => projection.initialView()),
   checkpoint: 0,
 });
 
@@ -60,7 +61,10 @@ export function catchUp<View, Event extends DomainEvent>(
       };
     const { view } = projected;
     try {
-      projected = { view: sealed('project', () => projection.project(view, recorded)), checkpoint: position };
+      projected = {
+        view: runDeterministic('project', () => projection.project(view, recorded)),
+        checkpoint: position,
+      };
     } catch (error) {
       return {
         kind: 'stuck',

@@ -34,7 +34,7 @@ describe('given some events, when a command arrives', () => {
     });
   });
 
-  it('then a refusal fails the test, which shows the reason', () => {
+  it('then a rejection fails the test, which shows the reason', () => {
     expect(failureOf(() => given(till).when(payOut(5)).then(paidOut(5)))).toEqual({
       name: 'AssertionError',
       message: 'The command was rejected: The till holds 0, and 5 are wanted.',
@@ -43,11 +43,11 @@ describe('given some events, when a command arrives', () => {
     });
   });
 
-  it('then a refusal can be checked, with its reason', () => {
+  it('then a rejection can be checked, with its reason', () => {
     expect(given(till, paidIn(4)).when(payOut(5)).thenRefused()).toBe('The till holds 4, and 5 are wanted.');
   });
 
-  it('then a missing refusal fails the test, which shows the new events', () => {
+  it('then a missing rejection fails the test, which shows the new events', () => {
     expect(failureOf(() => given(till, paidIn(9)).when(payOut(5)).thenRefused())).toEqual({
       name: 'AssertionError',
       message: 'The command was not rejected.',
@@ -56,7 +56,7 @@ describe('given some events, when a command arrives', () => {
     });
   });
 
-  it('then neither a clock nor a bug counts as a refusal', () => {
+  it('then neither a clock nor a bug counts as a rejection', () => {
     const withClock = { ...till, decide: () => [paidIn(Date.now())] };
     const broken = {
       ...till,

@@ -1,7 +1,7 @@
 import { Refused, type Decider } from './decider.ts';
 import type { DomainEvent, RecordedEvent } from './event.ts';
 
-/** A till for the tests of the models. It cannot pay out more than it contains. */
+/** A cash register for the tests in this folder. It can't pay out more than it contains. */
 export type TillEvent = DomainEvent<'PaidIn' | 'PaidOut', { readonly cents: number }>;
 export interface TillCommand {
   readonly kind: 'pay-in' | 'pay-out';

@@ -51,7 +51,7 @@ describe('an event', () => {
       expect(upcast(upcasters, event({ order: 7 }, undefined, type)).event.data).toEqual({ order: 7 });
   });
 
-  it.each([4, 0, -1, 1.5, NaN])('with the unknown schema %s is refused', (schema) => {
+  it.each([4, 0, -1, 1.5, NaN])('with the unknown schema %s is rejected', (schema) => {
     expect(() => upcast(upcasters, event({ cents: 700 }, schema))).toThrow(
       `OrderPaid (e1) has schema ${schema}, but this code only supports schemas 1 to 3. Deploy the code that reads a new schema before the code that writes it.`,
     );

@@ -1,5 +1,5 @@
 import type { DomainEvent, NewEvent } from './event.ts';
-import { sealed } from './determinism-guard.ts';
+import { runDeterministic } from './determinism-guard.ts';
 
 /**
  * For each type of event, the functions that convert its data from one schema to the next. The first one converts
@@ -22,7 +22,7 @@ export function upcast<Stored extends NewEvent>(upcasters: Upcasters, stored: St
       `${event.type} (${metadata.id}) has schema ${schema}, but this code only supports ${newest === 1 ? 'schema 1' : `schemas 1 to ${newest}`}. Deploy the code that reads a new schema before the code that writes it.`,
     );
   if (schema === newest) return stored;
-  const data = sealed(`the upcaster of ${event.type}`, () =>
+  const data = runDeterministic(`the upcaster of ${event.type}`, () =>
     steps.slice(schema - 1).reduce((old: unknown, step) => step(old as never), event.data),
   );
   return { ...stored, event: { ...event, data } as DomainEvent, metadata: { ...metadata, schema: newest } };

@@ -1,24 +1,35 @@
 export { compareStamps, isStable, lamportClock, receive, stampOf, tick } from './lamport.ts';
 export type { LamportClock, Stamp } from './lamport.ts';
 export type { Answer, ClientRequest } from './request.ts';
-export { journal } from './journal.ts';
+export { journal } from './journal-machine.ts';
 export { appliedBy, oneOrder, report, type Report } from './report.ts';
 export {
   receiverSolution,
   sequencedReplica,
-  type ReceiverAnswer,
+  type ReceiverSolution,
+  /** @deprecated Use `ReceiverSolution`. */
+  type ReceiverSolution as ReceiverAnswer,
   type ReplicaState,
 } from './sequenced/replica.ts';
 export {
   sequencer,
   sequencerSolution,
-  type SequencerAnswer,
+  type SequencerSolution,
+  /** @deprecated Use `SequencerSolution`. */
+  type SequencerSolution as SequencerAnswer,
   type SequencerState,
 } from './sequenced/sequencer.ts';
 export type { SequencerMessage } from './sequenced/messages.ts';
 export { sequencedSystem, type SequencedOptions } from './sequenced/system.ts';
 export { majorityOf } from './quorum/quorum.ts';
-export { quorumMember, quorumSolution, type MemberState, type QuorumOptions } from './quorum/member.ts';
+export {
+  quorumMember,
+  quorumSolution,
+  type QuorumMemberState,
+  /** @deprecated Use `QuorumMemberState`. */
+  type QuorumMemberState as MemberState,
+  type QuorumOptions,
+} from './quorum/member.ts';
 export type { QuorumMessage } from './quorum/messages.ts';
 export { quorumSystem } from './quorum/system.ts';
 export { partitionFor } from '#solution/total-ordering/partitioned-log';

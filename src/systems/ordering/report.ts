@@ -4,19 +4,23 @@ import { keptUnless, type CheckResult, type NodeId, type Time, type Trace } from
 export interface Report {
   /** The commands of all requests, in the order in which they were sent. */
   readonly asked: readonly string[];
-  /** The commands that were answered by the end of the run. */
+  /** The commands that were acknowledged by the end of the run. */
   readonly answered: readonly string[];
-  /** The commands that were answered, but are missing on at least one replica at the end. */
+  /** The commands that were acknowledged, but are missing on at least one replica at the end. */
   readonly lost: readonly string[];
   /** The commands that took effect more than once on at least one replica. */
   readonly twice: readonly string[];
   /** Positions at which two replicas hold different commands. */
   readonly apart: readonly number[];
-  /** The longest time from a request to its answer. `null` if there was no answer. */
+  /** The longest time from a request to its response, in milliseconds. `null` if there was no response. */
   readonly longestWait: Time | null;
 }
 
-/** @param replicas the nodes whose machines must agree; a node that is down at the end is left out */
+/**
+ * Summarizes what happened to the requests of a run.
+ *
+ * @param replicas the nodes whose state machines must agree; a node that's down at the end is left out
+ */
 export function report(trace: Trace, replicas: readonly NodeId[]): Report {
   const requests = requestsOf(trace);
   const logs = replicas.filter((replica) => isUp(trace, replica)).map((replica) => appliedBy(trace, replica));
@@ -28,7 +32,7 @@ export function report(trace: Trace, replicas: readonly NodeId[]): Report {
     answered: answered.map(({ command }) => command),
     lost: answered.flatMap(({ command }) => (logs.every((log) => has(log, command)) ? [] : [command])),
     twice: [...new Set(asked)].filter((command) => logs.some((log) => timesIn(log, command) > 1)),
-    apart: positionsApart(logs),
+    apart: divergentPositions(logs),
     longestWait:
       answered.length === 0
         ? null
@@ -37,15 +41,15 @@ export function report(trace: Trace, replicas: readonly NodeId[]): Report {
 }
 
 /**
- * Judges a run, as the `inTheEnd` of a system: no two replicas have different commands at the same position, no command took effect twice, and
- * no answered command is missing.
+ * Checks total order at the end of a run, as a system's `inTheEnd`: no two replicas have different commands
+ * at the same position, no command took effect twice, and no acknowledged command is missing.
  */
 export const oneOrder =
   (replicas: readonly NodeId[]) =>
   (trace: Trace): CheckResult =>
-    keptUnless(flawOf(trace, replicas));
+    keptUnless(findViolation(trace, replicas));
 
-function flawOf(trace: Trace, replicas: readonly NodeId[]): string | undefined {
+function findViolation(trace: Trace, replicas: readonly NodeId[]): string | undefined {
   const { apart, twice, lost } = report(trace, replicas);
   if (apart[0] !== undefined) {
     const held = replicas.map((replica) => `${replica} “${appliedBy(trace, replica).get(apart[0]!) ?? '–'}”`);
@@ -60,7 +64,7 @@ function flawOf(trace: Trace, replicas: readonly NodeId[]): string | undefined {
 export function appliedBy({ events }: Trace, replica: NodeId): ReadonlyMap<number, string> {
   const log = new Map<number, string>();
   for (const event of events)
-    if (event.kind === 'apply' && event.node === replica) log.set(event.position, wordsOf(event.command));
+    if (event.kind === 'apply' && event.node === replica) log.set(event.position, commandText(event.command));
   return log;
 }
 
@@ -71,18 +75,18 @@ const isUp = ({ events }: Trace, node: NodeId): boolean => {
   return last?.kind === 'start';
 };
 
-interface AskedRequest {
+interface SentRequest {
   readonly command: string;
   readonly askedAt: Time;
   answeredAt: Time | null;
 }
 
-function requestsOf({ events }: Trace): AskedRequest[] {
-  const open = new Map<string, AskedRequest>();
+function requestsOf({ events }: Trace): SentRequest[] {
+  const open = new Map<string, SentRequest>();
   for (const event of events) {
     if (event.kind === 'invoke')
       open.set(`${event.node}/${event.request}`, {
-        command: wordsOf(event.command),
+        command: commandText(event.command),
         askedAt: event.at,
         answeredAt: null,
       });
@@ -91,7 +95,7 @@ function requestsOf({ events }: Trace): AskedRequest[] {
   return [...open.values()];
 }
 
-function positionsApart(logs: readonly ReadonlyMap<number, string>[]): number[] {
+function divergentPositions(logs: readonly ReadonlyMap<number, string>[]): number[] {
   const positions = new Set(logs.flatMap((log) => [...log.keys()]));
   const held = (position: number) =>
     new Set(logs.flatMap((log) => (log.has(position) ? [log.get(position)!] : [])));
@@ -102,7 +106,7 @@ const timesIn = (log: ReadonlyMap<number, string>, command: string): number =>
   [...log.values()].filter((other) => other === command).length;
 
 /** The text of a command, without its key if it has one. */
-const wordsOf = (command: unknown): string =>
+const commandText = (command: unknown): string =>
   typeof command === 'object' && command !== null && 'command' in command
     ? String(command.command)
     : String(command);

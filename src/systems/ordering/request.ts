@@ -13,14 +13,14 @@ export interface Answer<Output = unknown> {
   readonly output: Output;
 }
 
-/** The reply from a node that cannot order requests, with the name of the node that can. */
-export interface Elsewhere {
+/** A redirect from a node that can't order requests, with the name of the node that can. */
+export interface RedirectReply {
   readonly elsewhere: NodeId;
 }
 
 /** For `clients.redirect` of a system. */
-export const redirect = (answer: Answer | Elsewhere): NodeId | undefined =>
-  'elsewhere' in answer ? answer.elsewhere : undefined;
+export const redirect = (response: Answer | RedirectReply): NodeId | undefined =>
+  'elsewhere' in response ? response.elsewhere : undefined;
 
 export const sameRequest = (one: ClientRequest, other: ClientRequest): boolean =>
   one.client === other.client && one.request === other.request;

@@ -16,7 +16,7 @@ export type ArchitectureName = (typeof architectures)[number];
  * `shipping` ships paid orders, and `invoicing` bills them. An architecture can have other nodes, such as a bus or
  * readers.
  */
-export interface Architecture {
+export interface ShopArchitecture {
   readonly name: ArchitectureName;
   system(options?: ShopOptions): ShopSystem;
   /** Which node a request goes to. */
@@ -26,9 +26,12 @@ export interface Architecture {
   /** The users and orders that their owners know, from the state of `users` and of `orders` in a trace. */
   users(state: unknown): readonly KnownUser[];
   orders(state: unknown): readonly KnownOrder[];
-  /** All nodes that can answer such a query, not only the one to which `route` sends it. */
+  /** All nodes that can serve the query, not only the one to which `route` sends it. */
   readers(query: ShopQuery): readonly NodeId[];
-  /** The answer that such a node would give now, from its state in a trace. The lines are those of `linesOf`. */
+  /**
+   * The result that such a node would return now, from its state in a trace. The lines are those of
+   * `linesOf`.
+   */
   answer(query: ShopQuery, node: NodeId, state: unknown): readonly string[];
   /**
    * The id of the client's request that caused a message between nodes: `ana/3` is ana's third request (`requestId`).
@@ -79,7 +82,7 @@ export type StoreKind =
   | 'commands'
   /** Data that another node owns, as this node last received it. */
   | 'copy'
-  /** Derived from the records of another node, to answer one question. It can be rebuilt. */
+  /** A read model, derived from another node's records to serve one query. It can be rebuilt. */
   | 'view'
   /** Messages and requests that wait to be delivered or answered. */
   | 'queue';
@@ -93,7 +96,7 @@ export interface StoreView {
 }
 
 /** A fault that can be switched on, in the same way for every architecture. */
-export type FaultSwitch =
+export type ShopFault =
   | { readonly kind: 'down'; readonly node: NodeId; readonly from: Time; readonly until: Time }
   | { readonly kind: 'cut'; readonly from: Time; readonly until: Time; readonly node: NodeId }
   /** Probabilities between 0 and 1, from the start of the run until the given time. */

@@ -1,18 +1,18 @@
-import type { Architecture } from './architecture.ts';
-import { onABus } from './on-a-bus.ts';
+import type { ShopArchitecture } from './architecture.ts';
+import { busArchitecture } from './bus-architecture.ts';
 
-const ofUsers = ['UserCreated', 'UserMoved', 'UserDeleted'] as const;
+const userEvents = ['UserCreated', 'UserMoved', 'UserDeleted'] as const;
 
 /**
- * Users and orders **store** rows, which are overwritten.
- * Every other service **derives** copies from the events, which contain the whole row, and does not ask the owner.
+ * Event-carried state transfer. Users and orders **store** rows, which are overwritten. Every other service
+ * **derives** copies from the events, which contain the whole row, and never queries the owner.
  */
-export const carriedState: Architecture = onABus({
+export const carriedState: ShopArchitecture = busArchitecture({
   name: 'carried-state',
   events: 'fat',
   subscribers: {
-    orders: [...ofUsers, 'OrderShipped'],
-    shipping: [...ofUsers, 'OrderPaid'],
-    invoicing: [...ofUsers, 'TaxRateSet', 'OrderPaid'],
+    orders: [...userEvents, 'OrderShipped'],
+    shipping: [...userEvents, 'OrderPaid'],
+    invoicing: [...userEvents, 'TaxRateSet', 'OrderPaid'],
   },
 });

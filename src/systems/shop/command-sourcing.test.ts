@@ -1,26 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../events/command-journal.ts';
 import { commandSourcing } from './command-sourcing.ts';
-import { orderBook, type Book, type OrderRequest } from './command-sourcing/rules.ts';
-import { reopen, type Journaled } from './command-sourcing/service.ts';
-import type { Order } from './domain/orders.ts';
-import { journalOf } from './replay/record.ts';
+import { orderBook, type EntitiesByKey, type OrderRequest } from './command-sourcing/rules.ts';
+import { recoverFromJournal, type JournaledState } from './command-sourcing/service.ts';
+import type { OrderState } from './domain/orders.ts';
+import { journalOf } from './replay/recorded-logs.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
-import type { Running } from './service-runtime.ts';
+import type { ServiceNodeState } from './service-runtime.ts';
 import { parseWorkload } from './workloads.ts';
-import { flawsOf, shortStory, storm } from './testing.ts';
+import { violationsOf, shortWorkload, storm } from './testing.ts';
 
 const { nodes } = commandSourcing.system();
 
 const ordersIn = (trace: Parameters<typeof lastStates>[0]) =>
-  lastStates(trace).get('orders') as Running<Journaled<Book<Order>, OrderRequest>> | null;
+  lastStates(trace).get('orders') as ServiceNodeState<
+    JournaledState<EntitiesByKey<OrderState>, OrderRequest>
+  > | null;
 
 describe('a shop with command sourcing', () => {
   it('ships and bills every paid order once', () => {
-    const tried = runShop(commandSourcing);
-    expect(flawsOf(tried)).toEqual([]);
-    expect(tried.outcome.orders.filter(({ paid }) => paid).map(({ order }) => order)).toEqual([1, 2, 3, 5]);
+    const run = runShop(commandSourcing);
+    expect(violationsOf(run)).toEqual([]);
+    expect(run.outcome.orders.filter(({ paid }) => paid).map(({ order }) => order)).toEqual([1, 2, 3, 5]);
   });
 
   it('gets the original state, replies and open requests from a replay', () => {
@@ -30,10 +32,10 @@ describe('a shop with command sourcing', () => {
         script: storm(nodes, 1_500),
         until: 1_000 + 37 * seed,
       });
-      const lived = ordersIn(trace);
-      if (lived === null) continue;
+      const liveState = ordersIn(trace);
+      if (liveState === null) continue;
       const { entries } = journalOf<OrderRequest>(trace, 'orders');
-      expect(reopen(orderBook, { journal: entries }), `seed ${seed}`).toEqual(lived.state);
+      expect(recoverFromJournal(orderBook, { journal: entries }), `seed ${seed}`).toEqual(liveState.state);
     }
   });
 
@@ -43,14 +45,14 @@ describe('a shop with command sourcing', () => {
     expect(invoices).toEqual(['order 1', 'order 2', 'order 3', 'order 5']);
   });
 
-  it('keeps refused commands, and refuses them again', () => {
+  it('keeps rejected commands, and rejects them again', () => {
     const { trace } = runShop(commandSourcing);
     const { outcomes } = replay(orderBook, journalOf<OrderRequest>(trace, 'orders'));
     const refused = outcomes.flatMap(({ outcome }) => (outcome.kind === 'refused' ? [outcome.sentence] : []));
     expect(refused).toEqual(['There is no user zoe.', 'Order 3 is already paid.', 'There is no order 9.']);
   });
 
-  it('records every answer from outside as one command', () => {
+  it('records every external response as one command', () => {
     const { trace } = runShop(commandSourcing);
     const kinds = journalOf<OrderRequest>(trace, 'orders').entries.map(({ command }) => command.command.kind);
     const count = (kind: string) => kinds.filter((each) => each === kind).length;
@@ -60,7 +62,7 @@ describe('a shop with command sourcing', () => {
 
   it('sends only the unanswered requests again after a replay', () => {
     const { trace } = runShop(commandSourcing, {
-      story: shortStory,
+      story: shortWorkload,
       script: [
         { at: 260, do: { kind: 'crash', node: 'orders' } },
         { at: 400, do: { kind: 'restart', node: 'orders' } },
@@ -74,12 +76,12 @@ describe('a shop with command sourcing', () => {
       );
     const { entries } = journalOf<OrderRequest>(trace, 'orders', 399);
     const { outcomes } = replay(orderBook, { entries });
-    const wishes = outcomes.flatMap(({ outcome }) => (outcome.kind === 'done' ? outcome.effects : []));
+    const requests = outcomes.flatMap(({ outcome }) => (outcome.kind === 'done' ? outcome.effects : []));
     const answered = new Set(entries.map(({ command }) => command.id));
-    const open = wishes.filter(({ id }) => !answered.has(id));
+    const open = requests.filter(({ id }) => !answered.has(id));
     expect(sent).toHaveLength(open.length);
     expect(open.length).toBeGreaterThan(0);
-    expect(wishes.length).toBeGreaterThan(open.length);
+    expect(requests.length).toBeGreaterThan(open.length);
   });
 
   it('replays each command under the rules that were in force at the time, even after a fix is deployed', () => {

@@ -1,32 +1,35 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { JournalEntry } from '../events/command-journal.ts';
 import type { Envelope } from '../events/handle.ts';
-import type { Architecture, KnownUser, StoreView } from './architecture.ts';
-import { build, taxes } from './build.ts';
-import { invoicing, shipping, type Shipping } from './command-sourcing/receivers.ts';
+import type { ShopArchitecture, KnownUser, StoreView } from './architecture.ts';
+import { buildArchitecture, taxes } from './build-architecture.ts';
+import { invoicing, shipping, type ShippingState } from './command-sourcing/receivers.ts';
 import { orderBook, userBook, type DirectedMessage, type OrderRequest } from './command-sourcing/rules.ts';
-import { journaled, type Journaled, type Open } from './command-sourcing/service.ts';
+import {
+  journaledService,
+  type JournaledState,
+  type PendingOutgoingRequest,
+} from './command-sourcing/service.ts';
 import type { Invoice } from './domain/external-effects.ts';
 import { orderRows } from './domain/orders.ts';
 import { recordLine } from './domain/rows.ts';
 import { userRows } from './domain/users.ts';
-import { isAnswer, type Answer } from './service-runtime.ts';
+import { isRowResponse, type RowResponse } from './service-runtime.ts';
 
 /**
- * Users and orders **store** every command in a journal before they execute it, including the commands that they
- * refuse.
- * Everything else is **derived** by replaying the journal: the rows, the replies, and the open requests to other
- * services.
+ * Command sourcing. Users and orders **store** every command in a journal before they execute it, including
+ * the commands that they reject. Everything else is **derived** by replaying the journal: the rows, the
+ * replies, and the pending requests to other services.
  *
- * Orders tells shipping and invoicing what to do, and records the answers of other services as commands.
+ * Orders sends commands to shipping and invoicing, and records the responses of other services as commands.
  */
-export const commandSourcing: Architecture = build({
+export const commandSourcing: ShopArchitecture = buildArchitecture({
   name: 'command-sourcing',
   services: (release) => ({
-    users: journaled(userBook, 1, { rowsOf: (users) => userRows(Object.values(users)) }),
-    orders: journaled(orderBook, release, {
+    users: journaledService(userBook, 1, { rowsOf: (users) => userRows(Object.values(users)) }),
+    orders: journaledService(orderBook, release, {
       rowsOf: (orders) => orderRows(Object.values(orders)),
-      understand,
+      toJournalCommand,
     }),
     shipping,
     invoicing,
@@ -36,21 +39,21 @@ export const commandSourcing: Architecture = build({
 });
 
 /**
- * Translates a message from another service into a command for the journal. The answer to a question has the id of the
- * question, and so does its command.
+ * Translates a message from another service into a command for the journal. A response has the ID of its
+ * request, and so does the command.
  */
-function understand(
-  heard: DirectedMessage | Answer,
-  open: readonly Open[],
+function toJournalCommand(
+  message: DirectedMessage | RowResponse,
+  open: readonly PendingOutgoingRequest[],
 ): Envelope<OrderRequest> | undefined {
-  const { id, correlationId } = heard;
-  if (heard.kind === 'report') return { id, correlationId, command: heard.command };
+  const { id, correlationId } = message;
+  if (message.kind === 'report') return { id, correlationId, command: message.command };
   const { wanted } = open.find((each) => each.wanted.id === id) ?? {};
-  if (!isAnswer(heard) || !wanted || !heard.row) return undefined;
+  if (!isRowResponse(message) || !wanted || !message.row) return undefined;
   const { order } = wanted;
-  if ('percent' in heard.row)
-    return { id, correlationId, command: { kind: 'learn-rate', order, percent: heard.row.percent } };
-  const { address, country } = heard.row as KnownUser;
+  if ('percent' in message.row)
+    return { id, correlationId, command: { kind: 'learn-rate', order, percent: message.row.percent } };
+  const { address, country } = message.row as KnownUser;
   return { id, correlationId, command: { kind: 'learn-address', order, address, country } };
 }
 
@@ -59,13 +62,13 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
   if (node === 'invoicing')
     return [{ name: 'invoices', kind: 'table', rows: (state as readonly Invoice[]).map(recordLine) }];
   if (node === 'shipping') {
-    const { asked, parcels } = state as Shipping;
+    const { asked, parcels } = state as ShippingState;
     return [
       { name: 'asked', kind: 'queue', rows: asked.map(({ id }) => id) },
       { name: 'parcels', kind: 'table', rows: parcels.map(recordLine) },
     ];
   }
-  const { journal, open, replies } = state as Journaled<unknown, { readonly kind: string }>;
+  const { journal, open, replies } = state as JournaledState<unknown, { readonly kind: string }>;
   const rows = journal.entries.map((entry) =>
     entryLine(entry, replies[entry.command.id]?.kind === 'refused'),
   );

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import type { Projected } from '../events/projection.ts';
 import { cqrs, cqrsWithSpare } from './cqrs.ts';
-import type { Reading } from './cqrs/reader.ts';
-import type { Writing } from './cqrs/write-side.ts';
+import type { ReaderState } from './cqrs/reader.ts';
+import type { WriteSideState } from './cqrs/write-side.ts';
 import type { OrderRow, UserRow } from './domain/tables.ts';
 import { lastStates } from './outcome/states.ts';
 import { runShop } from './run.ts';
-import type { Running } from './service-runtime.ts';
-import { flawsOf } from './testing.ts';
+import type { ServiceNodeState } from './service-runtime.ts';
+import { violationsOf } from './testing.ts';
 
 const play = (...lines: readonly string[]) => {
   const system = cqrsWithSpare();
@@ -19,12 +19,13 @@ const play = (...lines: readonly string[]) => {
   expect(failure).toBeNull();
   const states = lastStates(trace);
   const reader = (node: string): Projected<unknown> =>
-    Object.values((states.get(node) as Running<Reading>).state.following.sources)[0]!;
-  const answers = trace.events.flatMap((event) =>
+    Object.values((states.get(node) as ServiceNodeState<ReaderState>).state.following.sources)[0]!;
+  const responses = trace.events.flatMap((event) =>
     event.kind === 'return' ? [[event.node, event.at, event.reply] as const] : [],
   );
-  const owner = <Row>(node: string) => (states.get(node) as Running<Writing<Row>>).state.tables;
-  return { trace, reader, answers, owner };
+  const owner = <Row>(node: string) =>
+    (states.get(node) as ServiceNodeState<WriteSideState<Row>>).state.tables;
+  return { trace, reader, answers: responses, owner };
 };
 
 const bought = [
@@ -35,9 +36,9 @@ const bought = [
 
 describe('a shop with separate nodes for writes and reads', () => {
   it('ships and bills every paid order once', () => {
-    const tried = runShop(cqrs);
-    expect(flawsOf(tried)).toEqual([]);
-    expect(tried.outcome.orders.filter(({ paid }) => paid).map(({ order }) => order)).toEqual([1, 2, 3, 5]);
+    const run = runShop(cqrs);
+    expect(violationsOf(run)).toEqual([]);
+    expect(run.outcome.orders.filter(({ paid }) => paid).map(({ order }) => order)).toEqual([1, 2, 3, 5]);
   });
 
   it('deletes a change once every reader has processed it', () => {
@@ -61,37 +62,37 @@ describe('a worker', () => {
 });
 
 describe('a reader', () => {
-  it('can lag, and answers from its current view', () => {
-    const { answers } = play(
+  it('can lag, and responds from its current view', () => {
+    const { answers: responses } = play(
       'at 50ms client ana sends create ana in Berlin, DE to users',
       'at 55ms latency 60ms on users -> user-list',
       'at 80ms client ana sends list users to user-list',
       'at 200ms client ana sends list users to user-list',
     );
-    expect(answers.slice(1).map(([, , reply]) => reply)).toEqual([
+    expect(responses.slice(1).map(([, , reply]) => reply)).toEqual([
       { kind: 'answer', lines: [] },
       { kind: 'answer', lines: ['ana: Berlin, DE'] },
     ]);
   });
 
   it('delays a query until it has reached the position that the query needs', () => {
-    const { answers } = play(
+    const { answers: responses } = play(
       'at 50ms client ana sends create ana in Berlin, DE to users',
       'at 55ms latency 60ms on users -> user-list',
       'at 80ms client ana sends list users from position 1 to user-list',
     );
-    expect(answers[0]![2]).toEqual({ kind: 'done', position: 1 });
-    expect(answers[1]).toEqual(['ana', 130, { kind: 'answer', lines: ['ana: Berlin, DE'] }]);
+    expect(responses[0]![2]).toEqual({ kind: 'done', position: 1 });
+    expect(responses[1]).toEqual(['ana', 130, { kind: 'answer', lines: ['ana: Berlin, DE'] }]);
   });
 
-  it('refuses a query that has waited too long, and says how far it has read', () => {
-    const { answers } = play(
+  it('rejects a query that has waited too long, and says how far it has read', () => {
+    const { answers: responses } = play(
       'at 50ms client ana sends create ana in Berlin, DE to users',
       'at 55ms cut users -> user-list',
       'at 80ms client ana sends list users from position 1 to user-list',
       'until 400ms',
     );
-    expect(answers[1]).toEqual([
+    expect(responses[1]).toEqual([
       'ana',
       250,
       {

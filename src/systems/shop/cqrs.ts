@@ -1,17 +1,17 @@
 import type { NodeId } from '../../sim/index.ts';
-import type { Architecture, ShopOptions, ShopSystem, StoreView } from './architecture.ts';
-import { build, systemOf, taxes } from './build.ts';
-import { reader, type Reading } from './cqrs/reader.ts';
+import type { ShopArchitecture, ShopOptions, ShopSystem, StoreView } from './architecture.ts';
+import { buildArchitecture, systemOf, taxes } from './build-architecture.ts';
+import { reader, type ReaderState } from './cqrs/reader.ts';
 import { orderList, revenue, userList } from './cqrs/views.ts';
-import { invoicing, shipping, type Working } from './cqrs/worker.ts';
-import { writeSide, type Change, type Writing } from './cqrs/write-side.ts';
+import { invoicing, shipping, type WorkerState } from './cqrs/worker.ts';
+import { writeSide, type RowChange, type WriteSideState } from './cqrs/write-side.ts';
 import { owners } from './domain/requests.ts';
 import { recordLine } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
-import type { Running } from './service-runtime.ts';
+import type { ServiceNodeState } from './service-runtime.ts';
 import type { Release, ShopRequest } from './protocol.ts';
 
-const list = { model: orderList, of: 'orders', answers: 'list-shipped' } as const;
+const list = { model: orderList, sourceNode: 'orders', serves: 'list-shipped' } as const;
 
 const servicesOf = (release: Release) => ({
   users: writeSide(userTable),
@@ -19,9 +19,9 @@ const servicesOf = (release: Release) => ({
   shipping,
   invoicing,
   taxes,
-  'user-list': reader({ model: userList, of: 'users', answers: 'list-users' }),
+  'user-list': reader({ model: userList, sourceNode: 'users', serves: 'list-users' }),
   'order-list': reader(list),
-  revenue: reader({ model: revenue, of: 'orders', answers: 'show-revenue' }),
+  revenue: reader({ model: revenue, sourceNode: 'orders', serves: 'show-revenue' }),
 });
 
 const nodeFor: Readonly<Record<ShopRequest['kind'], NodeId>> = {
@@ -32,15 +32,17 @@ const nodeFor: Readonly<Record<ShopRequest['kind'], NodeId>> = {
 };
 
 /**
- * Users and orders **store** rows, which are overwritten, and answer no queries.
- * Views are **derived** from the changes of the rows, on a separate node for each query, and can be rebuilt.
+ * CQRS. Users and orders **store** rows, which are overwritten, and serve no queries. Read models are
+ * **derived** from the row changes, on a separate node for each query, and can be rebuilt.
  */
-export const cqrs: Architecture = {
-  ...build({ name: 'cqrs', services: servicesOf, stores }),
+export const cqrs: ShopArchitecture = {
+  ...buildArchitecture({ name: 'cqrs', services: servicesOf, stores }),
   route: ({ kind }) => nodeFor[kind],
   readers: ({ kind }) => [nodeFor[kind]],
   answer: ({ kind }, node, state) =>
-    state !== null && nodeFor[kind] === node ? linesOf(node, (state as Running<Reading>).state) : [],
+    state !== null && nodeFor[kind] === node
+      ? linesOf(node, (state as ServiceNodeState<ReaderState>).state)
+      : [],
 };
 
 /** Includes a second `order-list` on standby. `fire join of order-list-2` starts it. */
@@ -50,7 +52,7 @@ export const cqrsWithSpare = ({ release = 1, faults }: ShopOptions = {}): ShopSy
     faults,
   });
 
-function linesOf(node: NodeId, { following }: Reading): readonly string[] {
+function linesOf(node: NodeId, { following }: ReaderState): readonly string[] {
   const view = Object.values(following.sources)[0]!.view as never;
   if (node === 'user-list') return userList.lines(view);
   return node === 'revenue' ? revenue.lines(view) : orderList.lines(view);
@@ -62,7 +64,7 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
       return [];
     case 'users':
     case 'orders': {
-      const { rows, outbox } = (state as Writing).tables;
+      const { rows, outbox } = (state as WriteSideState).tables;
       return [
         { name: node, kind: 'table', rows: Object.values(rows).map(recordLine) },
         { name: 'outbox', kind: 'queue', rows: outbox.map(changeLine) },
@@ -70,7 +72,7 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
     }
     case 'shipping':
     case 'invoicing': {
-      const { sent, following } = state as Working<object>;
+      const { sent, following } = state as WorkerState<object>;
       const { view, checkpoint } = following.sources['orders']!;
       const rows = Object.keys(view).map((order) => `order ${order}`);
       return [
@@ -79,10 +81,11 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
       ];
     }
     default: {
-      const { checkpoint } = Object.values((state as Reading).following.sources)[0]!;
-      return [{ name: node, kind: 'view', rows: linesOf(node, state as Reading), checkpoint }];
+      const { checkpoint } = Object.values((state as ReaderState).following.sources)[0]!;
+      return [{ name: node, kind: 'view', rows: linesOf(node, state as ReaderState), checkpoint }];
     }
   }
 }
 
-const changeLine = ({ position, event }: Change<object>): string => `${position}: ${recordLine(event.data)}`;
+const changeLine = ({ position, event }: RowChange<object>): string =>
+  `${position}: ${recordLine(event.data)}`;

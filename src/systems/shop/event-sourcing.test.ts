@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedEvent } from '../events/event.ts';
 import { eventSourcing } from './event-sourcing.ts';
-import { eventsOf } from './replay/record.ts';
+import { eventsOf } from './replay/recorded-logs.ts';
 import { runShop } from './run.ts';
-import { flawsOf } from './testing.ts';
+import { violationsOf } from './testing.ts';
 
 const owners = ['users', 'orders', 'shipping', 'invoicing'];
 
 describe('a shop with event sourcing', () => {
   it('ships and bills every paid order once', () => {
-    const tried = runShop(eventSourcing);
-    expect(flawsOf(tried)).toEqual([]);
-    expect(tried.outcome.orders.filter(({ paid }) => paid).map(({ order }) => order)).toEqual([1, 2, 3, 5]);
+    const run = runShop(eventSourcing);
+    expect(violationsOf(run)).toEqual([]);
+    expect(run.outcome.orders.filter(({ paid }) => paid).map(({ order }) => order)).toEqual([1, 2, 3, 5]);
   });
 
   it('records the cause of every event, back to the original request', () => {

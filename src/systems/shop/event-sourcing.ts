@@ -1,31 +1,31 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { RecordedEvent } from '../events/event.ts';
-import type { Architecture, StoreView } from './architecture.ts';
-import { build, taxes } from './build.ts';
-import { handOver, parcelFor, post } from './domain/external-effects.ts';
-import { invoices, type Invoice, type InvoiceCommand, type InvoiceEvent } from './domain/invoices.ts';
-import { orderRows, orders, type Order, type OrderCommand, type OrderEvent } from './domain/orders.ts';
+import type { ShopArchitecture, StoreView } from './architecture.ts';
+import { buildArchitecture, taxes } from './build-architecture.ts';
+import { sendParcel, parcelFor, sendInvoice } from './domain/external-effects.ts';
+import { invoices, type InvoiceState, type InvoiceCommand, type InvoiceEvent } from './domain/invoices.ts';
+import { orderRows, orders, type OrderState, type OrderCommand, type OrderEvent } from './domain/orders.ts';
 import { recordLine } from './domain/rows.ts';
 import { shipments, type Shipment, type ShipmentCommand, type ShipmentEvent } from './domain/shipments.ts';
 import { userRows, users, type User, type UserCommand, type UserEvent } from './domain/users.ts';
-import { sourced, type ShopEvent, type Sourced } from './event-sourcing/service.ts';
+import { eventSourcedService, type ShopEvent, type EventSourcedState } from './event-sourcing/service.ts';
 
 /**
- * Every service **stores** the changes to its data as events.
- * Its state is **derived** from them. Other services follow the events and react to them. Shipping and invoicing derive
- * addresses from the events of users.
+ * Event sourcing. Every service **stores** the changes to its data as events, and its state is **derived**
+ * from them. Other services subscribe to the events and react to them. Shipping and invoicing derive
+ * addresses from the user events.
  */
-export const eventSourcing: Architecture = build({
+export const eventSourcing: ShopArchitecture = buildArchitecture({
   name: 'event-sourcing',
 
   services: (release) => ({
-    users: sourced<User, UserCommand, UserEvent>({
+    users: eventSourcedService<User, UserCommand, UserEvent>({
       decider: users,
       streamOf: ({ user }) => `user-${user}`,
       rowsOf: userRows,
     }),
 
-    orders: sourced<Order, OrderCommand, OrderEvent>({
+    orders: eventSourcedService<OrderState, OrderCommand, OrderEvent>({
       decider: orders(release),
       streamOf: ({ order }) => `order-${order}`,
       rowsOf: orderRows,
@@ -36,7 +36,7 @@ export const eventSourcing: Architecture = build({
       },
     }),
 
-    shipping: sourced<Shipment, ShipmentCommand, ShipmentEvent>({
+    shipping: eventSourcedService<Shipment, ShipmentCommand, ShipmentEvent>({
       decider: shipments,
       streamOf: ({ order }) => `shipment-${order}`,
       follows: ['orders', 'users'],
@@ -45,14 +45,14 @@ export const eventSourcing: Architecture = build({
         const { order, item, user } = data;
         return { kind: 'pack', order, item, user };
       },
-      next(state, homes) {
-        const home = state.status === 'packing' && homes[state.user];
+      next(state, addresses) {
+        const home = state.status === 'packing' && addresses[state.user];
         return home ? { kind: 'send-parcel', order: state.order, address: home.address } : undefined;
       },
-      externalEffect: (state) => (state.status === 'sent' ? handOver(parcelFor(state, state)) : undefined),
+      externalEffect: (state) => (state.status === 'sent' ? sendParcel(parcelFor(state, state)) : undefined),
     }),
 
-    invoicing: sourced<Invoice, InvoiceCommand, InvoiceEvent>({
+    invoicing: eventSourcedService<InvoiceState, InvoiceCommand, InvoiceEvent>({
       decider: invoices,
       streamOf: ({ order }) => `invoice-${order}`,
       rowsOf: (all) => all.flatMap((state) => (state.status === 'sent' ? [state] : [])),
@@ -62,9 +62,9 @@ export const eventSourcing: Architecture = build({
         const { order, user, total } = data;
         return { kind: 'open-invoice', order, user, total };
       },
-      /** Asks for the current tax rate, which the event then records. */
-      next(state, homes, rate) {
-        const home = state.status === 'open' && homes[state.user];
+      /** Queries the current tax rate, which the event then records. */
+      next(state, addresses, rate) {
+        const home = state.status === 'open' && addresses[state.user];
         if (!home) return undefined;
         return rate
           ? { kind: 'send-invoice', order: state.order, percent: rate.percent }
@@ -73,7 +73,7 @@ export const eventSourcing: Architecture = build({
       externalEffect(state) {
         if (state.status !== 'sent') return undefined;
         const { order, user, total, tax } = state;
-        return post({ order, user, total, tax });
+        return sendInvoice({ order, user, total, tax });
       },
     }),
 
@@ -85,7 +85,7 @@ export const eventSourcing: Architecture = build({
 
 function stores(node: NodeId, state: unknown): readonly StoreView[] {
   if (node === 'taxes') return [];
-  const { log, following } = state as Sourced;
+  const { log, following } = state as EventSourcedState;
   const snapshots = Object.entries(log.snapshots).map(
     ([stream, { version }]) => `${stream} at version ${version}`,
   );

@@ -1,5 +1,12 @@
-/** The exports for the programs of chapter 5 that run a whole shop, with the types of their arguments and results. */
-export type { Architecture, FaultSwitch } from './architecture.ts';
+/** The `#course/shop` entry point, for lesson programs that run a whole shop. */
+export type {
+  ShopArchitecture,
+  /** @deprecated Use `ShopArchitecture`. */
+  ShopArchitecture as Architecture,
+  ShopFault,
+  /** @deprecated Use `ShopFault`. */
+  ShopFault as FaultSwitch,
+} from './architecture.ts';
 export { allShops, shops } from './shops.ts';
 export { runShop, type ShopRun } from './run.ts';
 export { deployFix } from './replay/deploy-fix.ts';

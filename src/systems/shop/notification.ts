@@ -1,12 +1,11 @@
-import type { Architecture } from './architecture.ts';
-import { onABus } from './on-a-bus.ts';
+import type { ShopArchitecture } from './architecture.ts';
+import { busArchitecture } from './bus-architecture.ts';
 
 /**
- * Users and orders **store** rows, which are overwritten.
- * No other service **derives** anything from them. An event says only what happened, and a service that needs a row
- * asks its owner.
+ * Event notification. Users and orders **store** rows, which are overwritten. No other service **derives**
+ * anything from them. An event says only what happened, and a service that needs a row queries its owner.
  */
-export const notification: Architecture = onABus({
+export const notification: ShopArchitecture = busArchitecture({
   name: 'notification',
   events: 'thin',
   subscribers: { orders: ['OrderShipped'], shipping: ['OrderPaid'], invoicing: ['OrderPaid'] },

@@ -1,6 +1,6 @@
 import type { Time } from '../../sim/index.ts';
 
-/** A command from a client of the story. The comment above each command shows how a scenario writes it. */
+/** A command from a client. The comment above each command shows how a scenario writes it. */
 export type ShopCommand =
   /** `create ana in Berlin, DE` */
   | {
@@ -24,11 +24,11 @@ export type ShopCommand =
   /** `pay 7` */
   | { readonly kind: 'pay-order'; readonly order: number };
 
-/** A query from a client of the story: `list users`, `list shipped`, `show revenue`. */
+/** A query from a client: `list users`, `list shipped`, `show revenue`. */
 export interface ShopQuery {
   readonly kind: 'list-users' | 'list-shipped' | 'show-revenue';
   /**
-   * `list users from position 3`: the position that a reader must have reached before it answers, if it can lag behind.
+   * `list users from position 3`: the position that a lagging reader must have reached before it responds.
    */
   readonly atLeast?: number;
 }
@@ -40,21 +40,22 @@ export type DeletedBy = 'herself' | 'an administrator';
 
 export type ShopReply =
   /**
-   * `position` is set if other nodes answer the queries: a reader shows the change once it has reached this position.
+   * `position` is set if other nodes serve the queries: a reader shows the change once it has reached this
+   * position.
    */
   | { readonly kind: 'done'; readonly position?: number }
   | { readonly kind: 'refused'; readonly sentence: string }
-  /** The lines of the answer to a query, as this reader currently sees them. */
+  /** The lines of a query's result, as this reader currently sees them. */
   | { readonly kind: 'answer'; readonly lines: readonly string[] };
 
-interface StoryLine {
+interface WorkloadRequest {
   readonly at: Time;
   readonly client: string;
   readonly request: ShopRequest;
 }
 
-/** The requests that every architecture receives. */
-export type Story = readonly StoryLine[];
+/** The client requests of a run, with their times in milliseconds. */
+export type ShopWorkload = readonly WorkloadRequest[];
 
 /**
  * The rules of the orders service. They should take 10 % off *from* 100.00, but release 1 takes it off only *above*

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { standardStory } from './workloads.ts';
+import { standardWorkload } from './workloads.ts';
 import { printRequest, readRequest } from './request-syntax.ts';
 
-describe('The words of the story', () => {
+describe('The request texts of a workload', () => {
   it('are read as requests', () => {
     expect(readRequest('create ana in Berlin, DE')).toEqual({
       kind: 'create-user',
@@ -24,7 +24,7 @@ describe('The words of the story', () => {
   });
 
   it('are printed as they are read', () => {
-    for (const { request } of standardStory) expect(readRequest(printRequest(request))).toEqual(request);
+    for (const { request } of standardWorkload) expect(readRequest(printRequest(request))).toEqual(request);
   });
 
   it.each([
@@ -52,7 +52,7 @@ describe('The words of the story', () => {
     ['pay 0', '“pay 0” is not a valid pay request. Write: pay 7'],
     ['list orders', '“list orders” is not a valid list request. Write: list users, or: list shipped'],
     ['', '“” is not a request. Requests begin with create, move, delete, order, pay, list, show.'],
-  ])('are refused with a message that says what to write: %s', (words, sentence) => {
+  ])('are rejected with a message that says what to write: %s', (words, sentence) => {
     expect(() => readRequest(words)).toThrow(new Error(sentence));
   });
 });

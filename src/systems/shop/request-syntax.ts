@@ -1,4 +1,4 @@
-import { nearest } from '../../lib/text/did-you-mean.ts';
+import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { printCents, readCents } from './domain/money.ts';
 import { taxRates, type Country, type DeletedBy, type ShopQuery, type ShopRequest } from './protocol.ts';
 
@@ -6,7 +6,7 @@ import { taxRates, type Country, type DeletedBy, type ShopQuery, type ShopReques
 interface Form {
   readonly pattern: RegExp;
   readonly example: string;
-  readonly read: (...holes: (string | undefined)[]) => ShopRequest;
+  readonly read: (...groups: (string | undefined)[]) => ShopRequest;
 }
 
 const name = '([a-z]\\w*)';
@@ -51,7 +51,10 @@ function form(pattern: string, example: string, read: Form['read']): Form {
   return { pattern: new RegExp(`^${pattern.replaceAll(' ', '\\s+')}$`), example, read };
 }
 
-/** `list users`, or `list users from position 3` for an answer that includes at least the changes up to there. */
+/**
+ * `list users`, or `list users from position 3` for a result that includes at least the changes up to that
+ * position.
+ */
 function query(kind: ShopQuery['kind']): Form {
   const words = kind.replace('-', ' ');
   return form(`${words}(?: from position ${number})?`, words, (position) =>
@@ -72,14 +75,18 @@ function readPrice(words: string): number {
   throw new Error(`An order must cost more than ${words}. Write: ${exampleOf('order')}`);
 }
 
-/** @throws Error with a message that says what is wrong, and what to write */
+/**
+ * Parses a request as a scenario writes it.
+ *
+ * @throws Error with a message that says what's wrong, and what to write
+ */
 export function readRequest(words: string): ShopRequest {
   const text = words.trim();
   for (const { pattern, read } of forms) {
     const match = pattern.exec(text);
     if (match) return read(...match.slice(1));
   }
-  throw new Error(whatToWrite(text));
+  throw new Error(syntaxErrorFor(text));
 }
 
 const firstWord = ({ example }: Form): string => example.split(' ')[0]!;
@@ -89,10 +96,10 @@ const exampleOf = (first: string): string =>
     .map(({ example }) => example)
     .join(', or: ');
 
-function whatToWrite(text: string): string {
+function syntaxErrorFor(text: string): string {
   const [word = ''] = text.split(/\s+/);
   const words = [...new Set(forms.map(firstWord))];
-  const near = words.includes(word) ? word : nearest(word, words);
+  const near = words.includes(word) ? word : closestMatch(word, words);
   if (near === undefined) return `“${text}” is not a request. Requests begin with ${words.join(', ')}.`;
   const wrong = near === word ? `“${text}” is not a valid ${word} request.` : `“${word}” is not a request.`;
   return `${wrong} Write: ${exampleOf(near)}`;

@@ -7,15 +7,15 @@ import {
   type Time,
   type Trace,
 } from '../../sim/index.ts';
-import type { Architecture, FaultSwitch } from './architecture.ts';
+import type { ShopArchitecture, ShopFault } from './architecture.ts';
 import { outcomeOf, type Outcome } from './outcome/outcome.ts';
-import { standardStory } from './workloads.ts';
-import type { Release, Story } from './protocol.ts';
+import { standardWorkload } from './workloads.ts';
+import type { Release, ShopWorkload } from './protocol.ts';
 
 export interface ShopRunOptions {
   readonly seed?: number;
-  readonly story?: Story;
-  readonly faults?: readonly FaultSwitch[];
+  readonly story?: ShopWorkload;
+  readonly faults?: readonly ShopFault[];
   /** More events, as in the script of a scenario. */
   readonly script?: readonly ScriptLine[];
   readonly release?: Release;
@@ -24,17 +24,17 @@ export interface ShopRunOptions {
 }
 
 export interface ShopRun {
-  readonly architecture: Architecture;
-  readonly story: Story;
+  readonly architecture: ShopArchitecture;
+  readonly story: ShopWorkload;
   readonly trace: Trace;
   readonly outcome: Outcome;
   /** Set when a program broke a rule of the simulated world, or when the run did not end by itself. */
   readonly failure: RunViolation | null;
 }
 
-/** Runs a story on a shop of one architecture, together with faults. */
-export function runShop(architecture: Architecture, options: ShopRunOptions = {}): ShopRun {
-  const { story = standardStory, release = 1 } = options;
+/** Runs a workload (`story`) on a shop of one architecture, with faults. */
+export function runShop(architecture: ShopArchitecture, options: ShopRunOptions = {}): ShopRun {
+  const { story = standardWorkload, release = 1 } = options;
   const { trace, failure } = runScenario(
     architecture.system({ release }),
     shopScenario(architecture, options),
@@ -44,11 +44,11 @@ export function runShop(architecture: Architecture, options: ShopRunOptions = {}
 
 /** The same run as a scenario, which the page runs step by step. */
 export function shopScenario(
-  architecture: Architecture,
-  { seed = 1, story = standardStory, faults = [], script = [], release = 1, until }: ShopRunOptions = {},
+  architecture: ShopArchitecture,
+  { seed = 1, story = standardWorkload, faults = [], script = [], release = 1, until }: ShopRunOptions = {},
 ): Scenario {
   const { nodes } = architecture.system({ release });
-  const asked = story.map(({ at, client, request }): ScriptLine => ({
+  const requests = story.map(({ at, client, request }): ScriptLine => ({
     at,
     do: { kind: 'request', client, to: architecture.route(request), command: request },
   }));
@@ -57,7 +57,7 @@ export function shopScenario(
     system: architecture.name,
     seed,
     nodes: [],
-    script: [...script, ...scriptOf(faults, nodes), ...asked],
+    script: [...script, ...scriptOf(faults, nodes), ...requests],
     until: until ?? null,
   };
 }
@@ -67,17 +67,17 @@ export function shopScenario(
  *
  * @throws RangeError when a fault ends before it begins
  */
-const scriptOf = (faults: readonly FaultSwitch[], nodes: readonly NodeId[]): ScriptLine<never>[] =>
+const scriptOf = (faults: readonly ShopFault[], nodes: readonly NodeId[]): ScriptLine<never>[] =>
   faults.flatMap((fault) => {
     const from = fault.kind === 'network' ? 0 : fault.from;
     if (fault.until <= from)
       throw new RangeError(
         `The fault “${fault.kind}” lasts from ${from} to ${fault.until} ms. Its end time must be later than its start time.`,
       );
-    return strokeOf(fault, nodes);
+    return linesOfFault(fault, nodes);
   });
 
-function strokeOf(fault: FaultSwitch, nodes: readonly NodeId[]): ScriptLine<never>[] {
+function linesOfFault(fault: ShopFault, nodes: readonly NodeId[]): ScriptLine<never>[] {
   const { until } = fault;
   switch (fault.kind) {
     case 'down':

@@ -11,200 +11,212 @@ import {
 } from '../../sim/index.ts';
 import { requestId, type KnownUser } from './architecture.ts';
 import { customerOf, type Customer, type OrderCommand } from './domain/orders.ts';
-import { isQuery, notMine, owners } from './domain/requests.ts';
-import { linesOf, refer, type Reference, type Row } from './domain/rows.ts';
+import { isQuery, wrongService, owners } from './domain/requests.ts';
+import { linesOf, rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
 import type { UserCommand } from './domain/users.ts';
 import type { ShopCommand, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
 /**
- * A service defines what it stores, and what it derives from that. The shell around it is the same in all shops. A
- * crash between any two effects loses nothing and repeats nothing, because the shell
- *
- * - writes before it sends: in each step, the writes come before the messages;
- * - repeats each message in the outbox until it is confirmed;
- * - recognises duplicates: every command and every question has an id.
+ * A service defines what it stores, and what it derives from that. The runtime around it (`runService`) is
+ * the same in all shops. A crash between any two effects loses nothing and repeats nothing, for three
+ * reasons. In each step, writes come before messages. Each message in the outbox is resent until it's
+ * acknowledged. And every command and row query has an ID, by which duplicates are detected.
  */
 export interface Service<State, Message = never> {
   /** Restores the state from the disk, at each start. */
-  open(disk: Disk): Step<State, Message>;
-  /** The rows that the service owns. Others can ask for one row, and queries are answered from all of them. */
-  rows?(state: State): readonly Row[];
-  /** Replaces that answer, for a service that answers differently or later. */
-  query?(state: State, query: ShopQuery, from: Client): Step<State, Message>;
+  open(disk: Disk): ServiceStep<State, Message>;
+  /**
+   * The rows that the service owns. Other services can query one row, and client queries are served from all
+   * of them.
+   */
+  rows?(state: State): readonly ShopRow[];
+  /** Overrides the default query handling, for a service that responds differently or later. */
+  query?(state: State, query: ShopQuery, from: RequestOrigin): ServiceStep<State, Message>;
 
   /** The reply to a command that was handled before. */
   replyTo?(state: State, id: string): ShopReply | undefined;
   /**
-   * The customer, from the service's own state. Without this function, the shell asks `users` before it handles an
-   * order.
+   * The customer, from the service's own state. Without this function, the runtime queries `users` before it
+   * handles an order.
    */
   customer?(state: State, user: string): Customer;
-  handle?(state: State, command: Command, id: string): Handled<State, Message>;
+  handle?(state: State, command: ServiceCommand, id: string): CommandStep<State, Message>;
 
-  receive?(state: State, message: Message | Answer, from: NodeId): Step<State, Message>;
+  receive?(state: State, message: Message | RowResponse, from: NodeId): ServiceStep<State, Message>;
   /**
-   * Messages that others have not confirmed yet. A letter is sent when it is new, and again until the state no longer
+   * Unacknowledged messages. Each is sent when it first appears, and resent until the state no longer
    * contains it.
    */
-  outbox?(state: State): readonly Letter<Message | Question>[];
-  /** Manual work, which takes time. Each job is a timer, and the shell calls `fire` when the job is finished. */
+  outbox?(state: State): readonly UnacknowledgedMessage<Message | RowQuery>[];
+  /**
+   * Manual work, which takes time. Each job is a timer, and the runtime calls `fire` when the job is
+   * finished.
+   */
   jobs?(state: State): readonly string[];
-  fire?(state: State, timer: string): Step<State, Message>;
+  fire?(state: State, timer: string): ServiceStep<State, Message>;
 }
 
-export interface Step<State, Message = never> {
+export interface ServiceStep<State, Message = never> {
   readonly state: State;
   readonly effects: readonly Effect<Message, ShopReply>[];
 }
 
-export interface Handled<State, Message = never> extends Step<State, Message> {
+export interface CommandStep<State, Message = never> extends ServiceStep<State, Message> {
   readonly reply: ShopReply;
 }
 
 /** A client, and the number of its request. */
-export type Client = Pick<Request<unknown>, 'client' | 'request'>;
+export type RequestOrigin = Pick<Request<unknown>, 'client' | 'request'>;
 
 /** A command from a client, with everything that is needed to decide on it. */
-export type Command = UserCommand | Extract<OrderCommand, { readonly kind: ShopCommand['kind'] }>;
+export type ServiceCommand = UserCommand | Extract<OrderCommand, { readonly kind: ShopCommand['kind'] }>;
 
-export interface Letter<Message> {
+export interface UnacknowledgedMessage<Message> {
   readonly id: string;
   readonly to: NodeId;
   readonly message: Message;
 }
 
-/** Asks an owner for the current state of a row. */
-export interface Question {
+/** Requests the current state of a row from its owner. */
+export interface RowQuery {
   readonly kind: 'ask';
-  /** The id of the question, which the answer repeats. */
+  /** The ID of the query, which the response repeats. */
   readonly id: string;
-  readonly about: Reference;
+  readonly about: RowKey;
   readonly correlationId: string;
 }
 
-export interface Answer extends Omit<Question, 'kind'> {
+export interface RowResponse extends Omit<RowQuery, 'kind'> {
   readonly kind: 'answer';
   /** Null when the owner has no such row. */
-  readonly row: Row | null;
+  readonly row: ShopRow | null;
 }
 
-export interface Running<State> {
+export interface ServiceNodeState<State> {
   readonly state: State;
   /**
-   * Orders that wait until `users` has answered about their customer. They are only in memory, because a client without
-   * an answer asks again.
+   * Orders that are waiting for `users` to respond with their customer. They're only in memory, because a
+   * client that gets no response retries.
    */
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly WaitingOrder[];
 }
 
-interface Waiting extends Client {
+interface WaitingOrder extends RequestOrigin {
   readonly command: Extract<ShopCommand, { readonly kind: 'place-order' }>;
 }
 
-/** In milliseconds. */
-const askAgainAfter = 120;
-const jobTakes = 40;
-const again = 'ask again';
+const retryIntervalMs = 120;
+const jobDurationMs = 40;
+const retryTimer = 'ask again';
 
 export function runService<State, Message extends { readonly kind: string }>(
   self: NodeId,
   service: Service<State, Message>,
-): Program<Running<State>, Message | Question | Answer, ShopRequest, ShopReply> {
-  type Now = Running<State>;
-  type Effects = readonly Effect<Message | Question | Answer, ShopReply>[];
+): Program<ServiceNodeState<State>, Message | RowQuery | RowResponse, ShopRequest, ShopReply> {
+  type NodeState = ServiceNodeState<State>;
+  type Effects = readonly Effect<Message | RowQuery | RowResponse, ShopReply>[];
 
-  const jobsOf = ({ state }: Now) => service.jobs?.(state) ?? [];
-  const outboxOf = ({ state, waiting }: Now) => [
-    ...waiting.map((each) => ask(requestId(each), `user ${each.command.user}`, requestId(each))),
+  const jobsOf = ({ state }: NodeState) => service.jobs?.(state) ?? [];
+  const outboxOf = ({ state, waiting }: NodeState) => [
+    ...waiting.map((each) => queryRow(requestId(each), `user ${each.command.user}`, requestId(each))),
     ...(service.outbox?.(state) ?? []),
   ];
 
-  /** Completes a step: sends new letters, and starts new jobs. */
-  function settle(before: Now | null, now: Now, writes: Effects, replies: Effects = []) {
-    const [sent, open] = [before ? outboxOf(before) : [], outboxOf(now)];
-    const [begun, jobs] = [before ? jobsOf(before) : [], jobsOf(now)];
+  /** Completes a step: sends new outbox messages, and starts new jobs. */
+  function completeStep(before: NodeState | null, node: NodeState, writes: Effects, replies: Effects = []) {
+    const [sent, open] = [before ? outboxOf(before) : [], outboxOf(node)];
+    const [begun, jobs] = [before ? jobsOf(before) : [], jobsOf(node)];
     const [wasOpen, isOpen] = [sent.length > 0, open.length > 0];
     return {
-      state: now,
+      state: node,
       effects: [
         ...writes,
-        ...open.filter(({ id }) => sent.every((each) => each.id !== id)).map(post),
+        ...open.filter(({ id }) => sent.every((each) => each.id !== id)).map(sendMessage),
         ...replies,
-        ...(isOpen && !wasOpen ? [setTimer(again, askAgainAfter)] : []),
-        ...(wasOpen && !isOpen ? [cancelTimer(again)] : []),
-        ...jobs.filter((job) => !begun.includes(job)).map((job) => setTimer(job, jobTakes)),
+        ...(isOpen && !wasOpen ? [setTimer(retryTimer, retryIntervalMs)] : []),
+        ...(wasOpen && !isOpen ? [cancelTimer(retryTimer)] : []),
+        ...jobs.filter((job) => !begun.includes(job)).map((job) => setTimer(job, jobDurationMs)),
       ],
     };
   }
 
-  function tellAgain(now: Now): Effects {
-    const open = outboxOf(now);
-    return open.length === 0 ? [] : [...open.map(post), setTimer(again, askAgainAfter)];
+  function resendOutbox(node: NodeState): Effects {
+    const open = outboxOf(node);
+    return open.length === 0 ? [] : [...open.map(sendMessage), setTimer(retryTimer, retryIntervalMs)];
   }
 
-  const adopt = (now: Now, { state, effects }: Step<State, Message>) =>
-    settle(now, { ...now, state }, effects);
+  const applyStep = (node: NodeState, { state, effects }: ServiceStep<State, Message>) =>
+    completeStep(node, { ...node, state }, effects);
 
-  function handle(before: Now, waiting: Now['waiting'], to: Client, command: Command) {
-    const { state, effects, reply: answer } = service.handle!(before.state, command, requestId(to));
-    return settle(before, { state, waiting }, effects, [reply(to, answer)]);
+  function handle(
+    before: NodeState,
+    waiting: NodeState['waiting'],
+    to: RequestOrigin,
+    command: ServiceCommand,
+  ) {
+    const { state, effects, reply: response } = service.handle!(before.state, command, requestId(to));
+    return completeStep(before, { state, waiting }, effects, [reply(to, response)]);
   }
 
-  function request(now: Now, to: Client, command: ShopRequest) {
-    const { state, waiting } = now;
-    const say = (answer: ShopReply) => ({ state: now, effects: [reply(to, answer)] });
-    if (isQuery(command) && service.query) return adopt(now, service.query(state, command, to));
-    if (owners[command.kind] !== self) return say({ kind: 'refused', sentence: notMine(command) });
-    if (isQuery(command)) return say({ kind: 'answer', lines: linesOf(command, service.rows!(state)) });
+  function request(node: NodeState, to: RequestOrigin, command: ShopRequest) {
+    const { state, waiting } = node;
+    const respond = (response: ShopReply) => ({ state: node, effects: [reply(to, response)] });
+    if (isQuery(command) && service.query) return applyStep(node, service.query(state, command, to));
+    if (owners[command.kind] !== self) return respond({ kind: 'refused', sentence: wrongService(command) });
+    if (isQuery(command)) return respond({ kind: 'answer', lines: linesOf(command, service.rows!(state)) });
     const known = service.replyTo?.(state, requestId(to));
-    if (known) return say(known);
-    if (command.kind !== 'place-order') return handle(now, waiting, to, command);
+    if (known) return respond(known);
+    if (command.kind !== 'place-order') return handle(node, waiting, to, command);
     const customer = service.customer?.(state, command.user);
-    if (customer) return handle(now, waiting, to, { ...command, customer });
+    if (customer) return handle(node, waiting, to, { ...command, customer });
     const others = waiting.filter((each) => requestId(each) !== requestId(to));
-    return settle(now, { state, waiting: [...others, { ...to, command }] }, []);
+    return completeStep(node, { state, waiting: [...others, { ...to, command }] }, []);
   }
 
-  function message(now: Now, from: NodeId, heard: Message | Question | Answer) {
-    if (isQuestion(heard)) {
-      const row = service.rows?.(now.state).find((each) => refer(each) === heard.about) ?? null;
-      return { state: now, effects: [send(from, { ...heard, kind: 'answer', row } as const)] };
+  function message(node: NodeState, from: NodeId, received: Message | RowQuery | RowResponse) {
+    if (isRowQuery(received)) {
+      const row = service.rows?.(node.state).find((each) => rowKeyOf(each) === received.about) ?? null;
+      return { state: node, effects: [send(from, { ...received, kind: 'answer', row } as const)] };
     }
-    const asked = isAnswer(heard) && now.waiting.find((each) => requestId(each) === heard.id);
-    if (!asked)
+    const order = isRowResponse(received) && node.waiting.find((each) => requestId(each) === received.id);
+    if (!order)
       return service.receive
-        ? adopt(now, service.receive(now.state, heard, from))
-        : { state: now, effects: [] };
-    const customer = customerOf((heard as Answer).row as KnownUser | null);
-    const others = now.waiting.filter((each) => each !== asked);
-    return handle(now, others, asked, { ...asked.command, customer });
+        ? applyStep(node, service.receive(node.state, received, from))
+        : { state: node, effects: [] };
+    const customer = customerOf((received as RowResponse).row as KnownUser | null);
+    const others = node.waiting.filter((each) => each !== order);
+    return handle(node, others, order, { ...order.command, customer });
   }
 
   return {
     init: () => ({ state: service.open({}).state, waiting: [] }),
 
-    step(now, input) {
+    step(node, input) {
       switch (input.kind) {
         case 'start': {
           const { state, effects } = service.open(input.disk);
-          return settle(null, { state, waiting: [] }, effects);
+          return completeStep(null, { state, waiting: [] }, effects);
         }
         case 'request':
-          return request(now, { client: input.client, request: input.request }, input.command);
+          return request(node, { client: input.client, request: input.request }, input.command);
         case 'message':
-          return message(now, input.from, input.message);
+          return message(node, input.from, input.message);
         case 'timer':
-          if (input.timer === again) return { state: now, effects: tellAgain(now) };
+          if (input.timer === retryTimer) return { state: node, effects: resendOutbox(node) };
           return service.fire
-            ? adopt(now, service.fire(now.state, input.timer))
-            : { state: now, effects: [] };
+            ? applyStep(node, service.fire(node.state, input.timer))
+            : { state: node, effects: [] };
       }
     },
   };
 }
 
-/** A question is a letter, and so it is repeated: the owner may be down. */
-export const ask = (id: string, about: Reference, correlationId: string): Letter<Question> => ({
+/** A row query as an outbox message, so that it's retried: the owner may be down. */
+export const queryRow = (
+  id: string,
+  about: RowKey,
+  correlationId: string,
+): UnacknowledgedMessage<RowQuery> => ({
   id,
   to: ownerOf[about.split(' ')[0] as keyof typeof ownerOf],
   message: { kind: 'ask', id, about, correlationId },
@@ -212,7 +224,8 @@ export const ask = (id: string, about: Reference, correlationId: string): Letter
 
 const ownerOf = { user: 'users', order: 'orders', tax: 'taxes' };
 
-const post = <Message>({ to, message }: Letter<Message>) => send(to, message);
+const sendMessage = <Message>({ to, message }: UnacknowledgedMessage<Message>) => send(to, message);
 
-const isQuestion = (message: { readonly kind: string }): message is Question => message.kind === 'ask';
-export const isAnswer = (message: { readonly kind: string }): message is Answer => message.kind === 'answer';
+const isRowQuery = (message: { readonly kind: string }): message is RowQuery => message.kind === 'ask';
+export const isRowResponse = (message: { readonly kind: string }): message is RowResponse =>
+  message.kind === 'answer';

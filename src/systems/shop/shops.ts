@@ -1,4 +1,4 @@
-import type { Architecture, ArchitectureName } from './architecture.ts';
+import type { ShopArchitecture, ArchitectureName } from './architecture.ts';
 import { carriedState } from './carried-state.ts';
 import { commandSourcing } from './command-sourcing.ts';
 import { cqrs } from './cqrs.ts';
@@ -6,7 +6,7 @@ import { eventSourcing } from './event-sourcing.ts';
 import { notification } from './notification.ts';
 
 /**
- * One shop, built in five ways. Its services run in the same shell (`shell.ts`) and follow the same rules (`domain`).
+ * One shop, built in five ways. Its services run in the same runtime (`service-runtime.ts`) and follow the same rules (`domain`).
  * They differ in what they store:
  *
  * | shop | source of truth | what other services derive from it |
@@ -17,7 +17,7 @@ import { notification } from './notification.ts';
  * | command sourcing | commands | nothing: orders sends them commands |
  * | CQRS | rows | read models, one per query |
  */
-export const shops: Readonly<Record<ArchitectureName, Architecture>> = {
+export const shops: Readonly<Record<ArchitectureName, ShopArchitecture>> = {
   notification,
   'carried-state': carriedState,
   'event-sourcing': eventSourcing,
@@ -25,7 +25,7 @@ export const shops: Readonly<Record<ArchitectureName, Architecture>> = {
   cqrs,
 };
 
-export const allShops: readonly Architecture[] = Object.values(shops);
+export const allShops: readonly ShopArchitecture[] = Object.values(shops);
 
-export const architectureNamed = (name: string): Architecture | undefined =>
+export const architectureNamed = (name: string): ShopArchitecture | undefined =>
   allShops.find((shop) => shop.name === name);

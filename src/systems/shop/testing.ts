@@ -1,11 +1,11 @@
 import type { NodeId, ScriptLine, Time, Trace } from '../../sim/index.ts';
-import type { Architecture } from './architecture.ts';
+import type { ShopArchitecture } from './architecture.ts';
 import { brokenInvariants } from './outcome/invariants.ts';
 import { runShop, type ShopRun, type ShopRunOptions } from './run.ts';
 import { parseWorkload } from './workloads.ts';
 
 /** One user and two orders: short enough to run once for every point at which a node can crash. */
-export const shortStory = parseWorkload(
+export const shortWorkload = parseWorkload(
   [10, 'ana', 'create ana in Berlin, DE'],
   [60, 'ana', 'order 1: lamp for 40.00 by ana'],
   [100, 'ana', 'pay 1'],
@@ -15,8 +15,8 @@ export const shortStory = parseWorkload(
   [210, 'eve', 'pay 2'],
 );
 
-/** The errors in a finished run: broken invariants, and requests without an answer. */
-export const flawsOf = (run: ShopRun): readonly string[] => [
+/** The errors in a finished run: violated invariants, and requests without a response. */
+export const violationsOf = (run: ShopRun): readonly string[] => [
   ...brokenInvariants(run),
   ...run.outcome.requests.flatMap(({ reply, words }) =>
     reply === null ? [`“${words}” was never answered.`] : [],
@@ -26,7 +26,7 @@ export const flawsOf = (run: ShopRun): readonly string[] => [
 /**
  * All points at which a node can crash in a run: in each of its steps, before the first effect and after each effect.
  */
-function crashesOf({ events }: Trace, node: NodeId): { readonly at: Time; readonly after: number }[] {
+function crashPointsOf({ events }: Trace, node: NodeId): { readonly at: Time; readonly after: number }[] {
   const steps: { at: Time; effects: number }[] = [];
   for (const event of events) {
     if (!('node' in event) || event.node !== node) continue;
@@ -39,19 +39,19 @@ function crashesOf({ events }: Trace, node: NodeId): { readonly at: Time; readon
 }
 
 /**
- * Runs a story once for each of these points, and restarts the node after a while. Returns the errors, with the point
- * of the crash.
+ * Runs a workload once for each crash point, and restarts the node after a while. Returns the errors, each
+ * with its crash point.
  */
-export function crashEverywhere(architecture: Architecture, options: ShopRunOptions): readonly string[] {
+export function crashEverywhere(architecture: ShopArchitecture, options: ShopRunOptions): readonly string[] {
   const { trace } = runShop(architecture, options);
   return trace.nodes.flatMap((node) =>
-    crashesOf(trace, node).flatMap(({ at, after }) => {
+    crashPointsOf(trace, node).flatMap(({ at, after }) => {
       const script: ScriptLine[] = [
         { at, do: { kind: 'crash', node, point: { after } } },
         { at: at + 130, do: { kind: 'restart', node } },
       ];
-      return flawsOf(runShop(architecture, { ...options, script })).map(
-        (flaw) => `${node} crashed at ${at} after effect ${after}: ${flaw}`,
+      return violationsOf(runShop(architecture, { ...options, script })).map(
+        (violation) => `${node} crashed at ${at} after effect ${after}: ${violation}`,
       );
     }),
   );

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import type { EventStore } from '../events/event-store.ts';
 import type { OrderEvent } from './domain/orders.ts';
-import { twoTills } from './two-writers.ts';
+import { twoWritersSystem } from './two-writers.ts';
 
-function play(expects: boolean, seed: number) {
-  const system = twoTills(expects);
+function play(checksVersion: boolean, seed: number) {
+  const system = twoWritersSystem(checksVersion);
   const lines = [
     `seed ${seed}`,
     'at 20ms client ana sends order 7: lamp for 40.00 by ana to till-1',
@@ -28,7 +28,7 @@ function play(expects: boolean, seed: number) {
 const seeds = Array.from({ length: 60 }, (_, index) => index + 1);
 
 describe('two tills over one event store', () => {
-  it('accept one payment, and refuse the other, when they append with an expected version', () => {
+  it('accept one payment, and reject the other, when they append with an expected version', () => {
     for (const seed of seeds) {
       const { failure, paid, replies } = play(true, seed);
       expect(failure, `seed ${seed}`).toBeNull();

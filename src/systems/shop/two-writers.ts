@@ -17,21 +17,21 @@ import {
   type ExpectedVersion,
 } from '../events/event-store.ts';
 import { requestId, type ShopSystem } from './architecture.ts';
-import { systemOf } from './build.ts';
+import { systemOf } from './build-architecture.ts';
 import { orders, type OrderCommand, type OrderEvent } from './domain/orders.ts';
-import { notMine } from './domain/requests.ts';
-import type { Client } from './service-runtime.ts';
+import { wrongService } from './domain/requests.ts';
+import type { RequestOrigin } from './service-runtime.ts';
 import type { ShopReply, ShopRequest } from './protocol.ts';
 
 /**
- * Two tills that take payments for one shop, with a shared event store.
+ * Two checkout nodes (tills) that take payments for one shop, with a shared event store.
  *
- * @param expects whether they append with an expected version
+ * @param checksVersion whether they append with an expected version (optimistic concurrency)
  */
-export const twoTills = (expects: boolean): ShopSystem => ({
+export const twoWritersSystem = (checksVersion: boolean): ShopSystem => ({
   ...systemOf({
     services: {},
-    others: { 'till-1': till(expects), 'till-2': till(expects), store: storeNode },
+    others: { 'till-1': till(checksVersion), 'till-2': till(checksVersion), store: storeNode },
   }),
   inTheEnd: (_, world) => keptUnless(paidTwice(world.state('store') as EventStore<OrderEvent>)),
 });
@@ -68,7 +68,7 @@ interface Append {
 interface Appended {
   readonly kind: 'appended';
   readonly id: string;
-  /** The reason, if the events were not appended. */
+  /** The reason, if the append was rejected. */
   readonly refused: string | null;
 }
 
@@ -80,8 +80,8 @@ const storeNode: Program<EventStore<OrderEvent>, StoreMessage, unknown, never> =
 
   step(store, input) {
     if (input.kind === 'start') {
-      const kept = (input.disk['events'] ?? []) as readonly RecordedEvent<OrderEvent>[][];
-      return { state: { events: kept.flat() }, effects: [] };
+      const stored = (input.disk['events'] ?? []) as readonly RecordedEvent<OrderEvent>[][];
+      return { state: { events: stored.flat() }, effects: [] };
     }
     if (input.kind !== 'message') return { state: store, effects: [] };
     const { from, message } = input;
@@ -107,10 +107,10 @@ const storeNode: Program<EventStore<OrderEvent>, StoreMessage, unknown, never> =
   },
 };
 
-/** The requests for which a writer has read a stream, and which it has not answered yet. */
-type TillState = readonly Open[];
+/** The requests that a writer is still handling. */
+type TillState = readonly PendingCommand[];
 
-interface Open extends Client {
+interface PendingCommand extends RequestOrigin {
   readonly command: OrderCommand;
 }
 
@@ -120,32 +120,37 @@ const decider = orders(1);
 const streamOf = ({ order }: OrderCommand): string => `order-${order}`;
 
 /**
- * A writer that shares a store with others. It reads a stream, decides, and appends. Another writer can append between
- * the read and the append.
+ * A writer that shares a store with others. It reads a stream, decides, and appends. Another writer can
+ * append between the read and the append.
  *
- * @param expects whether it appends with the version that it has read, so that the store can refuse
+ * @param checksVersion whether it appends with the version that it read, so that the store can reject a
+ * conflict
  */
-function till(expects: boolean): Program<TillState, StoreMessage, ShopRequest, ShopReply> {
-  const read = (open: Open): Effects => [
+function till(checksVersion: boolean): Program<TillState, StoreMessage, ShopRequest, ShopReply> {
+  const read = (open: PendingCommand): Effects => [
     send('store', { kind: 'read', stream: streamOf(open.command), id: requestId(open) }),
   ];
 
   /**
-   * If the stream already contains an event of this command, the command was executed before, and its answer was lost.
+   * If the stream already contains an event of this command, the command was executed before, and its
+   * response was lost.
    */
-  function decide(open: Open, { events }: Stream): { readonly done: boolean; readonly effects: Effects } {
+  function decide(
+    open: PendingCommand,
+    { events }: Stream,
+  ): { readonly done: boolean; readonly effects: Effects } {
     const id = requestId(open);
-    const answer = (what: ShopReply) => ({ done: true, effects: [reply(open, what)] });
-    if (events.some(({ metadata }) => metadata.causationId === id)) return answer({ kind: 'done' });
+    const respond = (response: ShopReply) => ({ done: true, effects: [reply(open, response)] });
+    if (events.some(({ metadata }) => metadata.causationId === id)) return respond({ kind: 'done' });
     const { state, version } = rebuild(decider, events);
     const decision = decideOn(decider, state, open.command);
-    if (decision.kind === 'refused') return answer({ kind: 'refused', sentence: decision.sentence });
+    if (decision.kind === 'refused') return respond({ kind: 'refused', sentence: decision.sentence });
     const decided = decision.events.map((event, index) => ({
       event,
       metadata: { id: `${id}.${index + 1}`, causationId: id, correlationId: id },
     }));
     const stream = streamOf(open.command);
-    const expected = expects ? version : 'any';
+    const expected = checksVersion ? version : 'any';
     return {
       done: false,
       effects: [send('store', { kind: 'append', stream, id, events: decided, expected })],
@@ -161,7 +166,10 @@ function till(expects: boolean): Program<TillState, StoreMessage, ShopRequest, S
           const { client, request } = input;
           const command = commandOf(input.command);
           if (!command)
-            return { state, effects: [reply(input, { kind: 'refused', sentence: notMine(input.command) })] };
+            return {
+              state,
+              effects: [reply(input, { kind: 'refused', sentence: wrongService(input.command) })],
+            };
           const open = { client, request, command };
           return { state: [...without(state, requestId(open)), open], effects: read(open) };
         }
@@ -175,7 +183,8 @@ function till(expects: boolean): Program<TillState, StoreMessage, ShopRequest, S
           }
           if (message.refused === null)
             return { state: without(state, message.id), effects: [reply(open, { kind: 'done' })] };
-          // The decision is based on an old state: read again, and decide again. Appending it anyway would ignore the events in between.
+          // The decision is based on a stale state, so read and decide again. Appending it anyway would
+          // ignore the events in between.
           return { state, effects: [note(message.refused), ...read(open)] };
         }
         default:

@@ -1,18 +1,18 @@
-import type { Story } from './protocol.ts';
+import type { ShopWorkload } from './protocol.ts';
 import { readRequest } from './request-syntax.ts';
 
-/** Reads a story: when each request is made, by which client, and its words. */
+/** Parses a workload. Each line has the time in milliseconds, the client, and the request's text. */
 export const parseWorkload = (
   ...lines: readonly (readonly [at: number, client: string, words: string])[]
-): Story => lines.map(([at, client, words]) => ({ at, client, request: readRequest(words) }));
+): ShopWorkload => lines.map(([at, client, text]) => ({ at, client, request: readRequest(text) }));
 
 /**
- * The story that runs on all five architectures. Each line either shows a difference between two of them, or is
- * refused. Order 2 costs exactly 100.00, which release 1 gets wrong. ana moves after she has paid for her order and
- * before it is shipped. Two users are deleted, for different causes. User zoe and order 9 do not exist, and order 3 is
- * paid twice.
+ * The workload that runs on all five architectures. Each line either shows a difference between two of them,
+ * or is rejected. Order 2 costs exactly 100.00, which release 1 gets wrong. ana moves after she has paid for
+ * her order and before it's shipped. Two users are deleted, for different reasons. User zoe and order 9 don't
+ * exist, and order 3 is paid twice.
  */
-export const standardStory: Story = parseWorkload(
+export const standardWorkload: ShopWorkload = parseWorkload(
   [50, 'ana', 'create ana in Berlin, DE'],
   [60, 'bob', 'create bob in Lyon, FR'],
   [70, 'cem', 'create cem in Kassel, DE'],

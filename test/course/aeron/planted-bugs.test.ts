@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { expectFound } from '../found-by-storm.ts';
 import { plantedBugs } from './planted-bugs/index.ts';
-import { stormsWith } from './planted-bugs/planted.ts';
+import { stormsWith } from './planted-bugs/mutation.ts';
 
 describe('a member of a cluster', () => {
   it.each(plantedBugs)('that $name is found in a storm', async (bug) => {
@@ -10,7 +10,7 @@ describe('a member of a cluster', () => {
   });
 });
 
-describe('the catalogue of bugs', () => {
+describe('the catalog of bugs', () => {
   it('contains many bugs, each with its own name', () => {
     expect(new Set(plantedBugs.map(({ name }) => name)).size).toBe(plantedBugs.length);
     expect(plantedBugs.length).toBeGreaterThanOrEqual(20);

@@ -1,14 +1,16 @@
 import { it } from 'vitest';
-import { partsOf } from '../../../src/grading/cli/catalogue.ts';
+import { dependenciesOf } from '../../../src/grading/cli/catalogue.ts';
 import { root } from '../../../src/lib/node/repo-root.ts';
 import { cachedSeedTest } from '../cached.ts';
-import { runStorm, storyOf } from './storms.ts';
+import { runStorm, describeStormFailure } from './storms.ts';
 
 const exercise = 'capstone/under-the-storm';
-const sources = [exercise, ...partsOf(exercise, root)].map((each) => `test/exercises/${each}/solution.ts`);
+const sources = [exercise, ...dependenciesOf(exercise, root)].map(
+  (each) => `test/exercises/${each}/solution.ts`,
+);
 
 /** `npm run maintain -- fuzz --bank` runs more, if there is time. */
-it('the bank of the reference solutions keeps every promise in a storm', () =>
+it('the bank of the reference solutions satisfies every property in a storm', () =>
   cachedSeedTest('bank-storms', [...sources, 'test/course/bank/storm.test.ts'], 150, (seed) => {
-    if (runStorm(seed).kind !== 'kept') throw new Error(storyOf(seed));
+    if (runStorm(seed).kind !== 'kept') throw new Error(describeStormFailure(seed));
   }));

@@ -11,7 +11,7 @@ import {
   printScenario,
   runScenario,
   shrink,
-  tellJudgement,
+  formatCheckResult,
   formatRun,
   describeFailure,
   together,
@@ -56,10 +56,10 @@ export function runStorm(seed: number, bug?: InjectedBug): CheckResult<RunViolat
 }
 
 /** The shortest run that breaks the same invariant, and the command that runs the whole storm again. */
-export function storyOf(seed: number, bug?: InjectedBug): string {
+export function describeStormFailure(seed: number, bug?: InjectedBug): string {
   const again = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
   const judgement = runStorm(seed, bug);
-  if (judgement.kind !== 'broken') return `${tellJudgement(judgement)}\n${again}`;
+  if (judgement.kind !== 'broken') return `${formatCheckResult(judgement)}\n${again}`;
   const storm = generateRaftScenario(seed);
   const shrunk = shrink(clusterIn(storm, bug), storm.scenario);
   if (!shrunk) return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${again}`;
@@ -67,9 +67,9 @@ export function storyOf(seed: number, bug?: InjectedBug): string {
 }
 
 /** Describes a storm event by event, and what broke. */
-export function tellStorm(seed: number): string {
+export function describeStorm(seed: number): string {
   const storm = generateRaftScenario(seed);
   const run = runScenario(clusterIn(storm), storm.scenario);
-  const story = run.judgement.kind === 'broken' ? `\n${storyOf(seed)}\n` : '';
+  const story = run.judgement.kind === 'broken' ? `\n${describeStormFailure(seed)}\n` : '';
   return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${story}`;
 }

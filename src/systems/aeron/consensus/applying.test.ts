@@ -4,8 +4,8 @@ import { ExpandableArrayBuffer } from '../buffer.ts';
 import type { Cluster, ClusteredService, ExclusivePublication, Image } from '../service.ts';
 import { auction } from '../services/auction.ts';
 import { echo, echoProtocol, EchoService } from '../services/echo.ts';
-import { ran } from '../testing.ts';
-import { appended, leads } from './testing.ts';
+import { runCluster } from '../testing.ts';
+import { appendPositionMessage, readyLeader } from './testing.ts';
 
 const bids = [
   'at 450ms client ana sends "bid 110 by 7" to client',
@@ -16,8 +16,8 @@ const best = (price: number, customer: number) =>
   Array(3).fill({ auction: { bestPrice: price, currentWinningCustomerId: customer } });
 
 describe('a snapshot', () => {
-  it('is taken by all members at the same log position when an operator asks the leader', () => {
-    const { members, notes } = ran(auction, [...bids, 'at 600ms fire snapshot of m0', 'until 1s']);
+  it('is taken by all members at the same log position when an operator requests it from the leader', () => {
+    const { members, notes } = runCluster(auction, [...bids, 'at 600ms fire snapshot of m0', 'until 1s']);
     expect(notes.filter((text) => text.includes('snapshot'))).toEqual(
       all.map((member) => `${member}: snapshot at position 384`),
     );
@@ -28,21 +28,21 @@ describe('a snapshot', () => {
       ]);
   });
 
-  it('is not taken when an operator asks a follower: its position would differ from the others', () => {
-    const { members, notes } = ran(auction, [...bids, 'at 600ms fire snapshot of m1', 'until 1s']);
+  it('is not taken when an operator sends the request to a follower: its position would differ from the others', () => {
+    const { members, notes } = runCluster(auction, [...bids, 'at 600ms fire snapshot of m1', 'until 1s']);
     expect(notes).toContain('m1: ignores SNAPSHOT: it isn’t the leader');
     expect(members[1]!.recordingLog).toHaveLength(1);
   });
 
   it('is not requested again while a request is in progress', () => {
-    const member = leads();
+    const member = readyLeader();
     member.fire('snapshot');
     member.fire('snapshot');
     expect(member.notes).toEqual(['ignores SNAPSHOT: SNAPSHOT is in progress']);
   });
 
   it('is loaded when a member starts, which then replays only later entries', () => {
-    const { trace, members } = ran(auction, [
+    const { trace, members } = runCluster(auction, [
       ...bids,
       'at 600ms fire snapshot of m0',
       ...all.map((member) => `at 900ms stop ${member}`),
@@ -60,7 +60,7 @@ describe('a snapshot', () => {
   it.each([1, 2, 3, 4, 5, 6])(
     'that a crash interrupts after %i effects is complete or does not count: the member reaches the same state',
     (effects) => {
-      const { members } = ran(auction, [
+      const { members } = runCluster(auction, [
         ...bids,
         'at 600ms fire snapshot of m0',
         `at 625ms crash m1 after effect ${effects}`,
@@ -73,7 +73,7 @@ describe('a snapshot', () => {
   );
 
   it('contains the sessions: a member that starts from it serves the same clients', () => {
-    const { answers, members } = ran(auction, [
+    const { answers, members } = runCluster(auction, [
       bids[0]!,
       'at 600ms fire snapshot of m0',
       'at 700ms stop m1',
@@ -100,20 +100,25 @@ describe('a snapshot', () => {
         }),
       protocol: echoProtocol,
     };
-    ran(long, ['at 600ms fire snapshot of m0', 'at 700ms stop m1', 'at 800ms restart m1', 'until 900ms']);
+    runCluster(long, [
+      'at 600ms fire snapshot of m0',
+      'at 700ms stop m1',
+      'at 800ms restart m1',
+      'until 900ms',
+    ]);
     expect(lengths).toEqual([1_376, 1_376, 1_376, 872, 24]);
   });
 });
 
 describe('a cluster that is shut down', () => {
-  it('takes a last snapshot on every member, and then tells every service that it terminates', () => {
+  it('takes a last snapshot on every member, and then calls onTerminate on every service', () => {
     const ended: number[] = [];
     const ending: Application = {
       ...auction,
       service: () =>
         Object.assign(auction.service(), { onTerminate: ({ memberId }: Cluster) => ended.push(memberId) }),
     };
-    const { members, notes, answers } = ran(ending, [
+    const { members, notes, answers } = runCluster(ending, [
       bids[0]!,
       'at 600ms fire shutdown of m0',
       bids[1]!,
@@ -131,7 +136,7 @@ describe('a cluster that is shut down', () => {
   });
 
   it('continues from that snapshot when it is started again', () => {
-    const { members } = ran(auction, [
+    const { members } = runCluster(auction, [
       bids[0]!,
       'at 600ms fire shutdown of m0',
       ...all.map((member) => `at 900ms stop ${member}`),
@@ -142,8 +147,8 @@ describe('a cluster that is shut down', () => {
     expect(members.map(({ moduleState }) => moduleState)).toEqual(['ACTIVE', 'ACTIVE', 'ACTIVE']);
   });
 
-  it('keeps running when the operator asks a follower', () => {
-    const { notes } = ran(auction, ['at 600ms fire shutdown of m1', 'until 1s']);
+  it('keeps running when the operator sends the request to a follower', () => {
+    const { notes } = runCluster(auction, ['at 600ms fire shutdown of m1', 'until 1s']);
     expect(notes).toContain('m1: ignores SNAPSHOT: it isn’t the leader');
     expect(notes.some((text) => text.includes('terminates'))).toBe(false);
   });
@@ -151,25 +156,25 @@ describe('a cluster that is shut down', () => {
 
 describe('the role of a member', () => {
   it('is reported to its service when it starts or stops leading, but not when it is a candidate', () => {
-    const heard: string[] = [];
-    const noting: Application = {
+    const roleChanges: string[] = [];
+    const roleRecorder: Application = {
       ...echo,
       service: () => {
         let cluster: Cluster;
         return Object.assign(new EchoService(), {
           onStart: (given: Cluster) => void (cluster = given),
-          onRoleChange: (role: string) => heard.push(`m${cluster.memberId} ${role} ${cluster.role}`),
+          onRoleChange: (role: string) => roleChanges.push(`m${cluster.memberId} ${role} ${cluster.role}`),
         });
       },
     };
-    ran(noting, ['at 600ms partition m0 | m1 m2 client', 'at 2s heal everything', 'until 3s']);
-    expect(heard).toEqual(['m0 LEADER LEADER', 'm0 FOLLOWER FOLLOWER', 'm2 LEADER LEADER']);
+    runCluster(roleRecorder, ['at 600ms partition m0 | m1 m2 client', 'at 2s heal everything', 'until 3s']);
+    expect(roleChanges).toEqual(['m0 LEADER LEADER', 'm0 FOLLOWER FOLLOWER', 'm2 LEADER LEADER']);
   });
 });
 
 describe('a cluster that is suspended', () => {
   it('appends no messages to its log until it is resumed', () => {
-    const { members, answers } = ran(auction, [
+    const { members, answers } = runCluster(auction, [
       'at 500ms fire suspend of m0',
       'at 600ms client ana sends "bid 110 by 7" to client',
       'at 700ms fire resume of m0',
@@ -181,7 +186,7 @@ describe('a cluster that is suspended', () => {
   });
 
   it('is suspended on all members, and takes no snapshot', () => {
-    const { members, notes } = ran(auction, [
+    const { members, notes } = runCluster(auction, [
       'at 500ms fire suspend of m0',
       'at 600ms fire snapshot of m0',
       'until 800ms',
@@ -207,22 +212,22 @@ const relay: Application = {
   },
   protocol: echoProtocol,
 };
-const relayed = ({ members }: ReturnType<typeof ran>) =>
+const relayed = ({ members }: ReturnType<typeof runCluster>) =>
   members.map(({ service }) => (service as { readonly relayed: readonly string[] }).relayed);
 
 describe('a message that a service offers to the cluster', () => {
-  const asks = (at: number, words: string) => `at ${at}ms client ana sends ${words} to client`;
+  const requestLine = (at: number, text: string) => `at ${at}ms client ana sends ${text} to client`;
 
   it('reaches every member once, without a session, in the order of the offers', () => {
-    const run = ran(relay, [asks(500, 'one'), asks(501, 'two'), 'until 900ms']);
+    const run = runCluster(relay, [requestLine(500, 'one'), requestLine(501, 'two'), 'until 900ms']);
     expect(relayed(run)).toEqual(Array(3).fill(['one', 'two']));
     expect(run.members.map(({ serviceMessages }) => serviceMessages)).toEqual([[], [], []]);
   });
 
   it('is appended by the next leader if the first one crashes before it can', () => {
     // The first leader crashes in the step in which its service offers the message.
-    const run = ran(relay, [
-      asks(500, 'one'),
+    const run = runCluster(relay, [
+      requestLine(500, 'one'),
       'at 525ms crash m0 before append',
       'at 1500ms restart m0',
       'until 2s',
@@ -234,7 +239,12 @@ describe('a message that a service offers to the cluster', () => {
   });
 
   it('is not appended again by a leader that already has it in its log', () => {
-    const run = ran(relay, [asks(500, 'one'), 'at 565ms stop m0', 'at 1500ms restart m0', 'until 2s']);
+    const run = runCluster(relay, [
+      requestLine(500, 'one'),
+      'at 565ms stop m0',
+      'at 1500ms restart m0',
+      'until 2s',
+    ]);
     expect(relayed(run)).toEqual(Array(3).fill(['one']));
     expect(run.members[0]!.log.filter(({ kind }) => kind === 'ServiceMessage')).toHaveLength(1);
   });
@@ -242,12 +252,13 @@ describe('a message that a service offers to the cluster', () => {
 
 describe('entries that are committed together', () => {
   it('are each applied once, even if the service offers a message during the first one', () => {
-    const member = leads(relay);
-    const isAppended = () => member.hear('m1', appended(0, member.state.log.at(-1)!.position));
-    member.hear('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
+    const member = readyLeader(relay);
+    const isAppended = () =>
+      member.receive('m1', appendPositionMessage(0, member.state.log.at(-1)!.position));
+    member.receive('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
     isAppended();
     for (const says of ['one', 'two'])
-      member.hear('ana', {
+      member.receive('ana', {
         kind: 'SessionMessage',
         clusterSessionId: 1,
         leadershipTermId: 0,
@@ -259,25 +270,25 @@ describe('entries that are committed together', () => {
   });
 });
 
-describe('back-pressure', () => {
-  it('does not change the result of a service that repeats refused offers', () => {
+describe('back pressure', () => {
+  it('does not change the result of a service that repeats rejected offers', () => {
     const lines = [...bids, 'at 600ms fire snapshot of m0', 'until 1s'];
-    const calm = ran(auction, lines);
-    const pressed = ran(auction, lines, { refusals: 1 });
-    expect(pressed.answers).toEqual(calm.answers);
-    expect(pressed.members.map(({ service }) => service)).toMatchObject(best(120, 8));
+    const withoutBackPressure = runCluster(auction, lines);
+    const withBackPressure = runCluster(auction, lines, { refusals: 1 });
+    expect(withBackPressure.answers).toEqual(withoutBackPressure.answers);
+    expect(withBackPressure.members.map(({ service }) => service)).toMatchObject(best(120, 8));
   });
 
-  it('is reported by offers and timer requests, and refused requests have no effect', () => {
-    const said: unknown[] = [];
-    const pressed: Application = {
+  it('is reported by offers and timer requests, and rejected requests have no effect', () => {
+    const results: unknown[] = [];
+    const withBackPressure: Application = {
       service: () => {
         let cluster: Cluster;
         const service: Partial<ClusteredService> = {
           onStart: (given) => void (cluster = given),
           onSessionMessage: (session, _timestamp, buffer, offset, length) => {
             if (cluster.memberId === 0)
-              said.push(
+              results.push(
                 session!.offer(buffer, offset, length),
                 session!.offer(buffer, offset, length) > 0,
                 cluster.scheduleTimer(1, 0),
@@ -289,19 +300,19 @@ describe('back-pressure', () => {
       },
       protocol: echoProtocol,
     };
-    const member = leads(pressed, { refusals: 1 });
-    member.hear('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
+    const member = readyLeader(withBackPressure, { refusals: 1 });
+    member.receive('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
     const commit = () =>
-      member.hear('m1', {
+      member.receive('m1', {
         kind: 'AppendPosition',
         leadershipTermId: 0,
         logPosition: member.state.log.at(-1)!.position,
       });
     commit();
     const payload = { bytes: '01', says: 'hello' };
-    member.hear('ana', { kind: 'SessionMessage', clusterSessionId: 1, leadershipTermId: 0, payload });
+    member.receive('ana', { kind: 'SessionMessage', clusterSessionId: 1, leadershipTermId: 0, payload });
     commit();
-    expect(said).toEqual([-2, true, false, true]);
+    expect(results).toEqual([-2, true, false, true]);
     expect(member.sent.filter(([, { kind }]) => kind === 'SessionEgress')).toHaveLength(1);
     expect(member.state.timers).toEqual([{ correlationId: 1, deadline: 0 }]);
   });

@@ -1,41 +1,48 @@
-import { tellRole } from './applying.ts';
-import { logEndOf, unheard } from './state.ts';
-import { arm, disarm, enter, set, tellMembers, type Turn } from './turn.ts';
+import { notifyRoleChange } from './applying.ts';
+import { logEndOf, unknownPeer } from './state.ts';
+import {
+  startTimer,
+  cancelTimers,
+  enterElectionState,
+  updateState,
+  broadcast,
+  type MemberStepContext,
+} from './step-context.ts';
 
 /** Stops leading or following, and exchanges log positions with the other members. */
-export function canvass(turn: Turn, why: string): void {
-  const { state, clock, options } = turn;
+export function canvass(context: MemberStepContext, reason: string): void {
+  const { state, clock, options } = context;
   const { startupCanvassTimeout, leaderHeartbeatTimeout } = options.timings;
-  disarm(turn, 'heartbeat', 'sessions', 'timers');
-  set(turn, {
+  cancelTimers(context, 'heartbeat', 'sessions', 'timers');
+  updateState(context, {
     role: 'follower',
     leaderMemberId: null,
-    peers: state.members.map(() => unheard),
+    peers: state.members.map(() => unknownPeer),
     canvass: { ...state.canvass, isOver: false },
     notifiedCommitPosition: 0,
     terminationPosition: null,
   });
-  enter(turn, 'CANVASS', why);
-  tellRole(turn);
+  enterElectionState(context, 'CANVASS', reason);
+  notifyRoleChange(context);
   const deadline = state.canvass.isExtended
     ? clock + startupCanvassTimeout
     : Math.max(clock, state.leaderHeardAt + leaderHeartbeatTimeout);
-  arm(turn, 'election', deadline - clock);
-  publishCanvassPosition(turn);
+  startTimer(context, 'election', deadline - clock);
+  publishCanvassPosition(context);
 }
 
-/** Tells the others where this log ends, and sets a timer to repeat it. */
-export function publishCanvassPosition(turn: Turn): void {
-  const { state, options } = turn;
-  tellMembers(turn, {
+/** Broadcasts where this member's log ends, and sets a timer to repeat the broadcast. */
+export function publishCanvassPosition(context: MemberStepContext): void {
+  const { state, options } = context;
+  broadcast(context, {
     kind: 'CanvassPosition',
     ...logEndOf(state),
     leadershipTermId: state.leadershipTermId,
   });
-  arm(turn, 'status', options.timings.electionStatusInterval);
+  startTimer(context, 'status', options.timings.electionStatusInterval);
 }
 
-export function onStatusTimer(turn: Turn): void {
-  const { electionState } = turn.state;
-  if (electionState === 'CANVASS' || electionState === 'NOMINATE') publishCanvassPosition(turn);
+export function onStatusTimer(context: MemberStepContext): void {
+  const { electionState } = context.state;
+  if (electionState === 'CANVASS' || electionState === 'NOMINATE') publishCanvassPosition(context);
 }

@@ -1,13 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { alone, diskOf, logOf, term, tick } from '../testing.ts';
+import { createTestMember, diskOf, logOf, term, tick } from '../testing.ts';
 import { quick } from '../timings.ts';
-import { asksForVote, canvasses, inBallot, leading, votes, writesAndSends } from './testing.ts';
+import {
+  requestVote,
+  canvassPosition,
+  inBallot,
+  electedLeader,
+  voteMessage,
+  writesAndSends,
+} from './testing.ts';
 
 describe('a member that canvasses', () => {
-  it('tells all others where its log ends, and repeats it regularly', () => {
-    const member = alone();
+  it('broadcasts where its log ends, and repeats it regularly', () => {
+    const member = createTestMember();
     member.start(diskOf(logOf(tick(), tick()), [term(0, 0)]));
-    const position = ['m1', 'm2'].map((to) => [to, canvasses(0, 128)]);
+    const position = ['m1', 'm2'].map((to) => [to, canvassPosition(0, 128)]);
     expect(member.sent).toEqual(position);
     member.fire('status', quick.electionStatusInterval);
     expect(member.sent).toEqual(position);
@@ -15,46 +22,46 @@ describe('a member that canvasses', () => {
   });
 
   it('nominates itself as soon as all would vote for it', () => {
-    const member = alone();
+    const member = createTestMember();
     member.start();
-    member.hear('m1', canvasses());
+    member.receive('m1', canvassPosition());
     expect(member.state.electionState).toBe('CANVASS');
-    member.hear('m2', canvasses());
+    member.receive('m2', canvassPosition());
     expect(member.state.electionState).toBe('NOMINATE');
   });
 
-  it('knows whom it has heard even if its clock began below 0', () => {
-    const member = alone();
+  it('tracks which members have responded even if its clock started below 0', () => {
+    const member = createTestMember();
     member.start();
-    member.hear('m1', canvasses(), -500);
-    member.hear('m2', canvasses(), -500);
+    member.receive('m1', canvassPosition(), -500);
+    member.receive('m2', canvassPosition(), -500);
     expect(member.state.electionState).toBe('NOMINATE');
   });
 
   it('waits for silent members until the deadline, and then needs only a majority', () => {
-    const member = alone();
+    const member = createTestMember();
     member.start();
-    member.hear('m1', canvasses());
+    member.receive('m1', canvassPosition());
     expect(member.effects).toEqual([]);
     member.fire('election', quick.startupCanvassTimeout);
     expect(member.notes).toEqual(['NOMINATE: a majority would vote for it']);
   });
 
   it('continues to canvass when it is alone', () => {
-    const member = alone();
+    const member = createTestMember();
     member.start();
     member.fire('election', quick.startupCanvassTimeout);
     expect(member.state.electionState).toBe('CANVASS');
   });
 
   it.each([
-    ['a longer log of the same term', canvasses(0, 192)],
-    ['a shorter log of a later term', canvasses(1, 64)],
+    ['a longer log of the same term', canvassPosition(0, 192)],
+    ['a shorter log of a later term', canvassPosition(1, 64)],
   ])('does not nominate itself if the others have %s', (_, better) => {
-    const member = alone();
+    const member = createTestMember();
     member.start(diskOf(logOf(tick(), tick()), [term(0, 0)]));
-    member.hear('m1', better);
-    member.hear('m2', better);
+    member.receive('m1', better);
+    member.receive('m2', better);
     member.fire('election', quick.startupCanvassTimeout);
     expect(member.state.electionState).toBe('CANVASS');
   });
@@ -74,23 +81,23 @@ describe('a candidate', () => {
 
   it('leads as soon as all have voted for it', () => {
     const member = inBallot();
-    member.hear('m1', votes(true));
+    member.receive('m1', voteMessage(true));
     expect(member.state.electionState).toBe('CANDIDATE_BALLOT');
-    member.hear('m2', votes(true));
+    member.receive('m2', voteMessage(true));
     expect(member.state).toMatchObject({ electionState: 'LEADER_LOG_REPLICATION', leadershipTermId: 0 });
   });
 
   it('waits until the ballot is over if only a majority has voted for it', () => {
     const member = inBallot();
-    member.hear('m1', votes(true));
+    member.receive('m1', voteMessage(true));
     member.fire('election', quick.electionTimeout);
     expect(member.state.electionState).toBe('LEADER_LOG_REPLICATION');
   });
 
   it('canvasses again after a single vote against it', () => {
     const member = inBallot();
-    member.hear('m1', votes(true));
-    member.hear('m2', votes(false));
+    member.receive('m1', voteMessage(true));
+    member.receive('m2', voteMessage(false));
     member.fire('election', quick.electionTimeout);
     expect(member.state).toMatchObject({ electionState: 'CANVASS', role: 'follower' });
   });
@@ -103,69 +110,71 @@ describe('a candidate', () => {
 
   it('does not count votes from another ballot', () => {
     const member = inBallot({ 'node-state': { candidateTermId: 0 } });
-    member.hear('m1', votes(true, 0));
-    member.hear('m2', votes(true, 0));
+    member.receive('m1', voteMessage(true, 0));
+    member.receive('m2', voteMessage(true, 0));
     expect(member.state.electionState).toBe('CANDIDATE_BALLOT');
   });
 });
 
 describe('a vote', () => {
   it('is on disk before it is sent', () => {
-    const member = alone();
+    const member = createTestMember();
     member.start();
-    member.hear('m1', asksForVote(0));
+    member.receive('m1', requestVote(0));
     expect(writesAndSends(member)).toEqual(['persist node-state', 'Vote']);
-    expect(member.sent).toEqual([['m1', votes(true)]]);
+    expect(member.sent).toEqual([['m1', voteMessage(true)]]);
     expect(member.state.electionState).toBe('FOLLOWER_BALLOT');
   });
 
   it('is given once per term', () => {
-    const member = alone();
+    const member = createTestMember();
     member.start();
-    member.hear('m1', asksForVote(0));
-    member.hear('m2', asksForVote(0));
-    expect(member.sent).toEqual([['m2', votes(false)]]);
+    member.receive('m1', requestVote(0));
+    member.receive('m2', requestVote(0));
+    expect(member.sent).toEqual([['m2', voteMessage(false)]]);
   });
 
   it('is not given a second time after a restart', () => {
-    const voted = alone();
+    const voted = createTestMember();
     voted.start();
-    voted.hear('m1', asksForVote(0));
+    voted.receive('m1', requestVote(0));
     const written = voted.effects.flatMap((effect) =>
       effect.kind === 'persist' ? [[effect.key, effect.value]] : [],
     );
-    const restarted = alone();
+    const restarted = createTestMember();
     restarted.start(Object.fromEntries(written) as Record<string, unknown>);
-    restarted.hear('m2', asksForVote(0));
-    expect(restarted.sent).toEqual([['m2', votes(false)]]);
+    restarted.receive('m2', requestVote(0));
+    expect(restarted.sent).toEqual([['m2', voteMessage(false)]]);
   });
 
-  it('is refused to a candidate with a worse log, and no other candidate gets it in that term', () => {
-    const member = alone();
+  it('is denied to a candidate with a worse log, and no other candidate gets it in that term', () => {
+    const member = createTestMember();
     member.start(diskOf(logOf(tick(), tick()), [term(0, 0)]));
-    member.hear('m1', asksForVote(3, 0, 64));
-    expect(member.sent).toEqual([['m1', { ...votes(false, 3), logLeadershipTermId: 0, logPosition: 128 }]]);
+    member.receive('m1', requestVote(3, 0, 64));
+    expect(member.sent).toEqual([
+      ['m1', { ...voteMessage(false, 3), logLeadershipTermId: 0, logPosition: 128 }],
+    ]);
     expect(member.state).toMatchObject({ candidateTermId: 3, electionState: 'CANVASS' });
   });
 
   it('is given by a candidate to a rival with a later term and an equally good log', () => {
     const member = inBallot();
-    member.hear('m1', asksForVote(5));
-    expect(member.sent).toEqual([['m1', votes(true, 5)]]);
+    member.receive('m1', requestVote(5));
+    expect(member.sent).toEqual([['m1', voteMessage(true, 5)]]);
     expect(member.state).toMatchObject({ role: 'follower', electionState: 'FOLLOWER_BALLOT' });
   });
 
   it('is not given by a member that follows a leader: it canvasses first', () => {
-    const member = leading();
-    member.hear('m1', asksForVote(1));
+    const member = electedLeader();
+    member.receive('m1', requestVote(1));
     expect(member.sent.map(([, { kind }]) => kind)).not.toContain('Vote');
     expect(member.state).toMatchObject({ electionState: 'CANVASS', candidateTermId: 0 });
   });
 
   it('for a candidate that does not win makes the voter canvass again', () => {
-    const member = alone();
+    const member = createTestMember();
     member.start();
-    member.hear('m1', asksForVote(0));
+    member.receive('m1', requestVote(0));
     member.fire('election', quick.electionTimeout);
     expect(member.notes).toEqual(['CANVASS: FOLLOWER_BALLOT took too long']);
   });

@@ -1,148 +1,177 @@
+/**
+ * Aeron Cluster's leader election (`io.aeron.cluster.Election`): canvass, nominate, ballot, and then lead or
+ * follow.
+ */
 import { afterBallot, afterCanvass, compareLog } from '#solution/aeron-cluster/ballot';
-import type { Message } from '../messages.ts';
+import type { ClusterMessageOf } from '../messages.ts';
 import { canvass } from './canvassing.ts';
 import { follow } from './joining.ts';
-import { lead, tellNewLeadershipTerm } from './leading.ts';
-import { logEndOf, type ElectionState } from './state.ts';
+import { lead, sendNewLeadershipTerm } from './leading.ts';
+import { logEndOf, type AeronElectionState } from './state.ts';
 import {
-  arm,
-  enter,
-  hear,
-  others,
+  startTimer,
+  enterElectionState,
+  updatePeer,
+  otherMemberIds,
   recordCandidateTerm,
-  set,
-  tellMember,
-  tellMembers,
-  type Turn,
-} from './turn.ts';
+  updateState,
+  sendToMember,
+  broadcast,
+  type MemberStepContext,
+} from './step-context.ts';
 
-/** The current state of the election has reached its deadline. */
-export function onElectionTimer(turn: Turn): void {
-  const { state } = turn;
+/** Handles the timeout of the current election state. */
+export function onElectionTimer(context: MemberStepContext): void {
+  const { state } = context;
   switch (state.electionState) {
     case 'CANVASS':
-      set(turn, { canvass: { ...state.canvass, isOver: true } });
-      nominateIfElectable(turn);
+      updateState(context, { canvass: { ...state.canvass, isOver: true } });
+      nominateIfElectable(context);
       return;
     case 'NOMINATE':
-      standForElection(turn);
+      standForElection(context);
       return;
     case 'CANDIDATE_BALLOT':
-      countVotes(turn, true);
+      countVotes(context, true);
       return;
     case 'CLOSED':
       return;
     default:
-      canvass(turn, `${state.electionState} took too long`);
+      canvass(context, `${state.electionState} took too long`);
   }
 }
 
-export function onCanvassPosition(turn: Turn, from: number, message: Message<'CanvassPosition'>): void {
+export function onCanvassPosition(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'CanvassPosition'>,
+): void {
   const { logLeadershipTermId, logPosition } = message;
-  if (turn.state.role === 'leader') {
-    hear(turn, from, { logLeadershipTermId, logPosition, hasJoined: false });
-    tellNewLeadershipTerm(turn, from, logLeadershipTermId);
+  if (context.state.role === 'leader') {
+    updatePeer(context, from, { logLeadershipTermId, logPosition, hasJoined: false });
+    sendNewLeadershipTerm(context, from, logLeadershipTermId);
     return;
   }
-  hear(turn, from, { logLeadershipTermId, logPosition });
-  nominateIfElectable(turn);
+  updatePeer(context, from, { logLeadershipTermId, logPosition });
+  nominateIfElectable(context);
 }
 
-function nominateIfElectable(turn: Turn): void {
-  const { state, options } = turn;
+function nominateIfElectable(context: MemberStepContext): void {
+  const { state, options } = context;
   if (state.electionState !== 'CANVASS') return;
-  const heard = {
+  const logEnds = {
     own: logEndOf(state),
-    others: others(turn).map((id) => (state.peers[id]!.heardAt === null ? null : state.peers[id]!)),
+    others: otherMemberIds(context).map((id) =>
+      state.peers[id]!.heardAt === null ? null : state.peers[id]!,
+    ),
   };
-  if (afterCanvass({ ...heard, isOver: state.canvass.isOver }) === 'CANVASS') return;
-  set(turn, { canvass: { ...state.canvass, isExtended: false } });
-  const isUnanimous = afterCanvass({ ...heard, isOver: false }) === 'NOMINATE';
-  enter(turn, 'NOMINATE', `${isUnanimous ? 'all' : 'a majority'} would vote for it`);
-  arm(turn, 'election', [0, options.timings.electionTimeout >> 1]);
+  if (afterCanvass({ ...logEnds, isOver: state.canvass.isOver }) === 'CANVASS') return;
+  updateState(context, { canvass: { ...state.canvass, isExtended: false } });
+  const isUnanimous = afterCanvass({ ...logEnds, isOver: false }) === 'NOMINATE';
+  enterElectionState(context, 'NOMINATE', `${isUnanimous ? 'all' : 'a majority'} would vote for it`);
+  startTimer(context, 'election', [0, options.timings.electionTimeout >> 1]);
 }
 
-function standForElection(turn: Turn): void {
-  const { state, options } = turn;
+function standForElection(context: MemberStepContext): void {
+  const { state, options } = context;
   const candidateTermId = Math.max(state.candidateTermId, state.leadershipTermId) + 1;
-  recordCandidateTerm(turn, candidateTermId);
-  set(turn, { role: 'candidate', peers: state.peers.map((peer) => ({ ...peer, vote: null })) });
-  enter(turn, 'CANDIDATE_BALLOT', `term ${candidateTermId}`);
-  tellMembers(turn, { kind: 'RequestVote', ...logEndOf(state), candidateTermId });
-  arm(turn, 'election', options.timings.electionTimeout);
+  recordCandidateTerm(context, candidateTermId);
+  updateState(context, { role: 'candidate', peers: state.peers.map((peer) => ({ ...peer, vote: null })) });
+  enterElectionState(context, 'CANDIDATE_BALLOT', `term ${candidateTermId}`);
+  broadcast(context, { kind: 'RequestVote', ...logEndOf(state), candidateTermId });
+  startTimer(context, 'election', options.timings.electionTimeout);
 }
 
-export function onRequestVote(turn: Turn, from: number, message: Message<'RequestVote'>): void {
-  const { state, options } = turn;
+export function onRequestVote(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'RequestVote'>,
+): void {
+  const { state, options } = context;
   const { candidateTermId } = message;
   if (state.electionState === 'CLOSED') {
-    // The member does not vote yet, because it may still hear from its leader. The request only tells it that there is an
-    // election, so it canvasses first.
+    // The member doesn't vote yet, because its leader may still be alive. The request only shows that an
+    // election is in progress, so it canvasses first.
     if (candidateTermId > state.leadershipTermId)
-      canvass(turn, `a vote was requested in term ${candidateTermId}`);
+      canvass(context, `a vote was requested in term ${candidateTermId}`);
     return;
   }
   if (candidateTermId <= state.candidateTermId) {
-    vote(turn, from, candidateTermId, false);
+    vote(context, from, candidateTermId, false);
     return;
   }
   if (compareLog(logEndOf(state), message) > 0) {
-    recordCandidateTerm(turn, candidateTermId);
-    vote(turn, from, candidateTermId, false);
-    if (state.role === 'candidate') canvass(turn, `term ${candidateTermId} was proposed`);
+    recordCandidateTerm(context, candidateTermId);
+    vote(context, from, candidateTermId, false);
+    if (state.role === 'candidate') canvass(context, `term ${candidateTermId} was proposed`);
     return;
   }
   if (!isBeforeLeader(state.electionState)) return;
-  recordCandidateTerm(turn, candidateTermId);
-  vote(turn, from, candidateTermId, true);
-  set(turn, { role: 'follower' });
-  enter(turn, 'FOLLOWER_BALLOT', `for member ${from} in term ${candidateTermId}`);
-  arm(turn, 'election', options.timings.electionTimeout);
+  recordCandidateTerm(context, candidateTermId);
+  vote(context, from, candidateTermId, true);
+  updateState(context, { role: 'follower' });
+  enterElectionState(context, 'FOLLOWER_BALLOT', `for member ${from} in term ${candidateTermId}`);
+  startTimer(context, 'election', options.timings.electionTimeout);
 }
 
-const isBeforeLeader = (state: ElectionState): boolean =>
+const isBeforeLeader = (state: AeronElectionState): boolean =>
   ['CANVASS', 'NOMINATE', 'CANDIDATE_BALLOT', 'FOLLOWER_BALLOT'].includes(state);
 
-const vote = (turn: Turn, candidate: number, candidateTermId: number, isFor: boolean): void =>
-  tellMember(turn, candidate, { kind: 'Vote', candidateTermId, ...logEndOf(turn.state), vote: isFor });
+const vote = (
+  context: MemberStepContext,
+  candidate: number,
+  candidateTermId: number,
+  isGranted: boolean,
+): void =>
+  sendToMember(context, candidate, {
+    kind: 'Vote',
+    candidateTermId,
+    ...logEndOf(context.state),
+    vote: isGranted,
+  });
 
-export function onVote(turn: Turn, from: number, message: Message<'Vote'>): void {
-  const { state } = turn;
+export function onVote(context: MemberStepContext, from: number, message: ClusterMessageOf<'Vote'>): void {
+  const { state } = context;
   if (state.role === 'leader' && message.candidateTermId > state.leadershipTermId) {
-    canvass(turn, `member ${from} has taken part in term ${message.candidateTermId}`);
+    canvass(context, `member ${from} has taken part in term ${message.candidateTermId}`);
     return;
   }
   if (state.electionState !== 'CANDIDATE_BALLOT' || message.candidateTermId !== state.candidateTermId) return;
   const { logLeadershipTermId, logPosition, vote } = message;
-  hear(turn, from, { logLeadershipTermId, logPosition, vote: vote ? 'yes' : 'no' });
-  countVotes(turn, false);
+  updatePeer(context, from, { logLeadershipTermId, logPosition, vote: vote ? 'yes' : 'no' });
+  countVotes(context, false);
 }
 
-function countVotes(turn: Turn, isOver: boolean): void {
-  const votes = others(turn).map((id) => turn.state.peers[id]!.vote);
+function countVotes(context: MemberStepContext, isOver: boolean): void {
+  const votes = otherMemberIds(context).map((id) => context.state.peers[id]!.vote);
   const next = afterBallot({ others: votes, isOver });
-  if (next === 'LEADER_LOG_REPLICATION') lead(turn);
-  if (next === 'CANVASS') canvass(turn, 'it didn’t win a majority, or a member voted against it');
+  if (next === 'LEADER_LOG_REPLICATION') lead(context);
+  if (next === 'CANVASS') canvass(context, 'it didn’t win a majority, or a member voted against it');
 }
 
 /**
- * A leader announces its term. A member in an election follows the leader, unless it has promised a later term to another
- * member. A member that is not in an election starts one first.
+ * Handles a leader's announcement of its term. A member in an election follows the leader, unless it has
+ * voted in a later term. A member that isn't in an election starts one first.
  */
-export function onNewLeadershipTerm(turn: Turn, from: number, message: Message<'NewLeadershipTerm'>): void {
-  const { state, clock } = turn;
+export function onNewLeadershipTerm(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'NewLeadershipTerm'>,
+): void {
+  const { state, clock } = context;
   const { leadershipTermId } = message;
-  if (leadershipTermId >= state.leadershipTermId) set(turn, { leaderHeardAt: clock });
+  if (leadershipTermId >= state.leadershipTermId) updateState(context, { leaderHeardAt: clock });
   if (state.electionState === 'CLOSED' || state.role === 'leader') {
     if (leadershipTermId > state.leadershipTermId)
-      canvass(turn, `member ${from} is the leader of term ${leadershipTermId}`);
+      canvass(context, `member ${from} is the leader of term ${leadershipTermId}`);
     return;
   }
-  // A vote is a promise to take part in no earlier term. Without this check, the member could vote and then acknowledge
-  // entries of an earlier term. They could be committed, and the leader of the later term would still truncate them.
+  // A member that has voted must not take part in an earlier term. Without this check, it could vote and then
+  // acknowledge entries of an earlier term. They could be committed, and the leader of the later term would
+  // still truncate them.
   if (leadershipTermId < state.candidateTermId) {
-    vote(turn, from, state.candidateTermId, false);
+    vote(context, from, state.candidateTermId, false);
     return;
   }
-  follow(turn, from, message);
+  follow(context, from, message);
 }

@@ -1,24 +1,28 @@
-import { between, isBoundary } from '../log.ts';
-import type { Message } from '../messages.ts';
+import { entriesBetween, isBoundary } from '../log.ts';
+import type { ClusterMessageOf } from '../messages.ts';
 import { applyUpTo } from './applying.ts';
 import { canvass } from './canvassing.ts';
 import { appendPosition, logEndOf } from './state.ts';
 import {
-  arm,
-  disarm,
-  enter,
+  startTimer,
+  cancelTimers,
+  enterElectionState,
   record,
   recordInRecordingLog,
   recordTruncation,
-  say,
-  set,
-  tellMember,
-  type Turn,
-} from './turn.ts';
+  addNote,
+  updateState,
+  sendToMember,
+  type MemberStepContext,
+} from './step-context.ts';
 
 /** Makes the member's log the same as the leader's, term by term, and then joins the leader's term. */
-export function follow(turn: Turn, from: number, message: Message<'NewLeadershipTerm'>): void {
-  const { state } = turn;
+export function follow(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'NewLeadershipTerm'>,
+): void {
+  const { state } = context;
   const isInBallot = state.electionState === 'FOLLOWER_BALLOT' || state.electionState === 'CANDIDATE_BALLOT';
   const isExpected =
     state.electionState === 'CANVASS' ||
@@ -26,156 +30,173 @@ export function follow(turn: Turn, from: number, message: Message<'NewLeadership
     (isInBallot && message.leadershipTermId === state.candidateTermId);
   if (!isExpected) return;
   if (message.logLeadershipTermId !== logEndOf(state).logLeadershipTermId) {
-    // The leader does not know yet in which term this log ends. Canvassing tells it.
-    canvass(turn, `learns of term ${message.leadershipTermId}`);
+    // The leader doesn't know yet in which term this log ends. Canvassing sends it that information.
+    canvass(context, `learns of term ${message.leadershipTermId}`);
     return;
   }
-  set(turn, {
+  updateState(context, {
     role: 'follower',
     leaderMemberId: from,
     leadershipTermId: message.leadershipTermId,
     notifiedCommitPosition: message.commitPosition,
     canvass: { ...state.canvass, isExtended: false },
   });
-  disarm(turn, 'status');
+  cancelTimers(context, 'status');
   const hasThisTerm = message.logLeadershipTermId === message.leadershipTermId;
-  if (!hasThisTerm && !reachNextTerm(turn, message)) return;
+  if (!hasThisTerm && !reachNextTerm(context, message)) return;
   if (!hasThisTerm && message.nextLeadershipTermId < message.leadershipTermId) {
-    canvass(turn, `term ${message.nextLeadershipTermId} is recorded`);
+    canvass(context, `term ${message.nextLeadershipTermId} is recorded`);
     return;
   }
-  join(turn, message);
+  join(context, message);
 }
 
 /** @returns true once this log ends where the leader's next term begins, and the term is recorded */
-function reachNextTerm(turn: Turn, message: Message<'NewLeadershipTerm'>): boolean {
+function reachNextTerm(context: MemberStepContext, message: ClusterMessageOf<'NewLeadershipTerm'>): boolean {
   const { nextTermBaseLogPosition: base, nextLeadershipTermId: leadershipTermId } = message;
-  const end = appendPosition(turn.state);
-  if (end > base) cutOff(turn, base);
+  const end = appendPosition(context.state);
+  if (end > base) truncateUncommitted(context, base);
   if (end < base) {
-    enter(turn, 'FOLLOWER_LOG_REPLICATION', `from position ${end} to ${base}`);
-    arm(turn, 'election', turn.options.timings.leaderHeartbeatTimeout);
-    set(turn, { catchupJoinPosition: base });
-    askForLog(turn);
+    enterElectionState(context, 'FOLLOWER_LOG_REPLICATION', `from position ${end} to ${base}`);
+    startTimer(context, 'election', context.options.timings.leaderHeartbeatTimeout);
+    updateState(context, { catchupJoinPosition: base });
+    requestLog(context);
     return false;
   }
-  recordInRecordingLog(turn, {
+  recordInRecordingLog(context, {
     type: 'TERM',
     leadershipTermId,
     termBaseLogPosition: base,
-    timestamp: turn.state.log.at(-1)?.timestamp ?? 0,
+    timestamp: context.state.log.at(-1)?.timestamp ?? 0,
     isValid: true,
   });
   return true;
 }
 
 /** Truncates entries that were never committed, because their leader failed before a majority had them. */
-function cutOff(turn: Turn, position: number): void {
-  const { state } = turn;
+function truncateUncommitted(context: MemberStepContext, position: number): void {
+  const { state } = context;
   if (position < state.commitPosition || !isBoundary(state.log, position))
     throw new Error(
       `Member ${state.memberId} can’t truncate its log at position ${position}, because position ${state.commitPosition} is committed.`,
     );
-  say(turn, `truncates its log at position ${position}: the entries after it were never committed`);
-  recordTruncation(turn, position);
+  addNote(context, `truncates its log at position ${position}: the entries after it were never committed`);
+  recordTruncation(context, position);
 }
 
-function askForLog(turn: Turn): void {
-  const { leadershipTermId, leaderMemberId, catchupJoinPosition } = turn.state;
-  tellMember(turn, leaderMemberId!, {
+function requestLog(context: MemberStepContext): void {
+  const { leadershipTermId, leaderMemberId, catchupJoinPosition } = context.state;
+  sendToMember(context, leaderMemberId!, {
     kind: 'ReplicateLog',
     leadershipTermId,
-    from: appendPosition(turn.state),
+    from: appendPosition(context.state),
     stopPosition: catchupJoinPosition,
   });
-  arm(turn, 'replication', turn.options.timings.leaderHeartbeatInterval);
+  startTimer(context, 'replication', context.options.timings.leaderHeartbeatInterval);
 }
 
-export function onReplicationTimer(turn: Turn): void {
-  const { electionState } = turn.state;
-  if (electionState === 'FOLLOWER_LOG_REPLICATION') askForLog(turn);
-  if (electionState === 'FOLLOWER_CATCHUP') askToCatchUp(turn);
+export function onReplicationTimer(context: MemberStepContext): void {
+  const { electionState } = context.state;
+  if (electionState === 'FOLLOWER_LOG_REPLICATION') requestLog(context);
+  if (electionState === 'FOLLOWER_CATCHUP') requestCatchup(context);
 }
 
-/** The member has the log up to the beginning of the term. It applies what is committed, and then catches up with the leader. */
-function join(turn: Turn, { commitPosition, logPosition }: Message<'NewLeadershipTerm'>): void {
-  enter(turn, 'FOLLOWER_REPLAY');
-  tellAppendPosition(turn);
-  applyUpTo(turn, commitPosition);
-  set(turn, { catchupJoinPosition: logPosition });
-  if (appendPosition(turn.state) >= logPosition) {
-    takePartFromNowOn(turn);
+/**
+ * Runs when the member has the log up to the start of the term. Applies the committed entries, and then
+ * catches up with the leader.
+ */
+function join(
+  context: MemberStepContext,
+  { commitPosition, logPosition }: ClusterMessageOf<'NewLeadershipTerm'>,
+): void {
+  enterElectionState(context, 'FOLLOWER_REPLAY');
+  sendAppendPosition(context);
+  applyUpTo(context, commitPosition);
+  updateState(context, { catchupJoinPosition: logPosition });
+  if (appendPosition(context.state) >= logPosition) {
+    finishJoining(context);
     return;
   }
-  enter(turn, 'FOLLOWER_CATCHUP_INIT');
-  enter(turn, 'FOLLOWER_CATCHUP', `from position ${appendPosition(turn.state)} to ${logPosition}`);
-  arm(turn, 'election', turn.options.timings.leaderHeartbeatTimeout);
-  askToCatchUp(turn);
+  enterElectionState(context, 'FOLLOWER_CATCHUP_INIT');
+  enterElectionState(
+    context,
+    'FOLLOWER_CATCHUP',
+    `from position ${appendPosition(context.state)} to ${logPosition}`,
+  );
+  startTimer(context, 'election', context.options.timings.leaderHeartbeatTimeout);
+  requestCatchup(context);
 }
 
-function askToCatchUp(turn: Turn): void {
-  const { leadershipTermId, leaderMemberId } = turn.state;
-  const logPosition = appendPosition(turn.state);
-  tellMember(turn, leaderMemberId!, { kind: 'CatchupPosition', leadershipTermId, logPosition });
-  arm(turn, 'replication', turn.options.timings.leaderHeartbeatInterval);
+function requestCatchup(context: MemberStepContext): void {
+  const { leadershipTermId, leaderMemberId } = context.state;
+  const logPosition = appendPosition(context.state);
+  sendToMember(context, leaderMemberId!, { kind: 'CatchupPosition', leadershipTermId, logPosition });
+  startTimer(context, 'replication', context.options.timings.leaderHeartbeatInterval);
 }
 
-function takePartFromNowOn(turn: Turn): void {
-  const { leadershipTermId, leaderMemberId } = turn.state;
-  enter(turn, 'FOLLOWER_LOG_INIT');
-  enter(turn, 'FOLLOWER_READY');
-  disarm(turn, 'election', 'replication');
-  set(turn, { leaderHeardAt: turn.clock, isStartup: false });
-  enter(turn, 'CLOSED', `follows member ${leaderMemberId} in term ${leadershipTermId}`);
-  arm(turn, 'leader', turn.options.timings.leaderHeartbeatTimeout);
-  arm(turn, 'heartbeat', turn.options.timings.leaderHeartbeatInterval);
+function finishJoining(context: MemberStepContext): void {
+  const { leadershipTermId, leaderMemberId } = context.state;
+  enterElectionState(context, 'FOLLOWER_LOG_INIT');
+  enterElectionState(context, 'FOLLOWER_READY');
+  cancelTimers(context, 'election', 'replication');
+  updateState(context, { leaderHeardAt: context.clock, isStartup: false });
+  enterElectionState(context, 'CLOSED', `follows member ${leaderMemberId} in term ${leadershipTermId}`);
+  startTimer(context, 'leader', context.options.timings.leaderHeartbeatTimeout);
+  startTimer(context, 'heartbeat', context.options.timings.leaderHeartbeatInterval);
 }
 
-export const tellAppendPosition = (turn: Turn): void => {
-  const { leaderMemberId, leadershipTermId } = turn.state;
+export const sendAppendPosition = (context: MemberStepContext): void => {
+  const { leaderMemberId, leadershipTermId } = context.state;
   if (leaderMemberId === null) return;
-  const logPosition = appendPosition(turn.state);
-  tellMember(turn, leaderMemberId, { kind: 'AppendPosition', leadershipTermId, logPosition });
+  const logPosition = appendPosition(context.state);
+  sendToMember(context, leaderMemberId, { kind: 'AppendPosition', leadershipTermId, logPosition });
 };
 
-/** Handles part of the leader's log. It ignores entries after a gap: the append position tells the leader what is missing. */
-export function onLog(turn: Turn, from: number, message: Message<'Log'>): void {
-  const { state } = turn;
+/**
+ * Handles a batch of the leader's log. Entries after a gap are ignored: the leader resends from the
+ * follower's append position.
+ */
+export function onLog(context: MemberStepContext, from: number, message: ClusterMessageOf<'Log'>): void {
+  const { state } = context;
   if (message.leadershipTermId !== state.leadershipTermId || from !== state.leaderMemberId) return;
   const end = appendPosition(state);
   if (message.from > end) return;
   const { electionState } = state;
   const isReplicating = electionState === 'FOLLOWER_LOG_REPLICATION';
   if (!isReplicating && electionState !== 'FOLLOWER_CATCHUP' && electionState !== 'CLOSED') return;
-  record(turn, between(message.entries, end, isReplicating ? state.catchupJoinPosition : Infinity));
+  record(context, entriesBetween(message.entries, end, isReplicating ? state.catchupJoinPosition : Infinity));
   if (isReplicating) {
-    if (appendPosition(turn.state) < state.catchupJoinPosition) askForLog(turn);
-    else canvass(turn, `has the log up to position ${state.catchupJoinPosition}`);
+    if (appendPosition(context.state) < state.catchupJoinPosition) requestLog(context);
+    else canvass(context, `has the log up to position ${state.catchupJoinPosition}`);
     return;
   }
-  tellAppendPosition(turn);
-  applyUpTo(turn, turn.state.notifiedCommitPosition);
+  sendAppendPosition(context);
+  applyUpTo(context, context.state.notifiedCommitPosition);
   if (electionState !== 'FOLLOWER_CATCHUP') return;
-  if (appendPosition(turn.state) >= state.catchupJoinPosition) takePartFromNowOn(turn);
-  else askToCatchUp(turn);
+  if (appendPosition(context.state) >= state.catchupJoinPosition) finishJoining(context);
+  else requestCatchup(context);
 }
 
-export function onCommitPosition(turn: Turn, from: number, message: Message<'CommitPosition'>): void {
-  const { state, clock } = turn;
+export function onCommitPosition(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'CommitPosition'>,
+): void {
+  const { state, clock } = context;
   const { leadershipTermId, logPosition } = message;
   if (
     leadershipTermId > state.leadershipTermId &&
     (state.electionState === 'CLOSED' || state.role === 'leader')
   ) {
-    canvass(turn, `member ${from} is the leader of term ${leadershipTermId}`);
+    canvass(context, `member ${from} is the leader of term ${leadershipTermId}`);
     return;
   }
   if (leadershipTermId !== state.leadershipTermId || from !== state.leaderMemberId) return;
-  set(turn, {
+  updateState(context, {
     leaderHeardAt: clock,
     notifiedCommitPosition: Math.max(state.notifiedCommitPosition, logPosition),
   });
   if (state.electionState !== 'CLOSED') return;
-  arm(turn, 'leader', turn.options.timings.leaderHeartbeatTimeout);
-  applyUpTo(turn, turn.state.notifiedCommitPosition);
+  startTimer(context, 'leader', context.options.timings.leaderHeartbeatTimeout);
+  applyUpTo(context, context.state.notifiedCommitPosition);
 }

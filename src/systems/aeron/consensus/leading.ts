@@ -1,144 +1,163 @@
-import type { Message } from '../messages.ts';
+import type { ClusterMessageOf } from '../messages.ts';
 import { firstTermAfter, lastTerm } from '../recording-log.ts';
-import { applyUpTo, tellRole } from './applying.ts';
+import { applyUpTo, notifyRoleChange } from './applying.ts';
 import { canvass } from './canvassing.ts';
 import { publish, sendLog } from './log-publisher.ts';
 import { hasActiveQuorum, membersAt, quorumPosition } from './positions.ts';
 import { openForClients } from './sessions.ts';
-import { appendPosition, isLeading, nothingUnderWay, quorum } from './state.ts';
+import { appendPosition, isLeading, noPendingAppends, quorum } from './state.ts';
 import {
-  arm,
+  startTimer,
   clusterTime,
-  disarm,
-  enter,
-  hear,
-  others,
+  cancelTimers,
+  enterElectionState,
+  updatePeer,
+  otherMemberIds,
   recordInRecordingLog,
-  set,
-  tellMember,
-  tellMembers,
-  type Turn,
-} from './turn.ts';
+  updateState,
+  sendToMember,
+  broadcast,
+  type MemberStepContext,
+} from './step-context.ts';
 
 /** Starts the term of an elected leader. Its existing log must reach a majority before it accepts anything new. */
-export function lead(turn: Turn): void {
-  const { candidateTermId, memberId, peers } = turn.state;
-  disarm(turn, 'election', 'status');
-  set(turn, {
+export function lead(context: MemberStepContext): void {
+  const { candidateTermId, memberId, peers } = context.state;
+  cancelTimers(context, 'election', 'status');
+  updateState(context, {
     role: 'leader',
     leadershipTermId: candidateTermId,
     leaderMemberId: memberId,
     peers: peers.map((peer) => ({ ...peer, hasJoined: false })),
-    underWay: nothingUnderWay,
+    underWay: noPendingAppends,
   });
-  const termBaseLogPosition = appendPosition(turn.state);
+  const termBaseLogPosition = appendPosition(context.state);
   // The leader records the term before it counts positions. In a ballot, a member that has recorded this term beats every
   // member that knows only earlier terms. Otherwise, entries of an earlier term could be applied as soon as a majority has
   // them, and then be truncated by a member that was elected in between and whose log ends before them: Figure 8 of the
   // Raft paper.
-  recordInRecordingLog(turn, {
+  recordInRecordingLog(context, {
     type: 'TERM',
     leadershipTermId: candidateTermId,
     termBaseLogPosition,
-    timestamp: clusterTime(turn),
+    timestamp: clusterTime(context),
     isValid: true,
   });
-  enter(turn, 'LEADER_LOG_REPLICATION', `term ${candidateTermId} begins at position ${termBaseLogPosition}`);
-  arm(turn, 'sessions', turn.options.timings.sessionTimeout >> 1);
-  arm(turn, 'election', turn.options.timings.leaderHeartbeatTimeout);
-  onHeartbeatTimer(turn);
-  readyIfReplicated(turn);
+  enterElectionState(
+    context,
+    'LEADER_LOG_REPLICATION',
+    `term ${candidateTermId} begins at position ${termBaseLogPosition}`,
+  );
+  startTimer(context, 'sessions', context.options.timings.sessionTimeout >> 1);
+  startTimer(context, 'election', context.options.timings.leaderHeartbeatTimeout);
+  onHeartbeatTimer(context);
+  readyIfReplicated(context);
 }
 
 /** Ends the election when a majority has joined the term and has the log up to its beginning. */
-function readyIfReplicated(turn: Turn): void {
-  const { state } = turn;
+function readyIfReplicated(context: MemberStepContext): void {
+  const { state } = context;
   if (state.electionState !== 'LEADER_LOG_REPLICATION') return;
   const position = appendPosition(state);
   if (membersAt(state, position) < quorum(state)) return;
-  enter(turn, 'LEADER_REPLAY');
-  applyUpTo(turn, position);
-  enter(turn, 'LEADER_INIT');
-  enter(turn, 'LEADER_READY');
-  disarm(turn, 'election');
-  enter(turn, 'CLOSED', `becomes leader of term ${state.leadershipTermId}`);
-  tellRole(turn);
-  publish(turn, {
+  enterElectionState(context, 'LEADER_REPLAY');
+  applyUpTo(context, position);
+  enterElectionState(context, 'LEADER_INIT');
+  enterElectionState(context, 'LEADER_READY');
+  cancelTimers(context, 'election');
+  enterElectionState(context, 'CLOSED', `becomes leader of term ${state.leadershipTermId}`);
+  notifyRoleChange(context);
+  publish(context, {
     kind: 'NewLeadershipTermEvent',
     termBaseLogPosition: position,
     leaderMemberId: state.memberId,
   });
-  openForClients(turn);
+  openForClients(context);
 }
 
-/** Tells the followers that it still leads and what is committed, and resends what did not arrive. */
-export function onHeartbeatTimer(turn: Turn): void {
-  const { state, options } = turn;
-  if (isLeading(state) && !hasActiveQuorum(turn)) {
-    canvass(turn, 'no majority of followers is active');
+/**
+ * Sends the commit position to the followers as a heartbeat, and resends unacknowledged entries. Steps down
+ * if no majority is active.
+ */
+export function onHeartbeatTimer(context: MemberStepContext): void {
+  const { state, options } = context;
+  if (isLeading(state) && !hasActiveQuorum(context)) {
+    canvass(context, 'no majority of followers is active');
     return;
   }
-  for (const id of others(turn)) {
+  for (const id of otherMemberIds(context)) {
     const { hasJoined, logPosition, logLeadershipTermId } = state.peers[id]!;
-    if (!hasJoined) tellNewLeadershipTerm(turn, id, logLeadershipTermId);
-    else if (logPosition < appendPosition(state)) sendLog(turn, id, logPosition);
+    if (!hasJoined) sendNewLeadershipTerm(context, id, logLeadershipTermId);
+    else if (logPosition < appendPosition(state)) sendLog(context, id, logPosition);
   }
-  tellCommitPosition(turn);
-  arm(turn, 'heartbeat', options.timings.leaderHeartbeatInterval);
+  broadcastCommitPosition(context);
+  startTimer(context, 'heartbeat', options.timings.leaderHeartbeatInterval);
 }
 
 /** Announces the term to a member, with the position that the member's log must not go past. */
-export function tellNewLeadershipTerm(turn: Turn, to: number, theirTermId: number): void {
-  const { leadershipTermId, recordingLog, commitPosition } = turn.state;
+export function sendNewLeadershipTerm(context: MemberStepContext, to: number, theirTermId: number): void {
+  const { leadershipTermId, recordingLog, commitPosition } = context.state;
   const own = lastTerm(recordingLog)!;
   const next = firstTermAfter(recordingLog, theirTermId) ?? own;
-  tellMember(turn, to, {
+  sendToMember(context, to, {
     kind: 'NewLeadershipTerm',
     logLeadershipTermId: theirTermId,
     nextLeadershipTermId: next.leadershipTermId,
     nextTermBaseLogPosition: next.termBaseLogPosition,
     leadershipTermId,
     termBaseLogPosition: own.termBaseLogPosition,
-    logPosition: appendPosition(turn.state),
+    logPosition: appendPosition(context.state),
     commitPosition,
   });
 }
 
-/** A follower reports how far its log goes. */
-export function onAppendPosition(turn: Turn, from: number, message: Message<'AppendPosition'>): void {
-  const { state } = turn;
+/** Handles a follower's report of where its log ends. */
+export function onAppendPosition(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'AppendPosition'>,
+): void {
+  const { state } = context;
   if (state.role !== 'leader' || message.leadershipTermId !== state.leadershipTermId) return;
   const known = state.peers[from]!;
   const logPosition = known.hasJoined
     ? Math.max(known.logPosition, message.logPosition)
     : message.logPosition;
-  hear(turn, from, { hasJoined: true, logPosition, logLeadershipTermId: state.leadershipTermId });
-  readyIfReplicated(turn);
+  updatePeer(context, from, { hasJoined: true, logPosition, logLeadershipTermId: state.leadershipTermId });
+  readyIfReplicated(context);
 }
 
-export function onCatchupPosition(turn: Turn, from: number, message: Message<'CatchupPosition'>): void {
-  const { state } = turn;
+export function onCatchupPosition(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'CatchupPosition'>,
+): void {
+  const { state } = context;
   if (state.role !== 'leader' || message.leadershipTermId !== state.leadershipTermId) return;
-  sendLog(turn, from, message.logPosition);
+  sendLog(context, from, message.logPosition);
 }
 
-export function onReplicateLog(turn: Turn, from: number, message: Message<'ReplicateLog'>): void {
-  const { state } = turn;
+export function onReplicateLog(
+  context: MemberStepContext,
+  from: number,
+  message: ClusterMessageOf<'ReplicateLog'>,
+): void {
+  const { state } = context;
   if (state.role !== 'leader' || message.leadershipTermId !== state.leadershipTermId) return;
-  hear(turn, from, {});
-  sendLog(turn, from, message.from, message.stopPosition);
+  updatePeer(context, from, {});
+  sendLog(context, from, message.from, message.stopPosition);
 }
 
 /** Runs at the end of each step. Entries that a majority has are committed, and the service applies them. */
-export function commit(turn: Turn): void {
-  if (!isLeading(turn.state)) return;
-  const position = quorumPosition(turn);
-  if (position <= turn.state.commitPosition) return;
-  applyUpTo(turn, position);
-  tellCommitPosition(turn);
+export function commit(context: MemberStepContext): void {
+  if (!isLeading(context.state)) return;
+  const position = quorumPosition(context);
+  if (position <= context.state.commitPosition) return;
+  applyUpTo(context, position);
+  broadcastCommitPosition(context);
 }
 
-const tellCommitPosition = (turn: Turn): void => {
-  const { leadershipTermId, commitPosition } = turn.state;
-  tellMembers(turn, { kind: 'CommitPosition', leadershipTermId, logPosition: commitPosition });
+const broadcastCommitPosition = (context: MemberStepContext): void => {
+  const { leadershipTermId, commitPosition } = context.state;
+  broadcast(context, { kind: 'CommitPosition', leadershipTermId, logPosition: commitPosition });
 };

@@ -3,45 +3,45 @@ import type { ClusterMessage } from '../messages.ts';
 import type { ClientSession, Cluster, ClusteredService } from '../service.ts';
 import { auction } from '../services/auction.ts';
 import { echo, echoProtocol, EchoService } from '../services/echo.ts';
-import { alone, ran, type Alone } from '../testing.ts';
+import { createTestMember, runCluster, type TestMember } from '../testing.ts';
 import { quick } from '../timings.ts';
-import { leads } from './testing.ts';
+import { readyLeader } from './testing.ts';
 
-const connects = (correlationId: number): ClusterMessage => ({
+const connectRequest = (correlationId: number): ClusterMessage => ({
   kind: 'SessionConnectRequest',
   correlationId,
 });
-const says = (clusterSessionId: number, bytes = '00'): ClusterMessage => ({
+const sessionMessage = (clusterSessionId: number, bytes = '00'): ClusterMessage => ({
   kind: 'SessionMessage',
   clusterSessionId,
   leadershipTermId: 0,
   payload: { bytes, says: 'hello' },
 });
-const events = ({ sent }: Alone) =>
+const events = ({ sent }: TestMember) =>
   sent.flatMap(([to, message]) =>
     message.kind === 'SessionEvent'
       ? [{ to, code: message.code, detail: message.detail, id: message.clusterSessionId }]
       : [],
   );
 /** A follower acknowledges the whole log. With the leader, that is a majority. */
-const commit = (member: Alone, clock?: number) =>
-  member.hear(
+const commit = (member: TestMember, clock?: number) =>
+  member.receive(
     'm1',
     { kind: 'AppendPosition', leadershipTermId: 0, logPosition: member.state.log.at(-1)!.position },
     clock,
   );
 
-function withSession(application = echo): Alone {
-  const member = leads(application);
-  member.hear('ana', connects(7));
+function withSession(application = echo): TestMember {
+  const member = readyLeader(application);
+  member.receive('ana', connectRequest(7));
   commit(member);
   return member;
 }
 
 describe('a client that connects', () => {
   it('gets its session when the event that opens it is committed', () => {
-    const member = leads();
-    member.hear('ana', connects(7));
+    const member = readyLeader();
+    member.receive('ana', connectRequest(7));
     expect(events(member)).toEqual([]);
     commit(member);
     expect(events(member)).toEqual([{ to: 'ana', code: 'OK', detail: '', id: 1 }]);
@@ -49,29 +49,29 @@ describe('a client that connects', () => {
   });
 
   it('gets one session, even if it repeats its request', () => {
-    const member = leads();
-    member.hear('ana', connects(7));
-    member.hear('ana', connects(7));
+    const member = readyLeader();
+    member.receive('ana', connectRequest(7));
+    member.receive('ana', connectRequest(7));
     commit(member);
-    member.hear('ana', connects(7));
+    member.receive('ana', connectRequest(7));
     expect(events(member)).toMatchObject([{ code: 'OK', id: 1 }]);
     expect(member.state.log.filter(({ kind }) => kind === 'SessionOpenEvent')).toHaveLength(1);
   });
 
-  it('is redirected by a member that knows the leader, and gets no answer from one that does not', () => {
-    const member = alone();
+  it('is redirected by a member that knows the leader, and gets no response from one that does not', () => {
+    const member = createTestMember();
     member.start();
-    member.hear('ana', connects(7));
+    member.receive('ana', connectRequest(7));
     expect(member.effects).toEqual([]);
-    const { sent } = ran(echo, ['until 600ms']);
+    const { sent } = runCluster(echo, ['until 600ms']);
     const [redirect] = sent('SessionEvent').filter(({ message }) => message.code === 'REDIRECT');
     expect(redirect).toMatchObject({ from: 'm1', message: { leaderMemberId: 0 } });
     expect(sent('SessionConnectRequest').find(({ at }) => at > redirect!.at)).toMatchObject({ to: 'm0' });
   });
 
-  it('is refused when there are ten sessions', () => {
-    const member = leads();
-    for (let nth = 1; nth <= 11; nth++) member.hear(`c${nth}`, connects(1));
+  it('is rejected when there are ten sessions', () => {
+    const member = readyLeader();
+    for (let index = 1; index <= 11; index++) member.receive(`c${index}`, connectRequest(1));
     expect(events(member)).toMatchObject([{ to: 'c11', code: 'ERROR', detail: 'concurrent session limit' }]);
     commit(member);
     expect(member.state.sessions).toHaveLength(10);
@@ -80,7 +80,7 @@ describe('a client that connects', () => {
 
 describe('a session', () => {
   it('is closed on all members when its client is silent for the length of the timeout', () => {
-    const { members, notes } = ran(echo, ['at 600ms stop client', 'until 2500ms']);
+    const { members, notes } = runCluster(echo, ['at 600ms stop client', 'until 2500ms']);
     expect(members.map(({ sessions }) => sessions.length)).toEqual([0, 0, 0]);
     expect(members[1]!.log).toContainEqual(
       expect.objectContaining({ kind: 'SessionCloseEvent', closeReason: 'TIMEOUT' }),
@@ -91,7 +91,7 @@ describe('a session', () => {
   it('stays open while its client sends keep-alive messages', () => {
     const member = withSession();
     const half = quick.sessionTimeout / 2;
-    member.hear('ana', { kind: 'SessionKeepAlive', clusterSessionId: 1, leadershipTermId: 0 }, half);
+    member.receive('ana', { kind: 'SessionKeepAlive', clusterSessionId: 1, leadershipTermId: 0 }, half);
     member.fire('sessions', quick.sessionTimeout);
     expect(member.state.underWay.closes).toEqual([]);
     member.fire('sessions', half + quick.sessionTimeout);
@@ -103,8 +103,8 @@ describe('a session', () => {
   it('is closed by its client', () => {
     const member = withSession();
     const closes: ClusterMessage = { kind: 'SessionCloseRequest', clusterSessionId: 1, leadershipTermId: 0 };
-    member.hear('ana', closes);
-    member.hear('ana', closes);
+    member.receive('ana', closes);
+    member.receive('ana', closes);
     commit(member);
     expect(member.state.log.filter(({ kind }) => kind === 'SessionCloseEvent')).toMatchObject([
       { closeReason: 'CLIENT_ACTION' },
@@ -113,13 +113,13 @@ describe('a session', () => {
 
   it('ignores messages with an earlier term: its client does not know the new leader yet', () => {
     const member = withSession();
-    member.hear('ana', {
+    member.receive('ana', {
       kind: 'SessionMessage',
       clusterSessionId: 1,
       leadershipTermId: -1,
       payload: { bytes: '00', says: '' },
     });
-    member.hear('ana', { kind: 'SessionCloseRequest', clusterSessionId: 1, leadershipTermId: -1 });
+    member.receive('ana', { kind: 'SessionCloseRequest', clusterSessionId: 1, leadershipTermId: -1 });
     expect(member.effects).toEqual([]);
     expect(member.state.log.map(({ kind }) => kind)).toEqual(['NewLeadershipTermEvent', 'SessionOpenEvent']);
   });
@@ -134,7 +134,7 @@ describe('a session', () => {
         }),
       protocol: echoProtocol,
     });
-    member.hear('ana', says(1));
+    member.receive('ana', sessionMessage(1));
     commit(member);
     expect(member.state.sessions).toMatchObject([{ isClosing: true }]);
     commit(member);
@@ -145,18 +145,18 @@ describe('a session', () => {
 
   it('is reported as closed if it is unknown or belongs to another client', () => {
     const member = withSession();
-    member.hear('ana', says(9));
+    member.receive('ana', sessionMessage(9));
     expect(events(member)).toMatchObject([{ to: 'ana', code: 'CLOSED', detail: 'unknown session' }]);
-    member.hear('eve', says(1));
+    member.receive('eve', sessionMessage(1));
     expect(events(member)).toMatchObject([{ to: 'eve', code: 'CLOSED' }]);
     expect(member.state.log.some(({ kind }) => kind === 'SessionMessage')).toBe(false);
   });
 });
 
-describe('an answer', () => {
+describe('a response', () => {
   const bid = ['at 600ms client ana sends "bid 110 by 7" to client'];
   const egress = (lines: readonly string[]) =>
-    ran(auction, lines)
+    runCluster(auction, lines)
       .sent('SessionEgress')
       .map(({ from }) => from);
 
@@ -165,7 +165,7 @@ describe('an answer', () => {
   });
 
   it('returns MOCKED_OFFER on a follower, and the position of the client’s publication on the leader', () => {
-    const said: unknown[] = [];
+    const results: unknown[] = [];
     const application = {
       ...echo,
       service: () => {
@@ -173,13 +173,13 @@ describe('an answer', () => {
         const service: Partial<ClusteredService> = {
           onStart: (given: Cluster) => void (cluster = given),
           onSessionMessage: (session, _timestamp, buffer, offset, length) =>
-            said.push([cluster.role, session!.offer(buffer, offset, length)]),
+            results.push([cluster.role, session!.offer(buffer, offset, length)]),
         };
         return Object.assign(new EchoService(), service);
       },
     };
-    ran(application, ['at 600ms client ana sends hello to client', 'until 900ms']);
-    expect(said).toEqual([
+    runCluster(application, ['at 600ms client ana sends hello to client', 'until 900ms']);
+    expect(results).toEqual([
       ['LEADER', 96],
       ['FOLLOWER', 1],
       ['FOLLOWER', 1],
@@ -189,7 +189,7 @@ describe('an answer', () => {
   it('is not sent again by a leader that replays its log', () => {
     const restarts = ['at 900ms stop m0', 'at 900ms stop m1', 'at 900ms stop m2'];
     const again = ['m0', 'm1', 'm2'].map((member) => `at 1s restart ${member}`);
-    const { members, sent } = ran(auction, [...bid, ...restarts, ...again, 'until 1800ms']);
+    const { members, sent } = runCluster(auction, [...bid, ...restarts, ...again, 'until 1800ms']);
     expect(members.map(({ service }) => service)).toMatchObject(
       Array(3).fill({ auction: { bestPrice: 110, currentWinningCustomerId: 7 } }),
     );
@@ -199,7 +199,7 @@ describe('an answer', () => {
 
 describe('a new leader', () => {
   it('is announced to all clients, and their sessions continue', () => {
-    const { members, sent, answers } = ran(auction, [
+    const { members, sent, answers } = runCluster(auction, [
       'at 600ms stop m0',
       'at 1500ms client ana sends "bid 110 by 7" to client',
       'until 1700ms',
@@ -212,13 +212,13 @@ describe('a new leader', () => {
   });
 
   it('restarts the timeout of every session', () => {
-    const { members } = ran(auction, ['at 600ms stop m0', 'at 620ms stop client', 'until 2000ms']);
+    const { members } = runCluster(auction, ['at 600ms stop m0', 'at 620ms stop client', 'until 2000ms']);
     expect(members[2]!.sessions).toHaveLength(1);
   });
 
   it('closes the sessions of all clients if its own process has just started', () => {
     const all = ['m0', 'm1', 'm2'];
-    const { members, sent, notes } = ran(echo, [
+    const { members, sent, notes } = runCluster(echo, [
       ...all.map((member) => `at 700ms stop ${member}`),
       ...all.map((member) => `at 800ms restart ${member}`),
       'until 1300ms',
@@ -232,9 +232,9 @@ describe('a new leader', () => {
   });
 });
 
-describe('a client that vanishes in the middle of a request', () => {
+describe('a client that crashes in the middle of a request', () => {
   it('does not stop its request, and its session ends with the timeout', () => {
-    const { members, answers } = ran(auction, [
+    const { members, answers } = runCluster(auction, [
       'at 600ms client ana sends "bid 110 by 7" to client',
       'at 625ms stop client',
       'until 2500ms',
@@ -246,8 +246,8 @@ describe('a client that vanishes in the middle of a request', () => {
     expect(members.map(({ sessions }) => sessions)).toEqual([[], [], []]);
   });
 
-  it('opens a new session when it returns, and does not mistake a late answer for one of its own', () => {
-    const { members, notes } = ran(auction, [
+  it('opens a new session when it returns, and does not mistake a late response for one of its own', () => {
+    const { members, notes } = runCluster(auction, [
       'at 600ms client ana sends "bid 110 by 7" to client',
       'at 625ms stop client',
       'at 630ms restart client',

@@ -1,62 +1,69 @@
 import type { NodeId, Time } from '../../../sim/index.ts';
 import type { Payload } from '../log.ts';
-import type { IngressMessage, Message } from '../messages.ts';
+import type { IngressMessage, ClusterMessageOf } from '../messages.ts';
 import type { CloseReason } from '../service.ts';
 import { publish } from './log-publisher.ts';
 import { isLeading, type Session } from './state.ts';
-import { arm, clusterTime, disarm, set, tell, type Turn } from './turn.ts';
+import {
+  startTimer,
+  clusterTime,
+  cancelTimers,
+  updateState,
+  sendTo,
+  type MemberStepContext,
+} from './step-context.ts';
 
 /** Aeron's default for `maxConcurrentSessions`. */
 const maxConcurrentSessions = 10;
 
 /** Handles messages from clients. Only a leader accepts them. */
-export function onIngress(turn: Turn, client: NodeId, message: IngressMessage): void {
-  if (!isLeading(turn.state)) {
-    if (message.kind === 'SessionConnectRequest' && turn.state.leaderMemberId !== null)
-      tellEvent(turn, client, 'REDIRECT', { correlationId: message.correlationId });
+export function onIngress(context: MemberStepContext, client: NodeId, message: IngressMessage): void {
+  if (!isLeading(context.state)) {
+    if (message.kind === 'SessionConnectRequest' && context.state.leaderMemberId !== null)
+      sendSessionEvent(context, client, 'REDIRECT', { correlationId: message.correlationId });
     return;
   }
   if (message.kind === 'SessionConnectRequest') {
-    connect(turn, client, message.correlationId);
+    connect(context, client, message.correlationId);
     return;
   }
-  // The message is from before the failover. The client does not know the new leader yet, and would mistake the answer
-  // for one from the old term.
-  if (message.leadershipTermId !== turn.state.leadershipTermId) return;
-  const session = turn.state.sessions.find(({ id }) => id === message.clusterSessionId);
+  // The message is from before the failover. The client doesn't know the new leader yet, and would treat the
+  // response as one from the old term.
+  if (message.leadershipTermId !== context.state.leadershipTermId) return;
+  const session = context.state.sessions.find(({ id }) => id === message.clusterSessionId);
   if (session === undefined || session.responseChannel !== client) {
     const { clusterSessionId } = message;
-    tellEvent(turn, client, 'CLOSED', { clusterSessionId, detail: 'unknown session' });
+    sendSessionEvent(context, client, 'CLOSED', { clusterSessionId, detail: 'unknown session' });
     return;
   }
-  keepAlive(turn, session);
-  if (message.kind === 'SessionCloseRequest') closeSession(turn, session, 'CLIENT_ACTION');
-  if (message.kind === 'SessionMessage' && turn.state.moduleState === 'ACTIVE') {
+  keepAlive(context, session);
+  if (message.kind === 'SessionCloseRequest') closeSession(context, session, 'CLIENT_ACTION');
+  if (message.kind === 'SessionMessage' && context.state.moduleState === 'ACTIVE') {
     const { clusterSessionId, payload } = message;
-    publish(turn, { kind: 'SessionMessage', clusterSessionId, payload });
+    publish(context, { kind: 'SessionMessage', clusterSessionId, payload });
   }
 }
 
-function connect(turn: Turn, client: NodeId, correlationId: number): void {
-  const { sessions, underWay, nextSessionId } = turn.state;
+function connect(context: MemberStepContext, client: NodeId, correlationId: number): void {
+  const { sessions, underWay, nextSessionId } = context.state;
   const open = sessions.find(
     (session) => session.responseChannel === client && session.correlationId === correlationId,
   );
   if (open) {
-    tellEvent(turn, client, 'OK', { clusterSessionId: open.id, correlationId });
+    sendSessionEvent(context, client, 'OK', { clusterSessionId: open.id, correlationId });
     return;
   }
   const request = `${client} ${correlationId}`;
   if (underWay.connects.includes(request)) return;
   if (sessions.length + underWay.connects.length >= maxConcurrentSessions) {
-    tellEvent(turn, client, 'ERROR', { correlationId, detail: 'concurrent session limit' });
+    sendSessionEvent(context, client, 'ERROR', { correlationId, detail: 'concurrent session limit' });
     return;
   }
-  set(turn, {
+  updateState(context, {
     underWay: { ...underWay, connects: [...underWay.connects, request] },
     nextSessionId: nextSessionId + 1,
   });
-  publish(turn, {
+  publish(context, {
     kind: 'SessionOpenEvent',
     clusterSessionId: nextSessionId,
     correlationId,
@@ -64,49 +71,50 @@ function connect(turn: Turn, client: NodeId, correlationId: number): void {
   });
 }
 
-const keepAlive = (turn: Turn, { id }: Session): void =>
-  set(turn, {
-    sessions: turn.state.sessions.map((session) =>
-      session.id === id ? { ...session, activeAt: turn.clock } : session,
+const keepAlive = (context: MemberStepContext, { id }: Session): void =>
+  updateState(context, {
+    sessions: context.state.sessions.map((session) =>
+      session.id === id ? { ...session, activeAt: context.clock } : session,
     ),
   });
 
-function closeSession(turn: Turn, { id }: Session, closeReason: CloseReason): void {
-  const { underWay } = turn.state;
+function closeSession(context: MemberStepContext, { id }: Session, closeReason: CloseReason): void {
+  const { underWay } = context.state;
   if (underWay.closes.includes(id)) return;
-  set(turn, { underWay: { ...underWay, closes: [...underWay.closes, id] } });
-  publish(turn, { kind: 'SessionCloseEvent', clusterSessionId: id, closeReason });
+  updateState(context, { underWay: { ...underWay, closes: [...underWay.closes, id] } });
+  publish(context, { kind: 'SessionCloseEvent', clusterSessionId: id, closeReason });
 }
 
-/** Closes the sessions of clients that have been silent for too long. */
-export function onSessionsTimer(turn: Turn): void {
-  if (turn.state.role !== 'leader') return;
-  const { sessionTimeout } = turn.options.timings;
-  if (isLeading(turn.state))
-    for (const session of turn.state.sessions)
-      if (session.activeAt + sessionTimeout <= turn.clock) closeSession(turn, session, 'TIMEOUT');
-  arm(turn, 'sessions', sessionTimeout >> 1);
+/** Closes the sessions that have timed out. */
+export function expireSessions(context: MemberStepContext): void {
+  if (context.state.role !== 'leader') return;
+  const { sessionTimeout } = context.options.timings;
+  if (isLeading(context.state))
+    for (const session of context.state.sessions)
+      if (session.activeAt + sessionTimeout <= context.clock) closeSession(context, session, 'TIMEOUT');
+  startTimer(context, 'sessions', sessionTimeout >> 1);
 }
 
 /**
  * Announces a new leader to the clients, and restarts the timeouts of their sessions. A leader whose own process has
  * just started closes the sessions instead.
  */
-export function openForClients(turn: Turn): void {
-  if (turn.state.isStartup) for (const session of turn.state.sessions) closeSession(turn, session, 'TIMEOUT');
-  else tellNewLeader(turn);
-  set(turn, { isStartup: false });
-  reviewTimers(turn);
-  publishWaitingMessages(turn);
+export function openForClients(context: MemberStepContext): void {
+  if (context.state.isStartup)
+    for (const session of context.state.sessions) closeSession(context, session, 'TIMEOUT');
+  else announceNewLeader(context);
+  updateState(context, { isStartup: false });
+  scheduleNextTimer(context);
+  publishWaitingMessages(context);
 }
 
-function tellNewLeader(turn: Turn): void {
-  set(turn, {
-    sessions: turn.state.sessions.map((session) => ({ ...session, activeAt: turn.clock })),
+function announceNewLeader(context: MemberStepContext): void {
+  updateState(context, {
+    sessions: context.state.sessions.map((session) => ({ ...session, activeAt: context.clock })),
   });
-  const { leadershipTermId, memberId, sessions } = turn.state;
+  const { leadershipTermId, memberId, sessions } = context.state;
   for (const { id, responseChannel } of sessions)
-    tell(turn, responseChannel, {
+    sendTo(context, responseChannel, {
       kind: 'NewLeaderEvent',
       clusterSessionId: id,
       leadershipTermId,
@@ -114,49 +122,60 @@ function tellNewLeader(turn: Turn): void {
     });
 }
 
-/** Every member stores the timers. Only the leader watches the time, and appends an event to the log when a timer expires. */
-export function reviewTimers(turn: Turn): void {
-  const { timers, underWay } = turn.state;
-  if (!isLeading(turn.state)) return;
+/**
+ * Sets a timeout for the earliest service timer. Every member stores the timers, but only the leader tracks
+ * their deadlines and appends an event to the log when one expires.
+ */
+export function scheduleNextTimer(context: MemberStepContext): void {
+  const { timers, underWay } = context.state;
+  if (!isLeading(context.state)) return;
   const waiting = timers.filter(({ correlationId }) => !underWay.timers.includes(correlationId));
   if (waiting.length === 0) {
-    disarm(turn, 'timers');
+    cancelTimers(context, 'timers');
     return;
   }
   const next = Math.min(...waiting.map(({ deadline }) => deadline));
-  arm(turn, 'timers', Math.max(0, Math.ceil(next - turn.clock)));
+  startTimer(context, 'timers', Math.max(0, Math.ceil(next - context.clock)));
 }
 
-export function onTimersTimer(turn: Turn): void {
-  if (!isLeading(turn.state)) return;
-  const now = clusterTime(turn);
-  for (const { correlationId, deadline } of turn.state.timers) {
-    const { underWay } = turn.state;
+export function expireServiceTimers(context: MemberStepContext): void {
+  if (!isLeading(context.state)) return;
+  const now = clusterTime(context);
+  for (const { correlationId, deadline } of context.state.timers) {
+    const { underWay } = context.state;
     if (deadline > now || underWay.timers.includes(correlationId)) continue;
-    set(turn, { underWay: { ...underWay, timers: [...underWay.timers, correlationId] } });
-    publish(turn, { kind: 'TimerEvent', correlationId });
+    updateState(context, { underWay: { ...underWay, timers: [...underWay.timers, correlationId] } });
+    publish(context, { kind: 'TimerEvent', correlationId });
   }
-  reviewTimers(turn);
+  scheduleNextTimer(context);
 }
 
-/** Appends the messages that the service has offered and the sessions that it wants to close. If the leader fails, the next one does it. */
-export function publishWaitingMessages(turn: Turn): void {
-  if (!isLeading(turn.state)) return;
-  for (const { id, payload } of turn.state.serviceMessages) {
-    const { underWay } = turn.state;
+/**
+ * Appends the messages that the service has offered, and close events for the sessions that it closed. If the
+ * leader fails first, the next leader appends them.
+ */
+export function publishWaitingMessages(context: MemberStepContext): void {
+  if (!isLeading(context.state)) return;
+  for (const { id, payload } of context.state.serviceMessages) {
+    const { underWay } = context.state;
     if (id <= underWay.serviceMessageId) continue;
-    set(turn, { underWay: { ...underWay, serviceMessageId: id } });
-    publish(turn, { kind: 'ServiceMessage', serviceMessageId: id, payload });
+    updateState(context, { underWay: { ...underWay, serviceMessageId: id } });
+    publish(context, { kind: 'ServiceMessage', serviceMessageId: id, payload });
   }
-  for (const session of turn.state.sessions)
-    if (session.isClosing) closeSession(turn, session, 'SERVICE_ACTION');
+  for (const session of context.state.sessions)
+    if (session.isClosing) closeSession(context, session, 'SERVICE_ACTION');
 }
 
-type Event = Message<'SessionEvent'>;
+type Event = ClusterMessageOf<'SessionEvent'>;
 
-function tellEvent(turn: Turn, client: NodeId, code: Event['code'], details: Partial<Event>): void {
-  const { leadershipTermId, leaderMemberId } = turn.state;
-  tell(turn, client, {
+function sendSessionEvent(
+  context: MemberStepContext,
+  client: NodeId,
+  code: Event['code'],
+  details: Partial<Event>,
+): void {
+  const { leadershipTermId, leaderMemberId } = context.state;
+  sendTo(context, client, {
     kind: 'SessionEvent',
     code,
     clusterSessionId: -1,
@@ -168,26 +187,44 @@ function tellEvent(turn: Turn, client: NodeId, code: Event['code'], details: Par
   });
 }
 
-type Opened = Pick<Session, 'responseChannel' | 'correlationId'> & { readonly clusterSessionId: number };
+type OpenedSession = Pick<Session, 'responseChannel' | 'correlationId'> & {
+  readonly clusterSessionId: number;
+};
 
-export function tellOpened(turn: Turn, { clusterSessionId, responseChannel, correlationId }: Opened): void {
-  const { underWay } = turn.state;
+export function confirmSessionOpened(
+  context: MemberStepContext,
+  { clusterSessionId, responseChannel, correlationId }: OpenedSession,
+): void {
+  const { underWay } = context.state;
   const request = `${responseChannel} ${correlationId}`;
-  set(turn, {
+  updateState(context, {
     underWay: { ...underWay, connects: underWay.connects.filter((other) => other !== request) },
   });
-  if (isLeading(turn.state)) tellEvent(turn, responseChannel, 'OK', { clusterSessionId, correlationId });
+  if (isLeading(context.state))
+    sendSessionEvent(context, responseChannel, 'OK', { clusterSessionId, correlationId });
 }
 
-export function tellClosed(turn: Turn, { id, responseChannel }: Session, reason: CloseReason): void {
-  const { underWay } = turn.state;
-  set(turn, { underWay: { ...underWay, closes: underWay.closes.filter((other) => other !== id) } });
-  if (isLeading(turn.state))
-    tellEvent(turn, responseChannel, 'CLOSED', { clusterSessionId: id, detail: reason });
+export function confirmSessionClosed(
+  context: MemberStepContext,
+  { id, responseChannel }: Session,
+  reason: CloseReason,
+): void {
+  const { underWay } = context.state;
+  updateState(context, {
+    underWay: { ...underWay, closes: underWay.closes.filter((other) => other !== id) },
+  });
+  if (isLeading(context.state))
+    sendSessionEvent(context, responseChannel, 'CLOSED', { clusterSessionId: id, detail: reason });
 }
 
-export function tellEgress(turn: Turn, clusterSessionId: number, timestamp: Time, payload: Payload): void {
-  const session = turn.state.sessions.find(({ id }) => id === clusterSessionId);
-  if (session && isLeading(turn.state))
-    tell(turn, session.responseChannel, { kind: 'SessionEgress', clusterSessionId, timestamp, payload });
+/** Sends a service's message to a session's client. Does nothing on a follower. */
+export function sendEgress(
+  context: MemberStepContext,
+  clusterSessionId: number,
+  timestamp: Time,
+  payload: Payload,
+): void {
+  const session = context.state.sessions.find(({ id }) => id === clusterSessionId);
+  if (session && isLeading(context.state))
+    sendTo(context, session.responseChannel, { kind: 'SessionEgress', clusterSessionId, timestamp, payload });
 }

@@ -1,14 +1,14 @@
 import { createRecoveryPlan } from '#solution/aeron-cluster/recording-log';
 import { isTorn, type Disk, type NodeId } from '../../../sim/index.ts';
-import { appendPositionOf, truncate, type Log, type LogEntry } from '../log.ts';
+import { appendPositionOf, truncate, type AeronLog, type AeronLogEntry } from '../log.ts';
 import { invalidate, type RecordingLog, type RecordingLogEntry } from '../recording-log.ts';
-import { circumstances, snapshotKey, type Snapshot } from './applying.ts';
+import { callbackContextOf, snapshotKey, type MemberSnapshot } from './applying.ts';
 import { canvass } from './canvassing.ts';
 import { lead } from './leading.ts';
-import { nothingUnderWay, unheard, type MemberState } from './state.ts';
-import { recordCandidateTerm, set, type Turn } from './turn.ts';
+import { noPendingAppends, unknownPeer, type AeronMemberState } from './state.ts';
+import { recordCandidateTerm, updateState, type MemberStepContext } from './step-context.ts';
 
-export const initialState = (self: NodeId, members: readonly NodeId[]): MemberState => ({
+export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMemberState => ({
   memberId: members.indexOf(self),
   members,
   role: 'follower',
@@ -21,7 +21,7 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): MemberSt
   leaderMemberId: null,
   notifiedCommitPosition: 0,
   commitPosition: 0,
-  peers: members.map(() => unheard),
+  peers: members.map(() => unknownPeer),
   leaderHeardAt: 0,
   canvass: { isExtended: true, isOver: false },
   isStartup: true,
@@ -32,13 +32,13 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): MemberSt
   expiredTimers: [],
   serviceMessages: [],
   nextServiceMessageId: 1,
-  underWay: nothingUnderWay,
+  underWay: noPendingAppends,
   terminationPosition: null,
   service: null,
 });
 
 /** Reads the disk, loads the last snapshot, and starts an election. Later entries are replayed when they are known to be committed. */
-export function start(turn: Turn, disk: Disk): void {
+export function start(context: MemberStepContext, disk: Disk): void {
   const recordingLog = readRecordingLog(disk['recording-log']);
   const log = readLog(disk['log']);
   const { lastLeadershipTermId: leadershipTermId, snapshots } = createRecoveryPlan(
@@ -47,32 +47,32 @@ export function start(turn: Turn, disk: Disk): void {
     1,
   );
   const nodeState = disk['node-state'] as { readonly candidateTermId: number } | undefined;
-  set(turn, {
+  updateState(context, {
     recordingLog,
     log,
     leadershipTermId,
     candidateTermId: Math.max(nodeState?.candidateTermId ?? -1, leadershipTermId),
   });
   const [recorded] = snapshots;
-  const snapshot = recorded ? (disk[snapshotKey(recorded.logPosition)] as Snapshot) : null;
+  const snapshot = recorded ? (disk[snapshotKey(recorded.logPosition)] as MemberSnapshot) : null;
   if (recorded && snapshot) {
     const { service: _service, ...module } = snapshot;
-    set(turn, { ...module, commitPosition: recorded.logPosition });
+    updateState(context, { ...module, commitPosition: recorded.logPosition });
   }
-  turn.container.start(circumstances(turn), snapshot && snapshot.service);
-  set(turn, { service: turn.container.fields(), moduleState: 'ACTIVE' });
-  if (turn.state.members.length > 1) {
-    canvass(turn, 'starts');
+  context.container.start(callbackContextOf(context), snapshot && snapshot.service);
+  updateState(context, { service: context.container.fields(), moduleState: 'ACTIVE' });
+  if (context.state.members.length > 1) {
+    canvass(context, 'starts');
     return;
   }
-  recordCandidateTerm(turn, turn.state.candidateTermId + 1);
-  lead(turn);
+  recordCandidateTerm(context, context.state.candidateTermId + 1);
+  lead(context);
 }
 
-/** Stops at a record that a crash has torn. No member has acknowledged that record. */
-function readLog(records: unknown): Log {
-  let log: Log = [];
-  for (const record of (records ?? []) as readonly (LogEntry | { readonly truncatedTo: number })[]) {
+/** Rebuilds the log from its disk records, stopping at a torn write. A torn record was never acknowledged. */
+function readLog(records: unknown): AeronLog {
+  let log: AeronLog = [];
+  for (const record of (records ?? []) as readonly (AeronLogEntry | { readonly truncatedTo: number })[]) {
     if (isTorn(record)) break;
     log = 'truncatedTo' in record ? truncate(log, record.truncatedTo) : [...log, record];
   }

@@ -1,7 +1,7 @@
 import type { Ballot, LogEnd } from '#solution/aeron-cluster/ballot';
 import { majorityOf } from '../../ordering/quorum/quorum.ts';
 import type { NodeId, Time } from '../../../sim/index.ts';
-import { appendPositionOf, type ClusterAction, type Log, type Payload } from '../log.ts';
+import { appendPositionOf, type ClusterAction, type AeronLog, type Payload } from '../log.ts';
 import { lastTerm, type RecordingLog } from '../recording-log.ts';
 
 /** Aeron's `ElectionState`, in its order. States in which Aeron only waits for a subscription or a counter take no time here. */
@@ -26,22 +26,22 @@ export const electionStates = [
   'CLOSED',
 ] as const;
 
-export type ElectionState = (typeof electionStates)[number];
+export type AeronElectionState = (typeof electionStates)[number];
 
 /** The states of Aeron's `ConsensusModule.State` that occur here. A snapshot takes a single step, so it needs no state. */
 type ConsensusModuleState = 'INIT' | 'ACTIVE' | 'SUSPENDED' | 'CLOSED';
 
-export interface MemberState {
+export interface AeronMemberState {
   readonly memberId: number;
   /** The names of all members, by member id. */
   readonly members: readonly NodeId[];
   readonly role: 'follower' | 'candidate' | 'leader';
   /** `CLOSED` outside of an election. */
-  readonly electionState: ElectionState;
+  readonly electionState: AeronElectionState;
   readonly moduleState: ConsensusModuleState;
 
   /** On disk: the log, the recording log, and the highest term in which this member was a candidate or voted. */
-  readonly log: Log;
+  readonly log: AeronLog;
   readonly recordingLog: RecordingLog;
   readonly candidateTermId: number;
 
@@ -54,7 +54,7 @@ export interface MemberState {
   readonly commitPosition: number;
   /** What this member knows about the others, by member id. Its own element is unused. */
   readonly peers: readonly Peer[];
-  /** By this member's clock. */
+  /** When the last message from a leader arrived, by this member's clock. */
   readonly leaderHeardAt: Time;
   readonly canvass: Canvass;
   /** True from the start of a member to the end of its first election. */
@@ -64,17 +64,17 @@ export interface MemberState {
 
   readonly sessions: readonly Session[];
   readonly nextSessionId: number;
-  readonly timers: readonly Timer[];
+  readonly timers: readonly ClusterTimer[];
   /** Ids of timers whose event has already arrived, but which the service is still expected to request. */
   readonly expiredTimers: readonly number[];
   /** Messages that the service has offered and that have not come back to it through the log yet. */
   readonly serviceMessages: readonly ServiceMessage[];
   readonly nextServiceMessageId: number;
   /** What the leader has appended to the log but not applied yet, so that it does not append it twice. */
-  readonly underWay: UnderWay;
+  readonly underWay: PendingAppends;
   /** The log position at which an operator shuts the cluster down. */
   readonly terminationPosition: number | null;
-  /** The fields of the service, for readers of the run and for the invariants. */
+  /** The service's fields as plain data, for the trace and the invariants. */
   readonly service: unknown;
 }
 
@@ -88,7 +88,7 @@ export interface Peer extends LogEnd {
   /** Whether the peer has recorded the current term, and has the log up to its beginning. */
   readonly hasJoined: boolean;
   readonly vote: Ballot['others'][number];
-  /** Null if the peer has sent nothing in this election. */
+  /** When the peer's last message arrived, or null if it has sent none in this election. */
   readonly heardAt: Time | null;
 }
 
@@ -101,7 +101,7 @@ export interface Session {
   readonly activeAt: Time;
 }
 
-export interface Timer {
+export interface ClusterTimer {
   readonly correlationId: number;
   readonly deadline: Time;
 }
@@ -111,7 +111,7 @@ export interface ServiceMessage {
   readonly payload: Payload;
 }
 
-export interface UnderWay {
+export interface PendingAppends {
   readonly timers: readonly number[];
   readonly connects: readonly string[];
   readonly closes: readonly number[];
@@ -120,7 +120,7 @@ export interface UnderWay {
   readonly action: ClusterAction | null;
 }
 
-export const nothingUnderWay: UnderWay = {
+export const noPendingAppends: PendingAppends = {
   timers: [],
   connects: [],
   closes: [],
@@ -128,7 +128,8 @@ export const nothingUnderWay: UnderWay = {
   action: null,
 };
 
-export const unheard: Peer = {
+/** The state of a peer from which no message has arrived. */
+export const unknownPeer: Peer = {
   logLeadershipTermId: -1,
   logPosition: 0,
   hasJoined: false,
@@ -136,16 +137,16 @@ export const unheard: Peer = {
   heardAt: null,
 };
 
-export const appendPosition = ({ log }: MemberState): number => appendPositionOf(log);
+export const appendPosition = ({ log }: AeronMemberState): number => appendPositionOf(log);
 
 /** Members compare where their logs end before they vote. */
-export const logEndOf = (state: MemberState): LogEnd => ({
+export const logEndOf = (state: AeronMemberState): LogEnd => ({
   logLeadershipTermId: lastTerm(state.recordingLog)?.leadershipTermId ?? -1,
   logPosition: appendPosition(state),
 });
 
 /** Whether the member leads and its election is over. Before that, a leader accepts nothing from clients and commits nothing. */
-export const isLeading = ({ role, electionState }: MemberState): boolean =>
+export const isLeading = ({ role, electionState }: AeronMemberState): boolean =>
   role === 'leader' && electionState === 'CLOSED';
 
-export const quorum = ({ members }: MemberState): number => majorityOf(members.length);
+export const quorum = ({ members }: AeronMemberState): number => majorityOf(members.length);

@@ -1,13 +1,13 @@
 import type { ClusterMessage } from '../messages.ts';
-import { alone, type Alone } from '../testing.ts';
+import { createTestMember, type TestMember } from '../testing.ts';
 
-export const canvasses = (logLeadershipTermId = -1, logPosition = 0): ClusterMessage => ({
+export const canvassPosition = (logLeadershipTermId = -1, logPosition = 0): ClusterMessage => ({
   kind: 'CanvassPosition',
   logLeadershipTermId,
   logPosition,
   leadershipTermId: logLeadershipTermId,
 });
-export const asksForVote = (
+export const requestVote = (
   candidateTermId: number,
   logLeadershipTermId = -1,
   logPosition = 0,
@@ -17,35 +17,35 @@ export const asksForVote = (
   logPosition,
   candidateTermId,
 });
-export const votes = (vote: boolean, candidateTermId = 0): ClusterMessage => ({
+export const voteMessage = (vote: boolean, candidateTermId = 0): ClusterMessage => ({
   kind: 'Vote',
   candidateTermId,
   logLeadershipTermId: -1,
   logPosition: 0,
   vote,
 });
-export const appended = (leadershipTermId: number, logPosition: number): ClusterMessage => ({
+export const appendPositionMessage = (leadershipTermId: number, logPosition: number): ClusterMessage => ({
   kind: 'AppendPosition',
   leadershipTermId,
   logPosition,
 });
 
-/** A started member that has heard from both others, whose logs are empty. */
-function nominated(disk = {}, member = alone()): Alone {
+/** A started member that has received canvass positions from both others, whose logs are empty. */
+function nominated(disk = {}, member = createTestMember()): TestMember {
   member.start(disk);
-  member.hear('m1', canvasses());
-  member.hear('m2', canvasses());
+  member.receive('m1', canvassPosition());
+  member.receive('m2', canvassPosition());
   return member;
 }
 
-export function inBallot(disk = {}, member = alone()): Alone {
+export function inBallot(disk = {}, member = createTestMember()): TestMember {
   nominated(disk, member);
   member.fire('election');
   return member;
 }
 
 /** What the member wrote and sent in its last step, in order. */
-export const writesAndSends = (member: Alone): string[] =>
+export const writesAndSends = (member: TestMember): string[] =>
   member.effects.flatMap((effect) => {
     if (effect.kind === 'persist') return [`persist ${effect.key}`];
     if (effect.kind === 'append') return [`append ${effect.key}`];
@@ -53,17 +53,17 @@ export const writesAndSends = (member: Alone): string[] =>
   });
 
 /** A leader that all members elected and one has joined. */
-export function leading(member = alone()): Alone {
+export function electedLeader(member = createTestMember()): TestMember {
   inBallot({}, member);
-  member.hear('m1', votes(true));
-  member.hear('m2', votes(true));
-  member.hear('m1', appended(0, 0));
+  member.receive('m1', voteMessage(true));
+  member.receive('m2', voteMessage(true));
+  member.receive('m1', appendPositionMessage(0, 0));
   return member;
 }
 
 /** The leader of term 0. Its log contains only the beginning of the term, which is committed. */
-export function leads(...of: Parameters<typeof alone>): Alone {
-  const member = leading(alone(...of));
-  member.hear('m1', appended(0, 96));
+export function readyLeader(...of: Parameters<typeof createTestMember>): TestMember {
+  const member = electedLeader(createTestMember(...of));
+  member.receive('m1', appendPositionMessage(0, 96));
   return member;
 }

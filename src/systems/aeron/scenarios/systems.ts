@@ -1,2 +1,2 @@
 /** test/course/scenarios.ts finds this file beside the scenarios. */
-export { systemFor } from '../setup.ts';
+export { systemFor } from '../system-names.ts';

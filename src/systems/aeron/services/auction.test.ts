@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { ExpandableArrayBuffer } from '../buffer.ts';
-import { ran } from '../testing.ts';
+import { runCluster } from '../testing.ts';
 import { auction, auctionProtocol } from './auction.ts';
 
 const bids = (...words: readonly string[]) =>
-  ran(auction, [
+  runCluster(auction, [
     ...words.map((bid, nth) => `at ${500 + 50 * nth}ms client ana sends "${bid}" to client`),
     'until 1s',
   ]).answers;
@@ -18,7 +18,7 @@ describe('an auction', () => {
     ]);
   });
 
-  it('refuses a bid of 0', () => {
+  it('rejects a bid of 0', () => {
     expect(bids('bid 0 by 7')).toEqual(['refused, best is 0 by -1']);
   });
 

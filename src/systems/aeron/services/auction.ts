@@ -2,16 +2,19 @@ import { AuctionClusteredService } from '#solution/aeron-cluster/auction-service
 import type { Protocol } from '../client.ts';
 import type { Application } from '../cluster.ts';
 
-/** Requests as text: `bid 110 by 7`. Bids and answers are longs: correlation id, customer and price. */
+/**
+ * Requests as text: `bid 110 by 7`. Bids and responses are encoded as longs: correlation ID, customer and
+ * price.
+ */
 export const auctionProtocol: Protocol = {
-  encode(words, correlationId, buffer) {
-    const [, price, customer] = /^bid (\d+) by (\d+)$/.exec(words) ?? [];
+  encode(text, correlationId, buffer) {
+    const [, price, customer] = /^bid (\d+) by (\d+)$/.exec(text) ?? [];
     if (price === undefined || customer === undefined)
-      throw new Error(`“${words}” is not a bid. Write: bid 110 by 7`);
+      throw new Error(`“${text}” is not a bid. Write: bid 110 by 7`);
     [correlationId, Number(customer), Number(price)].forEach((long, at) => buffer.putLong(8 * at, long));
     return 24;
   },
-  /** An answer may say more about the best bid. Its last byte is 1 if the bid has won. */
+  /** A response can have more fields. Its last byte is 1 if the bid was accepted. */
   decode(buffer, length) {
     const verdict = buffer.getByte(length - 1) === 1 ? 'accepted' : 'refused';
     return {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { drill } from '../determinism-check.ts';
-import { ran } from '../testing.ts';
+import { runCluster } from '../testing.ts';
 import { echo } from './echo.ts';
 
 describe('an echo', () => {
   it('sends every message back to its sender', () => {
-    const { sent, answers } = ran(
+    const { sent, answers } = runCluster(
       echo,
       ['at 700ms client ana sends hello to c1', 'at 750ms client ben sends bye to c2', 'until 1s'],
       { clients: ['c1', 'c2'] },
@@ -14,7 +14,7 @@ describe('an echo', () => {
     expect(sent('SessionEgress').map(({ to }) => to)).toEqual(['c1', 'c2']);
   });
 
-  it('passes the drill: it has no state to lose', () => {
+  it('passes the determinism check: it has no state to lose', () => {
     expect(drill(echo, { requests: ['one', 'two', 'three'], refusals: 2 }).sentence).toBeNull();
   });
 });

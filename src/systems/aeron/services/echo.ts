@@ -41,9 +41,9 @@ const TEXT_OFFSET = 8;
 
 /** A request is any ASCII text, such as `hello`. */
 export const echoProtocol: Protocol = {
-  encode(words, correlationId, buffer) {
+  encode(text, correlationId, buffer) {
     buffer.putLong(CORRELATION_ID_OFFSET, correlationId);
-    return TEXT_OFFSET + buffer.putStringAscii(TEXT_OFFSET, words);
+    return TEXT_OFFSET + buffer.putStringAscii(TEXT_OFFSET, text);
   },
   decode: (buffer) => ({
     correlationId: buffer.getLong(CORRELATION_ID_OFFSET),

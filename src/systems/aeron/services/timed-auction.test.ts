@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { drill } from '../determinism-check.ts';
-import { ran } from '../testing.ts';
+import { runCluster } from '../testing.ts';
 import { EXTENSION } from '#solution/aeron-cluster/auction-timers';
 import { timedAuction, timedAuctionProtocol } from './timed-auction.ts';
 import { ExpandableArrayBuffer } from '../buffer.ts';
 
-const asks = (at: number, words: string) => `at ${at}ms client ana sends "${words}" to client`;
-const heard = ({ notes }: ReturnType<typeof ran>) =>
+const requestLine = (at: number, text: string) => `at ${at}ms client ana sends "${text}" to client`;
+const notifications = ({ notes }: ReturnType<typeof runCluster>) =>
   notes.filter((text) => text.startsWith('client: receives'));
 
 describe('an auction that ends by a timer', () => {
-  it('accepts bids until its deadline, and tells every session how it ended', () => {
-    const run = ran(timedAuction, [
-      asks(400, 'open 1 for 600ms'),
-      asks(450, 'bid 110 by 7 in 1'),
-      asks(500, 'bid 105 by 8 in 1'),
-      asks(1_100, 'bid 120 by 8 in 1'),
+  it('accepts bids until its deadline, and notifies every session of the result', () => {
+    const run = runCluster(timedAuction, [
+      requestLine(400, 'open 1 for 600ms'),
+      requestLine(450, 'bid 110 by 7 in 1'),
+      requestLine(500, 'bid 105 by 8 in 1'),
+      requestLine(1_100, 'bid 120 by 8 in 1'),
       'until 1300ms',
     ]);
     expect(run.answers).toEqual([
@@ -24,40 +24,40 @@ describe('an auction that ends by a timer', () => {
       'refused, auction 1 ends at 1020, 110 by 7',
       'refused, auction 1 is sold for 110 by 7',
     ]);
-    expect(heard(run)).toEqual(['client: receives: auction 1 is sold for 110 by 7']);
+    expect(notifications(run)).toEqual(['client: receives: auction 1 is sold for 110 by 7']);
   });
 
   it('continues after a late bid, so that others can outbid it', () => {
-    const run = ran(timedAuction, [
-      asks(400, 'open 1 for 300ms'),
-      asks(650, 'bid 110 by 7 in 1'),
+    const run = runCluster(timedAuction, [
+      requestLine(400, 'open 1 for 300ms'),
+      requestLine(650, 'bid 110 by 7 in 1'),
       'until 1200ms',
     ]);
     expect(run.answers[1]).toBe(`done, auction 1 ends at ${670 + EXTENSION}, 110 by 7`);
     const timers = run.members[0]!.log.filter(({ kind }) => kind === 'TimerEvent');
     expect(timers).toMatchObject([{ timestamp: 670 + EXTENSION }]);
-    expect(heard(run)).toHaveLength(1);
+    expect(notifications(run)).toHaveLength(1);
   });
 
   it('does not end when a timer fires that a late bid has moved too late', () => {
     // The timer event of 720 ms is already in the log when the bid before it is applied.
-    const run = ran(timedAuction, [
-      asks(400, 'open 1 for 300ms'),
-      asks(690, 'bid 110 by 7 in 1'),
+    const run = runCluster(timedAuction, [
+      requestLine(400, 'open 1 for 300ms'),
+      requestLine(690, 'bid 110 by 7 in 1'),
       'until 1300ms',
     ]);
     const timers = run.members[0]!.log.filter(({ kind }) => kind === 'TimerEvent');
     expect(timers).toMatchObject([{ timestamp: 720 }, { timestamp: 710 + EXTENSION }]);
-    expect(heard(run)).toEqual(['client: receives: auction 1 is sold for 110 by 7']);
+    expect(notifications(run)).toEqual(['client: receives: auction 1 is sold for 110 by 7']);
   });
 
-  it('has no winner after it is cancelled, and cannot be opened again', () => {
-    const run = ran(timedAuction, [
-      asks(400, 'open 1 for 300ms'),
-      asks(500, 'withdraw 1'),
-      asks(550, 'open 1 for 300ms'),
-      asks(560, 'bid 110 by 7 in 1'),
-      asks(570, 'bid 110 by 7 in 2'),
+  it('has no winner after it is canceled, and cannot be opened again', () => {
+    const run = runCluster(timedAuction, [
+      requestLine(400, 'open 1 for 300ms'),
+      requestLine(500, 'withdraw 1'),
+      requestLine(550, 'open 1 for 300ms'),
+      requestLine(560, 'bid 110 by 7 in 1'),
+      requestLine(570, 'bid 110 by 7 in 2'),
       'until 1200ms',
     ]);
     expect(run.answers.slice(1)).toEqual([
@@ -66,11 +66,11 @@ describe('an auction that ends by a timer', () => {
       'refused, auction 1 is over, no bid',
       'refused, there is no auction 2',
     ]);
-    expect(heard(run)).toEqual([]);
+    expect(notifications(run)).toEqual([]);
   });
 
   it.each([1, 2, 3])(
-    'passes the drill (seed %i): its snapshot contains everything that its timers need',
+    'passes the determinism check (seed %i): its snapshot contains everything that its timers need',
     (seed) => {
       const requests = [
         'open 1 for 5000ms',

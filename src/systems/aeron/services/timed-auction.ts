@@ -11,26 +11,26 @@ const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => read
 
 /** Requests as text. In the log they are longs: correlation id, kind, auction, and up to two more. */
 export const timedAuctionProtocol: Protocol = {
-  encode(words, correlationId, buffer) {
-    const [form, longsOf] = forms.find(([form]) => form.test(words)) ?? [];
+  encode(text, correlationId, buffer) {
+    const [form, longsOf] = forms.find(([form]) => form.test(text)) ?? [];
     if (!form)
       throw new Error(
-        `“${words}” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1, or: withdraw 1`,
+        `“${text}” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1, or: withdraw 1`,
       );
-    const longs = [correlationId, ...longsOf!(...form.exec(words)!.slice(1).map(Number))];
+    const longs = [correlationId, ...longsOf!(...form.exec(text)!.slice(1).map(Number))];
     longs.forEach((long, at) => buffer.putLong(8 * at, long));
     return 8 * longs.length;
   },
   decode(buffer) {
     const [correlationId = 0, isDone, ...auction] = readLongs(buffer, 7);
-    const words = inWords(auction);
+    const text = formatAuction(auction);
     return correlationId < 0
-      ? { correlationId: null, words }
-      : { correlationId, words: `${isDone ? 'done' : 'refused'}, ${words}` };
+      ? { correlationId: null, words: text }
+      : { correlationId, words: `${isDone ? 'done' : 'refused'}, ${text}` };
   },
 };
 
-function inWords([id, isOpen, deadline, price, winner]: readonly number[]): string {
+function formatAuction([id, isOpen, deadline, price, winner]: readonly number[]): string {
   if (deadline === 0) return `there is no auction ${id}`;
   const best = price ? `${price} by ${winner}` : 'no bid';
   if (isOpen) return `auction ${id} ends at ${deadline}, ${best}`;

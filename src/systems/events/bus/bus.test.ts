@@ -4,28 +4,28 @@ import type { NewEvent } from '../event.ts';
 import { bus, type BusOptions } from './bus.ts';
 import type { BusMessage } from './messages.ts';
 
-/** Publishes events for a client, and records what the bus answers. */
+/** Publishes events for a client, and records the bus's responses. */
 const publisher: Program<readonly BusMessage[], BusMessage, string | BusMessage> = {
   init: () => [],
-  step: (heard, input) => {
-    if (input.kind === 'message') return { state: [...heard, input.message], effects: [] };
-    if (input.kind !== 'request') return { state: heard, effects: [] };
+  step: (received, input) => {
+    if (input.kind === 'message') return { state: [...received, input.message], effects: [] };
+    if (input.kind !== 'request') return { state: received, effects: [] };
     const { command } = input;
     const message: BusMessage =
       typeof command === 'string' ? { kind: 'publish', ...eventOf(command) } : command;
-    return { state: heard, effects: [send('bus', message)] };
+    return { state: received, effects: [send('bus', message)] };
   },
 };
 
 /** Records and acknowledges the id of each event that it receives, including duplicates. */
 const subscriber: Program<readonly string[], BusMessage, BusMessage> = {
   init: () => [],
-  step: (heard, input) => {
-    if (input.kind === 'request') return { state: heard, effects: [send('bus', input.command)] };
-    if (input.kind !== 'message' || input.message.kind !== 'event') return { state: heard, effects: [] };
+  step: (received, input) => {
+    if (input.kind === 'request') return { state: received, effects: [send('bus', input.command)] };
+    if (input.kind !== 'message' || input.message.kind !== 'event') return { state: received, effects: [] };
     const { delivery, metadata } = input.message;
     const { id } = metadata;
-    return { state: [...heard, id], effects: [send(input.from, { kind: 'acknowledge', delivery, id })] };
+    return { state: [...received, id], effects: [send(input.from, { kind: 'acknowledge', delivery, id })] };
   },
 };
 
@@ -130,7 +130,7 @@ describe('A bus', () => {
       expect(shipping).toEqual(['OrderPaid 7']);
     });
 
-    it('delivers twice when the acknowledgement is lost', () => {
+    it('delivers twice when the acknowledgment is lost', () => {
       const { shipping } = run([
         { at: 0, do: { kind: 'lose', from: 'shipping', to: 'bus', nth: 1 } },
         publish(0, 'OrderPaid 7'),
@@ -153,9 +153,11 @@ describe('A bus', () => {
             { at: 200, do: { kind: 'crash', node: 'bus' } },
             { at: 250, do: { kind: 'restart', node: 'bus' } },
           ]);
-          const promised = publisher.flatMap((message) => (message.kind === 'published' ? [message.id] : []));
-          expect(shipping, `crash at ${at} after ${after}`).toEqual(expect.arrayContaining(promised));
-          expect(invoicing, `crash at ${at} after ${after}`).toEqual(expect.arrayContaining(promised));
+          const confirmed = publisher.flatMap((message) =>
+            message.kind === 'published' ? [message.id] : [],
+          );
+          expect(shipping, `crash at ${at} after ${after}`).toEqual(expect.arrayContaining(confirmed));
+          expect(invoicing, `crash at ${at} after ${after}`).toEqual(expect.arrayContaining(confirmed));
         }
     });
   });
@@ -163,7 +165,7 @@ describe('A bus', () => {
   describe('that delivers at most once', () => {
     const delivery = 'at-most-once';
 
-    it('delivers once, and does not wait for an acknowledgement', () => {
+    it('delivers once, and does not wait for an acknowledgment', () => {
       const { shipping, world } = run(
         [{ at: 0, do: { kind: 'lose', from: 'shipping', to: 'bus', nth: 1 } }, publish(0, 'OrderPaid 7')],
         { delivery },

@@ -10,33 +10,33 @@ import {
 } from '../../../sim/index.ts';
 import type { DomainEvent, NewEvent } from '../event.ts';
 import type { BusMessage } from './messages.ts';
-import { acknowledge, enqueue, queueFor, subscribe, type Delivery, type Queue } from './queue.ts';
+import { acknowledge, enqueue, queueFor, subscribe, type Delivery, type SubscriberQueue } from './queue.ts';
 
 export interface BusOptions {
   readonly topics: readonly string[];
   /**
-   * `at-most-once`: the bus sends each event once, and forgets it. `at-least-once`: the bus writes each event to disk
-   * first, and sends it until it is acknowledged.
+   * `at-most-once`: the bus sends each event once and doesn't store it. `at-least-once`: the bus writes each
+   * event to disk first, and resends it until it's acknowledged.
    */
   readonly delivery?: 'at-most-once' | 'at-least-once';
   /** The nodes that have a queue from the start, and their topics. Others can subscribe later. */
   readonly subscribers?: Readonly<Record<NodeId, readonly string[]>>;
-  /** How long the bus waits for an acknowledgement before it delivers again. */
+  /** How long the bus waits for an acknowledgment before it redelivers, in milliseconds. */
   readonly redeliverAfter?: number;
 }
 
 export interface BusState {
-  readonly queues: Readonly<Record<NodeId, Queue>>;
+  readonly queues: Readonly<Record<NodeId, SubscriberQueue>>;
 }
 
 /**
- * A message broker with a queue for each subscriber. It does not know what an event means. It keeps an event only until
- * all subscribers have it, so a later subscriber does not receive older events.
+ * A message broker with a queue for each subscriber. It doesn't interpret events. It stores an event only
+ * until all subscribers have acknowledged it, so a later subscriber doesn't receive older events.
  *
- * An event can reach a subscriber twice: when the acknowledgement is lost, or when the publisher receives no
- * `published` and publishes the event again. The subscriber must recognise duplicates.
+ * An event can reach a subscriber twice: when the acknowledgment is lost, or when the publisher receives no
+ * `published` and retries. The subscriber must deduplicate.
  *
- * @throws RangeError when a subscriber wants a topic that does not exist
+ * @throws RangeError if `subscribers` names a topic that doesn't exist
  */
 export function bus<Event extends DomainEvent = DomainEvent>({
   topics,
@@ -47,46 +47,47 @@ export function bus<Event extends DomainEvent = DomainEvent>({
   type Effects = Effect<BusMessage<Event>, never>[];
   type Result = { readonly state: BusState; readonly effects: Effects };
 
-  const keeps = delivery === 'at-least-once';
-  const unknown = (topic: string): string | undefined =>
+  const isDurable = delivery === 'at-least-once';
+  const unknownTopicError = (topic: string): string | undefined =>
     topics.includes(topic) ? undefined : `There is no topic ${topic}. The topics are ${topics.join(', ')}.`;
   const initial = Object.fromEntries(
-    Object.entries(subscribers).map(([node, wanted]) => [node, queueFor(wanted)]),
+    Object.entries(subscribers).map(([node, subscribed]) => [node, queueFor(subscribed)]),
   );
-  for (const { topics: wanted } of Object.values(initial))
-    for (const topic of wanted) if (unknown(topic)) throw new RangeError(unknown(topic));
+  for (const { topics: subscribed } of Object.values(initial))
+    for (const topic of subscribed)
+      if (unknownTopicError(topic)) throw new RangeError(unknownTopicError(topic));
 
-  const write = (node: NodeId, queue: Queue) => persist(keyOf(node), queue);
+  const write = (node: NodeId, queue: SubscriberQueue) => persist(keyOf(node), queue);
   const deliver = (node: NodeId, waiting: Delivery): Effects => [
     send(node, { kind: 'event', ...(waiting as Delivery & NewEvent<Event>) }),
-    ...(keeps ? [setTimer(timerOf(node, waiting.delivery), redeliverAfter)] : []),
+    ...(isDurable ? [setTimer(timerOf(node, waiting.delivery), redeliverAfter)] : []),
   ];
 
   function publish(state: BusState, from: NodeId, published: NewEvent): Result {
     const { event, metadata } = published;
     const { id } = metadata;
-    const sentence = unknown(event.type);
+    const sentence = unknownTopicError(event.type);
     if (sentence !== undefined) return { state, effects: [send(from, { kind: 'rejected', id, sentence })] };
-    const longer = Object.entries(state.queues)
+    const appended = Object.entries(state.queues)
       .filter(([, queue]) => queue.topics.includes(event.type))
       .map(([node, queue]) => [node, enqueue(queue, published)] as const);
     return {
       state: withQueues(
         state,
-        longer.map(([node, queue]) => [node, keeps ? queue : { ...queue, waiting: [] }]),
+        appended.map(([node, queue]) => [node, isDurable ? queue : { ...queue, waiting: [] }]),
       ),
       effects: [
-        // A crash between these writes leaves the event in only some queues. The publisher then receives no answer, and
-        // publishes again.
-        ...(keeps ? longer.map(([node, queue]) => write(node, queue)) : []),
+        // A crash between these writes leaves the event in only some queues. The publisher then receives no
+        // acknowledgment, and retries.
+        ...(isDurable ? appended.map(([node, queue]) => write(node, queue)) : []),
         send(from, { kind: 'published', id }),
-        ...longer.flatMap(([node, { waiting }]) => deliver(node, waiting.at(-1)!)),
+        ...appended.flatMap(([node, { waiting }]) => deliver(node, waiting.at(-1)!)),
       ],
     };
   }
 
   /** Writes a changed queue to disk before it sends any message that depends on the change. */
-  function change(state: BusState, node: NodeId, queue: Queue, then: Effects = []): Result {
+  function change(state: BusState, node: NodeId, queue: SubscriberQueue, then: Effects = []): Result {
     if (queue === state.queues[node]) return { state, effects: then };
     return { state: withQueues(state, [[node, queue]]), effects: [write(node, queue), ...then] };
   }
@@ -97,10 +98,10 @@ export function bus<Event extends DomainEvent = DomainEvent>({
     step(state, input): Result {
       switch (input.kind) {
         case 'start': {
-          const kept = Object.entries(input.disk).map(
-            ([key, queue]) => [key.slice(keyOf('').length), queue as Queue] as const,
+          const stored = Object.entries(input.disk).map(
+            ([key, queue]) => [key.slice(keyOf('').length), queue as SubscriberQueue] as const,
           );
-          const restored = withQueues(state, kept);
+          const restored = withQueues(state, stored);
           // Messages in flight during the crash may or may not have arrived, so the bus sends them again.
           const all = Object.entries(restored.queues);
           return {
@@ -109,12 +110,12 @@ export function bus<Event extends DomainEvent = DomainEvent>({
           };
         }
         case 'timer': {
-          const late = Object.entries(state.queues).flatMap(([node, { waiting }]) =>
+          const overdue = Object.entries(state.queues).flatMap(([node, { waiting }]) =>
             waiting
               .filter((each) => timerOf(node, each.delivery) === input.timer)
               .map((each) => ({ node, each })),
           );
-          return { state, effects: late.flatMap(({ node, each }) => deliver(node, each)) };
+          return { state, effects: overdue.flatMap(({ node, each }) => deliver(node, each)) };
         }
         case 'request':
           return { state, effects: [note('doesn’t handle requests: publish an event instead')] };
@@ -130,7 +131,7 @@ export function bus<Event extends DomainEvent = DomainEvent>({
                 ]);
           if (message.kind !== 'subscribe') return { state, effects: [] };
           const { topic } = message;
-          const sentence = unknown(topic);
+          const sentence = unknownTopicError(topic);
           return sentence === undefined
             ? change(state, from, subscribe(queue ?? queueFor([]), topic), [
                 send(from, { kind: 'subscribed', topic }),
@@ -145,6 +146,6 @@ export function bus<Event extends DomainEvent = DomainEvent>({
 const timerOf = (node: NodeId, delivery: number): string => `delivery ${delivery} to ${node}`;
 const keyOf = (node: NodeId): string => `queue of ${node}`;
 
-const withQueues = (state: BusState, changed: readonly (readonly [NodeId, Queue])[]): BusState => ({
+const withQueues = (state: BusState, changed: readonly (readonly [NodeId, SubscriberQueue])[]): BusState => ({
   queues: { ...state.queues, ...Object.fromEntries(changed) },
 });

@@ -4,9 +4,9 @@ import type { DomainEvent, NewEvent } from '../event.ts';
 export type BusMessage<Event extends DomainEvent = DomainEvent> =
   /** To the bus: deliver this event to its subscribers. */
   | ({ readonly kind: 'publish' } & NewEvent<Event>)
-  /** From the bus: it has the event, and the publisher can forget it. */
+  /** From the bus: it has accepted the event, so the publisher can stop retrying. */
   | { readonly kind: 'published'; readonly id: string }
-  /** From the bus: it refuses to publish or to subscribe, and says why. */
+  /** From the bus: it rejected a publish or a subscribe. `sentence` gives the reason. */
   | { readonly kind: 'rejected'; readonly id: string | null; readonly sentence: string }
   /** To the bus: keep a queue for the sender from now on. */
   | { readonly kind: 'subscribe'; readonly topic: string }

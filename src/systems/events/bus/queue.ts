@@ -1,7 +1,7 @@
 import type { NewEvent } from '../event.ts';
 
 /** The events for one subscriber. Each is sent repeatedly until the subscriber acknowledges it. */
-export interface Queue {
+export interface SubscriberQueue {
   readonly topics: readonly string[];
   /** The number of the last delivery that was added. */
   readonly last: number;
@@ -12,19 +12,22 @@ export interface Delivery extends NewEvent {
   readonly delivery: number;
 }
 
-export const queueFor = (topics: readonly string[]): Queue => ({ topics, last: 0, waiting: [] });
+export const queueFor = (topics: readonly string[]): SubscriberQueue => ({ topics, last: 0, waiting: [] });
 
-export const subscribe = (queue: Queue, topic: string): Queue =>
+export const subscribe = (queue: SubscriberQueue, topic: string): SubscriberQueue =>
   queue.topics.includes(topic) ? queue : { ...queue, topics: [...queue.topics, topic] };
 
-export const enqueue = ({ topics, last, waiting }: Queue, { event, metadata }: NewEvent): Queue => ({
+export const enqueue = (
+  { topics, last, waiting }: SubscriberQueue,
+  { event, metadata }: NewEvent,
+): SubscriberQueue => ({
   topics,
   last: last + 1,
   waiting: [...waiting, { delivery: last + 1, event, metadata }],
 });
 
-/** A repeated acknowledgement changes nothing. */
-export const acknowledge = (queue: Queue, delivery: number): Queue =>
+/** Removes a delivery from the queue. A duplicate acknowledgment changes nothing. */
+export const acknowledge = (queue: SubscriberQueue, delivery: number): SubscriberQueue =>
   queue.waiting.some((each) => each.delivery === delivery)
     ? { ...queue, waiting: queue.waiting.filter((each) => each.delivery !== delivery) }
     : queue;

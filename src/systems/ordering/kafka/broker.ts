@@ -9,113 +9,132 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import {
-  advance,
-  beginToLead,
-  endOfLeading,
+  advanceHighWatermark,
+  becomeLeader,
+  rejectPending,
   logKey,
   onFetch,
   onProduce,
-  tend,
-  write,
-  type Hosted,
-  type Outcome,
+  checkFollowers,
+  appendRecord,
+  type PartitionReplica,
+  type PartitionUpdate,
 } from './leader.ts';
-import type { Fetched, KafkaMessage, Leadership } from './messages.ts';
+import type { FetchResponse, KafkaMessage, Leadership } from './messages.ts';
 import { endOfEpoch, type LogRecord } from './records.ts';
-import { fetchMaxWait, heartbeatEvery, type Topic } from './topic.ts';
+import { fetchMaxWaitMs, heartbeatIntervalMs, type Topic } from './topic.ts';
 
 export interface BrokerState {
   readonly self: NodeId;
   /** The latest version of the controller's metadata that it knows. 0 if it has received none. */
   readonly metadata: number;
   /** Partition → this broker's copy of it. */
-  readonly partitions: readonly Hosted[];
+  readonly partitions: readonly PartitionReplica[];
 }
 
 type Effects = readonly Effect<KafkaMessage, never>[];
 type Result = { readonly state: BrokerState; readonly effects: Effects };
 
-const nobody: Leadership = { leader: null, leaderEpoch: -1, isr: [], partitionEpoch: -1 };
+const noLeader: Leadership = { leader: null, leaderEpoch: -1, isr: [], partitionEpoch: -1 };
 
 /** A broker like Kafka's. It leads some partitions and follows the leaders of the others, as the controller decides. */
 export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown, never> {
   const { controller } = topic;
 
-  /** A follower asks its leader for the next records. */
-  function fetch({ partition, leadership, records, highWatermark }: Hosted, self: NodeId): Effects {
+  /** Sends a follower's fetch request for the next records to its leader. */
+  function fetch({ partition, leadership, records, highWatermark }: PartitionReplica, self: NodeId): Effects {
     const { leader, leaderEpoch } = leadership;
     if (leader === null || leader === self) return [];
     const lastEpoch = records.at(-1)?.leaderEpoch ?? null;
     const follower = { leaderEpoch, lastEpoch, highWatermark };
     return [
       send(leader, { kind: 'fetch', partition, offset: records.length, follower }),
-      setTimer(`fetch ${partition}`, 2 * fetchMaxWait),
+      setTimer(`fetch ${partition}`, 2 * fetchMaxWaitMs),
     ];
   }
 
-  function onFetched(hosted: Hosted, self: NodeId, from: NodeId, answer: Fetched): Outcome {
-    const { leadership, records, partition } = hosted;
+  function onFetched(
+    replica: PartitionReplica,
+    self: NodeId,
+    from: NodeId,
+    response: FetchResponse,
+  ): PartitionUpdate {
+    const { leadership, records, partition } = replica;
     const isStale =
-      hosted.leading !== null || leadership.leader !== from || leadership.leaderEpoch !== answer.leaderEpoch;
-    if (isStale || answer.offset !== records.length) return { hosted, effects: [] };
-    if (answer.diverging) {
+      replica.leading !== null ||
+      leadership.leader !== from ||
+      leadership.leaderEpoch !== response.leaderEpoch;
+    if (isStale || response.offset !== records.length) return { replica, effects: [] };
+    if (response.diverging) {
       // Records that only this log has were never committed, or were lost in an unclean election.
-      const own = endOfEpoch(records, answer.diverging.epoch);
-      const end = Math.min(own.end, answer.diverging.end);
+      const own = endOfEpoch(records, response.diverging.epoch);
+      const end = Math.min(own.end, response.diverging.end);
       const kept = records.slice(0, end);
-      const cut = { ...hosted, records: kept, highWatermark: Math.min(hosted.highWatermark, end) };
+      const truncated = { ...replica, records: kept, highWatermark: Math.min(replica.highWatermark, end) };
       return {
-        hosted: cut,
+        replica: truncated,
         effects: [
           note(`truncates its log of partition ${partition} from ${records.length} records to ${end}`),
           persist(logKey(partition), kept, { sync: false }),
-          ...fetch(cut, self),
+          ...fetch(truncated, self),
         ],
       };
     }
-    const all = [...records, ...answer.records];
-    const highWatermark = Math.max(hosted.highWatermark, Math.min(answer.highWatermark, all.length));
-    const longer = { ...hosted, records: all, highWatermark };
+    const all = [...records, ...response.records];
+    const highWatermark = Math.max(replica.highWatermark, Math.min(response.highWatermark, all.length));
+    const extended = { ...replica, records: all, highWatermark };
     return {
-      hosted: longer,
-      effects: [...answer.records.map((record) => write(partition, record)), ...fetch(longer, self)],
+      replica: extended,
+      effects: [
+        ...response.records.map((record) => appendRecord(partition, record)),
+        ...fetch(extended, self),
+      ],
     };
   }
 
-  function onLeadership(before: Hosted, leadership: Leadership, self: NodeId, clock: number): Outcome {
+  function onLeadership(
+    before: PartitionReplica,
+    leadership: Leadership,
+    self: NodeId,
+    clock: number,
+  ): PartitionUpdate {
     const known = before.leadership;
-    if (leadership.partitionEpoch <= known.partitionEpoch) return { hosted: before, effects: [] };
+    if (leadership.partitionEpoch <= known.partitionEpoch) return { replica: before, effects: [] };
     // The controller has decided on the ISR, so no follower is still waiting to join it.
     const leading = before.leading && { ...before.leading, joining: [] };
-    const hosted = { ...before, leadership, leading };
-    if (leadership.leaderEpoch === known.leaderEpoch) return advance(hosted, topic);
-    const farewell = endOfLeading(hosted);
+    const replica = { ...before, leadership, leading };
+    if (leadership.leaderEpoch === known.leaderEpoch) return advanceHighWatermark(replica, topic);
+    const rejections = rejectPending(replica);
     if (leadership.leader === self) {
-      const begun = beginToLead(hosted, topic, self, clock);
-      const words = note(
-        `becomes leader of partition ${hosted.partition} in epoch ${leadership.leaderEpoch}`,
+      const begun = becomeLeader(replica, topic, self, clock);
+      const leaderNote = note(
+        `becomes leader of partition ${replica.partition} in epoch ${leadership.leaderEpoch}`,
       );
       return {
-        hosted: begun.hosted,
-        effects: [...farewell, words, ...begun.effects, setTimer('tend', fetchMaxWait)],
+        replica: begun.replica,
+        effects: [...rejections, leaderNote, ...begun.effects, setTimer('tend', fetchMaxWaitMs)],
       };
     }
-    const following = { ...hosted, leading: null };
-    return { hosted: following, effects: [...farewell, ...fetch(following, self)] };
+    const following = { ...replica, leading: null };
+    return { replica: following, effects: [...rejections, ...fetch(following, self)] };
   }
 
-  const withPartition = (state: BrokerState, partition: number, act: (hosted: Hosted) => Outcome): Result => {
-    const hosted = state.partitions[partition];
-    if (hosted === undefined) return { state, effects: [] };
-    const outcome = act(hosted);
-    const partitions = state.partitions.with(partition, outcome.hosted);
+  const withPartition = (
+    state: BrokerState,
+    partition: number,
+    act: (replica: PartitionReplica) => PartitionUpdate,
+  ): Result => {
+    const replica = state.partitions[partition];
+    if (replica === undefined) return { state, effects: [] };
+    const outcome = act(replica);
+    const partitions = state.partitions.with(partition, outcome.replica);
     return { state: { ...state, partitions }, effects: outcome.effects };
   };
 
-  const withAll = (state: BrokerState, act: (hosted: Hosted) => Outcome): Result => {
+  const withAll = (state: BrokerState, act: (replica: PartitionReplica) => PartitionUpdate): Result => {
     const outcomes = state.partitions.map(act);
     return {
-      state: { ...state, partitions: outcomes.map(({ hosted }) => hosted) },
+      state: { ...state, partitions: outcomes.map(({ replica }) => replica) },
       effects: outcomes.flatMap(({ effects }) => effects),
     };
   };
@@ -125,8 +144,8 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
     { version, partitions }: KafkaMessage & { kind: 'metadata' },
     clock: number,
   ): Result =>
-    withAll({ ...state, metadata: Math.max(state.metadata, version) }, (hosted) =>
-      onLeadership(hosted, partitions[hosted.partition]!, state.self, clock),
+    withAll({ ...state, metadata: Math.max(state.metadata, version) }, (replica) =>
+      onLeadership(replica, partitions[replica.partition]!, state.self, clock),
     );
 
   return {
@@ -135,7 +154,7 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
       metadata: 0,
       partitions: Array.from({ length: topic.partitions }, (_, partition) => ({
         partition,
-        leadership: nobody,
+        leadership: noLeader,
         records: [],
         highWatermark: 0,
         leading: null,
@@ -146,15 +165,15 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
       const { self } = state;
       switch (input.kind) {
         case 'start': {
-          const partitions = state.partitions.map((hosted) => ({
-            ...hosted,
-            records: wholeRecords(input.disk[logKey(hosted.partition)]),
+          const partitions = state.partitions.map((replica) => ({
+            ...replica,
+            records: intactRecords(input.disk[logKey(replica.partition)]),
           }));
           return {
             state: { ...state, partitions },
             effects: [
               send(controller, { kind: 'register', incarnation: input.clock }),
-              setTimer('heartbeat', heartbeatEvery),
+              setTimer('heartbeat', heartbeatIntervalMs),
             ],
           };
         }
@@ -165,34 +184,34 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
               state,
               effects: [
                 send(controller, { kind: 'heartbeat', metadata: state.metadata }),
-                setTimer('heartbeat', heartbeatEvery),
+                setTimer('heartbeat', heartbeatIntervalMs),
               ],
             };
           if (timer === 'tend') {
-            const tended = withAll(state, (hosted) => tend(hosted, topic, input.clock));
-            const leads = tended.state.partitions.some(({ leading }) => leading !== null);
+            const checked = withAll(state, (replica) => checkFollowers(replica, topic, input.clock));
+            const leads = checked.state.partitions.some(({ leading }) => leading !== null);
             return {
-              state: tended.state,
-              effects: leads ? [...tended.effects, setTimer('tend', fetchMaxWait)] : tended.effects,
+              state: checked.state,
+              effects: leads ? [...checked.effects, setTimer('tend', fetchMaxWaitMs)] : checked.effects,
             };
           }
-          const hosted = state.partitions[Number(partition)];
-          return { state, effects: hosted && hosted.leading === null ? fetch(hosted, self) : [] };
+          const replica = state.partitions[Number(partition)];
+          return { state, effects: replica && replica.leading === null ? fetch(replica, self) : [] };
         }
         case 'message': {
           const { from, message, clock } = input;
           switch (message.kind) {
             case 'produce':
-              return withPartition(state, message.partition, (hosted) =>
-                onProduce(hosted, topic, from, message),
+              return withPartition(state, message.partition, (replica) =>
+                onProduce(replica, topic, from, message),
               );
             case 'fetch':
-              return withPartition(state, message.partition, (hosted) =>
-                onFetch(hosted, topic, from, message, clock),
+              return withPartition(state, message.partition, (replica) =>
+                onFetch(replica, topic, from, message, clock),
               );
             case 'fetched':
-              return withPartition(state, message.partition, (hosted) =>
-                onFetched(hosted, self, from, message),
+              return withPartition(state, message.partition, (replica) =>
+                onFetched(replica, self, from, message),
               );
             case 'metadata':
               return onMetadata(state, message, clock);
@@ -208,7 +227,7 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
 }
 
 /** The records on the disk, up to the first one that a crash has torn. */
-function wholeRecords(kept: unknown): readonly LogRecord[] {
+function intactRecords(kept: unknown): readonly LogRecord[] {
   const records = (kept ?? []) as readonly LogRecord[];
   const torn = records.findIndex(isTorn);
   return torn < 0 ? records : records.slice(0, torn);

@@ -180,5 +180,5 @@ export const consumerGroupSystem: System = {
         ? groupConsumer
         : partitionLeader(Number(node.slice(1))),
   clients: { retryAfter: 300, insists: true, tries: 100 },
-  readCommand: (words) => words,
+  readCommand: (text) => text,
 };

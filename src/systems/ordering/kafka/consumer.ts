@@ -8,8 +8,8 @@ import {
   type NodeId,
   type Program,
 } from '../../../sim/index.ts';
-import type { Fetched, KafkaMessage } from './messages.ts';
-import { fetchMaxWait, type Topic } from './topic.ts';
+import type { FetchResponse, KafkaMessage } from './messages.ts';
+import { fetchMaxWaitMs, type Topic } from './topic.ts';
 
 export interface ConsumerState {
   /** Partition → offset of the record to read next. */
@@ -31,28 +31,28 @@ export function consumer(topic: Topic): Program<ConsumerState, KafkaMessage, unk
 
   const fetch = ({ offsets, leaders }: ConsumerState, partition: number): Effects => [
     send(leaders[partition]!, { kind: 'fetch', partition, offset: offsets[partition]!, follower: null }),
-    setTimer(`fetch ${partition}`, 2 * fetchMaxWait),
+    setTimer(`fetch ${partition}`, 2 * fetchMaxWaitMs),
   ];
 
-  const turnTo = (state: ConsumerState, partition: number, leader: NodeId) => {
-    const turned = { ...state, leaders: state.leaders.with(partition, leader) };
-    return { state: turned, effects: fetch(turned, partition) };
+  const switchLeader = (state: ConsumerState, partition: number, leader: NodeId) => {
+    const switched = { ...state, leaders: state.leaders.with(partition, leader) };
+    return { state: switched, effects: fetch(switched, partition) };
   };
 
-  function onFetched(state: ConsumerState, answer: Fetched) {
-    const { partition, offset, error, leader, records, logEndOffset } = answer;
+  function onFetched(state: ConsumerState, response: FetchResponse) {
+    const { partition, offset, error, leader, records, logEndOffset } = response;
     if (offset !== state.offsets[partition]) return { state, effects: [] };
     if (error === 'OFFSET_OUT_OF_RANGE') {
       // Records that it has read are no longer in the log. It continues at the end, because `auto.offset.reset` is `latest`.
       const moved = { ...state, offsets: state.offsets.with(partition, logEndOffset) };
-      const words = `has read up to ${offset}, and the log of partition ${partition} ends at ${logEndOffset}`;
-      return { state: moved, effects: [note(words), ...fetch(moved, partition)] };
+      const message = `has read up to ${offset}, and the log of partition ${partition} ends at ${logEndOffset}`;
+      return { state: moved, effects: [note(message), ...fetch(moved, partition)] };
     }
     if (error !== null) {
-      // There is no leader, or the leader does not know yet that it leads.
+      // There's no leader, or the leader hasn't received the new metadata yet.
       if (leader === null || leader === state.leaders[partition])
-        return { state, effects: [setTimer(`again ${partition}`, retryAfter)] };
-      return turnTo(state, partition, leader);
+        return { state, effects: [setTimer(`again ${partition}`, retryAfterMs)] };
+      return switchLeader(state, partition, leader);
     }
     if (records.length === 0) return { state, effects: fetch(state, partition) };
     const commands = records.map(({ value }) => value.command);
@@ -62,7 +62,7 @@ export function consumer(topic: Topic): Program<ConsumerState, KafkaMessage, unk
     return {
       state: after,
       effects: [
-        ...commands.map((command, nth) => apply(state.applied.length + nth + 1, command)),
+        ...commands.map((command, index) => apply(state.applied.length + index + 1, command)),
         persist('state', { offsets, applied }),
         ...fetch(after, partition),
       ],
@@ -79,17 +79,18 @@ export function consumer(topic: Topic): Program<ConsumerState, KafkaMessage, unk
     step(state, input) {
       switch (input.kind) {
         case 'start': {
-          const kept = input.disk['state'] as Pick<ConsumerState, 'offsets' | 'applied'> | undefined;
-          const resumed = { ...state, ...kept };
+          const stored = input.disk['state'] as Pick<ConsumerState, 'offsets' | 'applied'> | undefined;
+          const resumed = { ...state, ...stored };
           return { state: resumed, effects: resumed.offsets.flatMap((_, p) => fetch(resumed, p)) };
         }
         case 'timer': {
           const [timer, name] = input.timer.split(' ');
           const partition = Number(name);
           if (timer === 'again') return { state, effects: fetch(state, partition) };
-          // Without an answer, the leader may be down, so ask the next broker. A broker that does not lead names the leader.
+          // The fetch timed out. The leader may be down, so try the next broker: one that isn't the leader
+          // responds with the leader's name.
           const at = brokers.indexOf(state.leaders[partition]!);
-          return turnTo(state, partition, brokers[(at + 1) % brokers.length]!);
+          return switchLeader(state, partition, brokers[(at + 1) % brokers.length]!);
         }
         case 'message':
           return input.message.kind === 'fetched' ? onFetched(state, input.message) : { state, effects: [] };
@@ -100,4 +101,4 @@ export function consumer(topic: Topic): Program<ConsumerState, KafkaMessage, unk
   };
 }
 
-const retryAfter = 30;
+const retryAfterMs = 30;

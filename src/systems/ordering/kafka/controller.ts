@@ -12,10 +12,10 @@ import type { KafkaMessage, Leadership } from './messages.ts';
 import type { Topic } from './topic.ts';
 
 export interface ControllerState {
-  /** Rises with every change. */
+  /** The metadata version, which increases with every change. */
   readonly version: number;
   readonly partitions: readonly Leadership[];
-  /** Brokers with a session → when the controller last heard from them. */
+  /** Broker with a live session → the time of its last message. */
   readonly sessions: Readonly<Record<NodeId, number>>;
   /** Broker → the incarnation that last registered. */
   readonly incarnations: Readonly<Record<NodeId, number>>;
@@ -35,7 +35,7 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
   function change(
     state: ControllerState,
     changed: (leadership: Leadership, partition: number) => Leadership,
-    words: Effects = [],
+    notes: Effects = [],
   ): Result {
     const partitions = state.partitions.map(changed);
     if (partitions.every((each, index) => each === state.partitions[index])) return { state, effects: [] };
@@ -44,7 +44,7 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
       state: { ...state, version, partitions },
       effects: [
         persist('metadata', { version, partitions }),
-        ...words,
+        ...notes,
         ...sendAll(brokers, { kind: 'metadata', version, partitions } as const),
       ],
     };
@@ -84,11 +84,11 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
     const sessions = Object.fromEntries(
       Object.entries(state.sessions).filter(([broker]) => !gone.includes(broker)),
     );
-    const words = gone.map((broker) => note(`considers ${broker} failed`));
+    const notes = gone.map((broker) => note(`considers ${broker} failed`));
     return change(
       { ...state, sessions },
       (leadership, partition) => elect(leadership, partition, Object.keys(sessions)),
-      words,
+      notes,
     );
   }
 
@@ -105,14 +105,15 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
     const registered = { ...state, incarnations: { ...state.incarnations, [broker]: incarnation } };
     if (known === incarnation || (known === undefined && broker in state.sessions))
       return withSession(registered, broker, clock);
-    // It restarted before its session expired, and has lost its memory. So end the old session first.
+    // The broker restarted before its session expired, and has lost its in-memory state, so end the old
+    // session first.
     const left =
       broker in state.sessions ? withoutSession(registered, [broker]) : { state: registered, effects: [] };
     const back = withSession(left.state, broker, clock);
     return { state: back.state, effects: [...left.effects, ...back.effects] };
   }
 
-  const tell = (state: ControllerState, broker: NodeId): Effects => [
+  const sendMetadata = (state: ControllerState, broker: NodeId): Effects => [
     send(broker, { kind: 'metadata', version: state.version, partitions: state.partitions }),
   ];
 
@@ -132,18 +133,20 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
     step(state, input): Result {
       switch (input.kind) {
         case 'start': {
-          const kept = input.disk['metadata'] as Pick<ControllerState, 'version' | 'partitions'> | undefined;
+          const stored = input.disk['metadata'] as
+            | Pick<ControllerState, 'version' | 'partitions'>
+            | undefined;
           const sessions = Object.fromEntries(brokers.map((broker) => [broker, input.clock]));
           return {
-            state: { ...state, ...kept, sessions },
+            state: { ...state, ...stored, sessions },
             effects: [setTimer('sessions', Math.ceil(topic.brokerSessionTimeout / 3))],
           };
         }
         case 'timer': {
-          const silent = Object.entries(state.sessions).flatMap(([broker, heardAt]) =>
+          const expired = Object.entries(state.sessions).flatMap(([broker, heardAt]) =>
             input.clock - heardAt > topic.brokerSessionTimeout ? [broker] : [],
           );
-          const result = silent.length > 0 ? withoutSession(state, silent) : { state, effects: [] };
+          const result = expired.length > 0 ? withoutSession(state, expired) : { state, effects: [] };
           return {
             state: result.state,
             effects: [...result.effects, setTimer('sessions', Math.ceil(topic.brokerSessionTimeout / 3))],
@@ -153,14 +156,14 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
           const { from, message, clock } = input;
           if (message.kind === 'register') {
             const result = onRegister(state, from, message.incarnation, clock);
-            return { state: result.state, effects: [...result.effects, ...tell(result.state, from)] };
+            return { state: result.state, effects: [...result.effects, ...sendMetadata(result.state, from)] };
           }
           if (message.kind === 'heartbeat') {
             const result = withSession(state, from, clock);
             const behind = message.metadata < result.state.version && result.effects.length === 0;
             return {
               state: result.state,
-              effects: [...result.effects, ...(behind ? tell(result.state, from) : [])],
+              effects: [...result.effects, ...(behind ? sendMetadata(result.state, from) : [])],
             };
           }
           if (message.kind !== 'alter-isr') return { state, effects: [] };
@@ -172,7 +175,8 @@ export function controller(topic: Topic): Program<ControllerState, KafkaMessage,
           if (!isCurrent || !isr.includes(from)) return { state, effects: [] };
           return change(
             state,
-            // Raise the partition epoch even if the ISR stays the same, so that an older request still in flight is refused.
+            // Increase the partition epoch even if the ISR stays the same, so that an older request still in
+            // flight is rejected.
             (leadership, index) =>
               index === partition ? { ...leadership, isr, partitionEpoch: partitionEpoch + 1 } : leadership,
             [note(`partition ${partition} is in sync on ${isr.join(', ')}`)],

@@ -15,7 +15,7 @@ import type { KafkaMessage } from './messages.ts';
 import { producer, type KeyedCommand, type ProducerOptions } from './producer.ts';
 import { topicOf, type Topic } from './topic.ts';
 
-interface Setting {
+interface RunOptions {
   readonly seed?: number;
   readonly topic?: Partial<Topic>;
   readonly options?: ProducerOptions;
@@ -27,7 +27,7 @@ interface Setting {
 }
 
 /** Runs a topic. A client sends a request to a producer every 20 ms, and two replicas read all partitions. */
-function run(setting: Setting = {}) {
+function run(setting: RunOptions = {}) {
   const { seed = 1, options, faults, requests = 10, keyOf = () => 'k', script = [], until = 4_000 } = setting;
   const topic = topicOf(setting.topic);
   const nodes: Record<NodeId, Program<unknown, KafkaMessage, KeyedCommand, unknown>> = {
@@ -37,7 +37,7 @@ function run(setting: Setting = {}) {
     r1: consumer(topic),
     r2: consumer(topic),
   };
-  const asked = Array.from({ length: requests }, (_, index) => ({
+  const requestLines = Array.from({ length: requests }, (_, index) => ({
     at: 100 + 20 * index,
     do: {
       kind: 'request' as const,
@@ -49,9 +49,9 @@ function run(setting: Setting = {}) {
   const world = createWorld({
     seed,
     nodes,
-    // The operating system still writes the records of a broker whose process dies.
+    // The operating system still flushes the records of a broker whose process crashes.
     faults: { disk: { unsynced: 'kept' }, ...faults },
-    script: [...asked, ...script],
+    script: [...requestLines, ...script],
   });
   world.run({ until });
   const trace = world.trace();
@@ -130,12 +130,12 @@ describe('across partitions', () => {
   });
 });
 
-describe('when the leader dies', () => {
+describe('when the leader crashes', () => {
   /** The leader is cut off from its followers for a moment, and then crashes. */
-  const death = [...at(190, cut('b1', 'b2'), cut('b1', 'b3')), ...at(255, crash('b1'))];
+  const leaderCrash = [...at(190, cut('b1', 'b2'), cut('b1', 'b3')), ...at(255, crash('b1'))];
 
   it('acks=1 loses records that were acknowledged', () => {
-    const { acknowledged, seen, metadata } = run({ options: { acks: 1 }, script: death });
+    const { acknowledged, seen, metadata } = run({ options: { acks: 1 }, script: leaderCrash });
     expect(metadata().leader).toBe('b2');
     expect(acknowledged).toHaveLength(10);
     expect(seen('r1').length).toBeLessThan(10);
@@ -143,7 +143,7 @@ describe('when the leader dies', () => {
   });
 
   it('acks=all loses none', () => {
-    const { acknowledged, seen } = run({ script: death });
+    const { acknowledged, seen } = run({ script: leaderCrash });
     expect(acknowledged).toHaveLength(10);
     expect(seen('r1')).toEqual(commands(10));
   });
@@ -151,7 +151,7 @@ describe('when the leader dies', () => {
   it('and restarts, it deletes the records that only it has', () => {
     const { partition, trace } = run({
       options: { acks: 1 },
-      script: [...death, ...at(1_500, { kind: 'heal-all' }, restart('b1'))],
+      script: [...leaderCrash, ...at(1_500, { kind: 'heal-all' }, restart('b1'))],
     });
     const notes = trace.events.flatMap((event) => (event.kind === 'note' ? [event.text] : []));
     expect(notes.some((text) => text.startsWith('truncates its log'))).toBe(true);
@@ -160,12 +160,12 @@ describe('when the leader dies', () => {
 });
 
 describe('with too few in-sync replicas', () => {
-  const lonely = at(50, crash('b2'), crash('b3'));
+  const followersCrash = at(50, crash('b2'), crash('b3'));
 
-  it('acks=all is refused under min.insync.replicas', () => {
+  it('acks=all is rejected under min.insync.replicas', () => {
     const { acknowledged, trace, partition } = run({
       topic: { minInsyncReplicas: 2 },
-      script: lonely,
+      script: followersCrash,
       requests: 0,
     });
     expect(acknowledged).toEqual([]);
@@ -173,7 +173,7 @@ describe('with too few in-sync replicas', () => {
     const later = run({
       topic: { minInsyncReplicas: 2 },
       script: [
-        ...lonely,
+        ...followersCrash,
         ...at(900, { kind: 'request', client: 'bo', to: 'gateway', command: { key: 'k', command: 'x' } }),
       ],
       requests: 0,
@@ -189,11 +189,11 @@ describe('with too few in-sync replicas', () => {
     expect(trace.omitted).toBe(0);
   });
 
-  it('acks=1 is not refused, and its records stay invisible', () => {
+  it('acks=1 is not rejected, and its records stay invisible', () => {
     const { acknowledged, seen, partition } = run({
       topic: { minInsyncReplicas: 2 },
       options: { acks: 1 },
-      script: lonely,
+      script: followersCrash,
     });
     expect(acknowledged).toHaveLength(10);
     expect(partition('b1').records).toHaveLength(10);
@@ -201,13 +201,13 @@ describe('with too few in-sync replicas', () => {
   });
 
   it('acks=all waits for the current ISR, which is the leader alone when min.insync.replicas is 1', () => {
-    const { acknowledged, partition } = run({ script: lonely });
+    const { acknowledged, partition } = run({ script: followersCrash });
     expect(acknowledged).toHaveLength(10);
     expect(partition('b1')).toMatchObject({ highWatermark: 10, leadership: { isr: ['b1'] } });
   });
 
   /** Two brokers crash, and the third stores records alone. Then it crashes too, and one of the first two restarts. */
-  const successively = [...lonely, ...at(1_000, crash('b1')), ...at(1_500, restart('b2'))];
+  const successively = [...followersCrash, ...at(1_000, crash('b1')), ...at(1_500, restart('b2'))];
 
   it('there is no leader while the last in-sync broker is down', () => {
     const { metadata, acknowledged, seen } = run({ script: successively });
@@ -227,19 +227,19 @@ describe('with too few in-sync replicas', () => {
   });
 });
 
-describe('a producer whose answer is lost', () => {
-  const lostAnswer = at(95, { kind: 'lose', from: 'b1', to: 'gateway', nth: 1 });
+describe('a producer whose acknowledgment is lost', () => {
+  const lostAck = at(95, { kind: 'lose', from: 'b1', to: 'gateway', nth: 1 });
 
   it('stores its record once if it is idempotent', () => {
-    expect(run({ script: lostAnswer }).seen('r1')).toEqual(commands(10));
+    expect(run({ script: lostAck }).seen('r1')).toEqual(commands(10));
   });
 
   it('stores it twice if it is not', () => {
-    const { seen } = run({ options: { acks: 'all', idempotent: false }, script: lostAnswer });
+    const { seen } = run({ options: { acks: 'all', idempotent: false }, script: lostAck });
     expect(seen('r1').filter((each) => each === 'c0')).toHaveLength(2);
   });
 
-  it('is not recognised after a restart, so the application’s retry is stored as a new record', () => {
+  it('is not recognized after a restart, so the application’s retry is stored as a new record', () => {
     const again = {
       kind: 'request',
       client: 'bo',
@@ -286,7 +286,7 @@ describe('acks=all with two in-sync replicas and clean elections', () => {
   it('loses, repeats and reorders nothing despite crashes, cuts and message loss', () => {
     const node = fc.constantFrom('b1', 'b2', 'b3');
     const other = fc.constantFrom('b1', 'b2', 'b3', 'controller', 'gateway', 'r1');
-    const trouble = fc.oneof(
+    const fault = fc.oneof(
       fc.record({
         kind: fc.constantFrom('crash' as const, 'restart' as const, 'pause' as const, 'resume' as const),
         node,
@@ -298,13 +298,13 @@ describe('acks=all with two in-sync replicas and clean elections', () => {
       fc.constant({ kind: 'heal-all' as const }),
     );
     const scripts: fc.Arbitrary<Script<KeyedCommand>> = fc.array(
-      fc.record({ at: fc.integer({ min: 0, max: 2_000 }), do: trouble }),
+      fc.record({ at: fc.integer({ min: 0, max: 2_000 }), do: fault }),
       {
         minLength: 5,
         maxLength: 25,
       },
     );
-    const wellAgain = at(
+    const recovery = at(
       2_200,
       { kind: 'heal-all' },
       ...['b1', 'b2', 'b3'].flatMap((name): Intervention<KeyedCommand>[] => [
@@ -313,7 +313,7 @@ describe('acks=all with two in-sync replicas and clean elections', () => {
       ]),
     );
     // The application’s requests arrive in order, so that the test covers only the producer and the brokers.
-    const calmClient = at(0, {
+    const reliableClientLink = at(0, {
       kind: 'network',
       link: { from: 'ana', to: 'gateway', ways: 'both' },
       faults: { loss: 0, duplication: 0, reordering: 0 },
@@ -324,7 +324,7 @@ describe('acks=all with two in-sync replicas and clean elections', () => {
         topic: { minInsyncReplicas: 2 },
         faults: { disk: { unsynced: 'kept' }, network: { loss: 0.05, duplication: 0.05, reordering: 0.1 } },
         requests: 60,
-        script: [...calmClient, ...script, ...wellAgain],
+        script: [...reliableClientLink, ...script, ...recovery],
         until: 9_000,
       });
       expect(acknowledged).toHaveLength(60);

@@ -1,10 +1,16 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { LogRecord } from './records.ts';
 
-/** Which replicas must have a record before its producer gets an answer: none, the leader, or all that are in sync at that time. */
+/**
+ * Which replicas must have a record before its producer is acknowledged: none, the leader, or all that are in
+ * sync at that time.
+ */
 export type Acks = 0 | 1 | 'all';
 
-/** The leader and the in-sync replicas of a partition. The controller decides them and tells every broker. */
+/**
+ * The leader and the in-sync replicas of a partition. The controller decides them and sends them to every
+ * broker.
+ */
 export interface Leadership {
   /** `null` while no broker may lead. */
   readonly leader: NodeId | null;
@@ -35,12 +41,12 @@ export type KafkaMessage =
       readonly correlation: string;
       readonly error: ProduceError | null;
       readonly offset: number | null;
-      /** The leader to ask instead, if the broker knows it. */
+      /** The leader at which to retry, if the broker knows it. */
       readonly leader: NodeId | null;
     }
   // A consumer or a follower, and the leader
-  | Fetch
-  | Fetched
+  | FetchRequest
+  | FetchResponse
   // Brokers and the controller
   /** A broker has started. Each start has a new incarnation. */
   | { readonly kind: 'register'; readonly incarnation: number }
@@ -56,7 +62,7 @@ export type KafkaMessage =
       readonly isr: readonly NodeId[];
     };
 
-export interface Fetch {
+export interface FetchRequest {
   readonly kind: 'fetch';
   readonly partition: number;
   /** The offset of the first record wanted. From a follower, it also means that it has every record below this offset. */
@@ -72,10 +78,10 @@ export interface FollowerPosition {
   readonly highWatermark: number;
 }
 
-export interface Fetched {
+export interface FetchResponse {
   readonly kind: 'fetched';
   readonly partition: number;
-  /** The offset that was asked for. */
+  /** The requested offset. */
   readonly offset: number;
   readonly error: 'NOT_LEADER_OR_FOLLOWER' | 'OFFSET_OUT_OF_RANGE' | null;
   readonly records: readonly LogRecord[];

@@ -2,7 +2,7 @@ import { partitionFor } from '#solution/total-ordering/partitioned-log';
 import { reply, send, setTimer, type Effect, type NodeId, type Program } from '../../../sim/index.ts';
 import { sameRequest, type ClientRequest } from '../request.ts';
 import type { Acks, KafkaMessage, ProducerRecord } from './messages.ts';
-import { remembered } from './records.ts';
+import { dedupWindowSize } from './records.ts';
 import type { Topic } from './topic.ts';
 
 /** A client's command, with the key of its record. */
@@ -11,22 +11,25 @@ export interface KeyedCommand {
   readonly command: string;
 }
 
-/** The place of a record. The offset is null if the producer did not wait for an answer. */
-export interface Stored {
+/** Where a record was stored. The offset is null with `acks=0`. */
+export interface RecordMetadata {
   readonly partition: number;
   readonly offset: number | null;
 }
 
 export interface ProducerOptions {
   readonly acks?: Acks;
-  /** Whether its records carry its id and a sequence number, so that the broker recognises a retry (`enable.idempotence`). */
+  /**
+   * Whether records carry the producer's ID and a sequence number, so that the broker can deduplicate retries
+   * (`enable.idempotence`).
+   */
   readonly idempotent?: boolean;
   /** How many records of a partition may be in flight at the same time (`max.in.flight.requests.per.connection`). */
   readonly maxInFlight?: number;
 }
 
 export interface ProducerState {
-  /** New with each start. Brokers identify an idempotent producer by it, so they do not recognise one that was restarted. */
+  /** The producer ID, which is new after each start. Brokers therefore can't deduplicate across a restart. */
   readonly session: string;
   /** How many records it has created. */
   readonly made: number;
@@ -34,15 +37,15 @@ export interface ProducerState {
   readonly leaders: readonly NodeId[];
   /** Partition → the next sequence number. */
   readonly sequences: readonly number[];
-  /** Partition → records without an answer, oldest first. The first few are in flight. */
-  readonly open: readonly (readonly OpenRecord[])[];
+  /** Partition → unacknowledged records, oldest first. The first few are in flight. */
+  readonly open: readonly (readonly PendingRecord[])[];
   /** Whether its timer is running. */
   readonly isWaiting: boolean;
-  /** Requests that were answered. If the application repeats one in this session, it gets the same answer. */
-  readonly answered: readonly (ClientRequest & { readonly stored: Stored })[];
+  /** Completed requests. If the application repeats one in this session, it gets the same response. */
+  readonly answered: readonly (ClientRequest & { readonly stored: RecordMetadata })[];
 }
 
-interface OpenRecord extends ClientRequest {
+interface PendingRecord extends ClientRequest {
   /** Its place among this producer’s records in the partition, from 0. */
   readonly sequence: number;
   /** When it was last sent. `null` if it has not been sent. */
@@ -52,41 +55,44 @@ interface OpenRecord extends ClientRequest {
 }
 
 /**
- * A producer for an application. It sends each request as a record, and answers the request when the record is answered.
+ * A Kafka producer. It sends each request as a record, and responds to the request when the record is
+ * acknowledged.
  *
- * @throws RangeError if an idempotent producer may have more records in flight than a broker remembers, or does not use `acks=all`. Kafka
- * refuses both configurations.
+ * @throws RangeError if an idempotent producer can have more records in flight than a broker tracks, or
+ * doesn't use `acks=all`. Kafka rejects both configurations.
  */
 export function producer(
   topic: Topic,
-  { acks = 'all', idempotent = acks === 'all', maxInFlight = remembered }: ProducerOptions = {},
-): Program<ProducerState, KafkaMessage, KeyedCommand, Stored> {
-  if (idempotent && maxInFlight > remembered)
+  { acks = 'all', idempotent = acks === 'all', maxInFlight = dedupWindowSize }: ProducerOptions = {},
+): Program<ProducerState, KafkaMessage, KeyedCommand, RecordMetadata> {
+  if (idempotent && maxInFlight > dedupWindowSize)
     throw new RangeError(
-      `An idempotent producer can have at most ${remembered} records in flight, not ${maxInFlight}, because the broker only remembers the last ${remembered}.`,
+      `An idempotent producer can have at most ${dedupWindowSize} records in flight, not ${maxInFlight}, because the broker only remembers the last ${dedupWindowSize}.`,
     );
   if (idempotent && acks !== 'all')
     throw new RangeError(`An idempotent producer requires acks to be 'all', not ${acks}.`);
 
-  type Effects = readonly Effect<KafkaMessage, Stored>[];
+  type Effects = readonly Effect<KafkaMessage, RecordMetadata>[];
   type Result = { readonly state: ProducerState; readonly effects: Effects };
 
-  /** Sends the records that may be in flight, except those that were sent less than `patience` ago. */
-  function transmit(state: ProducerState, partition: number, clock: number, patience: number): Result {
+  /** Sends the records that can be in flight, except those that were sent less than `resendAfterMs` ago. */
+  function transmit(state: ProducerState, partition: number, clock: number, resendAfterMs: number): Result {
     const leader = state.leaders[partition]!;
-    const effects: Effect<KafkaMessage, Stored>[] = [];
+    const effects: Effect<KafkaMessage, RecordMetadata>[] = [];
     const all = state.open[partition]!;
-    // Count from the oldest record without an answer, because the broker remembers only a few sequence numbers. Send the very first record
-    // alone, because a broker accepts any number from a producer that it does not know.
+    // Count from the oldest unacknowledged record, because the broker tracks only a few sequence numbers.
+    // Send the very first record alone, because a broker accepts any sequence number from an unknown
+    // producer.
     const oldest = all[0]?.sequence ?? 0;
     const end = oldest + (idempotent && oldest === 0 ? 1 : maxInFlight);
     const open = all.map((each) => {
-      if (each.sequence >= end || (each.sentAt !== null && clock - each.sentAt < patience)) return each;
+      if (each.sequence >= end || (each.sentAt !== null && clock - each.sentAt < resendAfterMs)) return each;
       const { correlation, record } = each;
       effects.push(send(leader, { kind: 'produce', partition, correlation, acks, record }));
       return { ...each, sentAt: clock };
     });
-    if (effects.length > 0 && acks !== 0 && !state.isWaiting) effects.push(setTimer('retry', retryEvery));
+    if (effects.length > 0 && acks !== 0 && !state.isWaiting)
+      effects.push(setTimer('retry', retryIntervalMs));
     const isWaiting = state.isWaiting || (effects.length > 0 && acks !== 0);
     return { state: { ...state, isWaiting, open: state.open.with(partition, open) }, effects };
   }
@@ -99,7 +105,7 @@ export function producer(
 
     const partition = partitionFor(key, topic.partitions);
     const sequence = state.sequences[partition]!;
-    const made: OpenRecord = {
+    const pending: PendingRecord = {
       ...request,
       sequence,
       sentAt: null,
@@ -115,22 +121,27 @@ export function producer(
         ...state,
         made: state.made + 1,
         sequences: state.sequences.with(partition, sequence + 1),
-        open: state.open.with(partition, [...state.open[partition]!, made]),
+        open: state.open.with(partition, [...state.open[partition]!, pending]),
       },
       partition,
       clock,
-      requestTimeout,
+      requestTimeoutMs,
     );
     if (acks !== 0) return sent;
-    // With acks=0 there will be no answer, so do not wait for one.
-    const done = close(sent.state, partition, made, null);
+    // With acks=0 there's no acknowledgment to wait for.
+    const done = complete(sent.state, partition, pending, null);
     return { state: done.state, effects: [...sent.effects, ...done.effects] };
   }
 
-  /** Removes an answered record, and answers the client's request. */
-  function close(state: ProducerState, partition: number, each: OpenRecord, offset: number | null): Result {
+  /** Removes an acknowledged record, and responds to the client's request. */
+  function complete(
+    state: ProducerState,
+    partition: number,
+    each: PendingRecord,
+    offset: number | null,
+  ): Result {
     const { client, request, command, correlation } = each;
-    const stored: Stored = { partition, offset };
+    const stored: RecordMetadata = { partition, offset };
     const left = state.open[partition]!.filter((other) => other.correlation !== correlation);
     return {
       state: {
@@ -144,10 +155,10 @@ export function producer(
 
   function onProduced(
     state: ProducerState,
-    answer: KafkaMessage & { kind: 'produced' },
+    response: KafkaMessage & { kind: 'produced' },
     clock: number,
   ): Result {
-    const { partition, correlation, error, offset, leader } = answer;
+    const { partition, correlation, error, offset, leader } = response;
     const each = state.open[partition]!.find((other) => other.correlation === correlation);
     if (each === undefined) return { state, effects: [] };
     if (error !== null) {
@@ -155,30 +166,33 @@ export function producer(
       // Another broker leads now. Send it every record in flight again, in order.
       return transmit({ ...state, leaders: state.leaders.with(partition, leader) }, partition, clock, 0);
     }
-    const done = close(state, partition, each, offset);
-    const next = transmit(done.state, partition, clock, requestTimeout);
+    const done = complete(state, partition, each, offset);
+    const next = transmit(done.state, partition, clock, requestTimeoutMs);
     return { state: next.state, effects: [...done.effects, ...next.effects] };
   }
 
-  /** Retries late records at the next broker, because the leader may be down. A broker that does not lead names the leader. */
-  function again(before: ProducerState, clock: number): Result {
+  /**
+   * Retries timed-out records at the next broker, because the leader may be down. A broker that isn't the
+   * leader responds with the leader's name.
+   */
+  function retryTimedOut(before: ProducerState, clock: number): Result {
     const { brokers } = topic;
-    const isLate = ({ sentAt }: OpenRecord) => sentAt !== null && clock - sentAt >= requestTimeout;
+    const isTimedOut = ({ sentAt }: PendingRecord) => sentAt !== null && clock - sentAt >= requestTimeoutMs;
     let state = { ...before, isWaiting: before.open.some((open) => open.length > 0) };
-    const effects: Effect<KafkaMessage, Stored>[] = [];
+    const effects: Effect<KafkaMessage, RecordMetadata>[] = [];
     before.open.forEach((open, partition) => {
-      if (!open.some(isLate)) return;
+      if (!open.some(isTimedOut)) return;
       const leader = brokers[(brokers.indexOf(state.leaders[partition]!) + 1) % brokers.length]!;
       const sent = transmit(
         { ...state, leaders: state.leaders.with(partition, leader) },
         partition,
         clock,
-        requestTimeout,
+        requestTimeoutMs,
       );
       state = sent.state;
       effects.push(...sent.effects);
     });
-    return { state, effects: state.isWaiting ? [...effects, setTimer('retry', retryEvery)] : effects };
+    return { state, effects: state.isWaiting ? [...effects, setTimer('retry', retryIntervalMs)] : effects };
   }
 
   return {
@@ -205,13 +219,13 @@ export function producer(
             ? onProduced(state, input.message, input.clock)
             : { state, effects: [] };
         case 'timer':
-          return again(state, input.clock);
+          return retryTimedOut(state, input.clock);
       }
     },
   };
 }
 
-const retryEvery = 40;
+const retryIntervalMs = 40;
 
-/** How long the producer waits for an answer (`request.timeout.ms`). */
-const requestTimeout = 120;
+/** How long the producer waits for an acknowledgment (`request.timeout.ms`). */
+const requestTimeoutMs = 120;

@@ -15,14 +15,14 @@ describe('a leader that checks sequence numbers', () => {
     expect(offsetFor(upTo('p', 2), { id: 'p', sequence: 3 })).toBe(3);
   });
 
-  it('recognises each of the last five records, and returns its offset', () => {
+  it('recognizes each of the last five records, and returns its offset', () => {
     const records = [record(null), ...upTo('p', 6)];
     expect(offsetFor(records, { id: 'p', sequence: 6 })).toBe(7);
     expect(offsetFor(records, { id: 'p', sequence: 2 })).toBe(3);
     expect(offsetFor(records, { id: 'p', sequence: 1 })).toBeNull();
   });
 
-  it('refuses a gap, so that a retry cannot be overtaken', () => {
+  it('rejects a gap, so that a retry cannot be overtaken', () => {
     expect(offsetFor(upTo('p', 2), { id: 'p', sequence: 4 })).toBeNull();
   });
 

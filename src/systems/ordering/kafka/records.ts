@@ -11,15 +11,20 @@ export interface LogRecord {
   readonly producer: ProducerStamp | null;
 }
 
-/** The data by which a broker recognises the records of an idempotent producer. The id is new in each session of the producer. */
+/**
+ * Identifies a record of an idempotent producer, for deduplication. The ID is new in each producer session.
+ */
 export interface ProducerStamp {
   readonly id: string;
   /** Counts this producer's records in this partition, from 0. */
   readonly sequence: number;
 }
 
-/** How many of a producer's latest records in a partition the leader remembers. This is why a producer may have at most five requests in flight. */
-export const remembered = 5;
+/**
+ * How many of a producer's latest records in a partition the leader checks for duplicates. This is why a
+ * producer can have at most five requests in flight.
+ */
+export const dedupWindowSize = 5;
 
 /**
  * The offset at which a leader stores a record with this stamp: the old one if it is a duplicate, and otherwise the end of the log. Null if the
@@ -29,7 +34,7 @@ export function offsetFor(records: readonly LogRecord[], stamp: ProducerStamp | 
   if (stamp === null) return records.length;
   const recent = records
     .flatMap(({ producer }, offset) => (producer?.id === stamp.id ? [{ ...producer, offset }] : []))
-    .slice(-remembered);
+    .slice(-dedupWindowSize);
   const known = recent.find(({ sequence }) => sequence === stamp.sequence);
   if (known) return known.offset;
   const last = recent.at(-1);
@@ -38,8 +43,9 @@ export function offsetFor(records: readonly LogRecord[], stamp: ProducerStamp | 
 }
 
 /**
- * The largest leader epoch in the log that is not larger than the given one, and the offset after its last record. The epoch is -1 if there is
- * none. A follower uses this answer from its leader to find where their logs diverge (Kafka's KIP-101).
+ * The largest leader epoch in the log that isn't larger than the given one, and the offset after its last
+ * record. The epoch is -1 if there is none. A follower uses its leader's result to find where their logs
+ * diverge (Kafka's KIP-101).
  */
 export function endOfEpoch(
   records: readonly LogRecord[],

@@ -4,7 +4,7 @@ import { broker } from './broker.ts';
 import { consumer } from './consumer.ts';
 import { controller } from './controller.ts';
 import type { KafkaMessage } from './messages.ts';
-import { producer, type KeyedCommand, type ProducerOptions, type Stored } from './producer.ts';
+import { producer, type KeyedCommand, type ProducerOptions, type RecordMetadata } from './producer.ts';
 import { topicOf, type Topic } from './topic.ts';
 
 export interface KafkaOptions {
@@ -18,7 +18,9 @@ export interface KafkaOptions {
  * A topic on the brokers `b1`, `b2` and `b3` with their `controller`, a `producer` that accepts requests from clients, and replicas that read the
  * topic. A command has a key and a text: `ana: deposit 5`.
  */
-export function kafkaSystem(options: KafkaOptions = {}): System<unknown, KafkaMessage, KeyedCommand, Stored> {
+export function kafkaSystem(
+  options: KafkaOptions = {},
+): System<unknown, KafkaMessage, KeyedCommand, RecordMetadata> {
   const topic = topicOf(options.topic);
   const replicas = options.replicas ?? ['r1', 'r2', 'r3'];
   const programs = {
@@ -34,10 +36,11 @@ export function kafkaSystem(options: KafkaOptions = {}): System<unknown, KafkaMe
       if (node === topic.controller) return programs.controller;
       return topic.brokers.includes(node) ? programs.broker : programs.replica;
     },
-    // Kafka does not sync its writes. The operating system still writes them to disk if only the broker's process dies.
+    // Kafka doesn't sync its writes. The operating system still flushes them if only the broker's process
+    // crashes.
     faults: { disk: { unsynced: 'kept' } },
-    readCommand(words) {
-      const [, key, command] = /^(\w+): (.+)$/.exec(words) ?? [];
+    readCommand(text) {
+      const [, key, command] = /^(\w+): (.+)$/.exec(text) ?? [];
       if (key === undefined || command === undefined)
         throw new Error('A record needs a key. Write: ana: deposit 5');
       return { key, command };

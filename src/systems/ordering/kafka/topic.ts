@@ -5,13 +5,16 @@ export interface Topic {
   readonly partitions: number;
   readonly brokers: readonly NodeId[];
   readonly controller: NodeId;
-  /** With fewer in-sync replicas, the leader refuses `acks=all`, and consumers see no new records. */
+  /** With fewer in-sync replicas, the leader rejects `acks=all`, and consumers see no new records. */
   readonly minInsyncReplicas: number;
   /** Whether a replica that is not in sync may lead if no other can. The partition then works again, but may have lost records. */
   readonly uncleanLeaderElection: boolean;
   /** After how many milliseconds a follower that has not caught up leaves the ISR (`replica.lag.time.max.ms`). */
   readonly replicaLagTimeMax: number;
-  /** After how many milliseconds of silence the controller considers a broker dead (`broker.session.timeout.ms`). */
+  /**
+   * After how many milliseconds without a heartbeat the controller considers a broker failed
+   * (`broker.session.timeout.ms`).
+   */
   readonly brokerSessionTimeout: number;
 }
 
@@ -28,5 +31,5 @@ export const topicOf = (settings: Partial<Topic> = {}): Topic => ({
 });
 
 /** How long the leader holds a fetch for which there is nothing new (`fetch.max.wait.ms`). */
-export const fetchMaxWait = 150;
-export const heartbeatEvery = 100;
+export const fetchMaxWaitMs = 150;
+export const heartbeatIntervalMs = 100;

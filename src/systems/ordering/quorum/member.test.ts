@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createWorld, type Script, type SomeFaults, type Trace } from '../../../sim/index.ts';
 import { redirect } from '../request.ts';
-import { journal } from '../journal.ts';
-import { quorumMember, type MemberState } from './member.ts';
+import { journal } from '../journal-machine.ts';
+import { quorumMember, type QuorumMemberState } from './member.ts';
 
-type Member = MemberState<readonly string[], string, number>;
+type Member = QuorumMemberState<readonly string[], string, number>;
 
-interface Setting {
+interface RunOptions {
   readonly seed?: number;
   readonly size?: number;
   readonly requests?: number;
@@ -18,9 +18,9 @@ interface Setting {
 }
 
 /** Runs a group with requests from two clients, one every 20 ms, and a script of faults. */
-function run({ seed = 1, size = 3, requests = 10, needs, faults, script = [], until = 6_000 }: Setting) {
+function run({ seed = 1, size = 3, requests = 10, needs, faults, script = [], until = 6_000 }: RunOptions) {
   const names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, size);
-  const asked: Script<string> = Array.from({ length: requests }, (_, index) => ({
+  const requestLines: Script<string> = Array.from({ length: requests }, (_, index) => ({
     at: 10 + 20 * index,
     do: { kind: 'request', client: index % 2 ? 'bo' : 'ana', to: 'n1', command: `c${index}` },
   }));
@@ -29,7 +29,7 @@ function run({ seed = 1, size = 3, requests = 10, needs, faults, script = [], un
     nodes: Object.fromEntries(names.map((name) => [name, quorumMember(journal, { needs })])),
     faults,
     clients: { retryAfter: 150, tries: 60, redirect },
-    script: [...asked, ...script],
+    script: [...requestLines, ...script],
   });
   world.run({ until });
   return { members: names.map((name) => world.state(name) as Member), trace: world.trace() };
@@ -125,10 +125,10 @@ describe('a group with a leader and a majority', () => {
     expectOneOrder(trace);
   });
 
-  it('keeps one order and every answered command despite crashes, cuts and message loss', () => {
+  it('keeps one order and every acknowledged command despite crashes, cuts and message loss', () => {
     const node = fc.constantFrom('n1', 'n2', 'n3', 'n4', 'n5');
     const time = fc.integer({ min: 0, max: 1_500 });
-    const trouble = fc.oneof(
+    const fault = fc.oneof(
       fc.record({
         kind: fc.constantFrom('crash' as const, 'restart' as const, 'pause' as const, 'resume' as const),
         node,
@@ -138,8 +138,8 @@ describe('a group with a leader and a majority', () => {
         .map(([from, to]) => ({ kind: 'cut' as const, from: from!, to: to!, ways: 'one' as const })),
       fc.constant({ kind: 'heal-all' as const }),
     );
-    const scripts = fc.array(fc.record({ at: time, do: trouble }), { minLength: 8, maxLength: 30 });
-    const wellAgain: Script<string> = [
+    const scripts = fc.array(fc.record({ at: time, do: fault }), { minLength: 8, maxLength: 30 });
+    const recovery: Script<string> = [
       { at: 1_600, do: { kind: 'heal-all' } },
       ...['n1', 'n2', 'n3', 'n4', 'n5'].flatMap((name): Script<string> => [
         { at: 1_600, do: { kind: 'restart', node: name } },
@@ -152,7 +152,7 @@ describe('a group with a leader and a majority', () => {
         size: 5,
         requests: 60,
         faults: { network: { loss: 0.1, duplication: 0.1, reordering: 0.2 } },
-        script: [...script, ...wellAgain],
+        script: [...script, ...recovery],
         until: 3_500,
       });
       expectOneOrder(trace);

@@ -14,44 +14,47 @@ import {
   type NodeId,
   type Program,
 } from '../../../sim/index.ts';
-import { sameRequest, type Answer, type ClientRequest, type Elsewhere } from '../request.ts';
-import type { Log, QuorumMessage } from './messages.ts';
+import { sameRequest, type Answer, type ClientRequest, type RedirectReply } from '../request.ts';
+import type { QuorumLog, QuorumMessage } from './messages.ts';
 import { majorityOf } from './quorum.ts';
 
-/** How a leader counts what the members have stored: an answer to the exercise. */
-export type QuorumAnswer = typeof quorumSolution;
+/** The functions with which a leader counts acknowledgments: a solution to the exercise. */
+export type QuorumSolution = typeof quorumSolution;
 export const quorumSolution = { newLeader, append, acknowledge };
 
 export interface QuorumOptions {
   /** How many members must store an entry before it is committed. With `all`, one missing member stops the whole group. */
   readonly needs?: 'majority' | 'all';
-  readonly counting?: QuorumAnswer;
+  readonly counting?: QuorumSolution;
 }
 
-/** What a member knows of the log. It writes its term and its log to disk before it tells others about them. */
-export interface Member<Command = string> {
+/**
+ * A member's replication state. It persists its term and its log before it sends messages that depend on
+ * them.
+ */
+export interface QuorumMemberCore<Command = string> {
   readonly self: NodeId;
   readonly members: readonly NodeId[];
   /** The latest term in which the member leads or follows, or that it has promised to a candidate. */
   readonly term: number;
   /** The term of the leader that its log came from. */
   readonly logTerm: number;
-  readonly log: Log<Command>;
-  readonly role: Role<Command>;
+  readonly log: QuorumLog<Command>;
+  readonly role: QuorumRole<Command>;
   /** Entries up to this position are committed. */
   readonly commit: number;
 }
 
-export type Role<Command = string> =
+export type QuorumRole<Command = string> =
   | { readonly kind: 'follower'; readonly leader: NodeId | null }
-  | { readonly kind: 'candidate'; readonly promises: Readonly<Record<NodeId, Promised<Command>>> }
+  | { readonly kind: 'candidate'; readonly promises: Readonly<Record<NodeId, PromisedLog<Command>>> }
   | { readonly kind: 'leader'; readonly counted: Leader };
 
 /** The log of a member that has promised to ignore earlier terms. */
-type Promised<Command> = Pick<Member<Command>, 'logTerm' | 'log'>;
+type PromisedLog<Command> = Pick<QuorumMemberCore<Command>, 'logTerm' | 'log'>;
 
 /** A member with its machine, which has applied the committed entries. */
-export interface MemberState<State, Command, Output> extends Member<Command> {
+export interface QuorumMemberState<State, Command, Output> extends QuorumMemberCore<Command> {
   readonly machine: State;
   readonly outputs: readonly Output[];
 }
@@ -65,14 +68,14 @@ export interface MemberState<State, Command, Output> extends Member<Command> {
 export function quorumMember<State, Output>(
   machine: StateMachine<State, string, Output>,
   { needs = 'majority', counting = quorumSolution }: QuorumOptions = {},
-): Program<MemberState<State, string, Output>, QuorumMessage, string, Answer<Output> | Elsewhere> {
-  type Replica = MemberState<State, string, Output>;
+): Program<QuorumMemberState<State, string, Output>, QuorumMessage, string, Answer<Output> | RedirectReply> {
+  type Replica = QuorumMemberState<State, string, Output>;
 
-  const answer = ({ log, outputs }: Replica, position: number) =>
+  const respond = ({ log, outputs }: Replica, position: number) =>
     reply(log[position - 1]!, { position, output: outputs[position - 1]! });
 
-  /** Applies the entries that are committed now. A leader also answers their clients. */
-  function applyCommitted(before: Replica, member: Member) {
+  /** Applies the newly committed entries. A leader also responds to their clients. */
+  function applyCommitted(before: Replica, member: QuorumMemberCore) {
     const { log, commit, role } = member;
     const commands = log.slice(before.commit, commit).map(({ command }) => command);
     const results = run(machine, commands, before.machine);
@@ -82,9 +85,9 @@ export function quorumMember<State, Output>(
       ...member,
       ...(results.length > 0 && { machine: results.at(-1)!.state, outputs: [...before.outputs, ...outputs] }),
     };
-    const effects = commands.flatMap((command, nth) => {
-      const position = before.commit + nth + 1;
-      return [apply(position, command), ...(role.kind === 'leader' ? [answer(state, position)] : [])];
+    const effects = commands.flatMap((command, index) => {
+      const position = before.commit + index + 1;
+      return [apply(position, command), ...(role.kind === 'leader' ? [respond(state, position)] : [])];
     });
     return { state, effects };
   }
@@ -106,17 +109,20 @@ export function quorumMember<State, Output>(
       if (input.kind === 'request' && before.role.kind === 'leader') {
         const position = before.log.findIndex((entry) => sameRequest(entry, input)) + 1;
         if (position > 0)
-          return { state: before, effects: position <= before.commit ? [answer(before, position)] : [] };
+          return { state: before, effects: position <= before.commit ? [respond(before, position)] : [] };
       }
-      const { member, effects } = react(before, input, counting);
+      const { member, effects } = handleInput(before, input, counting);
       const applied = applyCommitted(before, { ...member, commit: committed(member, needs) });
       return { state: applied.state, effects: [...effects, ...applied.effects] };
     },
   };
 }
 
-/** A follower hears from its leader what is committed. The leader counts. */
-function committed({ role, log, commit }: Member, needs: QuorumOptions['needs']): number {
+/**
+ * The commit position. A leader computes it from the acknowledgments, and a follower has it from its leader's
+ * messages.
+ */
+function committed({ role, log, commit }: QuorumMemberCore, needs: QuorumOptions['needs']): number {
   if (role.kind !== 'leader') return commit;
   const { counted } = role;
   const stored = needs === 'all' ? storedByAll(counted) : counted.commit;
@@ -126,20 +132,27 @@ function committed({ role, log, commit }: Member, needs: QuorumOptions['needs'])
 const storedByAll = ({ self, members, end, acknowledged }: Leader): number =>
   Math.min(...members.map((member) => (member === self ? end : (acknowledged[member] ?? 0))));
 
-interface Reaction {
-  readonly member: Member;
-  readonly effects: readonly Effect<QuorumMessage, Elsewhere>[];
+interface MemberUpdate {
+  readonly member: QuorumMemberCore;
+  readonly effects: readonly Effect<QuorumMessage, RedirectReply>[];
 }
 
-const ignore = (member: Member): Reaction => ({ member, effects: [] });
+const ignore = (member: QuorumMemberCore): MemberUpdate => ({ member, effects: [] });
 
-function react(member: Member, input: Input<QuorumMessage, string>, counting: QuorumAnswer): Reaction {
+function handleInput(
+  member: QuorumMemberCore,
+  input: Input<QuorumMessage, string>,
+  counting: QuorumSolution,
+): MemberUpdate {
   const isLeader = member.role.kind === 'leader';
   switch (input.kind) {
     case 'start': {
-      const kept = input.disk['log'] as Pick<Member, 'term' | 'logTerm' | 'log'> | undefined;
-      if (kept) return { member: follow({ ...member, ...kept }, kept.term, null), effects: [wait()] };
-      return member.self === member.members[0] ? lead(member, counting) : { member, effects: [wait()] };
+      const saved = input.disk['log'] as Pick<QuorumMemberCore, 'term' | 'logTerm' | 'log'> | undefined;
+      if (saved)
+        return { member: follow({ ...member, ...saved }, saved.term, null), effects: [resetElectionTimer()] };
+      return member.self === member.members[0]
+        ? lead(member, counting)
+        : { member, effects: [resetElectionTimer()] };
     }
     case 'request': {
       const { client, request, command } = input;
@@ -148,7 +161,7 @@ function react(member: Member, input: Input<QuorumMessage, string>, counting: Qu
     case 'timer':
       if (input.timer === 'patience') return isLeader ? ignore(member) : campaign(member, counting);
       if (!isLeader) return ignore(member);
-      return { member, effects: [...sendMissing(member), setTimer('beat', beatEvery)] };
+      return { member, effects: [...sendMissing(member), setTimer('beat', heartbeatIntervalMs)] };
     case 'message': {
       const { from, message } = input;
       switch (message.kind) {
@@ -165,27 +178,31 @@ function react(member: Member, input: Input<QuorumMessage, string>, counting: Qu
   }
 }
 
-function onRequest(member: Member, request: ClientRequest<string>, { append }: QuorumAnswer): Reaction {
+function onRequest(
+  member: QuorumMemberCore,
+  request: ClientRequest<string>,
+  { append }: QuorumSolution,
+): MemberUpdate {
   const { role, term, log, commit } = member;
   if (role.kind !== 'leader') {
     const elsewhere = role.kind === 'follower' ? role.leader : null;
     return { member, effects: elsewhere === null ? [] : [reply(request, { elsewhere })] };
   }
-  const longer: Member = {
+  const extended: QuorumMemberCore = {
     ...member,
     log: [...log, request],
     role: { kind: 'leader', counted: append(role.counted, 1) },
   };
   // Send only the new entry. Each heartbeat repeats the entries that were not acknowledged.
   const entry = { kind: 'store', term, start: log.length, entries: [request], commit } as const;
-  return { member: longer, effects: [keep(longer), ...sendAll(others(member), entry)] };
+  return { member: extended, effects: [persistLog(extended), ...sendAll(others(member), entry)] };
 }
 
 function onStore(
-  member: Member,
+  member: QuorumMemberCore,
   from: NodeId,
   { term, start, entries, commit }: QuorumMessage & { kind: 'store' },
-): Reaction {
+): MemberUpdate {
   if (term < member.term) return ignore(member);
   const follower = follow(member, term, from);
   // The member continues the log of a leader that it already follows. From a new leader, it accepts only the whole log.
@@ -197,30 +214,30 @@ function onStore(
   return {
     member: stored,
     effects: [
-      ...(fits ? [keep(stored)] : []),
+      ...(fits ? [persistLog(stored)] : []),
       send(from, { kind: 'stored', term, position: log.length }),
-      wait(),
+      resetElectionTimer(),
     ],
   };
 }
 
 function onStored(
-  member: Member,
+  member: QuorumMemberCore,
   from: NodeId,
   { term, position }: QuorumMessage & { kind: 'stored' },
-  { acknowledge }: QuorumAnswer,
-): Reaction {
+  { acknowledge }: QuorumSolution,
+): MemberUpdate {
   const { role } = member;
   if (role.kind !== 'leader' || term !== member.term) return ignore(member);
   const counted = acknowledge(role.counted, from, position);
   return { member: { ...member, role: { kind: 'leader', counted } }, effects: [] };
 }
 
-/** The member tries to lead. */
-function campaign(member: Member, counting: QuorumAnswer): Reaction {
+/** Starts a new term in which this member tries to become the leader. */
+function campaign(member: QuorumMemberCore, counting: QuorumSolution): MemberUpdate {
   const { self, logTerm, log } = member;
   const term = member.term + 1;
-  const candidate: Member = {
+  const candidate: QuorumMemberCore = {
     ...member,
     term,
     role: { kind: 'candidate', promises: { [self]: { logTerm, log } } },
@@ -228,26 +245,34 @@ function campaign(member: Member, counting: QuorumAnswer): Reaction {
   if (member.members.length === 1) return lead(candidate, counting);
   return {
     member: candidate,
-    effects: [keep(candidate), ...sendAll(others(member), { kind: 'prepare', term } as const), wait()],
+    effects: [
+      persistLog(candidate),
+      ...sendAll(others(member), { kind: 'prepare', term } as const),
+      resetElectionTimer(),
+    ],
   };
 }
 
-function onPrepare(member: Member, from: NodeId, term: number): Reaction {
+function onPrepare(member: QuorumMemberCore, from: NodeId, term: number): MemberUpdate {
   if (term <= member.term) return ignore(member);
   const promised = follow(member, term, null);
   const { logTerm, log } = promised;
   return {
     member: promised,
-    effects: [keep(promised), send(from, { kind: 'promise', term, logTerm, log }), wait()],
+    effects: [
+      persistLog(promised),
+      send(from, { kind: 'promise', term, logTerm, log }),
+      resetElectionTimer(),
+    ],
   };
 }
 
 function onPromise(
-  member: Member,
+  member: QuorumMemberCore,
   from: NodeId,
   { term, logTerm, log }: QuorumMessage & { kind: 'promise' },
-  counting: QuorumAnswer,
-): Reaction {
+  counting: QuorumSolution,
+): MemberUpdate {
   if (member.role.kind !== 'candidate' || term !== member.term) return ignore(member);
   const promises = { ...member.role.promises, [from]: { logTerm, log } };
   const known = Object.values(promises);
@@ -257,33 +282,33 @@ function onPromise(
   return lead({ ...member, log: best!.log }, counting);
 }
 
-function lead(member: Member, { newLeader, append }: QuorumAnswer): Reaction {
+function lead(member: QuorumMemberCore, { newLeader, append }: QuorumSolution): MemberUpdate {
   const { self, members, term, log, commit } = member;
   // The leader of a group of one can commit its whole log, so count once.
   const counted = append(newLeader(self, members, log.length, commit), 0);
-  const leading: Member = { ...member, logTerm: term, role: { kind: 'leader', counted } };
+  const leading: QuorumMemberCore = { ...member, logTerm: term, role: { kind: 'leader', counted } };
   return {
     member: leading,
     effects: [
-      keep(leading),
+      persistLog(leading),
       note(`becomes leader in term ${term}, with ${log.length} entries`),
       ...sendMissing(leading),
       cancelTimer('patience'),
-      setTimer('beat', beatEvery),
+      setTimer('beat', heartbeatIntervalMs),
     ],
   };
 }
 
-const follow = (member: Member, term: number, leader: NodeId | null): Member => ({
+const follow = (member: QuorumMemberCore, term: number, leader: NodeId | null): QuorumMemberCore => ({
   ...member,
   term,
   role: { kind: 'follower', leader },
 });
 
-const others = ({ members, self }: Member) => members.filter((member) => member !== self);
+const others = ({ members, self }: QuorumMemberCore) => members.filter((member) => member !== self);
 
 /** Sends every member the entries that it has not acknowledged. */
-function sendMissing(member: Member) {
+function sendMissing(member: QuorumMemberCore) {
   const { role, term, log, commit } = member;
   if (role.kind !== 'leader') return [];
   return others(member).map((to) => {
@@ -292,9 +317,9 @@ function sendMissing(member: Member) {
   });
 }
 
-const keep = ({ term, logTerm, log }: Member) => persist('log', { term, logTerm, log });
+const persistLog = ({ term, logTerm, log }: QuorumMemberCore) => persist('log', { term, logTerm, log });
 
-/** How long a member waits for a message from a leader before it tries to lead. It draws a new time for each wait. */
-const wait = () => setTimer('patience', [150, 300]);
+/** Restarts the election timer, with a new random timeout each time. */
+const resetElectionTimer = () => setTimer('patience', [150, 300]);
 
-const beatEvery = 50;
+const heartbeatIntervalMs = 50;

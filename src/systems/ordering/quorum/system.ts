@@ -1,6 +1,6 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { redirect, type Answer, type Elsewhere } from '../request.ts';
-import { journal } from '../journal.ts';
+import { redirect, type Answer, type RedirectReply } from '../request.ts';
+import { journal } from '../journal-machine.ts';
 import { oneOrder } from '../report.ts';
 import { quorumMember, type QuorumOptions } from './member.ts';
 import type { QuorumMessage } from './messages.ts';
@@ -9,12 +9,12 @@ import type { QuorumMessage } from './messages.ts';
 export function quorumSystem(
   members: readonly NodeId[] = ['n1', 'n2', 'n3'],
   options: QuorumOptions = {},
-): System<unknown, QuorumMessage, string, Answer<number> | Elsewhere> {
+): System<unknown, QuorumMessage, string, Answer<number> | RedirectReply> {
   return {
     nodes: members,
     program: () => quorumMember(journal, options),
     clients: { retryAfter: 150, tries: 40, redirect },
-    readCommand: (words) => words,
+    readCommand: (text) => text,
     inTheEnd: oneOrder(members),
   };
 }

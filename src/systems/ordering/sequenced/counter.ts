@@ -1,6 +1,6 @@
 import type { System } from '../../../sim/index.ts';
 import type { StateMachine } from '../../voting/index.ts';
-import { sequencedReplica, type ReceiverAnswer } from './replica.ts';
+import { sequencedReplica, type ReceiverSolution } from './replica.ts';
 import { sequencer } from './sequencer.ts';
 
 /** A number with two commands whose order matters. */
@@ -12,10 +12,10 @@ export const counter: StateMachine<number, string, null> = {
 export const replicas = ['r1', 'r2', 'r3'];
 
 /** A sequencer and three replicas of the counter. @param receiver the reference solution by default */
-export const sequencedCounter = (receiver?: ReceiverAnswer): System => ({
+export const sequencedCounter = (receiver?: ReceiverSolution): System => ({
   nodes: ['sequencer', ...replicas],
   program: (node) =>
     node === 'sequencer' ? sequencer({ receivers: replicas }) : sequencedReplica(counter, receiver),
   clients: { retryAfter: 150, insists: true, tries: 100 },
-  readCommand: (words) => words,
+  readCommand: (text) => text,
 });

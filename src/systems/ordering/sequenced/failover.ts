@@ -10,7 +10,7 @@ export type FailoverMessage = SequencerMessage | { readonly kind: 'replaced' };
 export type PrimaryState = SequencerState & { readonly isReplaced?: true };
 
 /** After this many milliseconds without a message from the sequencer, the standby is promoted. */
-const promoteAfter = 120;
+const promoteAfterMs = 120;
 
 /**
  * A `sequencer`, a `standby` that is promoted automatically, and replicas of a machine. An old sequencer stops once its
@@ -43,13 +43,13 @@ export function failoverSystem<State, Output>(
   const monitored: Program<StandbyState | SequencerState, FailoverMessage, string, never> = {
     init: passive.init,
     step(before, input) {
-      const isHeard = input.kind === 'message' && input.from === 'sequencer';
-      if (isHeard && 'sequencer' in before)
+      const isFromSequencer = input.kind === 'message' && input.from === 'sequencer';
+      if (isFromSequencer && 'sequencer' in before)
         return { state: before, effects: [send('sequencer', { kind: 'replaced' })] };
       // Only the standby sends `replaced`.
       const { state, effects } = passive.step(before, input as Parameters<typeof passive.step>[1]);
-      const waits = !('sequencer' in state) && (isHeard || input.kind === 'start');
-      return { state, effects: waits ? [...effects, setTimer('promote', promoteAfter)] : effects };
+      const waits = !('sequencer' in state) && (isFromSequencer || input.kind === 'start');
+      return { state, effects: waits ? [...effects, setTimer('promote', promoteAfterMs)] : effects };
     },
   };
 
@@ -58,6 +58,6 @@ export function failoverSystem<State, Output>(
     program: (node) =>
       node === 'sequencer' ? primary : node === 'standby' ? monitored : sequencedReplica(machine),
     clients: { retryAfter: 150, tries: 100, redirect },
-    readCommand: (words) => words,
+    readCommand: (text) => text,
   };
 }

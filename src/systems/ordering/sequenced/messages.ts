@@ -5,9 +5,9 @@ export type SequencerMessage =
   | { readonly kind: 'entry'; readonly entry: Entry }
   /** To the receivers and the standby: numbers up to this one exist. */
   | { readonly kind: 'heartbeat'; readonly last: number }
-  /** To the sequencer: send me these entries again, including both ends. */
+  /** To the sequencer: resend the entries in this inclusive range. */
   | { readonly kind: 'ask'; readonly from: number; readonly to: number }
-  /** To the standby: keep this entry for me. */
+  /** To the standby: store this entry. */
   | { readonly kind: 'copy'; readonly entry: Entry }
-  /** From the standby: I have everything up to this number. */
+  /** From the standby: it has every entry up to this sequence number. */
   | { readonly kind: 'copied'; readonly last: number };

@@ -19,15 +19,15 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import { run, type StateMachine } from '../../voting/index.ts';
-import type { Answer, Elsewhere } from '../request.ts';
+import type { Answer, RedirectReply } from '../request.ts';
 import type { SequencerMessage } from './messages.ts';
 
-/** How a replica receives entries: an answer to the exercise. */
-export type ReceiverAnswer = typeof receiverSolution;
+/** The functions with which a replica receives entries: a solution to the exercise. */
+export type ReceiverSolution = typeof receiverSolution;
 export const receiverSolution = { joinAt, onMessage, onHeartbeat, onTimer };
 
 export interface ReplicaState<State, Output> {
-  /** The node that it asks for missing entries: the last one that sent it an entry or a heartbeat. */
+  /** The node from which it requests missing entries: the last one that sent it an entry or a heartbeat. */
   readonly source: NodeId | null;
   readonly receiver: Receiver;
   /** Every entry that has arrived, early ones included. The receiver passes on only its number and its command. */
@@ -42,34 +42,36 @@ interface Applied<Output> extends Message {
 }
 
 /**
- * A replica that applies the entries of a sequencer in the order of their numbers. It writes nothing to disk, and after a restart asks for every
- * entry.
+ * A replica that applies a sequencer's entries in sequence number order. It writes nothing to disk, so after
+ * a restart it requests every entry again.
  *
- * @param answers whether it answers the clients of these entries
+ * @param responds whether it responds to the clients of these entries
  */
 export function sequencedReplica<State, Output>(
   machine: StateMachine<State, string, Output>,
-  { joinAt, onMessage, onHeartbeat, onTimer }: ReceiverAnswer = receiverSolution,
-  answers = true,
-): Program<ReplicaState<State, Output>, SequencerMessage, string, Answer<Output> | Elsewhere> {
+  { joinAt, onMessage, onHeartbeat, onTimer }: ReceiverSolution = receiverSolution,
+  responds = true,
+): Program<ReplicaState<State, Output>, SequencerMessage, string, Answer<Output> | RedirectReply> {
   type Replica = ReplicaState<State, Output>;
-  type Effects = Effect<SequencerMessage, Answer<Output> | Elsewhere>[];
+  type Effects = Effect<SequencerMessage, Answer<Output> | RedirectReply>[];
 
-  const answer = (heard: readonly Entry[], { sequence: position, output }: Applied<Output>): Effects => {
-    const entry = numbered(heard, position);
-    return answers && entry ? [reply({ client: entry.client, request: entry.id }, { position, output })] : [];
+  const respond = (received: readonly Entry[], { sequence: position, output }: Applied<Output>): Effects => {
+    const entry = entryWithSequence(received, position);
+    return responds && entry
+      ? [reply({ client: entry.client, request: entry.id }, { position, output })]
+      : [];
   };
 
-  /** Applies what the receiver delivers, and asks for what it lacks. */
-  function carryOut(before: Replica, { receiver, effects }: Step) {
+  /** Applies the entries that the receiver delivers, and requests the missing ones. */
+  function executeStep(before: Replica, { receiver, effects }: Step) {
     const delivered = effects.flatMap((effect) => (effect.kind === 'deliver' ? [effect.message] : []));
-    const asked = effects.filter((effect) => effect.kind === 'ask');
+    const resendRequests = effects.filter((effect) => effect.kind === 'ask');
     const results = run(
       machine,
       delivered.map(({ command }) => command),
       before.machine,
     );
-    const applied = delivered.map((message, nth) => ({ ...message, output: results[nth]!.output }));
+    const applied = delivered.map((message, index) => ({ ...message, output: results[index]!.output }));
     const state: Replica = {
       ...before,
       receiver,
@@ -78,20 +80,23 @@ export function sequencedReplica<State, Output>(
     return {
       state,
       effects: [
-        ...applied.flatMap((each) => [apply(each.sequence, each.command), ...answer(before.heard, each)]),
-        ...asked.map((range) => send(before.source!, range)),
-        ...(asked.length > 0 ? [setTimer('ask', askEvery)] : []),
+        ...applied.flatMap((each) => [apply(each.sequence, each.command), ...respond(before.heard, each)]),
+        ...resendRequests.map((range) => send(before.source!, range)),
+        ...(resendRequests.length > 0 ? [setTimer('ask', resendRequestIntervalMs)] : []),
       ],
     };
   }
 
-  /** The client may have missed the answer, or two sequencers gave the number to different requests. */
-  function onRepeated({ heard, applied }: Replica, entry: Entry): Effects {
+  /**
+   * Handles a sequence number that was already applied. Either the client missed the response, or two
+   * sequencers assigned the number to different requests.
+   */
+  function onRepeated({ heard: received, applied }: Replica, entry: Entry): Effects {
     const { sequence, client } = entry;
     const before = applied[sequence - 1];
     if (!before) return [];
-    return sameRequest(numbered(heard, sequence)!, entry)
-      ? answer(heard, before)
+    return sameRequest(entryWithSequence(received, sequence)!, entry)
+      ? respond(received, before)
       : [
           note(
             `has already applied a different request with sequence number ${sequence}, and drops the one from ${client}`,
@@ -103,7 +108,7 @@ export function sequencedReplica<State, Output>(
     init: () => ({ source: null, receiver: joinAt(0), heard: [], applied: [], machine: machine.initial }),
 
     step(state, input) {
-      if (input.kind === 'timer') return carryOut(state, onTimer(state.receiver));
+      if (input.kind === 'timer') return executeStep(state, onTimer(state.receiver));
       if (input.kind === 'request') {
         const { source } = state;
         return { state, effects: source === null ? [] : [reply(input, { elsewhere: source })] };
@@ -111,16 +116,16 @@ export function sequencedReplica<State, Output>(
       if (input.kind !== 'message') return { state, effects: [] };
       const { from, message } = input;
       if (message.kind === 'heartbeat')
-        return carryOut({ ...state, source: from }, onHeartbeat(state.receiver, message.last));
+        return executeStep({ ...state, source: from }, onHeartbeat(state.receiver, message.last));
       if (message.kind !== 'entry') return { state, effects: [] };
       const { entry } = message;
       const isKnown = state.heard.some(
         (other) => other.sequence === entry.sequence && sameRequest(other, entry),
       );
-      const heard = { ...state, source: from, heard: isKnown ? state.heard : [...state.heard, entry] };
+      const received = { ...state, source: from, heard: isKnown ? state.heard : [...state.heard, entry] };
       const { sequence, command } = entry;
-      const next = carryOut(heard, onMessage(state.receiver, { sequence, command }));
-      return { ...next, effects: [...next.effects, ...onRepeated(heard, entry)] };
+      const next = executeStep(received, onMessage(state.receiver, { sequence, command }));
+      return { ...next, effects: [...next.effects, ...onRepeated(received, entry)] };
     },
   };
 }
@@ -129,7 +134,7 @@ const sameRequest = (one: Pick<Entry, 'client' | 'id'>, other: Pick<Entry, 'clie
   one.client === other.client && one.id === other.id;
 
 /** If two requests have this number, the receiver has dropped the later one. */
-const numbered = (heard: readonly Entry[], number: number): Entry | undefined =>
-  heard.find(({ sequence }) => sequence === number);
+const entryWithSequence = (received: readonly Entry[], number: number): Entry | undefined =>
+  received.find(({ sequence }) => sequence === number);
 
-const askEvery = 60;
+const resendRequestIntervalMs = 60;

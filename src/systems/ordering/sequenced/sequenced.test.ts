@@ -7,8 +7,8 @@ import {
   type SomeFaults,
   type Trace,
 } from '../../../sim/index.ts';
-import { redirect, type Answer, type Elsewhere } from '../request.ts';
-import { journal } from '../journal.ts';
+import { redirect, type Answer, type RedirectReply } from '../request.ts';
+import { journal } from '../journal-machine.ts';
 import type { SequencerMessage } from './messages.ts';
 import { sequencedReplica, type ReplicaState } from './replica.ts';
 import { standby } from './standby.ts';
@@ -16,7 +16,7 @@ import { sequencer, type SequencerOptions } from './sequencer.ts';
 
 const receivers = ['r1', 'r2', 'r3'];
 
-interface Setting {
+interface RunOptions {
   readonly seed?: number;
   readonly options?: Partial<SequencerOptions>;
   readonly faults?: SomeFaults;
@@ -25,14 +25,14 @@ interface Setting {
 }
 
 /** Runs a sequencer with ten requests from two clients, one every 20 ms, and a script of faults. */
-function run({ seed = 1, options, faults, script = [], until = 3_000 }: Setting) {
+function run({ seed = 1, options, faults, script = [], until = 3_000 }: RunOptions) {
   const requests: Script<string> = Array.from({ length: 10 }, (_, index) => ({
     at: 10 + 20 * index,
     do: { kind: 'request', client: index % 2 ? 'bo' : 'ana', to: 'sequencer', command: `c${index}` },
   }));
   const node = sequencer({ receivers, ...options });
   const replica = sequencedReplica(journal);
-  const nodes: Record<string, Program<unknown, SequencerMessage, string, Answer | Elsewhere>> = {
+  const nodes: Record<string, Program<unknown, SequencerMessage, string, Answer | RedirectReply>> = {
     sequencer: node,
     ...(options?.standby !== undefined && { [options.standby]: standby(sequencer({ receivers })) }),
     ...Object.fromEntries(receivers.map((name) => [name, replica])),
@@ -61,13 +61,13 @@ const splitBrain = [
 ];
 const returns = ({ events }: Trace) => events.filter(({ kind }) => kind === 'return').length;
 const notes = ({ events }: Trace) => events.flatMap((event) => (event.kind === 'note' ? [event.text] : []));
-const rough: SomeFaults = { network: { loss: 0.2, duplication: 0.2, reordering: 0.3 } };
+const unreliableNetwork: SomeFaults = { network: { loss: 0.2, duplication: 0.2, reordering: 0.3 } };
 
 describe('a sequencer', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8])(
     'gives all replicas one order, although the network loses, repeats and reorders messages (seed %i)',
     (seed) => {
-      const { logs, trace } = run({ seed, faults: rough });
+      const { logs, trace } = run({ seed, faults: unreliableNetwork });
       expect(logs[0]).toHaveLength(10);
       expect(new Set(logs.map(String)).size).toBe(1);
       expect(returns(trace)).toBe(10);
@@ -99,7 +99,7 @@ describe('a burst', () => {
     ).flat();
 
   it('of many requests in one millisecond gets the same order on every replica, without gaps', () => {
-    const { logs, trace } = run({ script: burst(200), faults: rough });
+    const { logs, trace } = run({ script: burst(200), faults: unreliableNetwork });
     expect(logs[0]).toHaveLength(210);
     expect(new Set(logs.map(String)).size).toBe(1);
     expect(returns(trace)).toBe(210);

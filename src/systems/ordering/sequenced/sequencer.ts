@@ -18,8 +18,8 @@ import {
 } from '../../../sim/index.ts';
 import type { SequencerMessage } from './messages.ts';
 
-/** What a sequencer decides: an answer to the exercise. */
-export type SequencerAnswer = typeof sequencerSolution;
+/** The sequencer's logic: a solution to the exercise. */
+export type SequencerSolution = typeof sequencerSolution;
 export const sequencerSolution = { onRequest, onMissing, restart };
 
 export interface SequencerOptions {
@@ -41,10 +41,10 @@ export interface SequencerState {
   readonly copied: number;
 }
 
-/** The process that puts all requests into one order by giving each a number. */
+/** The process that puts all requests into a total order by assigning each a sequence number. */
 export function sequencer(
   { receivers, standby, gating = false }: SequencerOptions,
-  { onRequest, onMissing, restart }: SequencerAnswer = sequencerSolution,
+  { onRequest, onMissing, restart }: SequencerSolution = sequencerSolution,
 ): Program<SequencerState, SequencerMessage, string, never> {
   type Effects = Effect<SequencerMessage, never>[];
 
@@ -61,11 +61,11 @@ export function sequencer(
     const { sequencer, effects } = onRequest(before.sequencer, request);
     const state = { ...before, sequencer };
     const persisted = effects.flatMap(({ kind, entry }) => (kind === 'persist' ? [entry] : []));
-    const carriedOut = effects.flatMap(({ kind, entry }): Effects => {
+    const executed = effects.flatMap(({ kind, entry }): Effects => {
       if (kind === 'persist') return [append('journal', entry)];
       return isHeld(state, entry) ? [] : publish([entry]);
     });
-    return { state, effects: [...carriedOut, ...copy(persisted)] };
+    return { state, effects: [...executed, ...copy(persisted)] };
   }
 
   /** Publishes the entries that were held until now. */
@@ -74,7 +74,7 @@ export function sequencer(
     return { state, effects: publish(held.filter((entry) => !isHeld(state, entry))) };
   }
 
-  function beat(state: SequencerState): Effects {
+  function sendHeartbeats(state: SequencerState): Effects {
     const { entries, next } = state.sequencer;
     const last = next - 1;
     return [
@@ -82,7 +82,7 @@ export function sequencer(
       ...(standby === undefined ? [] : [send(standby, { kind: 'heartbeat', last } as const)]),
       // The standby may not have received the entries that it has not confirmed.
       ...copy(entries.filter((entry) => isHeld(state, entry))),
-      setTimer('heartbeat', heartbeatEvery),
+      setTimer('heartbeat', heartbeatIntervalMs),
     ];
   }
 
@@ -95,7 +95,7 @@ export function sequencer(
           const journal = (input.disk['journal'] ?? []) as readonly Entry[];
           return {
             state: { ...state, sequencer: restart(journal) },
-            effects: [setTimer('heartbeat', heartbeatEvery)],
+            effects: [setTimer('heartbeat', heartbeatIntervalMs)],
           };
         }
         case 'request': {
@@ -104,7 +104,7 @@ export function sequencer(
         }
         case 'timer':
           if (input.timer === 'alone') return release(state, { ...state, gating: false });
-          return { state, effects: input.timer === 'heartbeat' ? beat(state) : [] };
+          return { state, effects: input.timer === 'heartbeat' ? sendHeartbeats(state) : [] };
         case 'message': {
           const { from, message } = input;
           if (message.kind === 'copied')
@@ -125,4 +125,4 @@ export function sequencer(
   };
 }
 
-const heartbeatEvery = 50;
+const heartbeatIntervalMs = 50;

@@ -1,10 +1,10 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { redirect, type Answer, type Elsewhere } from '../request.ts';
-import { journal } from '../journal.ts';
+import { redirect, type Answer, type RedirectReply } from '../request.ts';
+import { journal } from '../journal-machine.ts';
 import { oneOrder } from '../report.ts';
 import type { SequencerMessage } from './messages.ts';
-import { receiverSolution, sequencedReplica, type ReceiverAnswer, type ReplicaState } from './replica.ts';
-import { sequencer, sequencerSolution, type SequencerAnswer, type SequencerState } from './sequencer.ts';
+import { receiverSolution, sequencedReplica, type ReceiverSolution, type ReplicaState } from './replica.ts';
+import { sequencer, sequencerSolution, type SequencerSolution, type SequencerState } from './sequencer.ts';
 import { standby, type StandbyState } from './standby.ts';
 
 export interface SequencedOptions {
@@ -13,11 +13,11 @@ export interface SequencedOptions {
   /** Publishes only entries that the standby has. End this with `fire alone of sequencer`. */
   readonly gating?: boolean;
   readonly replicas?: readonly NodeId[];
-  /** The replicas that answer clients. The default is all of them. */
+  /** The replicas that respond to clients. The default is all of them. */
   readonly answering?: readonly NodeId[];
   /** What the sequencer and the replicas run, instead of the reference solutions. */
-  readonly sequencer?: SequencerAnswer;
-  readonly receiver?: ReceiverAnswer;
+  readonly sequencer?: SequencerSolution;
+  readonly receiver?: ReceiverSolution;
 }
 
 type State = SequencerState | StandbyState | ReplicaState<readonly string[], number>;
@@ -28,9 +28,9 @@ export function sequencedSystem({
   standby: hasStandby = gating,
   replicas = ['r1', 'r2', 'r3'],
   answering = replicas,
-  sequencer: numbers = sequencerSolution,
+  sequencer: sequencerLogic = sequencerSolution,
   receiver = receiverSolution,
-}: SequencedOptions = {}): System<State, SequencerMessage, string, Answer<number> | Elsewhere> {
+}: SequencedOptions = {}): System<State, SequencerMessage, string, Answer<number> | RedirectReply> {
   const standbys = hasStandby ? ['standby'] : [];
   return {
     nodes: ['sequencer', ...standbys, ...replicas],
@@ -38,10 +38,10 @@ export function sequencedSystem({
       if (replicas.includes(node)) return sequencedReplica(journal, receiver, answering.includes(node));
       return node === 'standby'
         ? standby(sequencer({ receivers: replicas }))
-        : sequencer({ receivers: replicas, standby: standbys[0], gating }, numbers);
+        : sequencer({ receivers: replicas, standby: standbys[0], gating }, sequencerLogic);
     },
     clients: { retryAfter: 150, tries: 40, redirect },
-    readCommand: (words) => words,
+    readCommand: (text) => text,
     inTheEnd: oneOrder(replicas),
   };
 }

@@ -1,38 +1,42 @@
 import { append, send } from '../../../sim/index.ts';
-import { handOver, post, type Invoice, type Parcel } from '../domain/external-effects.ts';
+import { sendParcel, sendInvoice, type Invoice, type Parcel } from '../domain/external-effects.ts';
 import type { Service } from '../service-runtime.ts';
-import type { DirectedMessage, Directive, Report } from './rules.ts';
+import type { DirectedMessage, Directive, DirectiveResult } from './rules.ts';
 
-export interface Shipping {
+export interface ShippingState {
   /** Stored: the orders to be shipped. Those without a parcel are being packed. */
   readonly asked: readonly Extract<Directive, { readonly kind: 'ship-order' }>[];
   /** Stored: the parcels that were sent. */
   readonly parcels: readonly Parcel[];
 }
 
-const report = (about: Directive, command: Report['command'], id = about.id) =>
-  send('orders', { kind: 'report', id, correlationId: about.correlationId, command } as const);
+const report = (directive: Directive, command: DirectiveResult['command'], id = directive.id) =>
+  send('orders', { kind: 'report', id, correlationId: directive.correlationId, command } as const);
 
-const parcelOf = ({ parcels }: Shipping, { order }: Directive) =>
+const parcelOf = ({ parcels }: ShippingState, { order }: Directive) =>
   parcels.find((parcel) => parcel.order === order);
 
-/** The report that packing has begun has an id of its own, because it does not answer the directive yet. */
-function howItStands(state: Shipping, about: Directive) {
-  const { id, order } = about;
-  const parcel = parcelOf(state, about);
+/**
+ * Reports the order's current shipping status. The report that packing has begun has its own ID, because it
+ * doesn't complete the directive.
+ */
+function statusReport(state: ShippingState, directive: Directive) {
+  const { id, order } = directive;
+  const parcel = parcelOf(state, directive);
   return parcel
-    ? report(about, { kind: 'note-shipped', order, address: parcel.address })
-    : report(about, { kind: 'note-shipping', order }, `${id}, begun`);
+    ? report(directive, { kind: 'note-shipped', order, address: parcel.address })
+    : report(directive, { kind: 'note-shipping', order }, `${id}, begun`);
 }
 
-export const shipping: Service<Shipping, DirectedMessage> = {
-  open: ({ asked = [], parcels = [] }) => ({ state: { asked, parcels } as Shipping, effects: [] }),
-  receive(state, heard) {
-    if (heard.kind !== 'ship-order') return { state, effects: [] };
-    if (state.asked.some(({ id }) => id === heard.id)) return { state, effects: [howItStands(state, heard)] };
+export const shipping: Service<ShippingState, DirectedMessage> = {
+  open: ({ asked = [], parcels = [] }) => ({ state: { asked, parcels } as ShippingState, effects: [] }),
+  receive(state, message) {
+    if (message.kind !== 'ship-order') return { state, effects: [] };
+    if (state.asked.some(({ id }) => id === message.id))
+      return { state, effects: [statusReport(state, message)] };
     return {
-      state: { ...state, asked: [...state.asked, heard] },
-      effects: [append('asked', heard), howItStands(state, heard)],
+      state: { ...state, asked: [...state.asked, message] },
+      effects: [append('asked', message), statusReport(state, message)],
     };
   },
   jobs: (state) => state.asked.filter((each) => !parcelOf(state, each)).map(({ id }) => `pack for ${id}`),
@@ -40,7 +44,7 @@ export const shipping: Service<Shipping, DirectedMessage> = {
     const asked = state.asked.find(({ id }) => job === `pack for ${id}`);
     if (!asked) return { state, effects: [] };
     const after = { ...state, parcels: [...state.parcels, asked.parcel] };
-    return { state: after, effects: [handOver(asked.parcel), howItStands(after, asked)] };
+    return { state: after, effects: [sendParcel(asked.parcel), statusReport(after, asked)] };
   },
 };
 
@@ -48,11 +52,11 @@ export const shipping: Service<Shipping, DirectedMessage> = {
 export const invoicing: Service<readonly Invoice[], DirectedMessage> = {
   open: ({ invoices = [] }) => ({ state: invoices as readonly Invoice[], effects: [] }),
   rows: (invoices) => invoices,
-  receive(invoices, heard) {
-    if (heard.kind !== 'send-invoice') return { state: invoices, effects: [] };
-    const { order, invoice } = heard;
-    const done = report(heard, { kind: 'note-invoiced', order });
+  receive(invoices, message) {
+    if (message.kind !== 'send-invoice') return { state: invoices, effects: [] };
+    const { order, invoice } = message;
+    const done = report(message, { kind: 'note-invoiced', order });
     if (invoices.some((each) => each.order === order)) return { state: invoices, effects: [done] };
-    return { state: [...invoices, invoice], effects: [post(invoice), done] };
+    return { state: [...invoices, invoice], effects: [sendInvoice(invoice), done] };
   },
 };

@@ -3,12 +3,12 @@ import { decideOn, fold, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
 import type { Envelope } from '../../events/handle.ts';
 import { invoiceFor, parcelFor, type Invoice, type Parcel } from '../domain/external-effects.ts';
-import { orders, type Order, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
-import type { Reference } from '../domain/rows.ts';
+import { orders, type OrderState, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
+import type { RowKey } from '../domain/rows.ts';
 import { users, type User, type UserCommand } from '../domain/users.ts';
 import type { Country } from '../protocol.ts';
 
-/** The commands of the orders service: requests from clients, and answers from the services that it has asked. */
+/** The commands of the orders service: requests from clients, and responses from other services. */
 export type OrderRequest =
   | OrderCommand
   | {
@@ -21,27 +21,27 @@ export type OrderRequest =
   | { readonly kind: 'note-invoiced'; readonly order: number };
 
 /**
- * A request to another service. The command that records its answer has the same id, so the journal shows which
- * requests are still open.
+ * A request to another service. The command that records its response has the same ID, so the journal shows
+ * which requests are still pending.
  */
 export type OutgoingRequest = { readonly id: string; readonly order: number } & (
-  | { readonly kind: 'ask'; readonly about: Reference }
+  | { readonly kind: 'ask'; readonly about: RowKey }
   | { readonly kind: 'ship-order'; readonly parcel: Parcel }
   | { readonly kind: 'send-invoice'; readonly invoice: Invoice }
 );
 
-export type DirectedMessage = Directive | Report;
+export type DirectedMessage = Directive | DirectiveResult;
 
 /**
- * An instruction to shipping or invoicing. It is sent until it is answered, and the receiver recognises duplicates by
- * the id.
+ * A command to shipping or invoicing. It's resent until there's a response, and the receiver deduplicates it
+ * by ID.
  */
 export type Directive = Exclude<OutgoingRequest, { readonly kind: 'ask' }> & {
   readonly correlationId: string;
 };
 
 /** The result of a directive. It is sent again when the directive arrives again. */
-export interface Report {
+export interface DirectiveResult {
   readonly kind: 'report';
   readonly id: string;
   readonly correlationId: string;
@@ -49,31 +49,31 @@ export interface Report {
 }
 
 /** Orders by number, or users by name. */
-export type Book<Entry> = Readonly<Record<string, Entry>>;
+export type EntitiesByKey<Entry> = Readonly<Record<string, Entry>>;
 
 /** Contains both releases, because a replay needs all rules that were ever in force. */
-export const orderBook: RuleBook<Book<Order>, Envelope<OrderRequest>, OutgoingRequest> = [
+export const orderBook: RuleBook<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest> = [
   orderRules(orders(1)),
   orderRules(orders(2)),
 ];
 
-export const userBook: RuleBook<Book<User>, Envelope<UserCommand>, never> = [
+export const userBook: RuleBook<EntitiesByKey<User>, Envelope<UserCommand>, never> = [
   {
     initialState: () => ({}),
-    execute: (book, { command }) => carryOut(users, book, command.user, command),
+    execute: (book, { command }) => decideAndApply(users, book, command.user, command),
   },
 ];
 
 function orderRules(
-  decider: Decider<Order, OrderCommand, OrderEvent>,
-): Rules<Book<Order>, Envelope<OrderRequest>, OutgoingRequest> {
+  decider: Decider<OrderState, OrderCommand, OrderEvent>,
+): Rules<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest> {
   return {
     initialState: () => ({}),
 
     execute(book, { command }) {
       const { order } = command;
       const known = book[order];
-      const done = (...effects: OutgoingRequest[]): Executed<Book<Order>, OutgoingRequest> => ({
+      const done = (...effects: OutgoingRequest[]): Executed<EntitiesByKey<OrderState>, OutgoingRequest> => ({
         kind: 'done',
         state: book,
         effects,
@@ -98,9 +98,9 @@ function orderRules(
         case 'note-invoiced':
           return done();
         default: {
-          const executed = carryOut(decider, book, String(order), command);
+          const executed = decideAndApply(decider, book, String(order), command);
           if (executed.kind === 'refused' || command.kind !== 'pay-order') return executed;
-          const { user } = executed.state[order] as Order & { readonly user: string };
+          const { user } = executed.state[order] as OrderState & { readonly user: string };
           return {
             ...executed,
             effects: [{ kind: 'ask', id: `address for ${order}`, order, about: `user ${user}` }],
@@ -112,12 +112,12 @@ function orderRules(
 }
 
 /** Applies the events of the decision to the state. They are not stored, because the journal contains the command. */
-function carryOut<State, Command, Event extends DomainEvent>(
+function decideAndApply<State, Command, Event extends DomainEvent>(
   decider: Decider<State, Command, Event>,
-  book: Book<State>,
+  book: EntitiesByKey<State>,
   key: string,
   command: Command,
-): Executed<Book<State>, never> {
+): Executed<EntitiesByKey<State>, never> {
   const before = book[key] ?? decider.initialState();
   const decision = decideOn(decider, before, command);
   if (decision.kind === 'refused') return decision;

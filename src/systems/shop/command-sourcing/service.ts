@@ -8,18 +8,24 @@ import {
   type RuleBook,
 } from '../../events/command-journal.ts';
 import type { Envelope } from '../../events/handle.ts';
-import { sealed } from '../../events/determinism-guard.ts';
-import type { Row } from '../domain/rows.ts';
-import { ask, type Answer, type Letter, type Question, type Service } from '../service-runtime.ts';
+import { runDeterministic } from '../../events/determinism-guard.ts';
+import type { ShopRow } from '../domain/rows.ts';
+import {
+  queryRow,
+  type RowResponse,
+  type UnacknowledgedMessage,
+  type RowQuery,
+  type Service,
+} from '../service-runtime.ts';
 import type { Release, ShopReply } from '../protocol.ts';
 import type { DirectedMessage, OutgoingRequest } from './rules.ts';
 
-export interface Journaled<State, Command> {
+export interface JournaledState<State, Command> {
   /** Stored. */
   readonly journal: CommandJournal<Envelope<Command>>;
   /**
-   * Stored: the number of the rules in force. `fire deploy of orders` switches to the next rules, for all later
-   * commands.
+   * Stored: the version of the rules in force. `fire deploy of orders` switches to the next version, for all
+   * later commands.
    */
   readonly rules: number;
 
@@ -27,23 +33,23 @@ export interface Journaled<State, Command> {
   readonly state: State;
   /** The replies, by the id of the command. */
   readonly replies: Readonly<Record<string, ShopReply>>;
-  /** The requests to other services that no command in the journal has answered yet. */
-  readonly open: readonly Open[];
+  /** The requests to other services whose response isn't in the journal yet. */
+  readonly open: readonly PendingOutgoingRequest[];
 }
 
-export interface Open {
+export interface PendingOutgoingRequest {
   readonly wanted: OutgoingRequest;
   readonly correlationId: string;
 }
 
 /** Replays the journal. Requests to other services are listed but not sent, because they were sent the first time. */
-export function reopen<State, Command>(
+export function recoverFromJournal<State, Command>(
   book: RuleBook<State, Envelope<Command>, OutgoingRequest>,
   disk: Disk,
   release = 1,
-): Journaled<State, Command> {
+): JournaledState<State, Command> {
   const entries = (disk['journal'] ?? []) as readonly JournalEntry<Envelope<Command>>[];
-  const fresh: Journaled<State, Command> = {
+  const fresh: JournaledState<State, Command> = {
     journal: { entries: [] },
     rules: (disk['rules'] ?? release) as number,
     state: book[0]!.initialState(),
@@ -51,20 +57,20 @@ export function reopen<State, Command>(
     open: [],
   };
   return replay(book, { entries }).outcomes.reduce(
-    (node, { entry, outcome }) => follow(node, entry, outcome),
+    (node, { entry, outcome }) => applyOutcome(node, entry, outcome),
     fresh,
   );
 }
 
 /**
- * Applies the outcome of one command. A command with the id of an open request is the answer to that request, and
- * closes it.
+ * Applies the outcome of one command. A command with the ID of a pending request is its response, and
+ * completes it.
  */
-function follow<State, Command>(
-  node: Journaled<State, Command>,
+function applyOutcome<State, Command>(
+  node: JournaledState<State, Command>,
   entry: JournalEntry<Envelope<Command>>,
   outcome: Executed<State, OutgoingRequest>,
-): Journaled<State, Command> {
+): JournaledState<State, Command> {
   const { id, correlationId = id } = entry.command;
   const journal = { entries: [...node.journal.entries, entry] };
   const open = node.open.filter(({ wanted }) => wanted.id !== id);
@@ -80,27 +86,34 @@ function follow<State, Command>(
 }
 
 interface Owner<State, Command> {
-  rowsOf(state: State): readonly Row[];
+  rowsOf(state: State): readonly ShopRow[];
   /** Translates a message from another service into a command for the journal. */
-  understand?(heard: DirectedMessage | Answer, open: readonly Open[]): Envelope<Command> | undefined;
+  toJournalCommand?(
+    message: DirectedMessage | RowResponse,
+    open: readonly PendingOutgoingRequest[],
+  ): Envelope<Command> | undefined;
 }
 
-export function journaled<State, Command>(
+/**
+ * A service that records each command in a journal before it executes it, and recovers by replaying the
+ * journal.
+ */
+export function journaledService<State, Command>(
   book: RuleBook<State, Envelope<Command>, OutgoingRequest>,
   release: Release,
   owner: Owner<State, Command>,
-): Service<Journaled<State, Command>, DirectedMessage> {
-  type Node = Journaled<State, Command>;
+): Service<JournaledState<State, Command>, DirectedMessage> {
+  type Node = JournaledState<State, Command>;
 
-  function carryOut(node: Node, envelope: Envelope<Command>) {
+  function execute(node: Node, envelope: Envelope<Command>) {
     const entry = record(node.journal, envelope, node.rules).entries.at(-1)!;
-    const outcome = sealed('execute', () => book[node.rules - 1]!.execute(node.state, envelope));
-    return { state: follow(node, entry, outcome), effects: [append('journal', entry)] };
+    const outcome = runDeterministic('execute', () => book[node.rules - 1]!.execute(node.state, envelope));
+    return { state: applyOutcome(node, entry, outcome), effects: [append('journal', entry)] };
   }
 
   return {
     open(disk) {
-      const state = reopen(book, disk, release);
+      const state = recoverFromJournal(book, disk, release);
       const { length } = state.journal.entries;
       const replayed = `has replayed ${length} commands without repeating their side effects; ${state.open.length} requests to other services are still pending`;
       return { state, effects: length === 0 ? [] : [note(replayed)] };
@@ -108,16 +121,16 @@ export function journaled<State, Command>(
     rows: ({ state }) => owner.rowsOf(state),
     replyTo: ({ replies }, id) => replies[id],
     handle(node, command, id) {
-      const { state, effects } = carryOut(node, { id, command: command as Command });
+      const { state, effects } = execute(node, { id, command: command as Command });
       return { state, effects, reply: state.replies[id]! };
     },
-    receive(node, heard) {
-      const told = owner.understand?.(heard, node.open);
-      return told && !Object.hasOwn(node.replies, told.id)
-        ? carryOut(node, told)
+    receive(node, message) {
+      const envelope = owner.toJournalCommand?.(message, node.open);
+      return envelope && !Object.hasOwn(node.replies, envelope.id)
+        ? execute(node, envelope)
         : { state: node, effects: [] };
     },
-    outbox: ({ open }) => open.map(letterOf),
+    outbox: ({ open }) => open.map(outboxMessageOf),
     /** The journal records the rules of each command, so that a replay gives the original results. */
     fire(node, timer) {
       if (timer !== 'deploy') return { state: node, effects: [] };
@@ -130,8 +143,11 @@ export function journaled<State, Command>(
   };
 }
 
-function letterOf({ wanted, correlationId }: Open): Letter<DirectedMessage | Question> {
-  if (wanted.kind === 'ask') return ask(wanted.id, wanted.about, correlationId);
+function outboxMessageOf({
+  wanted,
+  correlationId,
+}: PendingOutgoingRequest): UnacknowledgedMessage<DirectedMessage | RowQuery> {
+  if (wanted.kind === 'ask') return queryRow(wanted.id, wanted.about, correlationId);
   const to = wanted.kind === 'ship-order' ? 'shipping' : 'invoicing';
   return { id: wanted.id, to, message: { ...wanted, correlationId } };
 }

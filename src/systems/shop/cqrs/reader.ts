@@ -1,35 +1,41 @@
 import { note, persist, reply, setTimer, type Effect, type NodeId } from '../../../sim/index.ts';
 import { catchUp, unread, type CaughtUp, type Projected, type Projection } from '../../events/projection.ts';
 import { requestId } from '../architecture.ts';
-import { notMine } from '../domain/requests.ts';
+import { wrongService } from '../domain/requests.ts';
 import type { Rows } from '../domain/tables.ts';
-import { onFacts, subscriptions, type Facts, type Following, type Processed } from '../feed.ts';
-import type { Client, Service } from '../service-runtime.ts';
+import {
+  onEventBatch,
+  subscriptions,
+  type EventBatch,
+  type SubscriptionState,
+  type ProcessedBatch,
+} from '../feed.ts';
+import type { RequestOrigin, Service } from '../service-runtime.ts';
 import type { ShopQuery, ShopReply } from '../protocol.ts';
 import type { ReadModel } from './views.ts';
-import type { AnyRow, Copy, RowChanged, TablesMessage } from './write-side.ts';
+import type { AnyRow, TableSnapshot, RowChanged, TablesMessage } from './write-side.ts';
 
 interface ReaderOptions<View, Row> {
   readonly model: ReadModel<View, Row>;
   /** The node whose changes it reads. */
-  readonly of: NodeId;
-  readonly answers: ShopQuery['kind'];
+  readonly sourceNode: NodeId;
+  readonly serves: ShopQuery['kind'];
   /** False for a reader on standby. It starts when an operator fires its timer `join`. */
   readonly joins?: boolean;
 }
 
-export interface Reading<View = unknown> {
+export interface ReaderState<View = unknown> {
   /** Stored: the view and its checkpoint. */
-  readonly following: Following<View>;
+  readonly following: SubscriptionState<View>;
   /** Stored. */
   readonly joined: boolean;
   /** Queries that need a position that the view has not reached yet. */
-  readonly waiting: readonly (Client & { readonly atLeast: number })[];
+  readonly waiting: readonly (RequestOrigin & { readonly atLeast: number })[];
 }
 
 /** How long a query can wait for the view to catch up, in milliseconds. */
-const patience = 150;
-const giveUpOn = 'give up on ';
+const queryTimeoutMs = 150;
+const timeoutTimerPrefix = 'give up on ';
 
 /**
  * The read side: a view of the changes of another node, with a checkpoint. `fire rebuild of order-list` deletes the
@@ -37,20 +43,20 @@ const giveUpOn = 'give up on ';
  */
 export function reader<View, Row extends AnyRow>({
   model,
-  of,
-  answers,
+  sourceNode,
+  serves,
   joins = true,
-}: ReaderOptions<View, Row>): Service<Reading<View>, TablesMessage> {
-  type Node = Reading<View>;
+}: ReaderOptions<View, Row>): Service<ReaderState<View>, TablesMessage> {
+  type Node = ReaderState<View>;
   const { projection } = model;
 
-  const viewIn = ({ following: { sources } }: Node): Projected<View> => sources[of]!;
+  const viewIn = ({ following: { sources } }: Node): Projected<View> => sources[sourceNode]!;
   const begin = (projected: Projected<View>): Node['following'] => ({
-    sources: { [of]: projected },
+    sources: { [sourceNode]: projected },
     heard: [],
   });
 
-  /** Answers the waiting queries whose position the view has reached. */
+  /** Responds to the waiting queries whose position the view has reached. */
   function serve(node: Node): {
     readonly state: Node;
     readonly effects: readonly Effect<never, ShopReply>[];
@@ -63,7 +69,7 @@ export function reader<View, Row extends AnyRow>({
     };
   }
 
-  function giveUp(node: Node, id: string) {
+  function onQueryTimeout(node: Node, id: string) {
     const query = node.waiting.find((each) => requestId(each) === id);
     if (!query) return { state: node, effects: [] };
     const sentence = `This view has read up to position ${viewIn(node).checkpoint}, but the query needs position ${query.atLeast}. Retry later, or query another view.`;
@@ -84,19 +90,27 @@ export function reader<View, Row extends AnyRow>({
     }),
 
     query(node, { kind, atLeast = 0 }, from) {
-      if (kind !== answers)
-        return { state: node, effects: [reply(from, { kind: 'refused', sentence: notMine({ kind }) })] };
+      if (kind !== serves)
+        return { state: node, effects: [reply(from, { kind: 'refused', sentence: wrongService({ kind }) })] };
       const id = requestId(from);
       const others = node.waiting.filter((each) => requestId(each) !== id);
       const { state, effects } = serve({ ...node, waiting: [...others, { ...from, atLeast }] });
       const waits = state.waiting.length > others.length;
-      return { state, effects: [...effects, ...(waits ? [setTimer(`${giveUpOn}${id}`, patience)] : [])] };
+      return {
+        state,
+        effects: [...effects, ...(waits ? [setTimer(`${timeoutTimerPrefix}${id}`, queryTimeoutMs)] : [])],
+      };
     },
 
-    receive(node, heard) {
-      if (!node.joined || (heard.kind !== 'facts' && heard.kind !== 'copy'))
+    receive(node, received) {
+      if (!node.joined || (received.kind !== 'facts' && received.kind !== 'copy'))
         return { state: node, effects: [] };
-      const { following, outcome, confirm } = listen(node.following, projection, of, heard);
+      const { following, outcome, confirm } = processChanges(
+        node.following,
+        projection,
+        sourceNode,
+        received,
+      );
       const { state, effects } = serve({ ...node, following });
       return {
         state,
@@ -114,7 +128,8 @@ export function reader<View, Row extends AnyRow>({
     outbox: ({ joined, following }) => (joined ? subscriptions(following) : []),
 
     fire(node, timer) {
-      if (timer.startsWith(giveUpOn)) return giveUp(node, timer.slice(giveUpOn.length));
+      if (timer.startsWith(timeoutTimerPrefix))
+        return onQueryTimeout(node, timer.slice(timeoutTimerPrefix.length));
       if (timer !== 'join' && timer !== 'rebuild') return { state: node, effects: [] };
       const state = { ...node, joined: true, following: begin(unread(projection)) };
       return { state, effects: [persist('joined', true), persist('view', viewIn(state))] };
@@ -126,24 +141,25 @@ export function reader<View, Row extends AnyRow>({
  * Processes changes, or a copy of all rows that replaces the changes. A follower of a table receives only rows of that
  * table.
  */
-export function listen<View, Row extends AnyRow>(
-  state: Following<View>,
+export function processChanges<View, Row extends AnyRow>(
+  state: SubscriptionState<View>,
   projection: Projection<View, RowChanged<Row>>,
   source: NodeId,
-  message: Facts<RowChanged<AnyRow>> | Copy,
-): Processed<View, RowChanged<Row>> {
-  if (message.kind === 'facts') return onFacts(state, projection, source, message as Facts<RowChanged<Row>>);
-  const { rows, position } = message as Copy<Row>;
-  const outcome = read(projection, rows);
-  const isNews = outcome.kind === 'caught-up' && position > state.sources[source]!.checkpoint;
+  message: EventBatch<RowChanged<AnyRow>> | TableSnapshot,
+): ProcessedBatch<View, RowChanged<Row>> {
+  if (message.kind === 'facts')
+    return onEventBatch(state, projection, source, message as EventBatch<RowChanged<Row>>);
+  const { rows, position } = message as TableSnapshot<Row>;
+  const outcome = projectRows(projection, rows);
+  const isNewer = outcome.kind === 'caught-up' && position > state.sources[source]!.checkpoint;
   const copied = { view: outcome.projected.view, checkpoint: position };
-  const sources = isNews ? { ...state.sources, [source]: copied } : state.sources;
-  const heard = { sources, heard: [...state.heard, source] };
-  return { ...onFacts(heard, projection, source, { kind: 'facts', events: [] }), outcome };
+  const sources = isNewer ? { ...state.sources, [source]: copied } : state.sources;
+  const received = { sources, heard: [...state.heard, source] };
+  return { ...onEventBatch(received, projection, source, { kind: 'facts', events: [] }), outcome };
 }
 
 /** Builds a view from the current rows, instead of from the changes that led to them. */
-export const read = <View, Row>(
+export const projectRows = <View, Row>(
   projection: Projection<View, RowChanged<Row>>,
   rows: Rows<Row>,
 ): CaughtUp<View> =>

@@ -1,9 +1,9 @@
 import type { Projection } from '../../events/projection.ts';
-import { inOrder, revenueLines, shippedLine, userLine } from '../domain/rows.ts';
+import { sortByOrderNumber, revenueLines, shippedLine, userLine } from '../domain/rows.ts';
 import type { OrderRow, UserRow } from '../domain/tables.ts';
 import type { RowChanged } from './write-side.ts';
 
-/** A read model: its own rows, which answer one question. */
+/** A read model: a projection that serves one query, and the formatting of its result. */
 export interface ReadModel<View, Row> {
   readonly projection: Projection<View, RowChanged<Row>>;
   lines(view: View): readonly string[];
@@ -12,7 +12,7 @@ export interface ReadModel<View, Row> {
 type ByKey<Entry> = Readonly<Record<string, Entry>>;
 
 /** Stores each entry under its key, so that a repeated row appears only once. */
-const keyed = <Row, Entry>(
+const keyedProjection = <Row, Entry>(
   entryOf: (row: Row) => Entry | undefined,
 ): Projection<ByKey<Entry>, RowChanged<Row>> => ({
   initialView: () => ({}),
@@ -24,26 +24,29 @@ const keyed = <Row, Entry>(
 });
 
 /** The addresses of the users, by key. */
-export type Homes = ByKey<Home>;
-type Home = Pick<UserRow, 'user' | 'address' | 'country'>;
+export type UserAddresses = ByKey<UserAddress>;
+type UserAddress = Pick<UserRow, 'user' | 'address' | 'country'>;
 
-const homeOf = ({ user, address, country }: UserRow): Home => ({ user, address, country });
+const addressOf = ({ user, address, country }: UserRow): UserAddress => ({ user, address, country });
 
-export const userList: ReadModel<Homes, UserRow> = {
-  projection: keyed((row) => (row.deleted ? undefined : homeOf(row))),
+export const userList: ReadModel<UserAddresses, UserRow> = {
+  projection: keyedProjection((row) => (row.deleted ? undefined : addressOf(row))),
   lines: (view) => Object.values(view).map(userLine),
 };
 
 /** Has a deliberate bug, which `fixProjection` corrects: deleted users stay in the list. */
-export const forgetfulUserList: ReadModel<Homes, UserRow> = { ...userList, projection: keyed(homeOf) };
+export const userListIgnoringDeletes: ReadModel<UserAddresses, UserRow> = {
+  ...userList,
+  projection: keyedProjection(addressOf),
+};
 
 type Shipped = Pick<OrderRow, 'order' | 'item' | 'user'>;
 
 export const orderList: ReadModel<ByKey<Shipped>, OrderRow> = {
-  projection: keyed(({ status, order, item, user }) =>
+  projection: keyedProjection(({ status, order, item, user }) =>
     status === 'shipped' ? { order, item, user } : undefined,
   ),
-  lines: (view) => inOrder(Object.values(view)).map(shippedLine),
+  lines: (view) => sortByOrderNumber(Object.values(view)).map(shippedLine),
 };
 
 interface Billed {
@@ -53,6 +56,6 @@ interface Billed {
 }
 
 export const revenue: ReadModel<ByKey<Billed>, OrderRow> = {
-  projection: keyed(({ order, total, tax }) => (tax === null ? undefined : { order, total, tax })),
+  projection: keyedProjection(({ order, total, tax }) => (tax === null ? undefined : { order, total, tax })),
   lines: (view) => revenueLines(Object.values(view)),
 };

@@ -2,19 +2,26 @@ import { persist, send, type Append, type Disk } from '../../../sim/index.ts';
 import { unread, type Projected, type Projection } from '../../events/projection.ts';
 import type { KnownUser } from '../architecture.ts';
 import {
-  handOver,
+  sendParcel,
   invoiceFor,
   parcelFor,
-  post,
+  sendInvoice,
   type Invoice,
   type Parcel,
 } from '../domain/external-effects.ts';
 import type { TaxRate } from '../domain/rows.ts';
-import type { OrderRow, Progress } from '../domain/tables.ts';
-import { subscriptions, type Following } from '../feed.ts';
-import { ask, isAnswer, type Answer, type Letter, type Question, type Service } from '../service-runtime.ts';
-import { listen } from './reader.ts';
-import type { Note, RowChanged, TablesMessage } from './write-side.ts';
+import type { OrderRow, FulfillmentProgress } from '../domain/tables.ts';
+import { subscriptions, type SubscriptionState } from '../feed.ts';
+import {
+  queryRow,
+  isRowResponse,
+  type RowResponse,
+  type UnacknowledgedMessage,
+  type RowQuery,
+  type Service,
+} from '../service-runtime.ts';
+import { processChanges } from './reader.ts';
+import type { ProgressReport, RowChanged, TablesMessage } from './write-side.ts';
 
 /** Work for one order. */
 interface Job {
@@ -23,13 +30,14 @@ interface Job {
 }
 type Jobs = Readonly<Record<string, Job>>;
 
-export interface Working<Sent = unknown> {
+export interface WorkerState<Sent = unknown> {
   /** Stored: the orders with open work, according to the changes that it has read. */
-  readonly following: Following<Jobs>;
+  readonly following: SubscriptionState<Jobs>;
   /** Stored: the parcels or invoices that were sent. */
   readonly sent: readonly Sent[];
   /**
-   * The packed orders, and the addresses by order. They can be lost in a crash: the worker then packs and asks again.
+   * The packed orders, and the addresses by order. They can be lost in a crash: the worker then packs and
+   * queries again.
    */
   readonly packed: readonly string[];
   readonly homes: Readonly<Record<string, KnownUser>>;
@@ -42,17 +50,17 @@ interface WorkerRole<Sent extends { readonly order: number }> {
   /** Whether the row shows that there is work to do. */
   isOpen(row: OrderRow): boolean;
   /** The progress to report when the work begins, if it takes time. */
-  readonly begun?: Progress;
+  readonly begun?: FulfillmentProgress;
   finish(row: OrderRow, home: KnownUser, rate: TaxRate | undefined): Sent | undefined;
   effect(sent: Sent): Append;
-  says(sent: Sent): Progress;
+  progressAfter(sent: Sent): FulfillmentProgress;
 }
 
-/** Reads the changes of the orders, and carries out one external effect for each order that needs it. */
+/** Reads the changes of the orders, and performs one external effect for each order that needs it. */
 function worker<Sent extends { readonly order: number }>(
   role: WorkerRole<Sent>,
-): Service<Working<Sent>, TablesMessage> {
-  type Node = Working<Sent>;
+): Service<WorkerState<Sent>, TablesMessage> {
+  type Node = WorkerState<Sent>;
 
   const open: Projection<Jobs, RowChanged<OrderRow>> = {
     initialView: () => ({}),
@@ -66,7 +74,10 @@ function worker<Sent extends { readonly order: number }>(
   const sentFor = ({ sent }: Node, { row: { order } }: Job) => sent.find((each) => each.order === order);
   const mustPack = (node: Node, key: string) => role.begun !== undefined && !node.packed.includes(key);
 
-  const noteOn = ({ row: { order }, correlationId }: Job, progress: Progress): Note => ({
+  const progressReport = (
+    { row: { order }, correlationId }: Job,
+    progress: FulfillmentProgress,
+  ): ProgressReport => ({
     kind: 'note',
     order,
     progress,
@@ -74,20 +85,25 @@ function worker<Sent extends { readonly order: number }>(
   });
 
   /**
-   * Until the row shows that the work is done, the worker repeats its report, or asks for the row that is still
-   * missing.
+   * Until the row shows that the work is done, the worker repeats its report, or queries for the row that
+   * it's missing.
    */
-  function letterFor(node: Node, key: string, job: Job): readonly Letter<Note | Question>[] {
+  function outboxFor(
+    node: Node,
+    key: string,
+    job: Job,
+  ): readonly UnacknowledgedMessage<ProgressReport | RowQuery>[] {
     const sent = sentFor(node, job);
-    if (sent) return [{ id: `${key} sent`, to: 'orders', message: noteOn(job, role.says(sent)) }];
+    if (sent)
+      return [{ id: `${key} sent`, to: 'orders', message: progressReport(job, role.progressAfter(sent)) }];
     if (mustPack(node, key)) return [];
     const about = node.homes[key]
       ? (`tax ${node.homes[key].country}` as const)
       : (`user ${job.row.user}` as const);
-    return [ask(`${key} ${about}`, about, job.correlationId)];
+    return [queryRow(`${key} ${about}`, about, job.correlationId)];
   }
 
-  function learn(node: Node, { id, row }: Answer) {
+  function onRowResponse(node: Node, { id, row }: RowResponse) {
     const [key] = id.split(' ') as [string];
     const job = jobsIn(node)[key];
     if (!job || row === null || sentFor(node, job)) return { state: node, effects: [] };
@@ -109,10 +125,10 @@ function worker<Sent extends { readonly order: number }>(
       effects: [],
     }),
 
-    receive(node, heard) {
-      if (isAnswer(heard)) return learn(node, heard);
-      if (heard.kind !== 'facts' && heard.kind !== 'copy') return { state: node, effects: [] };
-      const { following, confirm } = listen(node.following, open, 'orders', heard);
+    receive(node, message) {
+      if (isRowResponse(message)) return onRowResponse(node, message);
+      if (message.kind !== 'facts' && message.kind !== 'copy') return { state: node, effects: [] };
+      const { following, confirm } = processChanges(node.following, open, 'orders', message);
       const state = { ...node, following };
       const fresh = Object.entries(jobsIn(state)).filter(([key]) => !Object.hasOwn(jobsIn(node), key));
       const { begun } = role;
@@ -123,14 +139,14 @@ function worker<Sent extends { readonly order: number }>(
             ? []
             : [persist('jobs', following.sources['orders'])]),
           ...confirm,
-          ...(begun ? fresh.map(([, job]) => send('orders', noteOn(job, begun))) : []),
+          ...(begun ? fresh.map(([, job]) => send('orders', progressReport(job, begun))) : []),
         ],
       };
     },
 
     outbox: (node) => [
       ...subscriptions(node.following),
-      ...Object.entries(jobsIn(node)).flatMap(([key, job]) => letterFor(node, key, job)),
+      ...Object.entries(jobsIn(node)).flatMap(([key, job]) => outboxFor(node, key, job)),
     ],
     jobs: (node) =>
       Object.entries(jobsIn(node)).flatMap(([key, job]) =>
@@ -143,20 +159,20 @@ function worker<Sent extends { readonly order: number }>(
   };
 }
 
-/** Asks for the address last, when the parcel is packed. */
+/** Queries the address last, when the parcel is packed. */
 export const shipping = worker<Parcel>({
   key: 'parcels',
   isOpen: ({ status }) => status === 'paid' || status === 'shipping',
   begun: { status: 'shipping' },
   finish: parcelFor,
-  effect: handOver,
-  says: () => ({ status: 'shipped' }),
+  effect: sendParcel,
+  progressAfter: () => ({ status: 'shipped' }),
 });
 
 export const invoicing = worker<Invoice>({
   key: 'invoices',
   isOpen: ({ status, tax }) => status !== 'placed' && tax === null,
   finish: (row, _, rate) => rate && invoiceFor(row, rate),
-  effect: post,
-  says: ({ tax }) => ({ tax }),
+  effect: sendInvoice,
+  progressAfter: ({ tax }) => ({ tax }),
 });

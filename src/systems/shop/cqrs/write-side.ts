@@ -1,85 +1,88 @@
 import { persist, reply, type Disk } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
-import { notMine } from '../domain/requests.ts';
-import type { OrderRow, Progress, Rows, Table, UserRow } from '../domain/tables.ts';
+import { wrongService } from '../domain/requests.ts';
+import type { OrderRow, FulfillmentProgress, Rows, Table, UserRow } from '../domain/tables.ts';
 import {
-  noteProgress,
+  recordFollowerPosition,
   knownFollowers,
   undelivered,
-  type Facts,
+  type EventBatch,
   type Feed,
   type FeedMessage,
   type Followers,
 } from '../feed.ts';
-import type { Command, Service } from '../service-runtime.ts';
+import type { ServiceCommand, Service } from '../service-runtime.ts';
 import type { ShopReply } from '../protocol.ts';
 
 export type AnyRow = UserRow | OrderRow;
 
 /** Sends the new content of a row to the readers. It is not a domain event, and not a source of truth. */
-export type RowChanged<Of> = DomainEvent<'RowChanged', Of>;
-export type Change<Of> = RecordedEvent<RowChanged<Of>>;
+export type RowChanged<RowType> = DomainEvent<'RowChanged', RowType>;
+export type RowChange<RowType> = RecordedEvent<RowChanged<RowType>>;
 
 /** All rows at a position, for a reader that lacks changes that have been deleted. */
-export interface Copy<Of = AnyRow> {
+export interface TableSnapshot<RowType = AnyRow> {
   readonly kind: 'copy';
-  readonly rows: Rows<Of>;
+  readonly rows: Rows<RowType>;
   readonly position: number;
 }
 
 /** Progress that shipping or invoicing reports. */
-export interface Note {
+export interface ProgressReport {
   readonly kind: 'note';
   readonly order: number;
-  readonly progress: Progress;
+  readonly progress: FulfillmentProgress;
   readonly correlationId: string;
 }
 
-export type TablesMessage = FeedMessage<RowChanged<AnyRow>> | Copy | Note;
+export type TablesMessage = FeedMessage<RowChanged<AnyRow>> | TableSnapshot | ProgressReport;
 
 /** Stored in one write, so that readers receive every change, and no change that was not made. */
-export interface Tables<Of> {
+export interface WriteSideTables<RowType> {
   /** A row is overwritten: its old values are lost, and so is the reason for the change. */
-  readonly rows: Rows<Of>;
+  readonly rows: Rows<RowType>;
   /** The changes that some follower may still lack. Changes that all followers have processed are deleted. */
-  readonly outbox: readonly Change<Of>[];
+  readonly outbox: readonly RowChange<RowType>[];
   /** The position of the last change. */
   readonly position: number;
   /** The replies to requests that changed something, by request. */
   readonly replies: Readonly<Record<string, ShopReply>>;
 }
 
-export interface Writing<Of = AnyRow> {
-  readonly tables: Tables<Of>;
+export interface WriteSideState<RowType = AnyRow> {
+  readonly tables: WriteSideTables<RowType>;
   readonly followers: Followers;
 }
 
-/** The write side. It decides on commands, and sends its changes to the readers. It answers no queries. */
-export function writeSide<Of extends AnyRow, Own extends Command>({
+/**
+ * The write side. It handles commands, and sends its changes to the readers through a transactional outbox.
+ * It serves no queries.
+ */
+export function writeSide<RowType extends AnyRow, Own extends ServiceCommand>({
   write,
-  note,
-  tell,
-}: Table<Of, Own>): Service<Writing<Of>, TablesMessage> {
+  applyProgress: note,
+  toPublicRow: tell,
+}: Table<RowType, Own>): Service<WriteSideState<RowType>, TablesMessage> {
   function change(
-    { tables, followers }: Writing<Of>,
+    { tables, followers }: WriteSideState<RowType>,
     key: string,
-    row: Of,
+    row: RowType,
     id: string,
     correlationId: string,
     done = {},
   ) {
     const position = tables.position + 1;
     const metadata = { id: `${id}.${position}`, causationId: id, correlationId };
-    const changed: Change<Of> = {
+    const changed: RowChange<RowType> = {
       event: { type: 'RowChanged', data: row },
       metadata,
       stream: key,
       version: position,
       position,
     };
-    const after: Tables<Of> = {
+    const after: WriteSideTables<RowType> = {
       rows: { ...tables.rows, [key]: row },
-      outbox: [...stillWanted(tables.outbox, followers), changed],
+      outbox: [...unacknowledged(tables.outbox, followers), changed],
       position,
       replies: { ...tables.replies, ...done },
     };
@@ -91,13 +94,16 @@ export function writeSide<Of extends AnyRow, Own extends Command>({
 
   return {
     open: (disk: Disk) => ({
-      state: { tables: (disk['tables'] ?? emptyTables) as Tables<Of>, followers: knownFollowers(disk) },
+      state: {
+        tables: (disk['tables'] ?? emptyTables) as WriteSideTables<RowType>,
+        followers: knownFollowers(disk),
+      },
       effects: [],
     }),
     rows: ({ tables }) => Object.values(tables.rows).map(tell),
     query: (state, query, from) => ({
       state,
-      effects: [reply(from, { kind: 'refused', sentence: notMine(query) })],
+      effects: [reply(from, { kind: 'refused', sentence: wrongService(query) })],
     }),
     replyTo: ({ tables }, id) => tables.replies[id],
     handle(state, command, id) {
@@ -109,8 +115,13 @@ export function writeSide<Of extends AnyRow, Own extends Command>({
     },
     receive(state, message, from) {
       if (message.kind === 'follow' || message.kind === 'taken') {
-        const { followers, effects } = noteProgress(state.followers, from, message, feedOf(state.tables));
-        const outbox = stillWanted(state.tables.outbox, followers);
+        const { followers, effects } = recordFollowerPosition(
+          state.followers,
+          from,
+          message,
+          feedOf(state.tables),
+        );
+        const outbox = unacknowledged(state.tables.outbox, followers);
         return { state: { tables: { ...state.tables, outbox }, followers }, effects };
       }
       const before = message.kind === 'note' && state.tables.rows[message.order];
@@ -122,21 +133,24 @@ export function writeSide<Of extends AnyRow, Own extends Command>({
   };
 }
 
-const emptyTables: Tables<never> = { rows: {}, outbox: [], position: 0, replies: {} };
+const emptyTables: WriteSideTables<never> = { rows: {}, outbox: [], position: 0, replies: {} };
 
-function stillWanted<Of>(outbox: readonly Change<Of>[], followers: Followers): readonly Change<Of>[] {
+function unacknowledged<RowType>(
+  outbox: readonly RowChange<RowType>[],
+  followers: Followers,
+): readonly RowChange<RowType>[] {
   const taken = Math.min(...Object.values(followers).map((after) => after ?? 0));
   return outbox.filter(({ position }) => position > taken);
 }
 
 /** The changes that a follower lacks, or all rows if some of these changes have been deleted. */
-const feedOf = <Of extends AnyRow>({
+const feedOf = <RowType extends AnyRow>({
   rows,
   outbox,
   position,
-}: Tables<Of>): Feed<Facts<RowChanged<AnyRow>> | Copy> => ({
+}: WriteSideTables<RowType>): Feed<EventBatch<RowChanged<AnyRow>> | TableSnapshot> => ({
   last: position,
-  lackedBy(after) {
+  messageAfter(after) {
     const first = outbox[0]?.position ?? position + 1;
     return after + 1 < first
       ? { kind: 'copy', rows, position }

@@ -22,7 +22,7 @@ describe('users', () => {
     given(users, created).when({ kind: 'move-user', user: 'ana', address: 'Berlin' }).then();
   });
 
-  it('refuse a name that is taken, and commands for unknown or deleted users', () => {
+  it('reject a name that is taken, and commands for unknown or deleted users', () => {
     const bonn = { kind: 'move-user', user: 'ana', address: 'Bonn' } as const;
     expect(given(users, created).when(create).thenRefused()).toBe('The name ana is taken.');
     expect(given(users, created, deleted).when(create).thenRefused()).toBe('The name ana is taken.');
@@ -61,7 +61,7 @@ describe('orders', () => {
     expect(given(first, placed).when(place(berlin)).thenRefused()).toBe('Order 7 already exists.');
   });
 
-  it('refuse a customer who is unknown or deleted', () => {
+  it('reject a customer who is unknown or deleted', () => {
     for (const nobody of [{ kind: 'unknown' }, { ...berlin, kind: 'deleted' }] as const)
       expect(given(orders(1)).when(place(nobody)).thenRefused()).toBe('There is no user ana.');
   });

@@ -22,8 +22,10 @@ export interface Invoice {
   readonly tax: number;
 }
 
-export const handOver = (parcel: Parcel): Append => append('parcels', parcel);
-export const post = (invoice: Invoice): Append => append('invoices', invoice);
+/** The effect of sending a parcel. */
+export const sendParcel = (parcel: Parcel): Append => append('parcels', parcel);
+/** The effect of sending an invoice. */
+export const sendInvoice = (invoice: Invoice): Append => append('invoices', invoice);
 
 export const parcelFor = (
   { order, item, user }: Omit<Parcel, 'address'>,

@@ -18,13 +18,13 @@ export type InvoiceCommand =
   | (Bill & { readonly kind: 'open-invoice' })
   | { readonly kind: 'send-invoice'; readonly order: number; readonly percent: number };
 
-export type Invoice =
+export type InvoiceState =
   | { readonly status: 'none' }
   | (Bill & { readonly status: 'open' })
   | (Posted & { readonly status: 'sent' });
 
 /** One invoice for each order, however often it is requested. */
-export const invoices: Decider<Invoice, InvoiceCommand, InvoiceEvent> = {
+export const invoices: Decider<InvoiceState, InvoiceCommand, InvoiceEvent> = {
   initialState: () => ({ status: 'none' }),
 
   decide(state, command) {

@@ -3,7 +3,7 @@ import type { DomainEvent } from '../../events/event.ts';
 import type { KnownUser } from '../architecture.ts';
 import { totalOf, type Country, type Release, type ShopCommand } from '../protocol.ts';
 import { noSuchOrder, noSuchUser, orderExists, paidAlready } from './requests.ts';
-import type { OrderRow } from './rows.ts';
+import type { PublicOrderRow } from './rows.ts';
 
 /** A customer, as the users service knows them. */
 export type Customer =
@@ -33,14 +33,19 @@ interface OrderData {
 type PaidData = Pick<OrderData, 'order' | 'item' | 'total' | 'user'>;
 
 export type OrderCommand =
-  /** The command contains the customer, because `decide` cannot ask another service. */
+  /** The command contains the customer, because `decide` can't query another service. */
   | (Extract<ShopCommand, { readonly kind: 'place-order' }> & { readonly customer: Customer })
   | Extract<ShopCommand, { readonly kind: 'pay-order' }>
-  /** Shipping reports something that has happened. The report can arrive twice, and cannot be refused. */
+  /**
+   * Shipping reports something that has already happened. The report can arrive twice, and can't be rejected.
+   */
   | { readonly kind: 'note-shipping'; readonly order: number }
   | { readonly kind: 'note-shipped'; readonly order: number; readonly address: string };
 
-export type Order = { readonly status: 'none' } | ({ readonly status: 'placed' } & OrderData) | PaidOrder;
+export type OrderState =
+  | { readonly status: 'none' }
+  | ({ readonly status: 'placed' } & OrderData)
+  | PaidOrder;
 
 export interface PaidOrder extends OrderData {
   readonly status: 'paid' | 'shipping' | 'shipped';
@@ -49,7 +54,7 @@ export interface PaidOrder extends OrderData {
 }
 
 /** Each order has its own stream. */
-export const orders = (release: Release): Decider<Order, OrderCommand, OrderEvent> => ({
+export const orders = (release: Release): Decider<OrderState, OrderCommand, OrderEvent> => ({
   initialState: () => ({ status: 'none' }),
 
   decide(state, command) {
@@ -80,18 +85,18 @@ export const orders = (release: Release): Decider<Order, OrderCommand, OrderEven
   },
 });
 
-export const orderRows = (all: readonly Order[]): readonly OrderRow[] =>
+export const orderRows = (all: readonly OrderState[]): readonly PublicOrderRow[] =>
   all.flatMap((each) => {
     if (each.status === 'none') return [];
     const { order, item, user, total, status } = each;
     return [{ order, item, user, total, paid: isPaid(each), shipped: status === 'shipped' }];
   });
 
-export const isPaid = (order: Order): order is PaidOrder =>
+export const isPaid = (order: OrderState): order is PaidOrder =>
   order.status === 'paid' || order.status === 'shipping' || order.status === 'shipped';
 
 function place(
-  state: Order,
+  state: OrderState,
   { order, item, cents, user, customer }: Extract<OrderCommand, { readonly kind: 'place-order' }>,
   release: Release,
 ): readonly OrderEvent[] {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { ShopQuery, ShopRequest } from '../protocol.ts';
 
-/** The node that decides on a command, or that answers a query in an architecture without separate readers. */
+/** The node that handles a command, or that serves a query in an architecture without separate readers. */
 export const owners: Readonly<Record<ShopRequest['kind'], NodeId>> = {
   'create-user': 'users',
   'move-user': 'users',
@@ -16,10 +16,11 @@ export const owners: Readonly<Record<ShopRequest['kind'], NodeId>> = {
 export const isQuery = (request: ShopRequest): request is ShopQuery =>
   request.kind === 'list-users' || request.kind === 'list-shipped' || request.kind === 'show-revenue';
 
-/** The reasons for a refusal, which are the same in every architecture. */
-
-/** For a request that was sent to the wrong service. */
-export const notMine = ({ kind }: Pick<ShopRequest, 'kind'>): string =>
+/**
+ * The rejection message for a request that was sent to the wrong service. Like the ones below, it's the same
+ * in every architecture.
+ */
+export const wrongService = ({ kind }: Pick<ShopRequest, 'kind'>): string =>
   `This service does not handle ${kind}. Send the request to the service that owns the data.`;
 /** The name of a deleted user stays taken. */
 export const nameIsTaken = (user: string): string => `The name ${user} is taken.`;

@@ -4,20 +4,20 @@ import type { Invoice } from './external-effects.ts';
 import { printCents } from './money.ts';
 
 /** A row as its owner sends it to others, whatever the owner stores. */
-export type Row = KnownUser | OrderRow | TaxRate | Invoice;
-export type OrderRow = KnownOrder & { readonly shipped: boolean };
+export type ShopRow = KnownUser | PublicOrderRow | TaxRate | Invoice;
+export type PublicOrderRow = KnownOrder & { readonly shipped: boolean };
 export interface TaxRate {
   readonly country: Country;
   readonly percent: number;
 }
 
-/** The name of a row that others can ask for: `user ana`, `order 7`, `tax DE`. */
-export type Reference = `user ${string}` | `order ${number}` | `tax ${Country}`;
+/** The key by which other services query a row: `user ana`, `order 7`, `tax DE`. */
+export type RowKey = `user ${string}` | `order ${number}` | `tax ${Country}`;
 
-export type RowOf<About extends Reference> = About extends `user ${string}`
+export type RowOf<About extends RowKey> = About extends `user ${string}`
   ? KnownUser
   : About extends `order ${number}`
-    ? OrderRow
+    ? PublicOrderRow
     : TaxRate;
 
 /** The tax rates, which never change. */
@@ -26,18 +26,20 @@ export const rates: readonly TaxRate[] = Object.entries(taxRates).map(([country,
   percent,
 }));
 
-export function refer(row: Row): Reference {
+export function rowKeyOf(row: ShopRow): RowKey {
   if ('percent' in row) return `tax ${row.country}`;
   return 'address' in row ? `user ${row.user}` : `order ${row.order}`;
 }
 
-/** The answer to a query. The lines are the same in every architecture, so that readers can be compared. */
-export function linesOf({ kind }: Pick<ShopQuery, 'kind'>, rows: readonly Row[]): readonly string[] {
+/** The result of a query. The lines are the same in every architecture, so that readers can be compared. */
+export function linesOf({ kind }: Pick<ShopQuery, 'kind'>, rows: readonly ShopRow[]): readonly string[] {
   switch (kind) {
     case 'list-users':
       return rows.flatMap((row) => ('address' in row && !row.deleted ? [userLine(row)] : []));
     case 'list-shipped':
-      return inOrder(rows.flatMap((row) => ('shipped' in row && row.shipped ? [row] : []))).map(shippedLine);
+      return sortByOrderNumber(rows.flatMap((row) => ('shipped' in row && row.shipped ? [row] : []))).map(
+        shippedLine,
+      );
     case 'show-revenue':
       return revenueLines(rows.flatMap((row) => ('tax' in row ? [row] : [])));
   }
@@ -56,14 +58,15 @@ const revenueLine = ({ order, total, tax }: Billed): string =>
 
 /** One line for each invoice, and the sum without tax. */
 export const revenueLines = (invoices: readonly Billed[]): string[] => [
-  ...inOrder(invoices).map(revenueLine),
+  ...sortByOrderNumber(invoices).map(revenueLine),
   `in all ${printCents(invoices.reduce((sum, { total }) => sum + total, 0))}`,
 ];
 
-export const inOrder = <Row extends { readonly order: number }>(rows: readonly Row[]): Row[] =>
-  [...rows].sort((one, other) => one.order - other.order);
+export const sortByOrderNumber = <ShopRow extends { readonly order: number }>(
+  rows: readonly ShopRow[],
+): ShopRow[] => [...rows].sort((one, other) => one.order - other.order);
 
-/** The number of the order that a line of an answer is about. */
+/** The order number in a line of a query result, or null if it has none. */
 export const orderOfLine = (line: string): number | null => {
   const [, order] = /^order (\d+):/.exec(line) ?? [];
   return order === undefined ? null : Number(order);

@@ -2,20 +2,20 @@ import type { Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
 import type { Parcel } from './external-effects.ts';
 
-type Asked = Omit<Parcel, 'address'>;
+type PackingRequest = Omit<Parcel, 'address'>;
 
 /** The events that shipping records. */
 export type ShipmentEvent =
-  | DomainEvent<'PackingStarted', Asked>
+  | DomainEvent<'PackingStarted', PackingRequest>
   | DomainEvent<'ParcelSent', { readonly order: number; readonly address: string }>;
 
 export type ShipmentCommand =
-  | (Asked & { readonly kind: 'pack' })
+  | (PackingRequest & { readonly kind: 'pack' })
   | { readonly kind: 'send-parcel'; readonly order: number; readonly address: string };
 
 export type Shipment =
   | { readonly status: 'none' }
-  | (Asked & { readonly status: 'packing' })
+  | (PackingRequest & { readonly status: 'packing' })
   | (Parcel & { readonly status: 'sent' });
 
 /** One parcel for each order, however often it is requested. */

@@ -1,24 +1,24 @@
 import type { KnownUser } from '../architecture.ts';
-import type { Command } from '../service-runtime.ts';
+import type { ServiceCommand } from '../service-runtime.ts';
 import { totalOf, type Release } from '../protocol.ts';
 import { nameIsTaken, noSuchOrder, noSuchUser, orderExists, paidAlready } from './requests.ts';
-import type { Row } from './rows.ts';
+import type { ShopRow } from './rows.ts';
 import type { UserCommand } from './users.ts';
 
 /**
  * The rules of a table, for shops whose owners store rows. The old values of a row are lost, and so is the reason for a
  * change.
  */
-export interface Table<Of, Own extends Command> {
-  /** The row to write, or the reason why none is written. */
-  write(rows: Rows<Of>, command: Own): { readonly key: string; readonly row: Of } | string;
+export interface Table<RowType, Own extends ServiceCommand> {
+  /** The row to write, or the reason why the command is rejected. */
+  write(rows: Rows<RowType>, command: Own): { readonly key: string; readonly row: RowType } | string;
   /** The row with the progress that shipping or invoicing reports; undefined if it is not new. */
-  note?(row: Of, progress: Progress): Of | undefined;
+  applyProgress?(row: RowType, progress: FulfillmentProgress): RowType | undefined;
   /** The row as other services see it. */
-  tell(row: Of): Row;
+  toPublicRow(row: RowType): ShopRow;
 }
 
-export type Rows<Of> = Readonly<Record<string, Of>>;
+export type Rows<RowType> = Readonly<Record<string, RowType>>;
 
 export type UserRow = KnownUser;
 
@@ -34,7 +34,7 @@ export interface OrderRow {
 }
 
 /** The progress of shipping or invoicing. */
-export type Progress = Pick<OrderRow, 'status'> | Pick<OrderRow, 'tax'>;
+export type FulfillmentProgress = Pick<OrderRow, 'status'> | Pick<OrderRow, 'tax'>;
 
 export const userTable: Table<UserRow, UserCommand> = {
   write(rows, command) {
@@ -48,12 +48,12 @@ export const userTable: Table<UserRow, UserCommand> = {
     if (command.kind === 'delete-user') return { key, row: { ...before, deleted: true } };
     return { key, row: { ...before, address: command.address } };
   },
-  tell: (row) => row,
+  toPublicRow: (row) => row,
 };
 
 const steps = ['placed', 'paid', 'shipping', 'shipped'];
 
-export const orderTable = (release: Release): Table<OrderRow, Exclude<Command, UserCommand>> => ({
+export const orderTable = (release: Release): Table<OrderRow, Exclude<ServiceCommand, UserCommand>> => ({
   write(rows, command) {
     const { order } = command;
     const key = String(order);
@@ -67,14 +67,14 @@ export const orderTable = (release: Release): Table<OrderRow, Exclude<Command, U
     if (customer.kind !== 'active') return noSuchUser(user);
     return { key, row: { order, item, user, total: totalOf(release, cents), status: 'placed', tax: null } };
   },
-  /** An old note that arrives after a newer one changes nothing. */
-  note(row, progress) {
+  /** A stale report that arrives after a newer one changes nothing. */
+  applyProgress(row, progress) {
     if ('tax' in progress) return row.tax === null ? { ...row, tax: progress.tax } : undefined;
     return steps.indexOf(progress.status) > steps.indexOf(row.status)
       ? { ...row, status: progress.status }
       : undefined;
   },
-  tell: ({ order, item, user, total, status }) => ({
+  toPublicRow: ({ order, item, user, total, status }) => ({
     order,
     item,
     user,

@@ -7,7 +7,10 @@ import { nameIsTaken, noSuchUser } from './requests.ts';
 export type UserEvent =
   | DomainEvent<'UserCreated', { readonly user: string; readonly address: string; readonly country: Country }>
   | DomainEvent<'UserMoved', { readonly user: string; readonly address: string }>
-  /** A user can be deleted for two causes. The event names the cause, because nobody could find it out later. */
+  /**
+   * A user can be deleted for two reasons. The event records the reason, because it can't be reconstructed
+   * later.
+   */
   | DomainEvent<'UserDeleted', { readonly user: string; readonly by: DeletedBy }>;
 
 export type UserCommand = Extract<
@@ -17,11 +20,11 @@ export type UserCommand = Extract<
 
 export type User =
   | { readonly status: 'none' }
-  | (Known & { readonly status: 'active' })
+  | (UserDetails & { readonly status: 'active' })
   /** The last address is kept, because paid orders are still sent there. */
-  | (Known & { readonly status: 'deleted'; readonly by: DeletedBy });
+  | (UserDetails & { readonly status: 'deleted'; readonly by: DeletedBy });
 
-interface Known {
+interface UserDetails {
   readonly user: string;
   readonly address: string;
   readonly country: Country;

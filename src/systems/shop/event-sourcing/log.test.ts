@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedEvent } from '../../events/event.ts';
-import { orders, type Order, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
-import { emptyLog, handleCommand, openLog, stateAt, stateOf, statesOf, type Log } from './log.ts';
+import { orders, type OrderState, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
+import { emptyLog, handleCommand, openLog, stateAt, stateOf, statesOf, type EventLog } from './log.ts';
 
 const decider = orders(1);
 const stream = 'order-7';
@@ -14,13 +14,13 @@ const commands: readonly OrderCommand[] = [
 ];
 
 /** The log and the contents of the disk after the first commands. */
-function carriedOut(count = commands.length) {
-  let log: Log<Order, OrderEvent> = emptyLog;
+function afterCommands(count = commands.length) {
+  let log: EventLog<OrderState, OrderEvent> = emptyLog;
   const disk: Record<string, unknown> = {};
   for (const [index, command] of commands.slice(0, count).entries()) {
-    const obeyed = handleCommand(decider, log, stream, { id: `ana/${index + 1}`, command });
-    log = obeyed.log;
-    for (const write of obeyed.writes)
+    const handled = handleCommand(decider, log, stream, { id: `ana/${index + 1}`, command });
+    log = handled.log;
+    for (const write of handled.writes)
       if (write.kind === 'append')
         disk[write.key] = [...((disk[write.key] ?? []) as unknown[]), write.record];
       else if (write.kind === 'persist') disk[write.key] = write.value;
@@ -30,32 +30,32 @@ function carriedOut(count = commands.length) {
 
 describe('a log', () => {
   it('is the same after it is restored from disk', () => {
-    const { log, disk } = carriedOut();
+    const { log, disk } = afterCommands();
     expect(openLog(disk)).toEqual(log);
     expect(statesOf(decider, openLog(disk))).toEqual(statesOf(decider, log));
   });
 
   it('takes a snapshot every three events, and gives the same state without it', () => {
-    const { log } = carriedOut();
+    const { log } = afterCommands();
     expect(log.snapshots).toMatchObject({ [stream]: { version: 3, state: { status: 'shipping' } } });
-    expect(carriedOut(2).log.snapshots).toEqual({});
+    expect(afterCommands(2).log.snapshots).toEqual({});
     expect(stateOf(decider, log, stream)).toEqual(stateOf(decider, { ...log, snapshots: {} }, stream));
   });
 
   it('does not read the events that a snapshot covers', () => {
-    const { log } = carriedOut();
+    const { log } = afterCommands();
     const cut = log.store.events.filter(({ version }) => version > 3);
     expect(stateOf(decider, { ...log, store: { events: cut } }, stream)).toMatchObject({ status: 'shipped' });
   });
 
   it('gives the state at every earlier version', () => {
-    const { log } = carriedOut();
+    const { log } = afterCommands();
     const statuses = [0, 1, 2, 3, 4].map((version) => stateAt(decider, log, stream, version).status);
     expect(statuses).toEqual(['none', 'placed', 'paid', 'shipping', 'shipped']);
   });
 
-  it('appends nothing for a repeated or refused command', () => {
-    const { log } = carriedOut();
+  it('appends nothing for a repeated or rejected command', () => {
+    const { log } = afterCommands();
     expect(handleCommand(decider, log, stream, { id: 'ana/2', command: commands[1]! })).toMatchObject({
       log,
       refused: null,

@@ -8,7 +8,7 @@ import { handle, type Envelope } from '../../events/handle.ts';
  * The events of a service, and its snapshots. Snapshots can be deleted, because the events contain the same
  * information.
  */
-export interface Log<State, Event extends DomainEvent> {
+export interface EventLog<State, Event extends DomainEvent> {
   readonly store: EventStore<Event>;
   /** By stream. */
   readonly snapshots: Readonly<Record<string, Snapshot<State>>>;
@@ -21,20 +21,20 @@ type Evolving<State, Event extends DomainEvent> = Pick<
 
 const snapshotEvery = 3;
 
-export const emptyLog: Log<never, never> = { store: emptyStore, snapshots: {} };
+export const emptyLog: EventLog<never, never> = { store: emptyStore, snapshots: {} };
 
 /**
  * Restores the log from disk. The events of one decision are one record there, so that a crash leaves all of them or
  * none.
  */
-export const openLog = <State, Event extends DomainEvent>(disk: Disk): Log<State, Event> => ({
+export const openLog = <State, Event extends DomainEvent>(disk: Disk): EventLog<State, Event> => ({
   store: { events: ((disk['events'] ?? []) as RecordedEvent<Event>[][]).flat() },
-  snapshots: (disk['snapshots'] ?? {}) as Log<State, Event>['snapshots'],
+  snapshots: (disk['snapshots'] ?? {}) as EventLog<State, Event>['snapshots'],
 });
 
 interface HandledCommand<State, Event extends DomainEvent> {
-  readonly log: Log<State, Event>;
-  /** The reason, if the command was refused. */
+  readonly log: EventLog<State, Event>;
+  /** The reason, if the command was rejected. */
   readonly refused: string | null;
   readonly recorded: readonly RecordedEvent<Event>[];
   /** The writes that store the change. They must come before any message about it. */
@@ -44,7 +44,7 @@ interface HandledCommand<State, Event extends DomainEvent> {
 /** Executes a command. A repeated command appends nothing. */
 export function handleCommand<State, Command, Event extends DomainEvent>(
   decider: Decider<State, Command, Event>,
-  log: Log<State, Event>,
+  log: EventLog<State, Event>,
   stream: string,
   envelope: Envelope<Command>,
 ): HandledCommand<State, Event> {
@@ -65,21 +65,21 @@ export function handleCommand<State, Command, Event extends DomainEvent>(
 /** The state of a stream, from its snapshot and the events after it. */
 export const stateOf = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
-  { store, snapshots }: Log<State, Event>,
+  { store, snapshots }: EventLog<State, Event>,
   stream: string,
 ): State => rebuild(decider, readStream(store, stream), snapshots[stream]).state;
 
 /** The states of all streams, in the order in which the streams began. */
 export const statesOf = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
-  log: Log<State, Event>,
+  log: EventLog<State, Event>,
 ): ReadonlyMap<string, State> =>
   new Map(log.store.events.map(({ stream }) => [stream, stateOf(decider, log, stream)]));
 
 /** The state of a stream at any version up to the current one. */
 export const stateAt = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
-  { store }: Pick<Log<State, Event>, 'store'>,
+  { store }: Pick<EventLog<State, Event>, 'store'>,
   stream: string,
   version: number,
 ): State => rebuild(decider, readStream(store, stream, { upTo: version })).state;

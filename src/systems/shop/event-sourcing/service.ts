@@ -6,41 +6,43 @@ import type { Envelope } from '../../events/handle.ts';
 import type { Projection } from '../../events/projection.ts';
 import type { InvoiceEvent } from '../domain/invoices.ts';
 import type { OrderEvent } from '../domain/orders.ts';
-import type { Reference, Row, TaxRate } from '../domain/rows.ts';
+import type { RowKey, ShopRow, TaxRate } from '../domain/rows.ts';
 import type { ShipmentEvent } from '../domain/shipments.ts';
 import type { UserEvent } from '../domain/users.ts';
 import {
   feedOf,
-  noteProgress,
+  recordFollowerPosition,
   knownFollowers,
   undelivered,
   subscriptions,
-  onFacts,
+  onEventBatch,
   type FeedMessage,
   type Followers,
-  type Following,
+  type SubscriptionState,
 } from '../feed.ts';
-import { ask, isAnswer, type Service, type Step } from '../service-runtime.ts';
+import { queryRow, isRowResponse, type Service, type ServiceStep } from '../service-runtime.ts';
 import type { Country } from '../protocol.ts';
-import { handleCommand, openLog, stateOf, statesOf, type Log } from './log.ts';
+import { handleCommand, openLog, stateOf, statesOf, type EventLog } from './log.ts';
 
 export type ShopEvent = UserEvent | OrderEvent | ShipmentEvent | InvoiceEvent;
 
-export interface Sourced<State = unknown, Event extends ShopEvent = ShopEvent> {
+export interface EventSourcedState<State = unknown, Event extends ShopEvent = ShopEvent> {
   /** Stored: the events, and snapshots that can be deleted. */
-  readonly log: Log<State, Event>;
+  readonly log: EventLog<State, Event>;
   /** Stored: the services that follow this log. */
   readonly followers: Followers;
   /** Stored: its position in the log of each service that it follows, and the addresses that it has read there. */
-  readonly following: Following<Homes>;
+  readonly following: SubscriptionState<UserAddresses>;
   /** The state of each stream, computed from its events. */
   readonly states: Readonly<Record<string, State>>;
 }
 
-type Homes = Readonly<Record<string, { readonly address: string; readonly country: Country } | undefined>>;
+type UserAddresses = Readonly<
+  Record<string, { readonly address: string; readonly country: Country } | undefined>
+>;
 
 /** Includes deleted users, because their paid orders are still sent. */
-const homes: Projection<Homes, ShopEvent> = {
+const addresses: Projection<UserAddresses, ShopEvent> = {
   initialView: () => ({}),
   project(view, { event: { type, data } }) {
     if (type === 'UserCreated')
@@ -51,32 +53,36 @@ const homes: Projection<Homes, ShopEvent> = {
 };
 
 /** The part that differs between services. All of them decide on commands, record events, and follow each other. */
-interface Sourcing<State, Command, Event extends ShopEvent> {
+interface EventSourcedSpec<State, Command, Event extends ShopEvent> {
   readonly decider: Decider<State, Command, Event>;
   streamOf(command: Command): string;
-  rowsOf?(states: readonly State[]): readonly Row[];
+  rowsOf?(states: readonly State[]): readonly ShopRow[];
   /** The services whose events it follows. */
   readonly follows?: readonly NodeId[];
   /** The reaction to an event of another service: a command to itself. */
   react?(event: ShopEvent): Command | undefined;
   /**
-   * The next step of an unfinished stream: a command to itself, or a question that must be answered first. Undefined
-   * until the address is known.
+   * The next step of an unfinished stream: a command to itself, or the key of a row that it must query first.
+   * Undefined until the address is known.
    */
-  next?(state: State, homes: Homes, rate?: TaxRate): Command | Reference | undefined;
+  next?(state: State, addresses: UserAddresses, rate?: TaxRate): Command | RowKey | undefined;
   /** The external effect that follows from the state of a stream. */
   externalEffect?(state: State): Append | undefined;
 }
 
-export function sourced<State, Command extends { readonly kind: string }, Event extends ShopEvent>(
-  service: Sourcing<State, Command, Event>,
-): Service<Sourced<State, Event>, FeedMessage<ShopEvent>> {
-  type Node = Sourced<State, Event>;
+export function eventSourcedService<
+  State,
+  Command extends { readonly kind: string },
+  Event extends ShopEvent,
+>(
+  service: EventSourcedSpec<State, Command, Event>,
+): Service<EventSourcedState<State, Event>, FeedMessage<ShopEvent>> {
+  type Node = EventSourcedState<State, Event>;
   const { decider, streamOf, rowsOf = () => [], follows = [] } = service;
 
   /**
-   * Writes the event before its external effect. If a crash prevents the effect, the next start finds the event and
-   * carries out the effect.
+   * Writes the event before its external effect. If a crash prevents the effect, the next start finds the
+   * event and performs the effect.
    */
   function execute(node: Node, envelope: Envelope<Command>) {
     const stream = streamOf(envelope.command);
@@ -96,10 +102,10 @@ export function sourced<State, Command extends { readonly kind: string }, Event 
     service.next?.(states[stream]!, following.sources['users']?.view ?? {}, rate);
 
   /** The cause of the command is the last event of the stream. */
-  function finish(node: Node, stream: string, rate?: TaxRate): Step<Node> {
+  function finish(node: Node, stream: string, rate?: TaxRate): ServiceStep<Node> {
     const command = next(node, stream, rate);
     return typeof command === 'object'
-      ? execute(node, becauseOf(lastIn(node, stream), command))
+      ? execute(node, causedBy(lastIn(node, stream), command))
       : { state: node, effects: [] };
   }
 
@@ -123,7 +129,7 @@ export function sourced<State, Command extends { readonly kind: string }, Event 
         },
         effects: [
           ...(length === 0 ? [] : [note(rebuilt)]),
-          ...[...states.values()].flatMap((state) => notYetDone(disk, service.externalEffect?.(state))),
+          ...[...states.values()].flatMap((state) => missingEffects(disk, service.externalEffect?.(state))),
         ],
       };
     },
@@ -139,20 +145,25 @@ export function sourced<State, Command extends { readonly kind: string }, Event 
       };
     },
 
-    receive(node, heard, from) {
-      if (isAnswer(heard)) return finish(node, heard.id, heard.row as TaxRate);
-      if (heard.kind !== 'facts') {
-        const { followers, effects } = noteProgress(node.followers, from, heard, feedOf(node.log.store));
+    receive(node, message, from) {
+      if (isRowResponse(message)) return finish(node, message.id, message.row as TaxRate);
+      if (message.kind !== 'facts') {
+        const { followers, effects } = recordFollowerPosition(
+          node.followers,
+          from,
+          message,
+          feedOf(node.log.store),
+        );
         return { state: { ...node, followers }, effects };
       }
-      // The service reacts, then stores its position, and then confirms the events. It recognises a repeated event by
-      // the events that this event has already caused.
-      const { following, fresh, confirm } = onFacts(node.following, homes, from, heard);
-      let step: Step<Node> = { state: { ...node, following }, effects: [] };
+      // The service reacts, then stores its position, and then acknowledges the events. It detects a
+      // redelivered event by the events that it has already caused.
+      const { following, fresh, confirm } = onEventBatch(node.following, addresses, from, message);
+      let step: ServiceStep<Node> = { state: { ...node, following }, effects: [] };
       for (const { event, metadata } of fresh) {
         const command = service.react?.(event);
         if (command === undefined) continue;
-        const { state, effects } = execute(step.state, becauseOf(metadata, command));
+        const { state, effects } = execute(step.state, causedBy(metadata, command));
         step = { state, effects: [...step.effects, ...effects] };
       }
       const read = fresh.length === 0 ? [] : [persist('following', following.sources)];
@@ -166,7 +177,7 @@ export function sourced<State, Command extends { readonly kind: string }, Event 
         const question = next(node, stream);
         if (typeof question !== 'string') return [];
         const { id, correlationId = id } = lastIn(node, stream);
-        return [ask(stream, question, correlationId)];
+        return [queryRow(stream, question, correlationId)];
       }),
     ],
     jobs: (node) => Object.keys(node.states).filter((stream) => typeof next(node, stream) === 'object'),
@@ -177,17 +188,17 @@ export function sourced<State, Command extends { readonly kind: string }, Event 
 /**
  * A command that was caused by an event. Its id is unique, because one request causes at most one command of each kind.
  */
-const becauseOf = <Command extends { readonly kind: string }>(
+const causedBy = <Command extends { readonly kind: string }>(
   { id: causationId, correlationId = causationId }: Metadata,
   command: Command,
 ): Envelope<Command> => ({ id: `${correlationId}.${command.kind}`, command, causationId, correlationId });
 
 /**
- * A crash can happen between an event and its external effect. Rebuilding the state has no external effects, because
- * otherwise each start would send all parcels again. Instead, the effects on disk are compared with the events, and
- * only the missing ones are carried out.
+ * The external effect, unless the disk shows that it has happened. A crash can occur between an event and its
+ * effect. Rebuilding the state has no external effects, because otherwise each start would send all parcels
+ * again, so only the missing ones are performed.
  */
-function notYetDone(disk: Disk, effect: Append | undefined): readonly Append[] {
+function missingEffects(disk: Disk, effect: Append | undefined): readonly Append[] {
   if (!effect) return [];
   const done = (disk[effect.key] ?? []) as readonly OfOrder[];
   return done.some(({ order }) => order === (effect.record as OfOrder).order) ? [] : [effect];

@@ -8,16 +8,16 @@ import type { RequestOutcome } from './requests.ts';
 import { lastStates } from './states.ts';
 
 /**
- * Checks what every architecture must guarantee once the faults are over and nothing more happens. The address of a
- * parcel is not checked, because a copy of an address can be out of date.
+ * Checks what every architecture must guarantee once the faults are over and the system is idle. A parcel's
+ * address isn't checked, because a copy of an address can be stale.
  *
- * @returns a sentence for each invariant that is broken
+ * @returns a message for each violated invariant
  */
 export function brokenInvariants({ architecture, trace, outcome, failure }: ShopRun): string[] {
   if (failure) return [failure.sentence];
   const states = lastStates(trace);
   const { orders, requests } = outcome;
-  const end: End = { users: architecture.users(states.get('users') ?? null), orders };
+  const end: FinalState = { users: architecture.users(states.get('users') ?? null), orders };
   const readers = queries.flatMap((query) =>
     architecture.readers(query).map((node) => ({
       query,
@@ -26,14 +26,14 @@ export function brokenInvariants({ architecture, trace, outcome, failure }: Shop
     })),
   );
   return [
-    ...orders.flatMap((order) => ofOrder(order, end.users)),
-    ...requests.flatMap((request) => ofRequest(request, requests, end)),
-    ...readers.flatMap(({ query, node, lines }) => ofReader(node, query, lines, end)),
+    ...orders.flatMap((order) => checkOrder(order, end.users)),
+    ...requests.flatMap((request) => checkRequest(request, requests, end)),
+    ...readers.flatMap(({ query, node, lines }) => checkReader(node, query, lines, end)),
   ];
 }
 
 /** The users and orders that their owners know at the end of the run. */
-interface End {
+interface FinalState {
   readonly users: readonly KnownUser[];
   readonly orders: readonly OrderOutcome[];
 }
@@ -44,9 +44,9 @@ const queries: readonly ShopQuery[] = [
   { kind: 'show-revenue' },
 ];
 
-function ofOrder(
+function checkOrder(
   { order, user, total, paid, parcels, invoices }: OrderOutcome,
-  users: End['users'],
+  users: FinalState['users'],
 ): string[] {
   const due = paid ? 1 : 0;
   const once = (done: string, times: number) =>
@@ -64,28 +64,30 @@ function ofOrder(
   ];
 }
 
-function ofRequest(asked: RequestOutcome, all: readonly RequestOutcome[], end: End): string[] {
-  const { request, reply, words, client } = asked;
-  const rivals = all.filter((each) => each.reply?.kind !== 'refused' && isRival(each.request, request));
-  if (reply?.kind === 'done' && !rivals.some((each) => shows(each.request, end)))
+function checkRequest(outcome: RequestOutcome, all: readonly RequestOutcome[], end: FinalState): string[] {
+  const { request, reply, words, client } = outcome;
+  const competing = all.filter(
+    (each) => each.reply?.kind !== 'refused' && makesSameChange(each.request, request),
+  );
+  if (reply?.kind === 'done' && !competing.some((each) => isVisible(each.request, end)))
     return [`“${words}” was confirmed to ${client}, but is missing at the end of the run.`];
-  if (reply?.kind === 'refused' && rivals.length === 0 && shows(request, end))
+  if (reply?.kind === 'refused' && competing.length === 0 && isVisible(request, end))
     return [`“${words}” was rejected for ${client}, but took effect anyway.`];
   return [];
 }
 
 /**
- * Whether two requests ask for the same change. If one is refused, the other may have succeeded. If both succeed, the
- * later one is visible.
+ * Whether two requests make the same change. If one is rejected, the other may have succeeded. If both
+ * succeed, the later one is visible.
  */
-const isRival = (one: ShopRequest, other: ShopRequest): boolean =>
+const makesSameChange = (one: ShopRequest, other: ShopRequest): boolean =>
   one.kind === other.kind && subjectOf(one) === subjectOf(other);
 
 const subjectOf = (request: ShopRequest): string | number | undefined =>
   'order' in request ? request.order : 'user' in request ? request.user : undefined;
 
 /** Whether the effect of a request is visible at the end. */
-function shows(request: ShopRequest, { users, orders }: End): boolean {
+function isVisible(request: ShopRequest, { users, orders }: FinalState): boolean {
   switch (request.kind) {
     case 'create-user':
       return users.some(({ user }) => user === request.user);
@@ -102,7 +104,7 @@ function shows(request: ShopRequest, { users, orders }: End): boolean {
   }
 }
 
-function ofReader(node: string, query: ShopQuery, lines: readonly string[], end: End): string[] {
+function checkReader(node: string, query: ShopQuery, lines: readonly string[], end: FinalState): string[] {
   const expected = linesOf(query, [
     ...end.users,
     ...end.orders.map((order) => ({ ...order, shipped: order.parcels.length > 0 })),

@@ -1,12 +1,12 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
-import type { Architecture, KnownOrder } from '../architecture.ts';
+import type { ShopArchitecture, KnownOrder } from '../architecture.ts';
 import type { Invoice, Parcel } from '../domain/external-effects.ts';
 import { orderOfLine } from '../domain/rows.ts';
 import type { ShopQuery } from '../protocol.ts';
 import type { RequestOutcome } from './requests.ts';
 import { heldSince, statesOf, type StateChange } from './states.ts';
 
-/** An order that the orders service accepted. A refused order appears only among the requests. */
+/** An order that the orders service accepted. A rejected order appears only among the requests. */
 export interface OrderOutcome extends KnownOrder {
   /** Since when the orders service has known that the order is paid. */
   readonly paidAt: Time | null;
@@ -14,7 +14,7 @@ export interface OrderOutcome extends KnownOrder {
   readonly invoices: readonly InvoiceOutcome[];
   /** The number of messages between services that placing and paying the order caused. */
   readonly messages: number;
-  readonly seen: readonly Sighting[];
+  readonly seen: readonly OrderVisibility[];
 }
 
 interface ParcelOutcome extends Parcel {
@@ -27,8 +27,8 @@ interface InvoiceOutcome extends Invoice {
   readonly at: Time;
 }
 
-/** When a node that answers a query began to show the order. */
-interface Sighting {
+/** When a node that serves a query began to show the order. */
+interface OrderVisibility {
   readonly query: ShopQuery['kind'];
   readonly node: NodeId;
   readonly at: Time | null;
@@ -39,14 +39,14 @@ interface Sighting {
 const queries: readonly ShopQuery[] = [{ kind: 'list-shipped' }, { kind: 'show-revenue' }];
 
 export function ordersOf(
-  architecture: Architecture,
+  architecture: ShopArchitecture,
   trace: Trace,
   requests: readonly RequestOutcome[],
 ): OrderOutcome[] {
   const owner = statesOf(trace, 'orders');
   const parcels = parcelsOf(architecture, trace);
   const invoices = written<Invoice>(trace, 'invoices');
-  const screens = screensOf(architecture, trace);
+  const visibleOrders = visibleOrdersOf(architecture, trace);
   return architecture.orders(owner.at(-1)?.state ?? null).map((known) => {
     const { order, item, user, total, paid } = known;
     const paidAt = heldSince(owner, (state) =>
@@ -64,7 +64,7 @@ export function ordersOf(
       messages: requests
         .filter(({ request }) => 'order' in request && request.order === order)
         .reduce((sum, { messages }) => sum + messages, 0),
-      seen: screens.map(({ query, node, shows }) => {
+      seen: visibleOrders.map(({ query, node, shows }) => {
         const at = heldSince(shows, (shown) => (shown as ReadonlySet<number | null>).has(order));
         return { query, node, at, lag: at === null || paidAt === null ? null : Math.max(0, at - paidAt) };
       }),
@@ -72,7 +72,7 @@ export function ordersOf(
   });
 }
 
-function parcelsOf(architecture: Architecture, trace: Trace): ParcelOutcome[] {
+function parcelsOf(architecture: ShopArchitecture, trace: Trace): ParcelOutcome[] {
   const owner = statesOf(trace, 'users');
   return written<Parcel>(trace, 'parcels').map((parcel) => {
     const then = owner.findLast(({ at }) => at <= parcel.at);
@@ -89,8 +89,8 @@ const written = <Written>({ events }: Trace, key: string): (Written & { readonly
       : [],
   );
 
-/** The orders in the answer of every reader, after each change. */
-function screensOf(architecture: Architecture, trace: Trace) {
+/** The orders in every reader's query result, after each state change. */
+function visibleOrdersOf(architecture: ShopArchitecture, trace: Trace) {
   return queries.flatMap((query) =>
     architecture.readers(query).map((node) => ({
       query: query.kind,

@@ -12,7 +12,7 @@ const paid = parseWorkload(
   [600, 'ana', 'list shipped'],
 );
 
-describe('The outcome of a story', () => {
+describe('The outcome of a workload', () => {
   const { outcome, trace } = runShop(notification, { story: paid });
 
   it('contains the reply to each request, and the number of messages that it caused', () => {
@@ -63,7 +63,7 @@ describe('The outcome of a story', () => {
   });
 });
 
-describe('A broken invariant', () => {
+describe('An invariant violation', () => {
   const run = runShop(notification, { story: paid });
   const [order] = run.outcome.orders;
   const brokenIn = (changed: Partial<typeof order>) =>
@@ -73,7 +73,7 @@ describe('A broken invariant', () => {
     expect(brokenInvariants(run)).toEqual([]);
   });
 
-  it('is reported in a sentence: shipped twice, never invoiced, a wrong amount', () => {
+  it('is reported with a message: shipped twice, never invoiced, a wrong amount', () => {
     expect(brokenIn({ parcels: [...order!.parcels, ...order!.parcels] })).toContain(
       'Order 1 was shipped 2 times instead of 1.',
     );
@@ -83,7 +83,7 @@ describe('A broken invariant', () => {
     );
   });
 
-  it('is reported in a sentence: confirmed but missing, refused but carried out, a wrong answer to a query', () => {
+  it('is reported with a message: confirmed but missing, rejected but executed, a wrong query result', () => {
     expect(brokenInvariants({ ...run, outcome: { ...run.outcome, orders: [] } })).toEqual(
       expect.arrayContaining([
         '“order 1: lamp for 200.00 by ana” was confirmed to ana, but is missing at the end of the run.',

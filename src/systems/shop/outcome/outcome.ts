@@ -1,11 +1,13 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
-import type { Architecture, StoreView } from '../architecture.ts';
+import type { ShopArchitecture, StoreView } from '../architecture.ts';
 import type { DeletedBy } from '../protocol.ts';
 import { ordersOf, type OrderOutcome } from './orders.ts';
 import { requestsOf, type RequestOutcome } from './requests.ts';
 import { lastStates } from './states.ts';
 
-/** The outcome of a story. All of it is read from the trace: from its writes, and from the states at its end. */
+/**
+ * The outcome of a workload. All of it is read from the trace: from its writes, and from the final states.
+ */
 export interface Outcome {
   readonly orders: readonly OrderOutcome[];
   readonly requests: readonly RequestOutcome[];
@@ -23,7 +25,7 @@ interface NodeStores {
   readonly stores: readonly StoreView[];
 }
 
-export function outcomeOf(architecture: Architecture, trace: Trace): Outcome {
+export function outcomeOf(architecture: ShopArchitecture, trace: Trace): Outcome {
   const requests = requestsOf(architecture, trace);
   const orders = ordersOf(architecture, trace, requests);
   const stores = storesOf(architecture, trace);
@@ -43,7 +45,7 @@ export function outcomeOf(architecture: Architecture, trace: Trace): Outcome {
 }
 
 /** The stores of every node after the events of a trace. */
-function storesOf(architecture: Architecture, trace: Trace, upTo = trace.events.length): NodeStores[] {
+function storesOf(architecture: ShopArchitecture, trace: Trace, upTo = trace.events.length): NodeStores[] {
   const states = lastStates(trace, upTo);
   return trace.nodes.map((node) => {
     const state = states.get(node) ?? null;
@@ -51,7 +53,7 @@ function storesOf(architecture: Architecture, trace: Trace, upTo = trace.events.
   });
 }
 
-/** A deleted user, and who asked for the deletion. */
+/** A deleted user, and who requested the deletion. */
 interface DeletionOutcome {
   readonly user: string;
   readonly by: DeletedBy;

@@ -1,5 +1,5 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
-import { requestId, type Architecture } from '../architecture.ts';
+import { requestId, type ShopArchitecture } from '../architecture.ts';
 import type { ShopReply, ShopRequest } from '../protocol.ts';
 import { printRequest } from '../request-syntax.ts';
 
@@ -21,7 +21,7 @@ export interface RequestOutcome {
 type Draft = { -readonly [Key in keyof RequestOutcome]: RequestOutcome[Key] };
 
 /** The outcome of each request, in the order in which they were made. */
-export function requestsOf(architecture: Architecture, { events }: Trace): RequestOutcome[] {
+export function requestsOf(architecture: ShopArchitecture, { events }: Trace): RequestOutcome[] {
   const drafts = new Map<string, Draft>();
   for (const event of events) {
     if (event.kind === 'invoke') {

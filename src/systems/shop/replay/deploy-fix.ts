@@ -1,14 +1,19 @@
-import { replay, type Replayed } from '../../events/command-journal.ts';
+import { replay, type JournalReplay } from '../../events/command-journal.ts';
 import type { Envelope } from '../../events/handle.ts';
-import { orderBook, type Book, type OrderRequest, type OutgoingRequest } from '../command-sourcing/rules.ts';
+import {
+  orderBook,
+  type EntitiesByKey,
+  type OrderRequest,
+  type OutgoingRequest,
+} from '../command-sourcing/rules.ts';
 import { printCents } from '../domain/money.ts';
-import { isPaid, orders, type Order, type OrderEvent } from '../domain/orders.ts';
+import { isPaid, orders, type OrderState, type OrderEvent } from '../domain/orders.ts';
 import { stateAt, statesOf } from '../event-sourcing/log.ts';
 import type { ShopRun } from '../run.ts';
-import { eventsOf, journalOf, orderLines } from './record.ts';
+import { eventsOf, journalOf, orderLines } from './recorded-logs.ts';
 
-/** The history of the orders, before and after release 2 was deployed and the record was replayed. */
-type Deployed =
+/** The history of the orders, before and after release 2 was deployed and the log was replayed. */
+type DeployFixResult =
   | {
       readonly kind: 'replayed';
       readonly history: readonly SideBySide[];
@@ -24,18 +29,20 @@ export interface SideBySide {
   readonly differs: boolean;
 }
 
-type Past = Pick<ShopRun, 'architecture' | 'trace' | 'outcome'>;
+type FinishedRun = Pick<ShopRun, 'architecture' | 'trace' | 'outcome'>;
 
 /**
- * @param gate whether each command is executed under the rules that were in force when it was recorded. Events need no
- * gate, because nothing is decided again
+ * Replays a finished run under release 2, and compares the result with the original history.
+ *
+ * @param gate whether each command is executed under the rules that were in force when it was recorded.
+ * Events need no gate, because nothing is decided again
  */
-export function deployFix(past: Past, { gate }: { readonly gate: boolean }): Deployed {
-  switch (past.architecture.name) {
+export function deployFix(run: FinishedRun, { gate }: { readonly gate: boolean }): DeployFixResult {
+  switch (run.architecture.name) {
     case 'event-sourcing':
-      return refold(past);
+      return refold(run);
     case 'command-sourcing':
-      return reexecute(past, gate);
+      return reexecute(run, gate);
     case 'notification':
     case 'carried-state':
     case 'cqrs':
@@ -47,32 +54,34 @@ export function deployFix(past: Past, { gate }: { readonly gate: boolean }): Dep
   }
 }
 
-function refold({ trace, outcome }: Past): Deployed {
+function refold({ trace, outcome }: FinishedRun): DeployFixResult {
   const events = eventsOf<OrderEvent>(trace, 'orders');
   const log = { store: { events }, snapshots: {} };
   const history = (release: 1 | 2) =>
     events.map(({ stream, version, position, event }) => {
       const state = stateAt(orders(release), log, stream, version);
-      return `${position} ${event.type} ${event.data.order} → ${standing(state)}`;
+      return `${position} ${event.type} ${event.data.order} → ${formatStatus(state)}`;
     });
   const states = (release: 1 | 2) => [...statesOf(orders(release), log).values()];
-  return compared(history(1), history(2), states(1), states(2), outcome);
+  return compareHistories(history(1), history(2), states(1), states(2), outcome);
 }
 
-function reexecute({ trace, outcome }: Past, gate: boolean): Deployed {
+function reexecute({ trace, outcome }: FinishedRun, gate: boolean): DeployFixResult {
   const journal = journalOf<OrderRequest>(trace, 'orders');
   const before = replay(orderBook, journal);
   const after = replay(orderBook, journal, gate ? 'recorded' : 2);
-  return compared(
-    tellOutcomes(before),
-    tellOutcomes(after),
+  return compareHistories(
+    formatOutcomes(before),
+    formatOutcomes(after),
     Object.values(before.state),
     Object.values(after.state),
     outcome,
   );
 }
 
-const tellOutcomes = ({ outcomes }: Replayed<Book<Order>, Envelope<OrderRequest>, OutgoingRequest>) =>
+const formatOutcomes = ({
+  outcomes,
+}: JournalReplay<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest>) =>
   outcomes.map(
     ({
       entry: {
@@ -82,29 +91,29 @@ const tellOutcomes = ({ outcomes }: Replayed<Book<Order>, Envelope<OrderRequest>
       outcome,
     }) => {
       // oxfmt-ignore
-      const asked = `${position} ${command.kind} ${command.order}`;
-      if (outcome.kind === 'refused') return `${asked} → refused: ${outcome.sentence}`;
+      const label = `${position} ${command.kind} ${command.order}`;
+      if (outcome.kind === 'refused') return `${label} → refused: ${outcome.sentence}`;
       const order = outcome.state[command.order];
-      const wanted = outcome.effects.map((each) => `, ${tellWanted(each)}`).join('');
-      return `${asked} → ${order ? standing(order) : 'nothing'}${wanted}`;
+      const requests = outcome.effects.map((each) => `, ${formatRequest(each)}`).join('');
+      return `${label} → ${order ? formatStatus(order) : 'nothing'}${requests}`;
     },
   );
 
-const tellWanted = (wanted: OutgoingRequest): string =>
-  wanted.kind === 'send-invoice'
-    ? `bill ${printCents(wanted.invoice.total)} + ${printCents(wanted.invoice.tax)} tax`
-    : wanted.id;
+const formatRequest = (requests: OutgoingRequest): string =>
+  requests.kind === 'send-invoice'
+    ? `bill ${printCents(requests.invoice.total)} + ${printCents(requests.invoice.tax)} tax`
+    : requests.id;
 
-const standing = (order: Order): string =>
+const formatStatus = (order: OrderState): string =>
   order.status === 'none' ? 'nothing' : `${order.status}, ${printCents(order.total)}`;
 
-function compared(
+function compareHistories(
   before: readonly string[],
   after: readonly string[],
-  statesBefore: readonly Order[],
-  statesAfter: readonly Order[],
-  { orders: outcomes }: Past['outcome'],
-): Deployed {
+  statesBefore: readonly OrderState[],
+  statesAfter: readonly OrderState[],
+  { orders: outcomes }: FinishedRun['outcome'],
+): DeployFixResult {
   return {
     kind: 'replayed',
     history: sideBySide(before, after),

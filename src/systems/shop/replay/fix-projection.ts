@@ -1,16 +1,16 @@
 import type { Time, Trace } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { catchUp, unread, type Projected, type Projection } from '../../events/projection.ts';
-import { read } from '../cqrs/reader.ts';
-import { forgetfulUserList, userList, type Homes } from '../cqrs/views.ts';
-import type { Tables } from '../cqrs/write-side.ts';
+import { projectRows } from '../cqrs/reader.ts';
+import { userListIgnoringDeletes, userList, type UserAddresses } from '../cqrs/views.ts';
+import type { WriteSideTables } from '../cqrs/write-side.ts';
 import type { UserRow } from '../domain/tables.ts';
 import type { UserEvent } from '../domain/users.ts';
 import type { ShopRun } from '../run.ts';
-import { eventsOf } from './record.ts';
+import { eventsOf } from './recorded-logs.ts';
 
 /** The final list of users, from a projection that did not remove deleted users until it was fixed. */
-export type Mended =
+export type ProjectionFixResult =
   | {
       readonly kind: 'mended';
       /** Without the fix. */
@@ -25,14 +25,24 @@ export type Mended =
     }
   | { readonly kind: 'nothing-to-rebuild'; readonly sentence: string };
 
-type Past = Pick<ShopRun, 'architecture' | 'trace'>;
+type FinishedRun = Pick<ShopRun, 'architecture' | 'trace'>;
 
-export function fixProjection({ architecture, trace }: Past, at: Time): Mended {
+/**
+ * Simulates deploying a fix to the user list's projection at time `at` of a finished run, with and without a
+ * rebuild.
+ */
+export function fixProjection({ architecture, trace }: FinishedRun, at: Time): ProjectionFixResult {
   switch (architecture.name) {
     case 'event-sourcing': {
-      const facts = eventsOf<UserEvent>(trace, 'users');
+      const events = eventsOf<UserEvent>(trace, 'users');
       const before = eventsOf<UserEvent>(trace, 'users', at).length;
-      return mend(forgetfulDirectory, directory, facts, before, readOn(directory, facts));
+      return compareFixes(
+        directoryIgnoringDeletes,
+        directory,
+        events,
+        before,
+        projectEvents(directory, events),
+      );
     }
     case 'cqrs': {
       const written = tablesOf(trace);
@@ -40,8 +50,8 @@ export function fixProjection({ architecture, trace }: Past, at: Time): Mended {
       const before = written.filter((each) => each.at <= at).length;
       const rows = written.at(-1)?.tables.rows ?? {};
       // Changes are deleted once every reader has processed them. A view can also be built from the rows alone.
-      const { view } = read(userList.projection, rows).projected;
-      return mend(forgetfulUserList.projection, userList.projection, changes, before, view);
+      const { view } = projectRows(userList.projection, rows).projected;
+      return compareFixes(userListIgnoringDeletes.projection, userList.projection, changes, before, view);
     }
     case 'notification':
     case 'carried-state':
@@ -53,29 +63,29 @@ export function fixProjection({ architecture, trace }: Past, at: Time): Mended {
   }
 }
 
-function mend<Event extends DomainEvent>(
-  wrong: Projection<Homes, Event>,
-  right: Projection<Homes, Event>,
+function compareFixes<Event extends DomainEvent>(
+  buggy: Projection<UserAddresses, Event>,
+  fixed: Projection<UserAddresses, Event>,
   events: readonly RecordedEvent<Event>[],
   before: number,
-  rebuilt: Homes,
-): Mended {
-  const stopped = { view: readOn(wrong, events.slice(0, before)), checkpoint: before };
+  rebuilt: UserAddresses,
+): ProjectionFixResult {
+  const stopped = { view: projectEvents(buggy, events.slice(0, before)), checkpoint: before };
   return {
     kind: 'mended',
-    wrong: userList.lines(readOn(wrong, events)),
-    readOn: userList.lines(readOn(right, events, stopped)),
+    wrong: userList.lines(projectEvents(buggy, events)),
+    readOn: userList.lines(projectEvents(fixed, events, stopped)),
     rebuilt: userList.lines(rebuilt),
   };
 }
 
-const readOn = <Event extends DomainEvent>(
-  projection: Projection<Homes, Event>,
+const projectEvents = <Event extends DomainEvent>(
+  projection: Projection<UserAddresses, Event>,
   events: readonly RecordedEvent<Event>[],
-  from: Projected<Homes> = unread(projection),
-): Homes => catchUp(projection, from, events).projected.view;
+  from: Projected<UserAddresses> = unread(projection),
+): UserAddresses => catchUp(projection, from, events).projected.view;
 
-const forgetfulDirectory: Projection<Homes, UserEvent> = {
+const directoryIgnoringDeletes: Projection<UserAddresses, UserEvent> = {
   initialView: () => ({}),
   project(view, { stream, event: { type, data } }) {
     if (type === 'UserCreated') return { ...view, [stream]: data };
@@ -84,10 +94,10 @@ const forgetfulDirectory: Projection<Homes, UserEvent> = {
   },
 };
 
-const directory: Projection<Homes, UserEvent> = {
-  ...forgetfulDirectory,
+const directory: Projection<UserAddresses, UserEvent> = {
+  ...directoryIgnoringDeletes,
   project(view, recorded) {
-    if (recorded.event.type !== 'UserDeleted') return forgetfulDirectory.project(view, recorded);
+    if (recorded.event.type !== 'UserDeleted') return directoryIgnoringDeletes.project(view, recorded);
     return Object.fromEntries(Object.entries(view).filter(([key]) => key !== recorded.stream));
   },
 };
@@ -95,6 +105,6 @@ const directory: Projection<Homes, UserEvent> = {
 const tablesOf = ({ events }: Trace) =>
   events.flatMap((event) =>
     event.kind === 'write' && event.node === 'users' && event.key === 'tables'
-      ? [{ at: event.at, tables: event.value as Tables<UserRow> }]
+      ? [{ at: event.at, tables: event.value as WriteSideTables<UserRow> }]
       : [],
   );

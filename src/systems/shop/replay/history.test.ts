@@ -1,36 +1,44 @@
 import { describe, expect, it } from 'vitest';
 import type { Time, Trace } from '../../../sim/index.ts';
 import { commandSourcing } from '../command-sourcing.ts';
-import type { Book } from '../command-sourcing/rules.ts';
-import type { Journaled } from '../command-sourcing/service.ts';
+import type { EntitiesByKey } from '../command-sourcing/rules.ts';
+import type { JournaledState } from '../command-sourcing/service.ts';
 import { cqrs } from '../cqrs.ts';
-import type { Order } from '../domain/orders.ts';
+import type { OrderState } from '../domain/orders.ts';
 import type { User } from '../domain/users.ts';
 import { eventSourcing } from '../event-sourcing.ts';
-import type { Sourced } from '../event-sourcing/service.ts';
+import type { EventSourcedState } from '../event-sourcing/service.ts';
 import { lastStates } from '../outcome/states.ts';
 import { runShop, type ShopRun } from '../run.ts';
-import type { Running } from '../service-runtime.ts';
+import type { ServiceNodeState } from '../service-runtime.ts';
 import { allShops, shops } from '../shops.ts';
 import { storm } from '../testing.ts';
 import { deployFix } from './deploy-fix.ts';
 import { fixProjection } from './fix-projection.ts';
 import { rebuild } from './rebuild.ts';
-import { orderLines, userLines } from './record.ts';
+import { orderLines, userLines } from './recorded-logs.ts';
 
 /** The users and orders that their owners knew, from the trace. Null while one of the owners was down. */
-function lived({ architecture, trace }: ShopRun, at: Time) {
+function liveStateAt({ architecture, trace }: ShopRun, at: Time) {
   const states = lastStates(trace, eventsUpTo(trace, at));
   const [ofUsers, ofOrders] = [states.get('users'), states.get('orders')];
   if (!ofUsers || !ofOrders) return null;
   if (architecture.name === 'event-sourcing')
     return {
-      users: userLines(Object.values((ofUsers as Running<Sourced<User>>).state.states)),
-      orders: orderLines(Object.values((ofOrders as Running<Sourced<Order>>).state.states)),
+      users: userLines(Object.values((ofUsers as ServiceNodeState<EventSourcedState<User>>).state.states)),
+      orders: orderLines(
+        Object.values((ofOrders as ServiceNodeState<EventSourcedState<OrderState>>).state.states),
+      ),
     };
   return {
-    users: userLines(Object.values((ofUsers as Running<Journaled<Book<User>, unknown>>).state.state)),
-    orders: orderLines(Object.values((ofOrders as Running<Journaled<Book<Order>, unknown>>).state.state)),
+    users: userLines(
+      Object.values((ofUsers as ServiceNodeState<JournaledState<EntitiesByKey<User>, unknown>>).state.state),
+    ),
+    orders: orderLines(
+      Object.values(
+        (ofOrders as ServiceNodeState<JournaledState<EntitiesByKey<OrderState>, unknown>>).state.state,
+      ),
+    ),
   };
 }
 
@@ -39,26 +47,26 @@ const eventsUpTo = ({ events }: Trace, at: Time): number => {
   return next === -1 ? events.length : next;
 };
 
-describe.each([eventSourcing, commandSourcing])('the record of a shop by $name', (shop) => {
+describe.each([eventSourcing, commandSourcing])('the log of a shop by $name', (shop) => {
   it('gives every past state as it was', () => {
-    const past = runShop(shop);
+    const run = runShop(shop);
     for (let at = 0; at <= 1_600; at += 25)
-      expect(rebuild(past, at), `${at} ms`).toMatchObject(lived(past, at)!);
+      expect(rebuild(run, at), `${at} ms`).toMatchObject(liveStateAt(run, at)!);
   });
 
   it('does so after crashes and on a bad network, too', () => {
     const { nodes } = shop.system();
     for (let seed = 1; seed <= 5; seed++) {
-      const past = runShop(shop, { seed, script: storm(nodes, 1_500) });
+      const run = runShop(shop, { seed, script: storm(nodes, 1_500) });
       for (let at = 0; at <= 2_500; at += 100) {
-        const known = lived(past, at);
-        if (known) expect(rebuild(past, at), `seed ${seed}, ${at} ms`).toMatchObject(known);
+        const known = liveStateAt(run, at);
+        if (known) expect(rebuild(run, at), `seed ${seed}, ${at} ms`).toMatchObject(known);
       }
     }
   });
 });
 
-describe('a record that is overwritten', () => {
+describe('a table whose rows are overwritten', () => {
   it.each(['notification', 'carried-state', 'cqrs'] as const)('cannot give a past state: %s', (name) => {
     expect(rebuild(runShop(shops[name]), 500)).toMatchObject({
       kind: 'impossible',
@@ -69,9 +77,9 @@ describe('a record that is overwritten', () => {
 
 describe('a fix of the discount', () => {
   it('does not change the history of event sourcing, with or without a gate', () => {
-    const past = runShop(eventSourcing);
+    const run = runShop(eventSourcing);
     for (const gate of [true, false]) {
-      const deployed = deployFix(past, { gate });
+      const deployed = deployFix(run, { gate });
       if (deployed.kind !== 'replayed') throw new Error(deployed.sentence);
       expect(deployed.history.length).toBeGreaterThan(10);
       expect([...deployed.history, ...deployed.orders].filter(({ differs }) => differs)).toEqual([]);
@@ -114,12 +122,12 @@ describe('a fix of a projection', () => {
   it.each([eventSourcing, cqrs])(
     'corrects later events when it continues, and all events when it rebuilds the view: $name',
     (shop) => {
-      const mended = fixProjection(runShop(shop), 935);
-      if (mended.kind !== 'mended') throw new Error(mended.sentence);
+      const result = fixProjection(runShop(shop), 935);
+      if (result.kind !== 'mended') throw new Error(result.sentence);
       const names = (lines: readonly string[]) => lines.map((line) => line.split(':')[0]);
-      expect(names(mended.wrong)).toEqual(['ana', 'bob', 'cem']);
-      expect(names(mended.readOn)).toEqual(['ana', 'bob']);
-      expect(mended.rebuilt).toEqual(['ana: Bonn, DE']);
+      expect(names(result.wrong)).toEqual(['ana', 'bob', 'cem']);
+      expect(names(result.readOn)).toEqual(['ana', 'bob']);
+      expect(result.rebuilt).toEqual(['ana: Bonn, DE']);
     },
   );
 

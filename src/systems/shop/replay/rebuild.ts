@@ -5,10 +5,10 @@ import { orders, type OrderEvent } from '../domain/orders.ts';
 import { users, type UserCommand, type UserEvent } from '../domain/users.ts';
 import { statesOf } from '../event-sourcing/log.ts';
 import type { ShopRun } from '../run.ts';
-import { eventsOf, journalOf, orderLines, userLines } from './record.ts';
+import { eventsOf, journalOf, orderLines, userLines } from './recorded-logs.ts';
 
 /** Users and orders at an earlier time, rebuilt only from the records of their owners. */
-type Rebuilt =
+type RebuildResult =
   | {
       readonly kind: 'rebuilt';
       readonly users: readonly string[];
@@ -18,9 +18,9 @@ type Rebuilt =
     }
   | { readonly kind: 'impossible'; readonly sentence: string };
 
-type Past = Pick<ShopRun, 'architecture' | 'trace'>;
+type FinishedRun = Pick<ShopRun, 'architecture' | 'trace'>;
 
-export function rebuild({ architecture, trace }: Past, upTo: Time): Rebuilt {
+export function rebuild({ architecture, trace }: FinishedRun, upTo: Time): RebuildResult {
   switch (architecture.name) {
     case 'event-sourcing': {
       const userEvents = eventsOf<UserEvent>(trace, 'users', upTo);

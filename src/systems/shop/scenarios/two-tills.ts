@@ -1,3 +1,3 @@
-import { twoTills } from '../two-writers.ts';
+import { twoWritersSystem } from '../two-writers.ts';
 
-export const system = twoTills(true);
+export const system = twoWritersSystem(true);

@@ -1,9 +1,9 @@
 import type * as Ballots from '#solution/aeron-cluster/ballot';
 import type * as Positions from '../../../../src/systems/aeron/consensus/positions.ts';
 import type * as State from '../../../../src/systems/aeron/consensus/state.ts';
-import type { MemberState } from '../../../../src/systems/aeron/consensus/state.ts';
-import type * as Turns from '../../../../src/systems/aeron/consensus/turn.ts';
-import { does, inModule, type PlantedBug } from './planted.ts';
+import type { AeronMemberState } from '../../../../src/systems/aeron/consensus/state.ts';
+import type * as StepContexts from '../../../../src/systems/aeron/consensus/step-context.ts';
+import { mapEffects, inModule, type PlantedBug } from './mutation.ts';
 
 const ballot = '../../../test/exercises/aeron-cluster/ballot/solution.ts';
 
@@ -12,8 +12,8 @@ export const elections: readonly PlantedBug[] = [
     name: 'votes before its candidate term is on the disk',
     seed: 431,
     replace: [
-      inModule<typeof Turns>('consensus/turn.ts', ({ set }) => ({
-        recordCandidateTerm: (turn, candidateTermId) => set(turn, { candidateTermId }),
+      inModule<typeof StepContexts>('consensus/step-context.ts', ({ updateState }) => ({
+        recordCandidateTerm: (context, candidateTermId) => updateState(context, { candidateTermId }),
       })),
     ],
   },
@@ -23,7 +23,7 @@ export const elections: readonly PlantedBug[] = [
     replace: [
       inModule<typeof Positions>('consensus/positions.ts', ({ membersAt, quorumPosition }) => ({
         membersAt: (state, position) => membersAt(withAllJoined(state), position),
-        quorumPosition: (turn) => quorumPosition({ ...turn, state: withAllJoined(turn.state) }),
+        quorumPosition: (context) => quorumPosition({ ...context, state: withAllJoined(context.state) }),
       })),
     ],
   },
@@ -31,11 +31,11 @@ export const elections: readonly PlantedBug[] = [
     name: 'leads a term that it has not stored',
     seed: 1,
     replace: [
-      inModule<typeof Turns>('consensus/turn.ts', ({ recordInRecordingLog, set }) => ({
-        recordInRecordingLog(turn, ...entries) {
-          if (turn.state.role !== 'leader' || entries[0]?.type !== 'TERM')
-            recordInRecordingLog(turn, ...entries);
-          else set(turn, { recordingLog: [...turn.state.recordingLog, ...entries] });
+      inModule<typeof StepContexts>('consensus/step-context.ts', ({ recordInRecordingLog, updateState }) => ({
+        recordInRecordingLog(context, ...entries) {
+          if (context.state.role !== 'leader' || entries[0]?.type !== 'TERM')
+            recordInRecordingLog(context, ...entries);
+          else updateState(context, { recordingLog: [...context.state.recordingLog, ...entries] });
         },
       })),
     ],
@@ -76,32 +76,32 @@ export const elections: readonly PlantedBug[] = [
     ],
   },
   {
-    name: 'follows the leader of a term below the one that it has promised',
+    name: 'follows the leader of a term below the one in which it has voted',
     seed: 10,
     around: (program) => ({
       ...program,
       step(before, input) {
-        const state = before as MemberState;
+        const state = before as AeronMemberState;
         if (input.kind !== 'message' || input.message.kind !== 'NewLeadershipTerm')
           return program.step(state, input);
         const { leadershipTermId } = input.message;
         const candidateTermId = Math.min(state.candidateTermId, leadershipTermId);
         const { state: next, effects } = program.step({ ...state, candidateTermId }, input);
-        const promised = Math.max(state.candidateTermId, (next as MemberState).candidateTermId);
-        return { state: { ...(next as MemberState), candidateTermId: promised }, effects };
+        const promised = Math.max(state.candidateTermId, (next as AeronMemberState).candidateTermId);
+        return { state: { ...(next as AeronMemberState), candidateTermId: promised }, effects };
       },
     }),
   },
   {
     name: 'writes entries into its log without waiting for the disk',
     seed: 1,
-    around: does((effect) =>
+    around: mapEffects((effect) =>
       effect.kind === 'append' && effect.key === 'log' ? [{ ...effect, sync: false }] : [effect],
     ),
   },
 ];
 
-const withAllJoined = (state: MemberState): MemberState => ({
+const withAllJoined = (state: AeronMemberState): AeronMemberState => ({
   ...state,
   peers: state.peers.map((peer) => ({ ...peer, hasJoined: true })),
 });

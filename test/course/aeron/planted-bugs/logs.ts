@@ -1,8 +1,8 @@
 import type * as Positions from '../../../../src/systems/aeron/consensus/positions.ts';
-import type * as Turns from '../../../../src/systems/aeron/consensus/turn.ts';
+import type * as StepContexts from '../../../../src/systems/aeron/consensus/step-context.ts';
 import type * as Logs from '../../../../src/systems/aeron/log.ts';
 import type * as RecordingLogs from '../../../../src/systems/aeron/recording-log.ts';
-import { inModule, hears, type PlantedBug } from './planted.ts';
+import { inModule, mapInput, type PlantedBug } from './mutation.ts';
 
 export const logs: readonly PlantedBug[] = [
   {
@@ -22,7 +22,7 @@ export const logs: readonly PlantedBug[] = [
   {
     name: 'truncates its log, but has the old one again after a restart',
     seed: 16,
-    around: hears((input) => {
+    around: mapInput((input) => {
       if (input.kind !== 'start') return input;
       const records = (input.disk['log'] ?? []) as readonly object[];
       const log = records.filter((record) => !('truncatedTo' in record));
@@ -40,8 +40,8 @@ export const logs: readonly PlantedBug[] = [
     name: 'stamps entries with its own clock, even if that is behind the log',
     seed: 3,
     replace: [
-      inModule<typeof Turns>('consensus/turn.ts', ({ entryFor }) => ({
-        entryFor: (turn, event) => ({ ...entryFor(turn, event), timestamp: turn.clock }),
+      inModule<typeof StepContexts>('consensus/step-context.ts', ({ entryFor }) => ({
+        entryFor: (context, event) => ({ ...entryFor(context, event), timestamp: context.clock }),
       })),
     ],
   },

@@ -2,8 +2,8 @@ import { isMember } from '../../../../src/systems/aeron/cluster.ts';
 import { send } from '../../../../src/sim/index.ts';
 import type * as Sessions from '../../../../src/systems/aeron/consensus/sessions.ts';
 import type * as Containers from '../../../../src/systems/aeron/container.ts';
-import type { Snapshot } from '../../../../src/systems/aeron/consensus/applying.ts';
-import { does, inModule, type PlantedBug, type WrongMember } from './planted.ts';
+import type { MemberSnapshot } from '../../../../src/systems/aeron/consensus/applying.ts';
+import { mapEffects, inModule, type PlantedBug, type MemberMutation } from './mutation.ts';
 
 export const services: readonly PlantedBug[] = [
   {
@@ -11,7 +11,7 @@ export const services: readonly PlantedBug[] = [
     seed: 2,
     replace: [
       inModule<typeof Sessions>('consensus/sessions.ts', () => ({
-        onTimersTimer: ({ state, clock, container }) => {
+        expireServiceTimers: ({ state, clock, container }) => {
           for (const { correlationId, deadline } of state.timers)
             if (deadline <= clock)
               container.apply(
@@ -23,7 +23,7 @@ export const services: readonly PlantedBug[] = [
     ],
   },
   {
-    name: 'answers clients even as a follower',
+    name: 'responds to clients even as a follower',
     seed: 1,
     replace: [
       inModule<typeof Containers>('container.ts', ({ createContainer }) => ({
@@ -33,7 +33,7 @@ export const services: readonly PlantedBug[] = [
         },
       })),
       inModule<typeof Sessions>('consensus/sessions.ts', () => ({
-        tellEgress({ state, effects }, clusterSessionId, timestamp, payload) {
+        sendEgress({ state, effects }, clusterSessionId, timestamp, payload) {
           const session = state.sessions.find(({ id }) => id === clusterSessionId);
           const message = { kind: 'SessionEgress', clusterSessionId, timestamp, payload } as const;
           if (session) effects.push(send(session.responseChannel, message));
@@ -90,10 +90,10 @@ export const services: readonly PlantedBug[] = [
   },
 ];
 
-function inSnapshot(lost: Partial<Snapshot>): WrongMember['around'] {
-  return does((effect) =>
+function inSnapshot(lost: Partial<MemberSnapshot>): MemberMutation['around'] {
+  return mapEffects((effect) =>
     effect.kind === 'persist' && effect.key.startsWith('snapshot-')
-      ? [{ ...effect, value: { ...(effect.value as Snapshot), ...lost } }]
+      ? [{ ...effect, value: { ...(effect.value as MemberSnapshot), ...lost } }]
       : [effect],
   );
 }

@@ -1,0 +1,107 @@
+import type { ClientOptions, NodeId, Program, SomeFaults } from '../../sim/index.ts';
+import type {
+  ShopArchitecture,
+  ArchitectureName,
+  KnownOrder,
+  KnownUser,
+  ShopSystem,
+  StoreView,
+} from './architecture.ts';
+import { owners } from './domain/requests.ts';
+import { linesOf, rates, type ShopRow } from './domain/rows.ts';
+import { runService, type ServiceNodeState, type Service } from './service-runtime.ts';
+import type { Release, ShopReply, ShopRequest } from './protocol.ts';
+import { printRequest, readRequest } from './request-syntax.ts';
+
+// oxlint-disable-next-line @typescript-eslint/no-explicit-any -- each service has a state and messages of its own
+type AnyService = Service<any, any>;
+type Services = Readonly<Record<NodeId, AnyService>>;
+type ShopPrograms = Readonly<Record<NodeId, Program<unknown, unknown, ShopRequest, ShopReply>>>;
+
+interface ArchitectureSpec {
+  readonly name: ArchitectureName;
+  /** By node. */
+  services(release: Release): Services;
+  /** Nodes that are not services, such as a bus. */
+  readonly others?: ShopPrograms;
+  /** The stores of a node in readable form. */
+  stores(node: NodeId, state: unknown): readonly StoreView[];
+}
+
+/** Builds an architecture in which the owner of each row serves the queries about it. */
+export function buildArchitecture({
+  name,
+  services,
+  others = {},
+  stores,
+}: ArchitectureSpec): ShopArchitecture {
+  const rowsOf = (node: NodeId, state: unknown): readonly ShopRow[] =>
+    state === null ? [] : (services(1)[node]?.rows?.((state as ServiceNodeState<unknown>).state) ?? []);
+  return {
+    name,
+    system: ({ release = 1, faults } = {}) => systemOf({ services: services(release), others, faults }),
+    route: ({ kind }) => owners[kind],
+    readers: ({ kind }) => [owners[kind]],
+    stores(node, running) {
+      if (running === null) return [];
+      if (node in others) return stores(node, running);
+      const { state, waiting } = running as ServiceNodeState<unknown>;
+      const rows = waiting.map(({ command }) => printRequest(command));
+      return [
+        ...stores(node, state),
+        ...(rows.length > 0 ? [{ name: 'waiting', kind: 'queue', rows } as const] : []),
+      ];
+    },
+    users: (state) => rowsOf('users', state) as readonly KnownUser[],
+    orders: (state) => rowsOf('orders', state) as readonly KnownOrder[],
+    answer: (query, node, state) =>
+      state !== null && node === owners[query.kind] ? linesOf(query, rowsOf(node, state)) : [],
+    correlationOf: (message) => correlationOf(message as Correlated),
+  };
+}
+
+interface Nodes {
+  readonly services: Services;
+  readonly others?: ShopPrograms;
+  readonly faults?: SomeFaults | undefined;
+}
+
+/**
+ * A system of services and their clients. A client retries at the same node, because no other node can handle
+ * its request.
+ */
+export function systemOf({ services, others, faults }: Nodes): ShopSystem {
+  const nodes = Object.keys({ ...services, ...others });
+  return {
+    nodes,
+    program: (node) => others?.[node] ?? runService(node, services[node]!),
+    clients: clientOptions,
+    readCommand: readRequest,
+    ...(faults && { faults }),
+  };
+}
+
+const clientOptions: ClientOptions<ShopReply> = { retryAfter: 200, insists: true, tries: 60 };
+
+/** Owns the tax rates. They are constants, so it stores nothing. */
+export const taxes: Service<null> = {
+  open: () => ({ state: null, effects: [] }),
+  rows: () => rates,
+};
+
+interface WithMetadata {
+  readonly metadata: { readonly correlationId?: string };
+}
+
+interface Correlated extends Partial<WithMetadata> {
+  readonly correlationId?: string | null;
+  readonly events?: readonly WithMetadata[];
+  readonly id?: string | null;
+}
+
+/**
+ * Most messages contain the id of the request that caused them, or their events do. Otherwise, their own id begins with
+ * it: `ana/3.orders`.
+ */
+const correlationOf = ({ correlationId, metadata, events, id }: Correlated): string | undefined =>
+  correlationId ?? metadata?.correlationId ?? events?.at(-1)?.metadata.correlationId ?? id?.split('.')[0];
