@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { url as inspectorUrl } from 'node:inspector';
-import { filesOf } from '../src/grading/cli/catalogue.ts';
-import { answerFile } from '../src/grading/verdict/answer-file.ts';
+import { exerciseFilePaths } from '../src/grading/cli/catalogue.ts';
+import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
@@ -15,7 +15,7 @@ export async function debugExercise(exercise: ExerciseId, seed?: number): Promis
   // An editor that is debugging this process attaches to its child processes too.
   const isAttached = inspectorUrl() !== undefined;
   printLine(
-    `Debugging exercises/${answerFile(exercise)}. This runs without the sandbox or time limits, and doesn’t record a result.`,
+    `Debugging exercises/${learnerFile(exercise)}. This runs without the sandbox or time limits, and doesn’t record a result.`,
   );
   if (!isAttached)
     printLine(
@@ -26,7 +26,7 @@ export async function debugExercise(exercise: ExerciseId, seed?: number): Promis
     [
       `${root}/node_modules/vitest/vitest.mjs`,
       'run',
-      filesOf(exercise, root).suite,
+      exerciseFilePaths(exercise, root).suite,
       '--testTimeout=0',
       '--hookTimeout=0',
       '--disableConsoleIntercept',

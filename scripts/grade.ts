@@ -1,65 +1,75 @@
 /** Grades the files in `exercises/`: `npm run grade -- --help`. */
 import { existsSync, writeFileSync } from 'node:fs';
 import colours from 'picocolors';
-import { scenarioLines } from '../src/components/exercise/lines.ts';
+import { scenarioCommands } from '../src/components/exercise/scenario-command-help.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { unlessRefused } from '../src/lib/node/cache-file.ts';
+import { ignoringFsErrors } from '../src/lib/node/cache-file.ts';
 import {
   exerciseIds,
-  filesOf,
+  exerciseFilePaths,
   readCatalogue,
   readStub,
   type CatalogueExercise,
 } from '../src/grading/cli/catalogue.ts';
-import { findExercises, namedInFull } from '../src/grading/cli/exercise-names.ts';
-import { gradeAnswers, type Graded } from '../src/grading/cli/grade.ts';
+import { findExercises, exactMatchesOf } from '../src/grading/cli/exercise-names.ts';
+import { gradeSubmissions, type GradedSubmission } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { siteAddress } from '../src/grading/cli/site.ts';
+import { devServerUrl } from '../src/grading/cli/dev-server.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { columns, link, printLine, printStatus } from '../src/lib/node/terminal.ts';
-import { tidyVerdicts } from '../src/grading/cli/verdict-store.ts';
-import { isScenario } from '../src/grading/verdict/answer-file.ts';
+import { terminalWidth, terminalLink, printLine, printStatus } from '../src/lib/node/terminal.ts';
+import { pruneVerdictCache } from '../src/grading/cli/verdict-store.ts';
+import { isScenario } from '../src/grading/verdict/solution-paths.ts';
 import { hasRun } from '../src/grading/verdict/hint.ts';
-import { scoreboard, type Help, type Paint, type ScoreboardChapter } from '../src/grading/cli/reporter.ts';
-import { staysSolved, untouched, type ExerciseId, type Verdict } from '../src/grading/verdict/verdict.ts';
+import {
+  formatScoreboard,
+  type RevealedHints,
+  type TerminalStyle,
+  type ScoreboardChapter,
+} from '../src/grading/cli/reporter.ts';
+import {
+  markSolved,
+  notStartedVerdict,
+  type ExerciseId,
+  type Verdict,
+} from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/file-sync/changes.ts';
 import { exerciseFiles } from '../src/plugins/file-sync/files.ts';
 import { loadHints } from '../src/features/cli/revealed-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
 import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
-import { coreExercises } from '../src/features/course/core.ts';
+import { coreExercises } from '../src/features/course/core-module.ts';
 import { parseCommandLine, prepareOutputFile } from './command-line.ts';
 import { debugExercise } from './debug.ts';
 
-const paint: Paint = {
+const terminalStyle: TerminalStyle = {
   good: colours.green,
   bad: colours.red,
   doing: colours.yellow,
   quiet: colours.dim,
   strong: colours.bold,
-  link,
-  // While this watches the files, the dev server may start.
+  link: terminalLink,
+  // A getter, because the dev server can start while watch mode is running.
   get site() {
-    return siteAddress();
+    return devServerUrl();
   },
 };
 
-export interface GradeOptions {
-  /** All, if none is named. */
+export interface GradeCommandOptions {
+  /** The default is all exercises. */
   readonly exercises?: readonly ExerciseId[];
-  /** The only seed to use where a suite tries many. Passing under one seed does not solve an exercise. */
+  /** Runs randomized tests with only this seed. Passing with one seed doesn't solve an exercise. */
   readonly seed?: number;
   readonly strict?: boolean;
   /** A file for the report, or `-` for standard output. */
   readonly json?: string;
   readonly fresh?: boolean;
-  /** Whether the learner asks for a hint for the one exercise that is named. */
+  /** Whether to show the next hint for the one named exercise. */
   readonly hint?: boolean;
   /** Whether `exercises` are those of the core module. They're reported like a whole course, not test by test. */
   readonly core?: boolean;
-  /** Whether to print whole calls. */
+  /** Whether to print the failing call's arguments and result in full. */
   readonly full?: boolean;
-  /** Whether each save is graded. Then nobody wants to wait for more than the verdict. */
+  /** Whether to grade on each save. This skips the slow search for a counterexample. */
   readonly watch?: boolean;
   /** Whether watch mode prints reports one after another instead of taking over the terminal. */
   readonly plain?: boolean;
@@ -67,7 +77,7 @@ export interface GradeOptions {
   readonly debug?: boolean;
 }
 
-export interface Grades {
+export interface GradeCommandResult {
   readonly scoreboard: string;
   readonly verdicts: readonly Verdict[];
   /** All verdicts, as JSON. */
@@ -85,39 +95,42 @@ export async function grade({
   hint,
   full,
   watch,
-}: GradeOptions): Promise<Grades> {
+}: GradeCommandOptions): Promise<GradeCommandResult> {
   const chapters = readCatalogue(root);
   const all = chapters.flatMap((chapter) => chapter.exercises);
   const chosen = all.filter(({ id }) => exercises?.includes(id) ?? true);
-  const begun = chosen.filter(({ id }) => !isStub(id));
+  const startedExercises = chosen.filter(({ id }) => !isStub(id));
   let started = 0;
-  const graded = await gradeAnswers(
-    begun.map(({ id }) => ({ exercise: id, path: filesOf(id, root).answer, seed })),
+  const graded = await gradeSubmissions(
+    startedExercises.map(({ id }) => ({ exercise: id, path: exerciseFilePaths(id, root).answer, seed })),
     root,
     {
       fresh,
       onStart: ({ exercise }) =>
-        printStatus(`Grading ${exercise} (${++started} of ${begun.length} that you have started)`),
+        printStatus(`Grading ${exercise} (${++started} of ${startedExercises.length} that you have started)`),
     },
   );
-  const broken = exercises && !core && !watch ? graded.find(hasFailedInSystem)?.answer.exercise : undefined;
-  const run = broken && (await runInSystem(broken));
+  const failedExercise =
+    exercises && !core && !watch ? graded.find(hasFailedInSystem)?.submission.exercise : undefined;
+  const run = failedExercise && (await findCounterexample(failedExercise));
   printStatus('');
-  tidyVerdicts();
-  const found = new Map(graded.map((each) => [each.answer.exercise, each]));
-  const judged = chosen.map(({ id, hints }) => found.get(id)?.verdict ?? untouched(id, Object.keys(hints)));
-  // Passing under one seed does not solve an exercise.
-  const solved = unlessRefused(() => recordVerdicts(root, seed === undefined ? judged : []));
-  const rows = chosen.map((exercise, nth) => {
+  pruneVerdictCache();
+  const found = new Map(graded.map((each) => [each.submission.exercise, each]));
+  const testVerdicts = chosen.map(
+    ({ id, hints }) => found.get(id)?.verdict ?? notStartedVerdict(id, Object.keys(hints)),
+  );
+  // Passing with one seed doesn't solve an exercise.
+  const solved = ignoringFsErrors(() => recordVerdicts(root, seed === undefined ? testVerdicts : []));
+  const rows = chosen.map((exercise, index) => {
     const { id, hints } = exercise;
     const isOfEarlierSuite = seed === undefined && solved?.get(id)?.solvedBefore === 'an earlier suite';
-    const verdict = isOfEarlierSuite ? staysSolved(judged[nth]!) : judged[nth]!;
+    const verdict = isOfEarlierSuite ? markSolved(testVerdicts[index]!) : testVerdicts[index]!;
     return {
       exercise,
       verdict,
       help: loadHints(root, verdict, hints, hint),
       ...(full && { isFull: true }),
-      ...(run && id === broken && { run }),
+      ...(run && id === failedExercise && { run }),
     };
   });
   const verdicts = rows.map(({ verdict }) => verdict);
@@ -126,13 +139,13 @@ export async function grade({
   const next = (core ? chosen : others).find(({ id }) => !solved?.has(id));
   const failed = verdicts.some(({ outcome }) => outcome === 'failed' || (strict && outcome !== 'solved'));
   return {
-    scoreboard: scoreboard(
+    scoreboard: formatScoreboard(
       inChapters(chapters, rows, exercises !== undefined && !core).map((chapter) => ({
         ...chapter,
         collapsesIfUntouched: exercises === undefined,
       })),
-      paint,
-      columns(),
+      terminalStyle,
+      terminalWidth(),
       next,
     ),
     verdicts,
@@ -141,7 +154,7 @@ export async function grade({
   };
 }
 
-export function show({ scoreboard, report }: Grades, json?: string): void {
+export function printGrades({ scoreboard, report }: GradeCommandResult, json?: string): void {
   if (json === '-') return void process.stdout.write(report);
   console.log(scoreboard);
   if (json === undefined) return;
@@ -149,18 +162,18 @@ export function show({ scoreboard, report }: Grades, json?: string): void {
   printLine(`Wrote the results to ${json}.`);
 }
 
-/** An untouched stub needs no run: every test is still to do. */
+/** An unmodified stub doesn't need to run, because every test is still to do. */
 function isStub(id: string): boolean {
-  const { answer } = filesOf(id, root);
+  const { answer } = exerciseFilePaths(id, root);
   return existsSync(answer) && readText(answer) === readStub(id, root);
 }
 
-/** Only the first such answer runs in its system: the search for the shortest run takes seconds. */
-const hasFailedInSystem = ({ answer: { exercise }, verdict }: Graded): boolean =>
-  verdict.outcome === 'failed' && existsSync(filesOf(exercise, root).system);
+/** Only the first such solution is simulated, because shrinking a counterexample takes seconds. */
+const hasFailedInSystem = ({ submission: { exercise }, verdict }: GradedSubmission): boolean =>
+  verdict.outcome === 'failed' && existsSync(exerciseFilePaths(exercise, root).system);
 
-/** Loads the systems only now: all others would wait a second for them. */
-async function runInSystem(exercise: ExerciseId): Promise<string | undefined> {
+/** Imports the simulated systems lazily, because loading them takes a second. */
+async function findCounterexample(exercise: ExerciseId): Promise<string | undefined> {
   const { findCounterexampleOnDisk } = await import('../src/features/cli/find-counterexample.ts');
   return findCounterexampleOnDisk(exercise, root);
 }
@@ -168,8 +181,8 @@ async function runInSystem(exercise: ExerciseId): Promise<string | undefined> {
 interface Row {
   readonly exercise: CatalogueExercise;
   readonly verdict: Verdict;
-  readonly help: Help;
-  /** What the answer does in its system, if it breaks a promise there. */
+  readonly help: RevealedHints;
+  /** Describes a simulated run in which the solution violates an invariant, if one was found. */
   readonly run?: string;
   readonly isFull?: boolean;
 }
@@ -181,8 +194,8 @@ const inChapters = (
 ): ScoreboardChapter[] =>
   chapters.flatMap(({ title, exercises }) => {
     const mine = rows.filter(({ exercise }) => exercises.includes(exercise));
-    // Who has begun a hunt knows the lines, unless one of them cannot be read.
-    const needsWords = mine.some(
+    // List the scenario commands only for a scenario that isn't started yet, or that has a parse error.
+    const needsScenarioHelp = mine.some(
       ({ verdict }) =>
         isScenario(verdict.exercise) &&
         (verdict.outcome === 'not-started' ? areNamed : verdict.outcome === 'failed' && !hasRun(verdict)),
@@ -194,14 +207,14 @@ const inChapters = (
     }));
     return mine.length === 0
       ? []
-      : [{ title, exercises: shown, ...(needsWords && { words: scenarioLines }) }];
+      : [{ title, exercises: shown, ...(needsScenarioHelp && { words: scenarioCommands }) }];
   });
 
 /**
- * Notices every save, whether the editor writes the file, renames another over it, or deletes it and creates it
- * again.
+ * Grades on every save, whether the editor writes the file, renames another over it, or deletes and recreates
+ * it.
  */
-export async function watch(options: GradeOptions): Promise<never> {
+export async function watch(options: GradeCommandOptions): Promise<never> {
   const saved = new Set<string>();
   let wake = () => {};
   const changes = watchFiles(exerciseFiles(`${root}/exercises`).signature);
@@ -213,8 +226,8 @@ export async function watch(options: GradeOptions): Promise<never> {
   const nextSaves = async (): Promise<ExerciseId[]> => {
     for (;;) {
       if (saved.size === 0) await new Promise<void>((resolve) => (wake = resolve));
-      // A missing file may be about to return: an editor or Git is replacing it.
-      const exercises = [...saved].filter((id) => existsSync(filesOf(id, root).answer));
+      // Skip a missing file, which an editor or Git is probably replacing.
+      const exercises = [...saved].filter((id) => existsSync(exerciseFilePaths(id, root).answer));
       saved.clear();
       if (exercises.length > 0) return exercises;
     }
@@ -223,15 +236,15 @@ export async function watch(options: GradeOptions): Promise<never> {
   const needsFullReport = options.json !== undefined || options.seed !== undefined || options.full;
   if (supportsFullScreen() && !options.plain && !needsFullReport)
     return watchInteractively(options, nextSaves);
-  show(await grade(options), options.json);
+  printGrades(await grade(options), options.json);
   for (;;) {
     printLine(colours.dim('Watching exercises/ for changes. Press Ctrl+C to stop.'));
-    show(await grade({ ...options, exercises: await nextSaves(), hint: false }), options.json);
+    printGrades(await grade({ ...options, exercises: await nextSaves(), hint: false }), options.json);
   }
 }
 
 async function watchInteractively(
-  options: GradeOptions,
+  options: GradeCommandOptions,
   nextSaves: () => Promise<ExerciseId[]>,
 ): Promise<never> {
   const { runWatchMode } = await import('../src/features/cli/watch/watch-mode.ts');
@@ -251,8 +264,8 @@ async function watchInteractively(
     ],
     grade: async (exercises) => (await grade({ ...options, exercises, hint: false })).verdicts,
     nextSaves,
-    paint,
-    scenarioCommands: scenarioLines,
+    paint: terminalStyle,
+    scenarioCommands,
   });
 }
 
@@ -283,11 +296,11 @@ const command = {
   },
 } as const;
 
-/** Reads the command line, and finds out whether the report can be written before anything is graded. */
-export const readOptions = (): GradeOptions =>
+/** Parses the command line, and checks that the report file is writable before anything is graded. */
+export const readOptions = (): GradeCommandOptions =>
   parseCommandLine(command, () => {
     const ids = exerciseIds(root);
-    const { values, positionals } = readArguments(command, withReport(process.argv.slice(2), ids));
+    const { values, positionals } = readArguments(command, normalizeJsonOption(process.argv.slice(2), ids));
     const { seed, json, ...others } = values;
     if (seed !== undefined && !/^\d{1,15}$/.test(seed))
       throw new Error(`--seed must be a whole number, not “${seed}”. For example: --seed 7`);
@@ -315,14 +328,17 @@ function checkDebugOptions(exercises: readonly ExerciseId[] | undefined, flags: 
   if (other) throw new Error(`--debug doesn’t grade the exercise, so it can’t be combined with --${other}.`);
 }
 
-/** The file after `--json` can be left out, so the word after it may also be an exercise. */
-function withReport(words: readonly string[], ids: readonly ExerciseId[]): readonly string[] {
-  const at = words.indexOf('--json');
-  if (at < 0) return words;
-  const next = words[at + 1] ?? '--';
-  const isFile = !next.startsWith('--') && namedInFull(next, ids).length === 0;
-  const file = words.find((word) => /^[^-].*\.json$/.test(word)) ?? (isFile ? next : '-');
-  return [`--json=${file}`, ...words.filter((word, nth) => nth !== at && word !== file)];
+/**
+ * Normalizes `--json [file]` to `--json=file`. The file is optional, so the next argument can also be an
+ * exercise.
+ */
+function normalizeJsonOption(args: readonly string[], ids: readonly ExerciseId[]): readonly string[] {
+  const at = args.indexOf('--json');
+  if (at < 0) return args;
+  const next = args[at + 1] ?? '--';
+  const isFile = !next.startsWith('--') && exactMatchesOf(next, ids).length === 0;
+  const file = args.find((arg) => /^[^-].*\.json$/.test(arg)) ?? (isFile ? next : '-');
+  return [`--json=${file}`, ...args.filter((arg, index) => index !== at && arg !== file)];
 }
 
 if (process.argv[1]?.replaceAll('\\', '/').endsWith('scripts/grade.ts')) {
@@ -330,6 +346,6 @@ if (process.argv[1]?.replaceAll('\\', '/').endsWith('scripts/grade.ts')) {
   if (options.debug) await debugExercise(options.exercises![0]!, options.seed);
   if (options.watch) await watch(options);
   const grades = await grade(options);
-  show(grades, options.json);
+  printGrades(grades, options.json);
   process.exit(grades.code);
 }

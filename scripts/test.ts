@@ -4,21 +4,21 @@
  */
 import { printLine, warn } from '../src/lib/node/terminal.ts';
 import { debugExercise } from './debug.ts';
-import { grade, readOptions, show, watch } from './grade.ts';
-import { proveCourse } from './unit-tests.ts';
+import { grade, readOptions, printGrades, watch } from './grade.ts';
+import { runUnitTests } from './unit-tests.ts';
 
 const options = readOptions();
 if (options.debug) await debugExercise(options.exercises![0]!, options.seed);
 if (options.watch) await watch(options);
 const grades = await grade(options);
-show(grades, options.json);
+printGrades(grades, options.json);
 let { code } = grades;
 if (options.exercises === undefined) {
   // Standard output has to stay valid JSON.
   const print = options.json === '-' ? warn : printLine;
   print('');
-  const { holds, sentence } = await proveCourse({ fresh: options.fresh, print });
+  const { passed, sentence } = await runUnitTests({ fresh: options.fresh, print });
   print(sentence);
-  if (!holds) code = 1;
+  if (!passed) code = 1;
 }
 process.exit(code);

@@ -9,9 +9,9 @@ import { printLine, printStatus } from '../src/lib/node/terminal.ts';
 import type { TestFileProgress } from './progress-reporter.ts';
 import { tally } from './tally.ts';
 
-export interface OwnTests {
-  readonly holds: boolean;
-  /** One line for learners; when a test failed, its message follows. */
+export interface UnitTestResult {
+  readonly passed: boolean;
+  /** A one-line summary for learners, followed by the first failure if there is one. */
   readonly sentence: string;
 }
 
@@ -30,18 +30,18 @@ const sources = [
 interface UnitTestOptions {
   /** Whether to ignore cached results. */
   readonly fresh?: boolean;
-  /** Prints a line about the progress. */
+  /** Prints a progress message. */
   readonly print?: (line: string) => void;
 }
 
-/** Runs the course's own quick tests, unless they have already passed for exactly this code. */
-export async function proveCourse({ fresh, print = printLine }: UnitTestOptions): Promise<OwnTests> {
+/** Runs the course's own unit tests, unless they have already passed for exactly this code. */
+export async function runUnitTests({ fresh, print = printLine }: UnitTestOptions): Promise<UnitTestResult> {
   const cache = buildCache('own-tests', sources);
   const before = fresh || 'LOCKSTEP_FRESH' in process.env ? undefined : cache.read();
   if (before !== undefined) {
     tally(0, 0, Number(before));
     return {
-      holds: true,
+      passed: true,
       sentence: `The course’s own ${before} quick tests are cached: nothing has changed since they passed.`,
     };
   }
@@ -54,10 +54,10 @@ export async function proveCourse({ fresh, print = printLine }: UnitTestOptions)
   ]);
   tally(passed, crashed === undefined ? failures.length : 1, cached);
   if (crashed !== undefined || failures.length > 0)
-    return { holds: false, sentence: inWords(passed, failures, crashed) };
+    return { passed: false, sentence: formatFailures(passed, failures, crashed) };
   cache.write(String(passed + cached));
   const more = cached > 0 ? ` (${cached} more cached)` : '';
-  return { holds: true, sentence: `The course’s own ${passed} quick tests pass${more}.` };
+  return { passed: true, sentence: `The course’s own ${passed} quick tests pass${more}.` };
 }
 
 /** In a terminal, redraws one line. In a log, prints a line after each fifth of the files. */
@@ -84,7 +84,7 @@ interface Report {
   }[];
 }
 
-interface Ran {
+interface VitestSummary {
   readonly passed: number;
   readonly cached?: number;
   readonly failures: readonly string[];
@@ -95,7 +95,7 @@ interface Ran {
 async function runVitest(
   fresh: boolean | undefined,
   onProgress: (progress: TestFileProgress) => void,
-): Promise<Ran> {
+): Promise<VitestSummary> {
   const file = join(tmpdir(), `lockstep-own-tests-${process.pid}.json`);
   const vitest = spawn(
     process.execPath,
@@ -143,7 +143,7 @@ async function runVitest(
   }
 }
 
-function inWords(passed: number, failures: readonly string[], crashed: string | undefined): string {
+function formatFailures(passed: number, failures: readonly string[], crashed: string | undefined): string {
   const found =
     crashed === undefined
       ? `${failures.length} of the course’s own ${passed + failures.length} quick tests ${failures.length === 1 ? 'fails' : 'fail'}`

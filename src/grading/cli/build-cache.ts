@@ -1,21 +1,25 @@
 import { readdirSync, rmSync } from 'node:fs';
-import { readCached, unlessRefused, writeCached } from '../../lib/node/cache-file.ts';
+import { readCached, ignoringFsErrors, writeCached } from '../../lib/node/cache-file.ts';
 import { fingerprint } from './fingerprint.ts';
 import { root } from '../../lib/node/repo-root.ts';
 
 /**
- * Keeps what takes seconds to build in `.lockstep/built`, under a name that changes with its sources, the installed
- * packages and Node.
+ * Caches slow build results in `.lockstep/built`, keyed by a hash of their sources, the installed packages
+ * and Node's version.
  */
 const folder = `${root}/.lockstep/built`;
 
 export interface BuildCache {
-  /** Undefined if it was not built from exactly these sources. */
+  /** Undefined on a cache miss. */
   read(): string | undefined;
   write(text: string): string;
 }
 
-/** @param sources paths from the root, see `fingerprint` */
+/**
+ * Opens one cache entry. Writing it deletes older versions.
+ *
+ * @param sources paths relative to the repository's root, see `fingerprint`
+ */
 export function buildCache(name: string, sources: readonly string[]): BuildCache {
   const file = `${name}.${fingerprint(sources)}`;
   const path = `${folder}/${file}`;
@@ -23,7 +27,7 @@ export function buildCache(name: string, sources: readonly string[]): BuildCache
     read: () => readCached(path),
     write(text) {
       writeCached(path, text);
-      unlessRefused(() => {
+      ignoringFsErrors(() => {
         const stale = readdirSync(folder).filter((other) => other.startsWith(`${name}.`) && other !== file);
         for (const other of stale) rmSync(`${folder}/${other}`, { recursive: true, force: true });
       });

@@ -1,27 +1,28 @@
 import { Script } from 'node:vm';
 import type { JSDocParsingMode } from 'typescript';
-import type { Checker, createChecker } from '../typecheck/checker.ts';
+import type { TypeChecker, createChecker } from '../typecheck/checker.ts';
 import { limits } from '../verdict/limits.ts';
 import { buildCache } from './build-cache.ts';
-import { readLibrary } from './library.ts';
+import { readTypeLibrary } from './type-library.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { withTimeLimit } from './time-limit.ts';
 
 /** Returns undefined if the check took longer than `limits.total`, which some recursive types do. */
 export type TypeCheck = (
-  ...question: Parameters<Checker['diagnose']>
-) => ReturnType<Checker['diagnose']> | undefined;
+  ...args: Parameters<TypeChecker['diagnose']>
+) => ReturnType<TypeChecker['diagnose']> | undefined;
 
 let opened: Promise<TypeCheck> | undefined;
 
-/** The type check of this process, with the same code as in the page. */
+/** Loads the type checker once per process. It's the same code as in the browser. */
 export const openTypeCheck = (): Promise<TypeCheck> => (opened ??= open());
 
 /** Skips the comments, which only the editor shows. */
-const onlyForErrors: JSDocParsingMode.ParseForTypeErrors = 2;
+const parseForTypeErrors: JSDocParsingMode.ParseForTypeErrors = 2;
 
 /**
- * Importing TypeScript takes longer than grading an answer. So it is bundled once, and stored with V8's compiled code.
+ * Importing TypeScript takes longer than grading a solution, so it's bundled once and cached with V8's code
+ * cache.
  */
 async function open(): Promise<TypeCheck> {
   const sources = ['src/grading/cli/checker.ts', 'src/grading/typecheck/checker.ts'];
@@ -31,16 +32,17 @@ async function open(): Promise<TypeCheck> {
   const script = new Script(bundled.read() ?? bundled.write(await bundle()), {
     cachedData: code === undefined ? undefined : Buffer.from(code, 'base64'),
   });
-  const library = await readLibrary();
-  const load = () => (script.runInThisContext() as typeof createChecker)(library, onlyForErrors).diagnose;
+  const library = await readTypeLibrary();
+  const load = () =>
+    (script.runInThisContext() as typeof createChecker)(library, parseForTypeErrors).diagnose;
   let diagnose = load();
   if (code === undefined) {
-    // V8 compiles a function when it is first called.
+    // V8 compiles functions lazily, so run a check before saving the code cache.
     diagnose({ '/nothing.ts': '' }, '/nothing.ts');
     compiled.write(script.createCachedData().toString('base64'));
   }
-  return (...question) => {
-    const problems = withTimeLimit(limits.total, () => diagnose(...question));
+  return (...args) => {
+    const problems = withTimeLimit(limits.total, () => diagnose(...args));
     // An interrupted check leaves TypeScript in an unknown state.
     if (!problems) diagnose = load();
     return problems;
@@ -58,7 +60,7 @@ async function bundle(): Promise<string> {
     globalName: 'lockstep',
     footer: { js: 'lockstep.createChecker;' },
     target: 'es2022',
-    // TypeScript then requests none of Node's modules.
+    // Keeps TypeScript from requiring Node's modules.
     define: { 'process.browser': 'true' },
     external: ['fs', 'path', 'os', 'crypto', 'inspector', 'perf_hooks', 'source-map-support'],
   });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findExercises, findOneByOne } from './exercise-names.ts';
+import { findExercises, findUnambiguousExercises } from './exercise-names.ts';
 
 const ids = [
   'capstone/ledger',
@@ -12,7 +12,7 @@ const ids = [
   'raft/raft-node',
 ];
 const find = (...words: string[]) => findExercises(words, ids);
-const problemOf = (act: () => unknown): string => {
+const errorOf = (act: () => unknown): string => {
   try {
     return `no problem: ${String(act())}`;
   } catch (error) {
@@ -63,21 +63,24 @@ it.each([
   ['grant_vote', 'raft/grant-vote'],
   ['exercises/raft/rfat-node.ts', 'raft/raft-node'],
 ])('for %s, it suggests %s and two others', (word, nearest) => {
-  const [sentence, ...suggested] = problemOf(() => find('ledger', word)).split('\n');
+  const [sentence, ...suggested] = errorOf(() => find('ledger', word)).split('\n');
   expect(sentence).toBe(`There is no exercise “${word}”. The closest matches are:`);
   expect(suggested).toHaveLength(3);
   expect(suggested[0]).toBe(`  ${nearest}`);
 });
 
 it('names every word that it does not know', () => {
-  expect(problemOf(() => find('fencng', 'ledger', 'crne')).match(/“\w+”/g)).toEqual(['“fencng”', '“crne”']);
+  expect(errorOf(() => find('fencng', 'ledger', 'crne')).match(/“\w+”/g)).toEqual(['“fencng”', '“crne”']);
 });
 
-it('a command that changes files refuses a word that names several exercises', () => {
-  expect(findOneByOne(['fencing', 'LEDGER'], ids)).toEqual(['capstone/ledger', 'in-production/fencing']);
-  expect(problemOf(() => findOneByOne(['ledger', 'vote'], ids))).toBe(
+it('a command that changes files rejects an ambiguous argument', () => {
+  expect(findUnambiguousExercises(['fencing', 'LEDGER'], ids)).toEqual([
+    'capstone/ledger',
+    'in-production/fencing',
+  ]);
+  expect(errorOf(() => findUnambiguousExercises(['ledger', 'vote'], ids))).toBe(
     '“vote” matches 2 exercises. Choose one:\n  raft/grant-vote\n  raft/pre-vote',
   );
-  const many = Array.from({ length: 61 }, (_, nth) => `raft/vote-${nth}`);
-  expect(problemOf(() => findOneByOne(['vote'], many)).split('\n')).toHaveLength(14);
+  const many = Array.from({ length: 61 }, (_, index) => `raft/vote-${index}`);
+  expect(errorOf(() => findUnambiguousExercises(['vote'], many)).split('\n')).toHaveLength(14);
 });

@@ -2,55 +2,57 @@ import { distance } from '../../lib/text/did-you-mean.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 
 /**
- * The exercises that the learner has named, each by its id, by a part of it, or by the path of its file. Capital letters
- * do not matter.
+ * Resolves command-line arguments to exercises. Each argument is an ID, part of an ID, or a file path.
+ * Matching ignores case.
  *
- * @throws Error with a sentence for each word that names none
+ * @throws Error that suggests the closest matches for each unknown argument
  */
 export function findExercises(
   words: readonly string[],
   ids: readonly ExerciseId[],
   what = 'exercise',
 ): readonly ExerciseId[] {
-  const unknown = words.filter((word) => namedBy(word, ids).length === 0);
+  const unknown = words.filter((arg) => matchesOf(arg, ids).length === 0);
   if (unknown.length > 0)
     throw new Error(
       unknown
-        .map(
-          (word) => `There is no ${what} “${word}”. The closest matches are:\n${list(nearestTo(word, ids))}`,
-        )
+        .map((arg) => `There is no ${what} “${arg}”. The closest matches are:\n${list(nearestTo(arg, ids))}`)
         .join('\n'),
     );
-  const found = new Set(words.flatMap((word) => namedBy(word, ids)));
+  const found = new Set(words.flatMap((arg) => matchesOf(arg, ids)));
   return ids.filter((id) => found.has(id));
 }
 
-/** The same, for a command that should not change several exercises by accident. @throws Error if a word names more than one */
-export function findOneByOne(
+/**
+ * Like `findExercises`, for a command that must not modify several exercises by accident.
+ *
+ * @throws Error if an argument matches more than one
+ */
+export function findUnambiguousExercises(
   words: readonly string[],
   ids: readonly ExerciseId[],
   what = 'exercise',
 ): readonly ExerciseId[] {
-  for (const word of words) {
-    const found = findExercises([word], ids, what);
+  for (const arg of words) {
+    const found = findExercises([arg], ids, what);
     if (found.length > 1)
-      throw new Error(`“${word}” matches ${found.length} ${what}s. Choose one:\n${list(found)}`);
+      throw new Error(`“${arg}” matches ${found.length} ${what}s. Choose one:\n${list(found)}`);
   }
   return findExercises(words, ids, what);
 }
 
-function namedBy(word: string, ids: readonly ExerciseId[]): readonly ExerciseId[] {
-  const whole = namedInFull(word, ids);
-  return whole.length > 0 ? whole : ids.filter((id) => id.includes(nameIn(word)));
+function matchesOf(arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] {
+  const whole = exactMatchesOf(arg, ids);
+  return whole.length > 0 ? whole : ids.filter((id) => id.includes(nameIn(arg)));
 }
 
-/** The exercises with this id or name, or in the chapter with this name. */
-export const namedInFull = (word: string, ids: readonly ExerciseId[]): readonly ExerciseId[] =>
-  ids.filter((id) => `/${id}/`.includes(`/${nameIn(word)}/`));
+/** The exercises with exactly this ID, name or chapter. */
+export const exactMatchesOf = (arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] =>
+  ids.filter((id) => `/${id}/`.includes(`/${nameIn(arg)}/`));
 
-/** `chapter/exercise` or a part of it, without the folders before it and everything after it. */
-const nameIn = (word: string): string =>
-  word
+/** Extracts `chapter/exercise`, or a part of it, from an argument that can be a path or a URL. */
+const nameIn = (arg: string): string =>
+  arg
     .toLowerCase()
     .replaceAll('\\', '/')
     .replace(/^(.*\/)?exercises(\/|$)/, '')
@@ -60,31 +62,35 @@ const nameIn = (word: string): string =>
     .join('/')
     .replace(/(?<=\w)\..*|\/$/, '');
 
-/** A learner may have misspelt a part of a name, so the word is compared with all parts of each. */
-function nearestTo(word: string, ids: readonly ExerciseId[]): readonly ExerciseId[] {
-  const name = inWords(nameIn(word));
-  const far = (id: ExerciseId) => {
-    const words = inWords(id);
+/**
+ * The three closest IDs by edit distance. The argument can be a misspelled part of an ID, so every run of
+ * words is compared.
+ */
+function nearestTo(arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] {
+  const name = splitIntoWords(nameIn(arg));
+  const distanceTo = (id: ExerciseId) => {
+    const words = splitIntoWords(id);
     const parts = words.flatMap((_, from) =>
       words.slice(from).map((_, to) => words.slice(from, from + to + 1)),
     );
     return Math.min(...parts.map((part) => distance(name.join('-'), part.join('-'))));
   };
   return ids
-    .map((id) => ({ id, far: far(id) }))
+    .map((id) => ({ id, far: distanceTo(id) }))
     .sort((one, other) => one.far - other.far)
     .slice(0, 3)
     .map(({ id }) => id);
 }
 
-const inWords = (name: string): readonly string[] => name.split(/[^a-z\d]+/);
+const splitIntoWords = (name: string): readonly string[] => name.split(/[^a-z\d]+/);
 
-/** So short that the sentence above it stays on the screen. */
-const most = 12;
+/** Keeps the list short enough that the message above it stays on the screen. */
+const maxListed = 12;
 
 function list(ids: readonly ExerciseId[]): string {
-  const more = ids.length - most;
-  return [...ids.slice(0, most).map((id) => `  ${id}`), ...(more > 0 ? [`  … and ${more} more`] : [])].join(
-    '\n',
-  );
+  const more = ids.length - maxListed;
+  return [
+    ...ids.slice(0, maxListed).map((id) => `  ${id}`),
+    ...(more > 0 ? [`  … and ${more} more`] : []),
+  ].join('\n');
 }

@@ -6,17 +6,17 @@ import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
 /**
- * A hash of everything that a result depends on: the same sources, packages and Node give the same hash.
+ * A cache key: a hash of the given sources, the installed packages and Node's version.
  *
- * @param sources paths from the root, or names such as `#course/raft`. A module includes everything that it imports,
- * a folder every file in it.
- * @param more whatever else the result depends on
+ * @param sources paths relative to the root, or specifiers such as `#course/raft`. A module includes its
+ * transitive imports, and a folder includes every file in it.
+ * @param more other inputs that the cached result depends on
  */
 export function fingerprint(sources: readonly string[], ...more: readonly string[]): string {
   const hash = createHash('sha256');
   const add = (text: string) => hash.update(String(text.length)).update('\0').update(text);
   for (const path of [
-    ...importedBy(sources.flatMap((source) => filesIn(pathOfModule(source) ?? source))),
+    ...withTransitiveImports(sources.flatMap((source) => filesIn(pathOfModule(source) ?? source))),
   ].sort()) {
     add(path);
     add(digestOf(path));
@@ -32,8 +32,8 @@ const filesIn = (path: string): readonly string[] =>
         .filter((file) => statSync(`${root}/${file}`).isFile())
     : [path];
 
-/** These files and everything that they import, except packages and the learner's answers. */
-function importedBy(paths: readonly string[]): Set<string> {
+/** These files and their transitive imports, except packages and the learner's solutions. */
+function withTransitiveImports(paths: readonly string[]): Set<string> {
   const found = new Set<string>();
   const open = [...paths];
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
@@ -44,27 +44,27 @@ function importedBy(paths: readonly string[]): Set<string> {
   return found;
 }
 
-const known = new Map<string, { readonly digest: string; readonly imports: readonly string[] }>();
+const fileCache = new Map<string, { readonly digest: string; readonly imports: readonly string[] }>();
 
-function look(path: string) {
-  let seen = known.get(path);
+function analyzeFile(path: string) {
+  let seen = fileCache.get(path);
   if (!seen) {
     const text = readText(`${root}/${path}`);
     const digest = createHash('sha256').update(text).digest('hex');
-    known.set(path, (seen = { digest, imports: /\.tsx?$/.test(path) ? resolveImports(text, path) : [] }));
+    fileCache.set(path, (seen = { digest, imports: /\.tsx?$/.test(path) ? resolveImports(text, path) : [] }));
   }
   return seen;
 }
 
-const digestOf = (path: string) => look(path).digest;
-const importsIn = (path: string) => look(path).imports;
+const digestOf = (path: string) => analyzeFile(path).digest;
+const importsIn = (path: string) => analyzeFile(path).imports;
 
-const importing =
+const importPattern =
   /^(?:import|export)\s(?:[^;'"]*?\sfrom\s)?\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]/gm;
 
 const resolveImports = (text: string, path: string): string[] =>
-  [...text.matchAll(importing)].flatMap(
-    ([, specifier, late]) => resolveImport((specifier ?? late)!, path) ?? [],
+  [...text.matchAll(importPattern)].flatMap(
+    ([, specifier, dynamicSpecifier]) => resolveImport((specifier ?? dynamicSpecifier)!, path) ?? [],
   );
 
 function resolveImport(specifier: string, importer: string): string | undefined {
@@ -75,12 +75,15 @@ function resolveImport(specifier: string, importer: string): string | undefined 
   return existsSync(`${root}/${path}`) ? path : undefined;
 }
 
-/** The path that `imports` in package.json gives a name, such as `#course/raft` or `#solution/raft/grant-vote`. */
+/**
+ * Resolves a specifier such as `#course/raft` or `#solution/raft/grant-vote` through `imports` in
+ * package.json.
+ */
 export function pathOfModule(specifier: string): string | undefined {
   for (const [name, path] of Object.entries(packageJson.imports)) {
     const [start, end] = name.split('*') as [string, string?];
-    const isIt = end === undefined ? specifier === name : specifier.startsWith(start);
-    if (isIt && typeof path === 'string')
+    const isMatch = end === undefined ? specifier === name : specifier.startsWith(start);
+    if (isMatch && typeof path === 'string')
       return path.slice('./'.length).replace('*', specifier.slice(start.length));
   }
   return undefined;

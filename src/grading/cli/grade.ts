@@ -1,33 +1,40 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { buildVerdict } from '../verdict/build-verdict.ts';
-import { printedEntry, type TestEvent } from '../verdict/test-events.ts';
-import { editorPath, isScenario } from '../verdict/answer-file.ts';
+import { toPrintedEvent, type TestEvent } from '../verdict/test-events.ts';
+import { editorPath, isScenario } from '../verdict/solution-paths.ts';
 import { openTypeCheck } from './checker.ts';
-import { filesOf, importsOf, partsOf, readAbout, readSolution, readStub } from './catalogue.ts';
+import {
+  exerciseFilePaths,
+  allowedImportsOf,
+  dependenciesOf,
+  readExerciseMetadata,
+  readReferenceSolution,
+  readStub,
+} from './catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import {
   resolveDependencies,
-  troubleIn,
-  withLent,
-  type Lender,
+  unsolvedReason,
+  withFallbacks,
+  type DependencyCandidates,
   type ResolvedDependencies,
 } from '../verdict/reference-fallback.ts';
-import { partFiles, type Parts } from '../verdict/dependencies.ts';
+import { dependencyFiles, type DependencySources } from '../verdict/dependencies.ts';
 import { withTypeProblems, type TypeProblem } from '../verdict/type-problems.ts';
 import { concludeVerdict, type ExerciseId, type Failure, type Verdict } from '../verdict/verdict.ts';
 import { compileSuite } from '../sandbox/prepare.ts';
-import type { CompiledSuite } from '../sandbox/runner.ts';
-import { compileTimedOut } from '../sandbox/slow-compile.ts';
+import type { CompiledSuite } from '../sandbox/runner-types.ts';
+import { compileTimedOut } from '../sandbox/compile-timeout.ts';
 import { readSuite } from './suite.ts';
-import { verdictStore, type JudgeRequest } from './verdict-store.ts';
-import { openWorkers, type Workers } from '../sandbox/process/workers.ts';
+import { createVerdictStore, type GradingInputs } from './verdict-store.ts';
+import { openWorkers, type WorkerPool } from '../sandbox/process/workers.ts';
 
-/** An answer in a file, or as a text. */
-export type Answer = {
+/** A solution to grade, given as a file or as source code. */
+export type Submission = {
   readonly exercise: ExerciseId;
-  /** The only seed to use where a suite tries many. */
+  /** Runs randomized tests with only this seed. */
   readonly seed?: number;
   /** By default, a type error fails an exercise. */
   readonly checkTypes?: boolean;
@@ -35,137 +42,153 @@ export type Answer = {
   | {
       /** Absolute path of the file to grade. */
       readonly path: string;
-      /** The folder with the answers to other exercises that it can import; by default, the learner's. */
+      /** The folder that contains its dependencies. The default is the learner's `exercises/`. */
       readonly partsIn?: string;
     }
   | {
       readonly text: string;
-      /** The answers to other exercises that it can import; by default, the learner's. */
-      readonly parts?: Parts;
+      /** The source code of its dependencies. The default is the learner's files. */
+      readonly parts?: DependencySources;
     }
 );
 
-export interface Graded {
-  readonly answer: Answer;
+export interface GradedSubmission {
+  readonly submission: Submission;
   readonly verdict: Verdict;
 }
 
 export interface GradeOptions {
-  /** Whether to grade again what has not changed. */
+  /** Whether to ignore cached verdicts. */
   readonly fresh?: boolean;
-  /** Whether the answers are the course's own, and can share threads: see `openWorkers`. */
+  /** Whether the solutions are trusted, so that they can share processes. See `openWorkers`. */
   readonly reuse?: boolean;
-  /** Called before an answer is graded, but not for its parts. */
-  readonly onStart?: (answer: Answer) => void;
+  /** Called before a solution is graded, but not for its dependencies. */
+  readonly onStart?: (submission: Submission) => void;
 }
 
-/** Grades every answer, each in its own worker. The results are in the order of the answers. */
-export async function gradeAnswers(
-  answers: readonly Answer[],
+/**
+ * Grades solutions in parallel, each in its own sandbox. The results are in the same order.
+ *
+ * @param course the root directory of the course
+ */
+export async function gradeSubmissions(
+  submissions: readonly Submission[],
   course = root,
   { fresh = 'LOCKSTEP_FRESH' in process.env, reuse = false, onStart }: GradeOptions = {},
-): Promise<Graded[]> {
-  const store = verdictStore();
+): Promise<GradedSubmission[]> {
+  const store = createVerdictStore();
   const suites = new Map<ExerciseId, CompiledSuite>();
-  /** By key, because an answer can also be a part of others. */
+  /** By cache key, because a solution can also be a dependency of others. */
   const running = new Map<string, Promise<Verdict>>();
-  const judge = async (answer: Answer, onStart?: (answer: Answer) => void): Promise<Verdict> => {
-    if ('path' in answer && !existsSync(answer.path))
-      return concludeVerdict(answer.exercise, [], missingFile(answer.exercise));
-    const { request, lent } = await requestFor(answer, course, judge);
+  const grade = async (
+    submission: Submission,
+    onStart?: (submission: Submission) => void,
+  ): Promise<Verdict> => {
+    if ('path' in submission && !existsSync(submission.path))
+      return concludeVerdict(submission.exercise, [], missingFile(submission.exercise));
+    const { request, lent } = await requestFor(submission, course, grade);
     const key = store.keyOf(request);
-    const before = fresh || running.has(key) ? undefined : store.read(key);
-    if (before) return withLent(before, lent);
-    onStart?.(answer);
-    const run = running.get(key) ?? judgeNow(request, key);
+    const cached = fresh || running.has(key) ? undefined : store.read(key);
+    if (cached) return withFallbacks(cached, lent);
+    onStart?.(submission);
+    const run = running.get(key) ?? gradeUncached(request, key);
     running.set(key, run);
-    return withLent(await run, lent);
+    return withFallbacks(await run, lent);
   };
-  const judgeNow = async (request: JudgeRequest, key: string): Promise<Verdict> => {
+  const gradeUncached = async (request: GradingInputs, key: string): Promise<Verdict> => {
     const { exercise, suite: files, imports } = request;
     const suite = suites.get(exercise) ?? compileSuite(exercise, files, imports);
     suites.set(exercise, suite);
-    const verdict = await judgeAnswer(request, suite, await workersFor(reuse));
+    const verdict = await gradeInSandbox(request, suite, await workersFor(reuse));
     store.write(key, verdict);
     return verdict;
   };
-  const graded: Graded[] = [];
-  const left = answers.entries();
-  const lane = async () => {
-    for (const [index, answer] of left) graded[index] = { answer, verdict: await judge(answer, onStart) };
+  const graded: GradedSubmission[] = [];
+  const left = submissions.entries();
+  const runQueue = async () => {
+    for (const [index, submission] of left)
+      graded[index] = { submission, verdict: await grade(submission, onStart) };
   };
-  await Promise.all(Array.from({ length: availableParallelism() }, lane));
+  await Promise.all(Array.from({ length: availableParallelism() }, runQueue));
   return graded;
 }
 
-/** The parts with which an answer is graded, if its exercise lends: the learner's files, or the reference solutions. */
-export const lendFromDisk = (
+/**
+ * Resolves an exercise's dependencies to the learner's files, or to the reference solutions where those are
+ * unsolved.
+ */
+export const resolveDependenciesOnDisk = (
   exercise: ExerciseId,
   text: string,
   course = root,
 ): Promise<ResolvedDependencies> =>
   resolveDependencies(
     text,
-    lenderOf(exercise, readParts({ exercise, text }, course), course, async (answer) => {
-      const [graded] = await gradeAnswers([answer], course);
+    candidatesFor(exercise, readDependencies({ exercise, text }, course), course, async (submission) => {
+      const [graded] = await gradeSubmissions([submission], course);
       return graded!.verdict;
     }),
   );
 
-/** They are opened once, and end with this process. */
-const opened = new Map<boolean, Promise<Workers>>();
+/** Each pool is opened once, and lasts as long as this process. */
+const opened = new Map<boolean, Promise<WorkerPool>>();
 const workersFor = (reuse: boolean) =>
   opened.get(reuse) ?? opened.set(reuse, openWorkers({ reuse })).get(reuse)!;
 
-/** Builds and stores what grades an answer. Otherwise the first answer would take two seconds longer than the next. */
+/**
+ * Builds and caches the type checker and the sandbox, which would otherwise add two seconds to the first
+ * solution.
+ */
 export const prepareGrading = () => Promise.all([openTypeCheck(), workersFor(false)]);
 
-/** Everything that a verdict depends on, apart from the code of the course. */
+/** Collects everything that a verdict depends on, apart from the course's code. */
 async function requestFor(
-  answer: Answer,
+  submission: Submission,
   course: string,
-  judge: (answer: Answer) => Promise<Verdict>,
-): Promise<{ readonly request: JudgeRequest; readonly lent: ResolvedDependencies['lent'] }> {
-  const { exercise, seed, checkTypes = true } = answer;
-  const text = 'path' in answer ? readOrNothing(answer.path) : answer.text;
-  const own = ('parts' in answer && answer.parts) || readParts(answer, course);
-  const { parts, lent } = readAbout(exercise, course).lends
-    ? await resolveDependencies(text, lenderOf(exercise, own, course, judge))
+  grade: (submission: Submission) => Promise<Verdict>,
+): Promise<{ readonly request: GradingInputs; readonly lent: ResolvedDependencies['lent'] }> {
+  const { exercise, seed, checkTypes = true } = submission;
+  const text = 'path' in submission ? readOrEmpty(submission.path) : submission.text;
+  const own = ('parts' in submission && submission.parts) || readDependencies(submission, course);
+  const { parts, lent } = readExerciseMetadata(exercise, course).lends
+    ? await resolveDependencies(text, candidatesFor(exercise, own, course, grade))
     : { parts: own, lent: [] };
-  const request: JudgeRequest = {
+  const request: GradingInputs = {
     exercise,
     seed,
     checkTypes,
-    stub: existsSync(filesOf(exercise, course).solution) ? readStub(exercise, course) : '',
+    stub: existsSync(exerciseFilePaths(exercise, course).solution) ? readStub(exercise, course) : '',
     answer: text,
     parts,
     suite: readSuite(exercise, course),
-    imports: importsOf(exercise, course),
+    imports: allowedImportsOf(exercise, course),
   };
   return { request, lent };
 }
 
-function lenderOf(
+function candidatesFor(
   exercise: ExerciseId,
-  own: Parts,
+  own: DependencySources,
   course: string,
-  judge: (answer: Answer) => Promise<Verdict>,
-): Lender {
-  const partsOfIt = (id: ExerciseId, textOf: (part: ExerciseId) => string): Parts =>
-    Object.fromEntries(partsOf(id, course).map((part) => [part, textOf(part)]));
+  grade: (submission: Submission) => Promise<Verdict>,
+): DependencyCandidates {
+  const sourcesFor = (id: ExerciseId, textOf: (part: ExerciseId) => string): DependencySources =>
+    Object.fromEntries(dependenciesOf(id, course).map((part) => [part, textOf(part)]));
   return {
     own,
-    stubs: partsOfIt(exercise, (part) => readStub(part, course)),
-    references: partsOfIt(exercise, (part) => readSolution(part, course)),
+    stubs: sourcesFor(exercise, (part) => readStub(part, course)),
+    references: sourcesFor(exercise, (part) => readReferenceSolution(part, course)),
     judge: async (part, text) =>
-      troubleIn(await judge({ exercise: part, text, parts: partsOfIt(part, (each) => own[each] ?? '') })),
+      unsolvedReason(
+        await grade({ exercise: part, text, parts: sourcesFor(part, (each) => own[each] ?? '') }),
+      ),
   };
 }
 
-function readParts(answer: Answer, course: string): Parts {
-  const folder = ('partsIn' in answer && answer.partsIn) || `${course}/exercises`;
+function readDependencies(submission: Submission, course: string): DependencySources {
+  const folder = ('partsIn' in submission && submission.partsIn) || `${course}/exercises`;
   return Object.fromEntries(
-    partsOf(answer.exercise, course).map((part) => [part, readOrNothing(`${folder}/${part}.ts`)]),
+    dependenciesOf(submission.exercise, course).map((part) => [part, readOrEmpty(`${folder}/${part}.ts`)]),
   );
 }
 
@@ -175,23 +198,27 @@ const missingFile = (exercise: ExerciseId): Failure => ({
   message: `This file does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
 });
 
-/** A missing part counts as an empty one. */
-const readOrNothing = (path: string): string => (existsSync(path) ? readText(path) : '');
+/** A missing dependency counts as an empty file. */
+const readOrEmpty = (path: string): string => (existsSync(path) ? readText(path) : '');
 
-async function judgeAnswer(request: JudgeRequest, suite: CompiledSuite, workers: Workers): Promise<Verdict> {
+async function gradeInSandbox(
+  request: GradingInputs,
+  suite: CompiledSuite,
+  workers: WorkerPool,
+): Promise<Verdict> {
   const { exercise, answer, stub, parts, seed, checkTypes } = request;
-  const journal: TestEvent[] = [];
-  let refused: Verdict | undefined;
+  const events: TestEvent[] = [];
+  let rejected: Verdict | undefined;
   const run = workers.work({ do: 'grade', exercise, answer, stub, parts, suite, seed }, (message) => {
-    if (message.say === 'journal') journal.push(message.entry);
-    if (message.say === 'console') journal.push(printedEntry(message));
+    if (message.say === 'journal') events.push(message.entry);
+    if (message.say === 'console') events.push(toPrintedEvent(message));
     if (message.say === 'refused' || message.say === 'failed')
-      refused = concludeVerdict(exercise, [], message.failure);
+      rejected = concludeVerdict(exercise, [], message.failure);
   });
-  // The worker uses another processor, so the types are checked while it runs.
-  const problems = refused || !checkTypes ? [] : await typeProblems(request);
+  // The sandbox is a separate process, so the type check runs in parallel with it.
+  const problems = rejected || !checkTypes ? [] : await typeProblems(request);
   const ending = await run;
-  const verdict = refused ?? buildVerdict(exercise, answer, journal, ending);
+  const verdict = rejected ?? buildVerdict(exercise, answer, events, ending);
   if (!problems) return concludeVerdict(exercise, verdict.tests, compileTimedOut);
   return withTypeProblems(verdict, problems, answer);
 }
@@ -201,9 +228,9 @@ async function typeProblems({
   exercise,
   answer,
   parts,
-}: JudgeRequest): Promise<readonly TypeProblem[] | undefined> {
+}: GradingInputs): Promise<readonly TypeProblem[] | undefined> {
   if (isScenario(exercise)) return [];
   const path = editorPath(exercise);
   const diagnose = await openTypeCheck();
-  return diagnose({ ...partFiles(parts), [path]: answer }, path);
+  return diagnose({ ...dependencyFiles(parts), [path]: answer }, path);
 }

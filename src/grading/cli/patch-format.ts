@@ -1,26 +1,31 @@
+/**
+ * Parses and applies the patch format of `mistakes.diff` and `variants.diff`: a unified diff without line
+ * numbers.
+ */
 import { existsSync } from 'node:fs';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
-/** An answer that is described by its difference from the solution. */
-export interface Changed {
+/** A solution that is stored as a patch to the reference solution. */
+export interface PatchedSolution {
   readonly name: string;
-  /** The complete answer. */
+  /** The source code after the patch is applied. */
   readonly text: string;
 }
 
 /**
- * Reads `## name`, a line `label: note` and the difference, for each answer in the file; none if there is no file.
+ * Reads a patch file. Each entry is a `## name` line, a `label: note` line and a patch. Returns an empty list
+ * if there's no file.
  *
- * @throws Error that names the file, the answer, and the line that no longer matches the solution
+ * @throws Error with the file, the entry, and the lines that no longer match the reference solution
  */
-export function readDifferences(
+export function readPatches(
   exercise: ExerciseId,
   root: string,
   file: string,
   label: string,
   solution: string,
-): (Changed & { readonly note: string })[] {
+): (PatchedSolution & { readonly note: string })[] {
   const path = `test/exercises/${exercise}/${file}`;
   if (!existsSync(`${root}/${path}`)) return [];
   return readText(`${root}/${path}`)
@@ -28,41 +33,37 @@ export function readDifferences(
     .filter((block) => block.trim() !== '')
     .map((block) => {
       const [name, second = '', ...lines] = block.trimEnd().split('\n');
-      const refuse = (problem: string): never => {
+      const fail = (problem: string): never => {
         throw new Error(`${path}, ## ${name}: ${problem}`);
       };
-      if (!second.startsWith(`${label}: `)) return refuse(`its second line must begin with “${label}: ”.`);
+      if (!second.startsWith(`${label}: `)) return fail(`its second line must begin with “${label}: ”.`);
       const note = second.slice(label.length + 2);
-      return { name: name!.trim(), note, text: applyDifference(solution, lines, refuse) };
+      return { name: name!.trim(), note, text: applyPatch(solution, lines, fail) };
     });
 }
 
 /**
- * Applies lines that begin with ` ` (unchanged), `-` (removed) or `+` (added); `@@` separates two places. There are
- * no line numbers, so the unchanged and removed lines must occur exactly once in the code. Comments, blank lines and
- * indentation are ignored, and comments between two removed lines are removed with them.
+ * Applies lines that start with ` ` (context), `-` (removed) or `+` (added). `@@` separates hunks. There are
+ * no line numbers, so a hunk's context and removed lines must occur exactly once in the code. Comments, blank
+ * lines and indentation are ignored, and comments between two removed lines are removed too.
  */
-export function applyDifference(
-  text: string,
-  difference: readonly string[],
-  refuse: (problem: string) => never,
-): string {
+export function applyPatch(text: string, patch: readonly string[], fail: (problem: string) => never): string {
   const code = codeLines(text);
-  const gone = new Set<number>();
+  const removed = new Set<number>();
   /** Line number → the lines to insert before it. */
   const added = new Map<number, string[]>();
-  for (const hunk of hunksOf(difference)) {
+  for (const hunk of hunksOf(patch)) {
     const old = hunk.filter((line) => !line.startsWith('+')).map((line) => line.slice(1).trim());
-    const places = code.flatMap((_, at) =>
-      old.every((line, nth) => code[at + nth]?.text === line) ? [at] : [],
+    const matches = code.flatMap((_, at) =>
+      old.every((line, offset) => code[at + offset]?.text === line) ? [at] : [],
     );
     if (old.length === 0)
-      refuse('a hunk contains only added lines. Include the unchanged line before them as context.');
-    if (places.length !== 1)
-      refuse(
-        `these lines occur ${places.length} times in the solution, but must occur once: ${old.join(' ⏎ ')}`,
+      fail('a hunk contains only added lines. Include the unchanged line before them as context.');
+    if (matches.length !== 1)
+      fail(
+        `these lines occur ${matches.length} times in the solution, but must occur once: ${old.join(' ⏎ ')}`,
       );
-    let next = places[0]!;
+    let next = matches[0]!;
     let before = code[next]!.number;
     let wasRemoved = false;
     for (const line of hunk) {
@@ -72,7 +73,7 @@ export function applyDifference(
       }
       const { number } = code[next]!;
       const isRemoved = line.startsWith('-');
-      if (isRemoved) for (let at = wasRemoved ? before : number; at <= number; at++) gone.add(at);
+      if (isRemoved) for (let at = wasRemoved ? before : number; at <= number; at++) removed.add(at);
       wasRemoved = isRemoved;
       before = number + 1;
       next += 1;
@@ -80,20 +81,20 @@ export function applyDifference(
   }
   return text
     .split('\n')
-    .flatMap((line, number) => [...(added.get(number) ?? []), ...(gone.has(number) ? [] : [line])])
+    .flatMap((line, number) => [...(added.get(number) ?? []), ...(removed.has(number) ? [] : [line])])
     .join('\n');
 }
 
-function hunksOf(difference: readonly string[]): string[][] {
+function hunksOf(patch: readonly string[]): string[][] {
   const hunks: string[][] = [[]];
-  for (const line of difference) {
+  for (const line of patch) {
     if (line === '@@') hunks.push([]);
     else if (line !== '') hunks.at(-1)!.push(line);
   }
   return hunks;
 }
 
-/** The lines with code, trimmed, with their numbers, counted from 0. An empty statement is no code. */
+/** The lines that contain code, trimmed, with their 0-based numbers. An empty statement doesn't count. */
 export function codeLines(text: string): { readonly text: string; readonly number: number }[] {
   let isComment = false;
   return text.split('\n').flatMap((line, number) => {

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { scoreboard, type Paint } from './reporter.ts';
+import { formatScoreboard, type TerminalStyle } from './reporter.ts';
 import { withTypeProblems } from '../verdict/type-problems.ts';
-import { concludeVerdict, staysSolved, type TestVerdict } from '../verdict/verdict.ts';
+import { concludeVerdict, markSolved, type TestVerdict } from '../verdict/verdict.ts';
 
 const plain = (text: string) => text;
-const paint: Paint = { good: plain, bad: plain, doing: plain, quiet: plain, strong: plain };
+const style: TerminalStyle = { good: plain, bad: plain, doing: plain, quiet: plain, strong: plain };
 const row = (id: string, tests: TestVerdict[]) => ({
   verdict: concludeVerdict(`state-machines/${id}`, tests),
   total: tests.length,
 });
 
 it('shows every exercise with its state, what is to do, what is wrong, and what comes next', () => {
-  const text = scoreboard(
+  const text = formatScoreboard(
     [
       {
         title: 'State machines',
@@ -38,7 +38,7 @@ it('shows every exercise with its state, what is to do, what is wrong, and what 
         ],
       },
     ],
-    paint,
+    style,
   );
   expect(text).toContain('● bank-account             solved       1 of 1');
   expect(text).toContain('◐ transition-table         in progress  1 of 2\n      to do: run the inputs');
@@ -55,13 +55,13 @@ it('summarizes an untouched chapter in one line, and lists a started one', () =>
     exercises,
     collapsesIfUntouched: true,
   });
-  const text = scoreboard(
+  const text = formatScoreboard(
     [
       chapter('First', row('a', todo), row('b', todo)),
       chapter('Second', row('c', [{ name: 'runs', state: 'passed' }]), row('d', todo)),
       chapter('Third', row('e', todo)),
     ],
-    paint,
+    style,
   );
   expect(text.replace(/ +/g, ' ').trim().split('\n')).toEqual([
     'First 2 exercises, not started',
@@ -83,46 +83,46 @@ it('names a type error, with its place, before the results of the tests', () => 
     [{ ...problem, message: "Type 'string' is not assignable to type 'number'." }],
     '\n\n\nconst n: number = "1";\n',
   );
-  const text = scoreboard([{ title: 'State machines', exercises: [{ verdict, total: 1 }] }], paint);
+  const text = formatScoreboard([{ title: 'State machines', exercises: [{ verdict, total: 1 }] }], style);
   expect(text).toContain('✗ majority-vote            failed       1 of 1');
   expect(text).toContain(
     "type error: Type 'string' is not assignable to type 'number'.\n        exercises/state-machines/majority-vote.ts:4:7",
   );
 });
 
-it('names the parts that are not the learner’s', () => {
+it('names the dependencies that fell back to the reference solution', () => {
   const solved = row('bank', [{ name: 'adds up', state: 'passed' }]);
   const lent = [{ part: 'raft/raft-node', why: 'is not finished' }];
   const exercises = [{ ...solved, verdict: { ...solved.verdict, lent } }];
-  expect(scoreboard([{ title: 'Capstone', exercises }], paint)).toContain(
+  expect(formatScoreboard([{ title: 'Capstone', exercises }], style)).toContain(
     '1 of 1\n      Using the reference solution for raft/raft-node, because yours is not\n        finished.\n',
   );
 });
 
 it('prints the link that a failure carries, whole', () => {
-  const address = `/lab/#lab=0.${'%7B'.repeat(40)}`;
-  const message = `n1 and n2 both lead.\nOpen in the cluster lab: ${address}`;
+  const url = `/lab/#lab=0.${'%7B'.repeat(40)}`;
+  const message = `n1 and n2 both lead.\nOpen in the cluster lab: ${url}`;
   const failure = { kind: 'wrong', name: 'AssertionError', message } as const;
   const tests = [{ name: 'elects one', state: 'failed', failure }] as const;
   const chapters = [{ title: 'Raft', exercises: [row('raft-node', [...tests])] }];
   const before = `
         wrong: n1 and n2 both lead.`;
-  expect(scoreboard(chapters, paint)).toContain(`${before}
+  expect(formatScoreboard(chapters, style)).toContain(`${before}
         Open in the cluster lab (needs npm start):
-        http://localhost:3000${address}
+        http://localhost:3000${url}
 `);
-  const link = (text: string, address: string) => `[${text}](${address})`;
-  expect(scoreboard(chapters, { ...paint, link }, 300)).toContain(`${before}
-        [Open in the cluster lab](http://localhost:3000${address}) (needs npm start)
+  const link = (text: string, url: string) => `[${text}](${url})`;
+  expect(formatScoreboard(chapters, { ...style, link }, 300)).toContain(`${before}
+        [Open in the cluster lab](http://localhost:3000${url}) (needs npm start)
 `);
 });
 
-it('ends the first failure with the run of the answer in its system', () => {
+it('ends the first failure with a simulated run of the solution', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
   const tests = ['one', 'two'].map((name): TestVerdict => ({ name, state: 'failed', failure }));
   const run = 'In the simulation: n2 voted twice.\nSee this run on a timeline: /exercises/x/#stage=0.7';
   const exercises = [{ ...row('majority-vote', tests), run }];
-  expect(scoreboard([{ title: 'State machines', exercises }], paint)).toContain(`
+  expect(formatScoreboard([{ title: 'State machines', exercises }], style)).toContain(`
         wrong: It is wrong.
 
         In the simulation: n2 voted twice.
@@ -137,7 +137,7 @@ it('prints the hints that were asked for, and says how to ask', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
   const failed = row('majority-vote', [{ name: 'agrees', state: 'failed', failure }]);
   const help = { hints: [{ test: 'agrees', says: ['Count.', 'Twice.'] }], refusal: 'There is no other.' };
-  const text = scoreboard([{ title: 'State machines', exercises: [{ ...failed, help }] }], paint);
+  const text = formatScoreboard([{ title: 'State machines', exercises: [{ ...failed, help }] }], style);
   expect(text).toContain(`
       ? agrees
         hint: Count.
@@ -148,7 +148,7 @@ it('prints the hints that were asked for, and says how to ask', () => {
   expect(text).toMatch(/\nFor a hint: npm test -- state-machines\/majority-vote --hint$/);
 });
 
-it('offers no hint for an answer that cannot be read', () => {
+it('offers no hint for a scenario that can’t be parsed', () => {
   const failure = {
     kind: 'wrong',
     name: 'AssertionError',
@@ -156,7 +156,9 @@ it('offers no hint for an answer that cannot be read', () => {
     line: 3,
   } as const;
   const verdict = concludeVerdict('hunts/sluice', [{ name: 'breaks', state: 'failed', failure }]);
-  expect(scoreboard([{ title: 'Hunts', exercises: [{ verdict, total: 1 }] }], paint)).not.toContain('hint');
+  expect(formatScoreboard([{ title: 'Hunts', exercises: [{ verdict, total: 1 }] }], style)).not.toContain(
+    'hint',
+  );
 });
 
 it('breaks sentences at the width of the terminal, and cuts code off', () => {
@@ -168,7 +170,7 @@ it('breaks sentences at the width of the terminal, and cuts code off', () => {
     frame: `> 1 | return ${'x'.repeat(40)};\n    |        ^`,
   } as const;
   const exercises = [row('raft-node', [{ name: 'answers', state: 'failed', failure }])];
-  expect(scoreboard([{ title: 'Raft', exercises }], paint, 48)).toContain(`
+  expect(formatScoreboard([{ title: 'Raft', exercises }], style, 48)).toContain(`
         wrong: The follower has to answer with
           the index of its last entry.
         exercises/state-machines/raft-node.ts:1
@@ -180,15 +182,18 @@ it('breaks sentences at the width of the terminal, and cuts code off', () => {
 it('shows no control characters, which could write to the clipboard of the terminal', () => {
   const failure = { kind: 'threw', name: 'Error', message: '\u001b]52;c;cm0=\u0007a\tb\u009b2J' } as const;
   expect(
-    scoreboard([{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'failed', failure }])] }], paint),
+    formatScoreboard(
+      [{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'failed', failure }])] }],
+      style,
+    ),
   ).toContain('threw: Error: �]52;c;cm0=�a\tb�2J');
 });
 
-it('says what new tests find in an answer that stays solved', () => {
+it('reports new test failures in a solution that stays solved', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'The vote was lost.' } as const;
   const { verdict, ...more } = row('raft-node', [{ name: 'votes', state: 'failed', failure }]);
-  const exercises = [{ verdict: staysSolved(verdict), ...more }];
-  const text = scoreboard([{ title: 'Raft', exercises }], paint, 200);
+  const exercises = [{ verdict: markSolved(verdict), ...more }];
+  const text = formatScoreboard([{ title: 'Raft', exercises }], style, 200);
   expect(text).toContain('● raft-node                solved ');
   expect(text).toMatch(/so it stays solved\. .* a new requirement:\n +! votes\n +The vote was lost\./);
   expect(text).toContain('1 of 1 exercise solved.');
@@ -197,17 +202,17 @@ it('says what new tests find in an answer that stays solved', () => {
 it('names the next exercise of the course when these are solved, and praises only at the end', () => {
   const chapters = [{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'passed' }])] }];
   expect(
-    scoreboard(chapters, paint, 80, { id: 'hunts/crane', lesson: 'docs/09-hunts/03-crane/index.mdx' }),
+    formatScoreboard(chapters, style, 80, { id: 'hunts/crane', lesson: 'docs/09-hunts/03-crane/index.mdx' }),
   ).toMatch(
     /\n1 of 1 exercise solved\. Next: exercises\/hunts\/crane\.scenario \(lesson:\ndocs\/09-hunts\/03-crane\/index\.mdx\)$/,
   );
-  expect(scoreboard(chapters, paint)).toMatch(/ You have solved all of them\. Well done!$/);
+  expect(formatScoreboard(chapters, style)).toMatch(/ You have solved all of them\. Well done!$/);
 });
 
-it('says what a scenario can say', () => {
+it('lists the scenario commands', () => {
   const words = [['heal everything', 'All links work again.']] as const;
   const exercises = [row('a', [{ name: 'x', state: 'todo' }])];
-  expect(scoreboard([{ title: 'Hunts', words, exercises }], paint)).toContain(
+  expect(formatScoreboard([{ title: 'Hunts', scenarioCommands: words, exercises }], style)).toContain(
     '\nHunts\n  You can use these commands in a scenario:\n    `heal everything`: All links work again.\n',
   );
 });
@@ -225,7 +230,7 @@ it('puts failures first, and combines the other tests into a line for each state
     { name: 'elects', state: 'not-run', why: 'Steps come first.' },
     { name: 'commits', state: 'not-run', why: 'Steps come first.' },
   ];
-  const text = scoreboard([{ title: 'Raft', exercises: [row('raft-node', tests)] }], paint);
+  const text = formatScoreboard([{ title: 'Raft', exercises: [row('raft-node', tests)] }], style);
   expect(text.slice(text.indexOf('✗ a'))).toBe(`✗ a
         threw: RangeError: a threw
         and more

@@ -1,34 +1,37 @@
 import type { ExerciseId } from '../verdict/verdict.ts';
-import { readSolution } from './catalogue.ts';
-import { codeLines, readDifferences, type Changed } from './patch-format.ts';
+import { readReferenceSolution } from './catalogue.ts';
+import { codeLines, readPatches, type PatchedSolution } from './patch-format.ts';
 
-/** A plausible wrong answer, and the one test that must catch it. */
-export interface Mistake extends Changed {
+/** A plausible wrong solution, and the test that must catch it. */
+export interface BuggySolution extends PatchedSolution {
   readonly caughtBy: string;
 }
 
-/** A correct answer that differs from the solution: every test must accept it. */
-export interface Variant extends Changed {
+/** An alternative correct solution, which every test must accept. */
+export interface SolutionVariant extends PatchedSolution {
   /** Why it is correct. */
   readonly because: string;
 }
 
-export const readMistakes = (exercise: ExerciseId, root: string): Mistake[] =>
-  readDifferences(exercise, root, 'mistakes.diff', 'caught by', readSolution(exercise, root)).map(
+export const readBuggySolutions = (exercise: ExerciseId, root: string): BuggySolution[] =>
+  readPatches(exercise, root, 'mistakes.diff', 'caught by', readReferenceSolution(exercise, root)).map(
     ({ note, ...mistake }) => ({ ...mistake, caughtBy: note }),
   );
 
-export const readVariants = (exercise: ExerciseId, root: string): Variant[] =>
-  readDifferences(exercise, root, 'variants.diff', 'right because', readSolution(exercise, root)).map(
+export const readVariants = (exercise: ExerciseId, root: string): SolutionVariant[] =>
+  readPatches(exercise, root, 'variants.diff', 'right because', readReferenceSolution(exercise, root)).map(
     ({ note, ...variant }) => ({ ...variant, because: note }),
   );
 
-/** That the task leaves something open is no reason to write it in this way. */
-export const isLeftOpen = ({ because }: Variant): boolean =>
+/**
+ * Whether a variant only exercises a freedom that the task allows, and so isn't worth showing as another
+ * approach.
+ */
+export const isIncidentalVariant = ({ because }: SolutionVariant): boolean =>
   /the task|the text|your choice|may be named|outcome open|no difference|__proto__|constructor/.test(because);
 
 /** Whether two texts differ only in comments, white space, trailing commas and empty statements. */
-export const sameCode = (one: string, other: string): boolean => codeOf(one) === codeOf(other);
+export const isSameCode = (one: string, other: string): boolean => codeOf(one) === codeOf(other);
 const codeOf = (text: string) =>
   codeLines(text)
     .map((line) => line.text)

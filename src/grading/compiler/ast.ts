@@ -5,7 +5,7 @@ export type AnyNode = Node & Record<string, unknown>;
 const isNode = (value: unknown): value is AnyNode =>
   typeof value === 'object' && value !== null && typeof (value as AnyNode).type === 'string';
 
-/** Returns a list: with a generator, compiling an answer would take half as long again. */
+/** A node's direct children. It returns an array, because a generator made compilation 50% slower. */
 export function children(node: AnyNode): readonly AnyNode[] {
   const found: AnyNode[] = [];
   for (const key in node) {

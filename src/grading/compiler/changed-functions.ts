@@ -2,10 +2,10 @@ import type { Program } from 'acorn';
 import { children, type AnyNode } from './ast.ts';
 
 /**
- * The functions in an answer that differ from the stub: those that the learner wrote or changed. Only they can have
- * caused a wrong result, because the given code is correct.
+ * The functions in a solution that differ from the stub. Only they can have caused a wrong result, because
+ * the starter code is correct.
  */
-export function writtenFunctions(
+export function changedFunctions(
   program: Program,
   code: string,
   stub: Program,
@@ -18,7 +18,7 @@ export function writtenFunctions(
 const isFunction = (node: AnyNode) =>
   /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type);
 
-/** Functions with a name, however deeply nested; a callback belongs to the function around it. */
+/** All named functions, however deeply nested. A callback counts as part of the enclosing function. */
 function namedFunctions(program: Program): AnyNode[] {
   const found: AnyNode[] = [];
   const visit = (node: AnyNode, parent: AnyNode) => {
@@ -35,7 +35,7 @@ const isNamed = (node: AnyNode, parent: AnyNode): boolean =>
     parent.type,
   );
 
-/** Its text without the named functions in it, and without anything that does not change the program. */
+/** A function's source without nested named functions, comments, whitespace or separators. */
 function ownText(node: AnyNode, code: string): string {
   let text = '';
   let from = node.start;

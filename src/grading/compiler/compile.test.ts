@@ -23,7 +23,7 @@ const evaluate = (source: string, stub?: string) => {
 let others: Readonly<Record<string, object>> = {};
 afterEach(() => void (others = {}));
 
-const refusal = (source: string) => {
+const compileErrorOf = (source: string) => {
   try {
     compile(source, '/x.ts');
   } catch (error) {
@@ -87,7 +87,7 @@ describe('compile', () => {
     ['a name declared twice', 'let a = 1;\n\nlet a = 2;\n', 3],
     ['a bracket too many', 'const a = 1;\n}\n', 2],
     ['an unterminated string', "const a = 'x;\n", 1],
-  ])('refuses %s and says where', (_name, source, line) => {
+  ])('rejects %s and says where', (_name, source, line) => {
     try {
       compile(source, '/x.ts');
       expect.unreachable();
@@ -176,7 +176,7 @@ describe('compile', () => {
 describe('a program that cannot run', () => {
   it.each([
     [
-      'a mistake inside an arrow function',
+      'a syntax error inside an arrow function',
       'const f = (a: number) => {\n  const x = ;\n};\n',
       /^2: Unexpected token ;/,
     ],
@@ -193,8 +193,8 @@ describe('a program that cannot run', () => {
     ['import(…)', "\nawait import('./x.ts');\n", /^2: .*does not support import\(…\)/],
     ['a namespace that holds a value', '\nnamespace A.B { export const c = 1; }\n', /^2: .*namespaces/],
     ['JSX', 'const a = (\n  <p>text</p>\n);\n', /^2: .*HTML or JSX/],
-    ['a component of React', 'const a = () => (\n  <Lab size={1} />\n);\n', /^2: .*HTML or JSX/],
-    ['a fence of Markdown', '```ts\nconst a = 1;\n```\n', /^1: This line is Markdown/],
+    ['a React component', 'const a = () => (\n  <Lab size={1} />\n);\n', /^2: .*HTML or JSX/],
+    ['a Markdown fence', '```ts\nconst a = 1;\n```\n', /^1: This line is Markdown/],
     ['a conflict that git left', 'const a = 1;\n<<<<<<< HEAD\n', /^2: .*conflict marker/],
     ['syntax that is newer than Node 20', 'const a = /(?i:b)/;\n', /^1: Invalid regular expression/],
     ['a zero-width space', 'const a = 1;\nconst\u200b b = 2;\n', /^2: .*U\+200B, a zero-width space/],
@@ -208,12 +208,14 @@ describe('a program that cannot run', () => {
     ['full-width letters', '\uff43onst a = 1;\n', /^1: .*U\+FF43.* looks like c/],
     ['a full-width bracket', 'const a = [1\uff3d;\n', /^1: .*U\+FF3D.* looks like \]/],
     ['a character that no program has', 'const a = 1 \u2603;\n', /^1: Unexpected (character|token) \u2603/],
-  ])('with %s gets an explanation on its line', (_name, source, words) => {
-    expect(refusal(source)).toMatch(words);
+  ])('with %s gets an explanation on its line', (_name, source, expected) => {
+    expect(compileErrorOf(source)).toMatch(expected);
   });
 
   it('gets an explanation when an expression is too long for the parser', () => {
-    expect(refusal(`const a = ${'['.repeat(10_000)}${']'.repeat(10_000)};\n`)).toMatch(/too many parts/);
+    expect(compileErrorOf(`const a = ${'['.repeat(10_000)}${']'.repeat(10_000)};\n`)).toMatch(
+      /too many parts/,
+    );
   });
 
   it.each([
@@ -223,12 +225,9 @@ describe('a program that cannot run', () => {
       'declare namespace A { const b: number; namespace C { let d: 1; } }\n',
     ],
     ['the word namespace in a text', "const namespace = 'namespace A { const b = 1 }';\n"],
-    [
-      'spaces that do not break, and a mark of the byte order',
-      '\ufeffconst\u00a0a = 1;\ufeff const b = 2;\n',
-    ],
-    ['foreign letters in texts and comments', "const a = '\uff41\u201c'; // \u2019\n"],
+    ['non-breaking spaces and a byte order mark', '\ufeffconst\u00a0a = 1;\ufeff const b = 2;\n'],
+    ['non-ASCII characters in strings and comments', "const a = '\uff41\u201c'; // \u2019\n"],
   ])('is accepted with %s', (_name, source) => {
-    expect(refusal(source)).toBe('compiles');
+    expect(compileErrorOf(source)).toBe('compiles');
   });
 });

@@ -2,25 +2,25 @@ import { getLineInfo, parse, type Program } from 'acorn';
 import { transform } from 'sucrase';
 import { isStackOverflow } from '../../lib/text/normalize-js-errors.ts';
 import { codeFrame } from './code-frame.ts';
-import { applyEdits, lineCounter, type Edit } from './edits.ts';
-import { elsewhere } from './loop-guard.ts';
-import { given, link } from './link.ts';
+import { applyEdits, lineCounter, type TextEdit } from './edits.ts';
+import { unreportedLine } from './loop-guard.ts';
+import { wrapperNames, linkModule } from './link.ts';
 import {
   explainSyntax,
-  namespaceWithCode,
-  refusedAtOnce,
-  refusedIn,
-  tooManyParts,
-  type Refusal,
+  findNamespaceWithCode,
+  findProblemBeforeParsing,
+  findUnsupportedSyntax,
+  tooComplexMessage,
+  type SyntaxProblem,
 } from './syntax-errors.ts';
 import { children, type AnyNode } from './ast.ts';
-import { writtenFunctions } from './changed-functions.ts';
+import { changedFunctions } from './changed-functions.ts';
 
 /**
- * Compiles TypeScript to JavaScript, with every statement on the line where the learner wrote it.
+ * Compiles TypeScript to JavaScript, and keeps every statement on its original line.
  *
- * The page and the command line both compile the learner's file here, so a syntax error has the same message and the
- * same line in both, and a stack trace needs no source map.
+ * The browser and the command line both compile the learner's file here, so a syntax error has the same
+ * message and line in both, and stack traces need no source map.
  */
 export class CompileError extends Error {
   override readonly name = 'SyntaxError';
@@ -38,7 +38,7 @@ export class CompileError extends Error {
   }
 }
 
-export interface Compiled {
+export interface CompiledModule {
   /** The body of a function that evaluates the module, see `wrapModule`; loops call `__lockstep.loop(line)`. */
   readonly code: string;
   readonly program: Program;
@@ -47,16 +47,19 @@ export interface Compiled {
 }
 
 export interface CompileOptions {
-  /** The stub that the learner started from. The guard is told when functions that differ from it run and return. */
+  /**
+   * The starter code. Functions that differ from it report to the guard when they're entered and when they
+   * return.
+   */
   readonly stub?: string;
-  /** The file is not the one that is graded: its loops are limited, but its lines are not reported. */
-  readonly apart?: boolean;
-  /** Whether to limit its loops; true by default. A suite is trusted. */
+  /** Set for a dependency of the graded file. Its loops are limited, but its line numbers aren't reported. */
+  readonly isDependency?: boolean;
+  /** Whether to add the loop guard. The default is true. Suites are trusted and don't need it. */
   readonly guarded?: boolean;
 }
 
 /** @throws CompileError with the line in `source`, 1-based */
-export function compile(source: string, path: string, options: CompileOptions = {}): Compiled {
+export function compile(source: string, path: string, options: CompileOptions = {}): CompiledModule {
   try {
     return compileModule(source, path, options);
   } catch (error) {
@@ -64,28 +67,35 @@ export function compile(source: string, path: string, options: CompileOptions = 
   }
 }
 
-/** Parsers and walkers recurse for each part of an expression, and may run out of stack. */
+/**
+ * Converts a stack overflow from parsing a deeply nested expression to a `CompileError`. Rethrows unrelated
+ * errors.
+ */
 export function asCompileError(error: unknown, source: string, path: string): CompileError {
   if (!isStackOverflow((error as Error).message)) {
     if (error instanceof CompileError) return error;
     throw error;
   }
-  return new CompileError(tooManyParts, path, source);
+  return new CompileError(tooComplexMessage, path, source);
 }
 
-function compileModule(source: string, path: string, options: CompileOptions): Compiled {
+function compileModule(source: string, path: string, options: CompileOptions): CompiledModule {
   const stripped = stripTypes(source, path);
   const program = parseModule(stripped, path, source);
   const suspects = options.stub === undefined ? undefined : suspectsIn(program, stripped, options.stub);
-  const watched = instrument(program, options, lineCounter(stripped), suspects);
-  const { head, edits } = link(program, stripped);
-  return { code: head + applyEdits(stripped, [...watched.edits, ...edits]), program, awaits: watched.awaits };
+  const instrumented = instrument(program, options, lineCounter(stripped), suspects);
+  const { head, edits } = linkModule(program, stripped);
+  return {
+    code: head + applyEdits(stripped, [...instrumented.edits, ...edits]),
+    program,
+    awaits: instrumented.awaits,
+  };
 }
 
 /** @throws CompileError */
 export function stripTypes(source: string, path: string): string {
-  const refused = refusedAtOnce(source);
-  if (refused) throw compileError(refused, source, path);
+  const unsupported = findProblemBeforeParsing(source);
+  if (unsupported) throw compileError(unsupported, source, path);
   let code: string;
   try {
     code = withoutTypes(source);
@@ -93,13 +103,13 @@ export function stripTypes(source: string, path: string): string {
     const { message, pos } = furthestError(source) ?? (error as SyntaxError & Position);
     throw compileError(explainSyntax(message, source, pos), source, path);
   }
-  const dropped = namespaceWithCode(source, holdsCode);
+  const dropped = findNamespaceWithCode(source, containsCode);
   if (dropped) throw compileError(dropped, source, path);
   return code;
 }
 
-/** @param code the text in which the offset counts: `source`, or the same without its types */
-function compileError({ message, offset }: Refusal, source: string, path: string, code = source) {
+/** @param code the text that the offset refers to: `source`, with or without its types */
+function compileError({ message, offset }: SyntaxProblem, source: string, path: string, code = source) {
   const { line, column } = getLineInfo(code, offset);
   return new CompileError(message.replace(/ \(\d+:\d+\)$/, ''), path, source, line, column + 1);
 }
@@ -109,8 +119,8 @@ interface Position {
 }
 
 /**
- * When an arrow function has a mistake, Sucrase tries another interpretation and reports an error in that one. The
- * real mistake is where the attempt that got furthest stopped.
+ * After a syntax error in an arrow function, Sucrase backtracks and reports an error in another
+ * interpretation. The real error is where the attempt that got furthest stopped.
  */
 function furthestError(source: string): (SyntaxError & Position) | undefined {
   const errors: (SyntaxError & Position)[] = [];
@@ -124,7 +134,7 @@ function furthestError(source: string): (SyntaxError & Position) | undefined {
   try {
     withoutTypes(source);
   } catch {
-    // as before
+    // Expected: the constructor above has recorded the errors.
   } finally {
     globalThis.SyntaxError = Original;
   }
@@ -134,7 +144,7 @@ function furthestError(source: string): (SyntaxError & Position) | undefined {
   );
 }
 
-/** A first line such as `#!/usr/bin/env tsx` is for the shell. */
+/** Strips the types, and turns a shebang line such as `#!/usr/bin/env tsx` into a comment. */
 const withoutTypes = (source: string): string =>
   transform(source.replace(/^\uFEFF?#!/, '//'), {
     transforms: ['typescript'],
@@ -142,7 +152,7 @@ const withoutTypes = (source: string): string =>
     production: true,
   }).code;
 
-function holdsCode(source: string): boolean {
+function containsCode(source: string): boolean {
   try {
     return parse(withoutTypes(source), syntax).body.some((node) => node.type !== 'EmptyStatement');
   } catch {
@@ -154,20 +164,20 @@ function holdsCode(source: string): boolean {
  * Adds the properties of an object to the module's exports. For `export *` (`all`), only those that are missing, and
  * never the default.
  */
-const share = `(from,all)=>{for(const name in from)if(!all||name!=="default"&&!Object.hasOwn(__lockstep_exports,name))Object.defineProperty(__lockstep_exports,name,{enumerable:true,configurable:true,get:()=>from[name]})}`;
+const exportHelper = `(from,all)=>{for(const name in from)if(!all||name!=="default"&&!Object.hasOwn(__lockstep_exports,name))Object.defineProperty(__lockstep_exports,name,{enumerable:true,configurable:true,get:()=>from[name]})}`;
 
 /**
  * A function expression `(require, exports, __lockstep)` that evaluates the module. In a stack trace, its name and
  * lines are the learner's, both in the page and in Node.
  */
-export function wrapModule({ code, awaits }: Compiled, path: string): string {
+export function wrapModule({ code, awaits }: CompiledModule, path: string): string {
   const body = `${awaits ? 'async ' : ''}function(){${code}\n}`;
-  return `(function(${given.require},__lockstep_exports,__lockstep){"use strict";const ${given.share}=${share};return(${body})()})\n//# sourceURL=${path}`;
+  return `(function(${wrapperNames.require},__lockstep_exports,__lockstep){"use strict";const ${wrapperNames.share}=${exportHelper};return(${body})()})\n//# sourceURL=${path}`;
 }
 
 /**
- * The syntax of Node 20, the oldest version that runs the course, so that every browser and every Node refuse the
- * same programs.
+ * The syntax of Node 20, the oldest supported version, so that every browser and every Node version rejects
+ * the same programs.
  */
 const syntax = {
   ecmaVersion: 2024,
@@ -176,7 +186,10 @@ const syntax = {
   allowHashBang: true,
 } as const;
 
-/** @param source the text of `code` before its types were removed @throws CompileError */
+/**
+ * @param source the text of `code` before its types were removed
+ * @throws CompileError
+ */
 export function parseModule(code: string, path: string, source = code): Program {
   let program: Program;
   try {
@@ -185,8 +198,8 @@ export function parseModule(code: string, path: string, source = code): Program 
     const { message, pos } = error as SyntaxError & Position;
     throw compileError(explainSyntax(message, code, pos), source, path, code);
   }
-  const refused = refusedIn(program);
-  if (refused) throw compileError(refused, source, path, code);
+  const unsupported = findUnsupportedSyntax(program);
+  if (unsupported) throw compileError(unsupported, source, path, code);
   return program;
 }
 
@@ -195,7 +208,7 @@ const functionTypes = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExp
 
 function suspectsIn(program: Program, code: string, stub: string): ReadonlySet<AnyNode> {
   const stripped = stripTypes(stub, 'stub');
-  return writtenFunctions(program, code, parseModule(stripped, 'stub'), stripped);
+  return changedFunctions(program, code, parseModule(stripped, 'stub'), stripped);
 }
 
 function instrument(
@@ -204,16 +217,19 @@ function instrument(
   lineOf: (offset: number) => number,
   suspects: ReadonlySet<AnyNode> = new Set(),
 ) {
-  const edits: Edit[] = [];
+  const edits: TextEdit[] = [];
   let awaits = false;
 
-  /** @param suspect the name of the learner's own function around the node, which may be empty */
+  /**
+   * @param suspect the name of the enclosing function if the learner changed it. It's empty for an anonymous
+   * one.
+   */
   const visit = (node: AnyNode, inFunction: boolean, suspect?: string): void => {
     if (options.guarded !== false && loopTypes.test(node.type))
       prependToBody(
         edits,
         node.body as AnyNode,
-        `__lockstep.loop(${options.apart ? elsewhere : lineOf(node.start)});`,
+        `__lockstep.loop(${options.isDependency ? unreportedLine : lineOf(node.start)});`,
       );
     if (!inFunction && (node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await)))
       awaits = true;
@@ -235,7 +251,7 @@ function instrument(
   return { edits, awaits };
 }
 
-function markEntry(edits: Edit[], node: AnyNode, lineOf: (offset: number) => number) {
+function markEntry(edits: TextEdit[], node: AnyNode, lineOf: (offset: number) => number) {
   const body = node['body'] as AnyNode;
   const enter = `__lockstep.enter(${lineOf(node.start)})`;
   if (body.type === 'BlockStatement') edits.push({ at: body.start + 1, text: `${enter};` });
@@ -246,13 +262,13 @@ function markEntry(edits: Edit[], node: AnyNode, lineOf: (offset: number) => num
     );
 }
 
-/** Only an Error knows the line that threw it, so mark the others. */
-function markThrow(edits: Edit[], { argument }: AnyNode) {
+/** Records where a value is thrown, because only an Error has a stack trace. */
+function markThrow(edits: TextEdit[], { argument }: AnyNode) {
   const { start, end } = argument as AnyNode;
   edits.push({ at: start, text: '__lockstep.threw((' }, { at: end, text: '))' });
 }
 
-function prependToBody(edits: Edit[], body: AnyNode, call: string) {
+function prependToBody(edits: TextEdit[], body: AnyNode, call: string) {
   if (body.type === 'BlockStatement') edits.push({ at: body.start + 1, text: call });
   else edits.push({ at: body.start, text: `{${call}` }, { at: body.end, text: '}' });
 }

@@ -1,6 +1,6 @@
 /**
- * The modules that the course provides to programs; `imports` in package.json gives their paths. The runtime receives
- * them: it knows their names, but not their content.
+ * The modules that the course provides to programs. `imports` in package.json maps them to files. The sandbox
+ * knows only their names, and is given their code when a program needs it.
  */
 export const courseModules = [
   '#course/sim',
@@ -19,7 +19,7 @@ export const courseModules = [
 
 export type CourseModule = (typeof courseModules)[number];
 
-/** The modules that a text names. One that is named only in a comment is included, which is harmless. */
+/** The course modules that a text mentions. That includes mentions in comments, which is harmless. */
 export function courseModulesIn(text: string): readonly CourseModule[] {
   const named = new Set<string>(text.match(/#course\/[\w-]+/g));
   return courseModules.filter((name) => named.has(name));

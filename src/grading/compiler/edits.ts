@@ -1,16 +1,15 @@
 /** Replaces the text between `at` and `end`; without `end`, only inserts `text`. */
-export interface Edit {
+export interface TextEdit {
   readonly at: number;
   readonly end?: number;
   readonly text: string;
 }
 
 /** At one offset, closing edits come first, then opening ones, then replacements. */
-const rank = ({ end, text }: Edit) => (end !== undefined ? 2 : /^[})]/.test(text) ? 0 : 1);
+const rank = ({ end, text }: TextEdit) => (end !== undefined ? 2 : /^[})]/.test(text) ? 0 : 1);
 
-export function applyEdits(code: string, edits: readonly Edit[]): string {
-  // Two edits of one kind at one offset keep the order of the walk through the tree: the outer one opens first, and
-  // closes last.
+export function applyEdits(code: string, edits: readonly TextEdit[]): string {
+  // Edits of the same kind at the same offset keep their nesting: the outer one opens first and closes last.
   const order = edits.map((edit, index) => ({ edit, index, rank: rank(edit) }));
   order.sort(
     (a, b) =>
@@ -25,7 +24,7 @@ export function applyEdits(code: string, edits: readonly Edit[]): string {
   return out + code.slice(from);
 }
 
-/** The line of an offset, 1-based. */
+/** Returns a function that converts an offset to a 1-based line number. */
 export function lineCounter(code: string): (offset: number) => number {
   const starts = [0];
   for (let i = 0; i < code.length; i++) if (code.charCodeAt(i) === 10) starts.push(i + 1);

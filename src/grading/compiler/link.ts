@@ -1,23 +1,23 @@
 import type { Program } from 'acorn';
-import type { Edit } from './edits.ts';
+import type { TextEdit } from './edits.ts';
 import { boundNames, children, declaredNames, nameOf, type AnyNode } from './ast.ts';
 
-/** The names that the function around a module provides, see `wrapModule`. No program uses such names. */
-export const given = { require: '__lockstep_require', share: '__lockstep_share' } as const;
+/** The identifiers that a module's wrapper function provides. See `wrapModule`. */
+export const wrapperNames = { require: '__lockstep_require', share: '__lockstep_share' } as const;
 
-export interface Linked {
+export interface LinkedModule {
   /** The code to insert before the module, on its first line. */
   readonly head: string;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly TextEdit[];
 }
 
 /**
- * Turns an ES module into the body of a function, line by line: exports become getters, and each use of an import
- * reads the other module's export. So both always show the current value, as the language requires, even between
- * modules that import each other.
+ * Converts an ES module to a function body without moving any line. Exports become getters, and each use of
+ * an import reads the other module's export. That preserves live bindings, even between modules that import
+ * each other.
  */
-export function link(program: Program, code: string): Linked {
-  const edits: Edit[] = [];
+export function linkModule(program: Program, code: string): LinkedModule {
+  const edits: TextEdit[] = [];
   const modules: string[] = [];
   /** Local name → the expression that replaces it. */
   const imported = new Map<string, string>();
@@ -25,17 +25,17 @@ export function link(program: Program, code: string): Linked {
   const exported = new Map<string, string>();
   const stars: string[] = [];
 
-  const fresh = (wish: string) => {
-    let name = wish;
+  const uniqueName = (preferred: string) => {
+    let name = preferred;
     while (code.includes(name) || modules.some((module) => module.startsWith(`${name}=`))) name = `_${name}`;
     return name;
   };
   const load = (specifier: string) => {
-    const name = fresh(`_${/(\w*)(\.\w+)?$/.exec(specifier)![1]}`);
-    modules.push(`${name}=${given.require}(${JSON.stringify(specifier)})`);
+    const name = uniqueName(`_${/(\w*)(\.\w+)?$/.exec(specifier)![1]}`);
+    modules.push(`${name}=${wrapperNames.require}(${JSON.stringify(specifier)})`);
     return name;
   };
-  /** Leaves a semicolon, so that the statements before and after do not join. */
+  /** Removes a node. It leaves a semicolon, so that the neighboring statements don't merge. */
   const drop = (node: { start: number; end: number }, text = ';') =>
     edits.push({ at: node.start, end: node.end, text: text + lineBreaks(code.slice(node.start, node.end)) });
 
@@ -67,34 +67,39 @@ export function link(program: Program, code: string): Linked {
       drop(node);
     } else if (node.type === 'ExportDefaultDeclaration') {
       const declared = [...declaredNames(node.declaration)][0];
-      const name = declared ?? fresh('_default');
+      const name = declared ?? uniqueName('_default');
       exported.set('default', name);
       drop({ start: node.start, end: node.declaration.start }, declared ? '' : `const ${name}=`);
       if (!declared) edits.push({ at: node.end, text: ';' });
     }
   }
 
-  edits.push(...readImports(program, imported));
+  edits.push(...rewriteImportUses(program, imported));
   const getters = [...exported].map(
     ([name, value]) => `get ${JSON.stringify(name)}(){return ${imported.get(value) ?? value}}`,
   );
   const head = [
     modules.length > 0 ? `const ${modules.join()};` : '',
-    getters.length > 0 ? `${given.share}({${getters.join()}});` : '',
-    ...stars.map((module) => `${given.share}(${module},true);`),
+    getters.length > 0 ? `${wrapperNames.share}({${getters.join()}});` : '',
+    ...stars.map((module) => `${wrapperNames.share}(${module},true);`),
   ];
   return { head: head.join(''), edits };
 }
 
-/** Replaces every use of an imported name, unless a local one hides it. */
-function readImports(program: Program, imported: ReadonlyMap<string, string>): Edit[] {
-  const edits: Edit[] = [];
+/** Replaces every use of an imported name, unless a local name shadows it. */
+function rewriteImportUses(program: Program, imported: ReadonlyMap<string, string>): TextEdit[] {
+  const edits: TextEdit[] = [];
   if (imported.size === 0) return edits;
 
-  const visit = (node: AnyNode, parent: AnyNode, hidden: ReadonlySet<string>, statement?: AnyNode): void => {
+  const visit = (
+    node: AnyNode,
+    parent: AnyNode,
+    shadowed: ReadonlySet<string>,
+    statement?: AnyNode,
+  ): void => {
     if (node.type === 'Identifier') {
       const name = node['name'] as string;
-      const value = hidden.has(name) ? undefined : imported.get(name);
+      const value = shadowed.has(name) ? undefined : imported.get(name);
       if (value === undefined) return;
       const called = parent['callee'] === node && parent.type === 'CallExpression';
       const text = called || parent['tag'] === node ? `(0,${value})` : value;
@@ -108,17 +113,17 @@ function readImports(program: Program, imported: ReadonlyMap<string, string>): E
         edits.push({ at: statement.start, text: '{' }, { at: statement.end, text: '}' });
       return;
     }
-    const nearer = [...namesIn(node)].filter((name) => imported.has(name));
-    const inside = nearer.length === 0 ? hidden : new Set([...hidden, ...nearer]);
+    const nearer = [...namesDeclaredBy(node)].filter((name) => imported.has(name));
+    const inside = nearer.length === 0 ? shadowed : new Set([...shadowed, ...nearer]);
     const within = node.type === 'ExpressionStatement' ? node : statement;
-    for (const child of readable(node)) visit(child, node, inside, within);
+    for (const child of referenceChildren(node)) visit(child, node, inside, within);
   };
   for (const node of program.body as unknown as AnyNode[]) visit(node, node, new Set());
   return edits;
 }
 
 /** The children in which a name can refer to a variable: not the names of properties and labels. */
-function readable(node: AnyNode): Iterable<AnyNode> {
+function referenceChildren(node: AnyNode): Iterable<AnyNode> {
   const only = (...keys: readonly string[]) => keys.flatMap((key) => (node[key] as AnyNode | null) ?? []);
   switch (node.type) {
     case 'MemberExpression':
@@ -142,7 +147,7 @@ function readable(node: AnyNode): Iterable<AnyNode> {
 }
 
 /** The names that a node declares for the code inside it. */
-function* namesIn(node: AnyNode): Iterable<string> {
+function* namesDeclaredBy(node: AnyNode): Iterable<string> {
   switch (node.type) {
     case 'FunctionExpression':
     case 'ClassExpression':

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createGuard, EndlessLoopError, type Guard } from './loop-guard.ts';
+import { createLoopGuard, EndlessLoopError, type LoopGuard } from './loop-guard.ts';
 
 describe('the guard', () => {
   let clock = 0;
@@ -13,44 +13,44 @@ describe('the guard', () => {
     vi.restoreAllMocks();
   });
 
-  /** A loop with one iteration each millisecond, or `often` of them. */
-  const spin = (guard: Guard, line: number, ms: number, often = 16) => {
+  /** Simulates a loop that runs for `ms` milliseconds, with `iterationsPerMs` iterations in each. */
+  const spin = (guard: LoopGuard, line: number, ms: number, iterationsPerMs = 16) => {
     for (let i = 0; i < ms; i++) {
       clock++;
-      for (let turn = 0; turn < often; turn++) guard.loop(line);
+      for (let turn = 0; turn < iterationsPerMs; turn++) guard.loop(line);
     }
   };
   const nextTurn = () => void vi.advanceTimersByTime(25);
 
   it('stops a loop that runs in one turn for longer than the limit, and names its line', () => {
-    const guard = createGuard(20);
+    const guard = createLoopGuard(20);
     expect(() => spin(guard, 7, 20)).not.toThrow();
     expect(() => spin(guard, 7, 1)).toThrow(EndlessLoopError);
     expect(guard.endlessLine).toBe(7);
   });
 
   it('allows more time to a loop with few iterations, because the machine may be slow', () => {
-    const guard = createGuard(20, { patienceMs: 100 });
+    const guard = createLoopGuard(20, { slowLimitMs: 100 });
     expect(() => spin(guard, 7, 100)).not.toThrow();
     expect(() => spin(guard, 7, 1)).toThrow(EndlessLoopError);
   });
 
   it('allows no extra time to a loop with more iterations than any correct one', () => {
-    const guard = createGuard(20, { patienceMs: 100, many: 5_000 });
+    const guard = createLoopGuard(20, { slowLimitMs: 100, maxIterations: 5_000 });
     expect(() => spin(guard, 7, 22, 250)).toThrow(EndlessLoopError);
     expect(clock).toBeLessThan(25);
   });
 
-  it('counts the work of the processor where the host reports it, and not the time that the loop waited for it', () => {
+  it('counts CPU time instead of wall-clock time where the host reports it', () => {
     let worked = 0;
-    const guard = createGuard(20, { workedMs: () => worked });
+    const guard = createLoopGuard(20, { cpuTimeMs: () => worked });
     expect(() => spin(guard, 7, 1_000)).not.toThrow();
     worked = 21;
     expect(() => spin(guard, 7, 1)).toThrow(EndlessLoopError);
   });
 
   it('ignores time at a breakpoint under a debugger, and still stops an endless loop', () => {
-    const guard = createGuard(20, { ignoresPauses: true });
+    const guard = createLoopGuard(20, { ignoresPauses: true });
     for (let pause = 0; pause < 3; pause++) {
       clock += 60_000;
       spin(guard, 7, 1);
@@ -61,12 +61,12 @@ describe('the guard', () => {
 
   it('leaves no timer after it was stopped', () => {
     const before = vi.getTimerCount();
-    createGuard(20).stop();
+    createLoopGuard(20).stop();
     expect(vi.getTimerCount()).toBe(before);
   });
 
   it('continues to throw after the first time, so that no catch can keep a loop alive', () => {
-    const guard = createGuard(20);
+    const guard = createLoopGuard(20);
     expect(() => spin(guard, 7, 21)).toThrow();
     expect(() => guard.loop(9)).toThrow(/line 7/);
     guard.begin();
@@ -74,7 +74,7 @@ describe('the guard', () => {
   });
 
   it('does not stop a loop that yields to other turns', () => {
-    const guard = createGuard(100);
+    const guard = createLoopGuard(100);
     for (let turn = 0; turn < 4; turn++) {
       spin(guard, 1, 80);
       nextTurn();
@@ -83,7 +83,7 @@ describe('the guard', () => {
   });
 
   it('does not stop code that is called many times in one turn, if the caller reports each call', () => {
-    const guard = createGuard(100);
+    const guard = createLoopGuard(100);
     for (let call = 0; call < 4; call++) {
       guard.turn();
       spin(guard, 1, 80);
@@ -94,7 +94,7 @@ describe('the guard', () => {
   });
 
   it('suspects the only return of the only function that ran, until the next test begins', () => {
-    const guard = createGuard(1_000);
+    const guard = createLoopGuard(1_000);
     guard.enter(2);
     expect(guard.suspectLine).toBe(2);
     guard.at(5);
@@ -107,7 +107,7 @@ describe('the guard', () => {
   });
 
   it('suspects no line when several functions ran, or when a suite has begun another call', () => {
-    const guard = createGuard(1_000);
+    const guard = createLoopGuard(1_000);
     guard.enter(2);
     guard.enter(9);
     guard.at(11);
@@ -118,44 +118,25 @@ describe('the guard', () => {
     expect(guard.suspectLine).toBeUndefined();
   });
 
-  it('knows from which line the answer of a function came, even if it has called others', () => {
-    const guard = createGuard(1_000);
+  it('knows from which line a function returned, even if it called others', () => {
+    const guard = createLoopGuard(1_000);
     guard.enter(2);
     guard.at(5, 'f');
     guard.enter(9);
     guard.at(11, 'g');
-    expect([guard.answeredOn('f'), guard.answeredOn('g'), guard.answeredOn('h')]).toEqual([5, 11, undefined]);
+    expect([guard.returnLineOf('f'), guard.returnLineOf('g'), guard.returnLineOf('h')]).toEqual([
+      5,
+      11,
+      undefined,
+    ]);
     guard.at(7, 'f');
-    expect(guard.answeredOn('f')).toBeUndefined();
+    expect(guard.returnLineOf('f')).toBeUndefined();
     guard.turn();
-    expect(guard.answeredOn('g')).toBeUndefined();
+    expect(guard.returnLineOf('g')).toBeUndefined();
   });
 
   it('knows where a value was thrown that is not an Error', () => {
-    const guard = createGuard(1_000);
-    const value = { status: 409 };
-    expect(guard.threw(value)).toBe(value);
-    guard.threw('text');
-    expect(guard.stackOf(value)).toMatch(/guard\.test\.ts/);
-    expect(guard.stackOf('text')).toMatch(/guard\.test\.ts/);
-    expect(guard.stackOf({ status: 409 })).toBeUndefined();
-  });
-
-  it('knows from which line the answer of a function came, even if it has called others', () => {
-    const guard = createGuard(1_000);
-    guard.enter(2);
-    guard.at(5, 'f');
-    guard.enter(9);
-    guard.at(11, 'g');
-    expect([guard.answeredOn('f'), guard.answeredOn('g'), guard.answeredOn('h')]).toEqual([5, 11, undefined]);
-    guard.at(7, 'f');
-    expect(guard.answeredOn('f')).toBeUndefined();
-    guard.turn();
-    expect(guard.answeredOn('g')).toBeUndefined();
-  });
-
-  it('knows where a value was thrown that is not an Error', () => {
-    const guard = createGuard(1_000);
+    const guard = createLoopGuard(1_000);
     const value = { status: 409 };
     expect(guard.threw(value)).toBe(value);
     guard.threw('text');

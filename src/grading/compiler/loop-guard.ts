@@ -1,68 +1,83 @@
 /**
- * The functions that instrumented code calls: `loop` in every iteration, `enter` and `at` where a function written by
- * the learner begins and returns.
+ * Runtime support for instrumented code, which calls `loop` in every iteration, and `enter` and `at` where
+ * one of the learner's functions starts and returns.
  *
- * The event loop of a thread cannot interrupt its own endless loop. So the guard throws inside the loop: the loop
- * fails one test, and the rest of the suite continues.
+ * A thread can't interrupt its own infinite loop, so the guard throws from inside the loop. That fails the
+ * test instead of hanging the worker. A "turn" is a stretch of code that runs without yielding to the event
+ * loop.
  */
 export class EndlessLoopError extends RangeError {
   override readonly name = 'EndlessLoopError';
 }
 
-export interface Guard {
+export interface LoopGuard {
   loop(line: number): void;
   /** @param line the line on which the function begins */
   enter(line: number): void;
-  /** @param line the line of the `return` @param of the name of its function, if it has one */
+  /**
+   * @param line the line of the `return`
+   * @param of the name of its function, if it has one
+   */
   at(line: number, of?: string): void;
-  /** Records where a value was thrown; an Error knows that by itself. */
+  /** Records where a value was thrown, unless it's an Error, which has its own stack trace. */
   threw<Value>(value: Value): Value;
   /**
-   * A suite that calls the learner's code many times in one turn calls this before each: every call gets its own time
-   * limit.
+   * Restarts the time limit. A suite that calls the learner's code many times without yielding calls this
+   * before each call.
    */
   turn(): void;
-  /** How often `turn` was called: a test that waits makes no progress. */
+  /** How often `turn` has been called, as a measure of progress. */
   readonly turns: number;
-  /** Starts a new test, and forgets the previous one. */
+  /** Resets all state for a new test. */
   begin(): void;
   /** The line of the loop that ran over the limit since `begin`. */
   readonly endlessLine: number | undefined;
   /**
-   * The line that caused a wrong result: the only `return` that was reached in the only function of the learner's
-   * that ran, or else the beginning of that function. Undefined if several functions ran, because any of them may be
-   * wrong.
+   * The line that probably caused a wrong result, if only one of the learner's functions ran: its only
+   * `return` that was reached, or else its first line. Undefined if several functions ran.
    */
   readonly suspectLine: number | undefined;
-  /** The line of the only `return` that a function has reached since `turn`: its answer came from there. */
-  answeredOn(name: string): number | undefined;
+  /**
+   * The line from which a function returned since `turn`. Undefined if it reached several `return`
+   * statements, or none.
+   */
+  returnLineOf(name: string): number | undefined;
   /** The line of the last `return` that was reached since `turn`. */
   readonly lastReturn: number | undefined;
   /** Where a value that is not an Error was last thrown. */
   stackOf(thrown: unknown): string | undefined;
-  /** Ends the guard's own timer: a thread that grades a thousand answers would keep a thousand of them. */
+  /** Clears the guard's timer, which would otherwise leak in a thread that grades many solutions. */
   stop(): void;
 }
 
 /** One line, or more than one. */
-type Seen = number | 'several' | undefined;
+type LineOrSeveral = number | 'several' | undefined;
 
-const joined = (seen: Seen, line: number): Seen => (seen === undefined || seen === line ? line : 'several');
+const mergeLine = (seen: LineOrSeveral, line: number): LineOrSeveral =>
+  seen === undefined || seen === line ? line : 'several';
 
 const CHECK_EVERY = 16;
 interface GuardOptions {
-  /** The limit for a turn with fewer iterations, in milliseconds: a slow machine needs long for little work. */
-  readonly patienceMs?: number;
-  /** No correct loop has as many iterations in one turn, while an endless one soon does. */
-  readonly many?: number;
-  /** How long the processor has worked for this run, in milliseconds. A browser does not report it, so the clock is used there. */
-  readonly workedMs?: () => number;
+  /**
+   * A longer limit in milliseconds for a turn with few iterations, which can be a correct loop on a slow
+   * machine.
+   */
+  readonly slowLimitMs?: number;
+  /**
+   * The number of iterations in one turn that no correct loop reaches. Beyond it, `slowLimitMs` doesn't
+   * apply.
+   */
+  readonly maxIterations?: number;
+  /**
+   * The CPU time used so far, in milliseconds. Browsers don't report it, so the default is wall-clock time.
+   */
+  readonly cpuTimeMs?: () => number;
   /** Whether a debugger can pause the thread. Then a long gap between two iterations doesn't count as running time. */
   readonly ignoresPauses?: boolean;
 }
 
 /** A longer gap, in milliseconds, is taken for a pause at a breakpoint. */
-const SHORTEST_PAUSE = 100;
+const MIN_PAUSE_MS = 100;
 
 /** A clock that counts a pause as 1 ms, so that a loop with slow iterations still reaches the limit in the end. */
 function withoutPauses(clock: () => number): () => number {
@@ -70,48 +85,48 @@ function withoutPauses(clock: () => number): () => number {
   let elapsed = 0;
   return () => {
     const time = clock();
-    elapsed += time - last > SHORTEST_PAUSE ? 1 : time - last;
+    elapsed += time - last > MIN_PAUSE_MS ? 1 : time - last;
     last = time;
     return elapsed;
   };
 }
 
-export function createGuard(
+export function createLoopGuard(
   limitMs: number,
-  { patienceMs = limitMs, many = 50_000_000, workedMs, ignoresPauses = false }: GuardOptions = {},
-): Guard {
+  { slowLimitMs = limitMs, maxIterations = 50_000_000, cpuTimeMs, ignoresPauses = false }: GuardOptions = {},
+): LoopGuard {
   // Save the function now: a suite may install fake timers, but the guard must measure real time.
   const clock = performance.now.bind(performance);
   const now = ignoresPauses ? withoutPauses(clock) : clock;
   const checkEvery = ignoresPauses ? 1 : CHECK_EVERY;
-  const worked = workedMs ?? now;
+  const cpuTime = cpuTimeMs ?? now;
   let turns = 0;
   let turnStarted = now();
-  let workedBefore = worked();
+  let cpuTimeBefore = cpuTime();
   let calls = 0;
   let callsBefore = 0;
   let endlessLine: number | undefined;
-  let entered: Seen;
-  let returned: Seen;
+  let entered: LineOrSeveral;
+  let returned: LineOrSeveral;
   let lastReturn: number | undefined;
-  const answers = new Map<string, Seen>();
-  const places = new WeakMap<object, string | undefined>();
+  const returnLines = new Map<string, LineOrSeveral>();
+  const throwStacks = new WeakMap<object, string | undefined>();
   let last: { readonly value: unknown; readonly stack: string | undefined } | undefined;
   const begin = () => {
     turnStarted = now();
     callsBefore = calls;
   };
-  let workedAt = turnStarted;
+  let cpuTimeReadAt = turnStarted;
   const beginTurn = () => {
     begin();
-    // Asking before each of a suite's short tests took 4 % of the time of grading.
-    if (turnStarted - workedAt < 5) return;
-    workedBefore = worked();
-    workedAt = turnStarted;
+    // Reading the CPU time before every short test took 4% of the grading time.
+    if (turnStarted - cpuTimeReadAt < 5) return;
+    cpuTimeBefore = cpuTime();
+    cpuTimeReadAt = turnStarted;
   };
   const forget = () => {
     entered = returned = lastReturn = undefined;
-    answers.clear();
+    returnLines.clear();
   };
   const stop = clearInterval;
   const timer = setInterval(beginTurn, 25);
@@ -124,37 +139,37 @@ export function createGuard(
       if (endlessLine === undefined) {
         if (++calls % checkEvery !== 0) return;
         const ms = now() - turnStarted;
-        if (ms <= limitMs || (ms <= patienceMs && calls - callsBefore < many)) return;
-        // On a busy machine the clock runs on while the loop waits for its turn on the processor.
-        if (worked() - workedBefore <= limitMs) return;
+        if (ms <= limitMs || (ms <= slowLimitMs && calls - callsBefore < maxIterations)) return;
+        // On a busy machine, wall-clock time passes while the thread isn't scheduled.
+        if (cpuTime() - cpuTimeBefore <= limitMs) return;
         endlessLine = line;
       }
       throw new EndlessLoopError(endlessLoopMessage(endlessLine, limitMs));
     },
     enter(line) {
-      entered = joined(entered, line);
+      entered = mergeLine(entered, line);
     },
     at(line, of = '') {
       lastReturn = line;
-      returned = joined(returned, line);
-      answers.set(of, joined(answers.get(of), line));
+      returned = mergeLine(returned, line);
+      returnLines.set(of, mergeLine(returnLines.get(of), line));
     },
     get lastReturn() {
       return lastReturn;
     },
-    answeredOn(name) {
-      const line = answers.get(name);
+    returnLineOf(name) {
+      const line = returnLines.get(name);
       return typeof line === 'number' ? line : undefined;
     },
     threw(value) {
       if (isError(value)) return value;
       const { stack } = new Error();
-      if (isObject(value)) places.set(value, stack);
+      if (isObject(value)) throwStacks.set(value, stack);
       else last = { value, stack };
       return value;
     },
     stackOf(value) {
-      if (isObject(value)) return places.get(value);
+      if (isObject(value)) return throwStacks.get(value);
       return last && Object.is(last.value, value) ? last.stack : undefined;
     },
     turn() {
@@ -193,9 +208,9 @@ function isError(value: unknown): boolean {
 }
 
 /** The line number for loops in files whose lines are not reported. */
-export const elsewhere = 0;
+export const unreportedLine = 0;
 
 export const endlessLoopMessage = (line: number, limitMs: number) =>
-  `${line === elsewhere ? 'A loop in another file, which this one imports,' : `The loop on line ${line}`} ran for more than ${seconds(limitMs)} without finishing.`;
+  `${line === unreportedLine ? 'A loop in another file, which this one imports,' : `The loop on line ${line}`} ran for more than ${formatSeconds(limitMs)} without finishing.`;
 
-export const seconds = (ms: number) => (ms === 1000 ? '1 second' : `${ms / 1000} seconds`);
+export const formatSeconds = (ms: number) => (ms === 1000 ? '1 second' : `${ms / 1000} seconds`);

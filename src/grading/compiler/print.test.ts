@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { print, showBriefly } from './print.ts';
+import { formatConsoleArguments, inspectBriefly } from './print.ts';
 
 describe('print', () => {
   it.each([
@@ -15,46 +15,50 @@ describe('print', () => {
     [['%s is %d%%, %o', 'x', 5, { a: 1 }], 'x is 5%, { a: 1 }'],
     [['100%', 'sure'], '100% sure'],
   ])('shows $1', (values, text) => {
-    expect(print(values)).toBe(text);
+    expect(formatConsoleArguments(values)).toBe(text);
   });
 
   it('names the class of an instance', () => {
     class Account {
       balance = 5;
     }
-    expect(print([new Account()])).toBe('Account { balance: 5 }');
+    expect(formatConsoleArguments([new Account()])).toBe('Account { balance: 5 }');
   });
 
   it('handles circular values and getters that throw', () => {
-    const circle: Record<string, unknown> = {};
-    circle['self'] = circle;
-    expect(print([circle])).toBe('{ self: [Circular] }');
+    const circular: Record<string, unknown> = {};
+    circular['self'] = circular;
+    expect(formatConsoleArguments([circular])).toBe('{ self: [Circular] }');
     const trap = {
       get boom() {
         throw new Error('no');
       },
     };
-    expect(print([trap])).toContain('cannot be printed');
+    expect(formatConsoleArguments([trap])).toContain('cannot be printed');
   });
 
   it('handles a proxy that cannot be read, and errors whose fields are not strings', () => {
     const closed = new Proxy({}, { getPrototypeOf: () => expect.unreachable('looked') });
-    expect(print([closed])).toContain('cannot be printed');
-    expect(print([Object.assign(new Error(), { message: { code: 1 } })])).toBe('Error: { code: 1 }');
+    expect(formatConsoleArguments([closed])).toContain('cannot be printed');
+    expect(formatConsoleArguments([Object.assign(new Error(), { message: { code: 1 } })])).toBe(
+      'Error: { code: 1 }',
+    );
     const error = new Error('outer');
     error.cause = error;
-    expect(print([error])).toBe('Error: outer\n  caused by [Circular]');
-    expect(print(['%d and %s', Symbol('s'), Object.create(null)])).toBe(
+    expect(formatConsoleArguments([error])).toBe('Error: outer\n  caused by [Circular]');
+    expect(formatConsoleArguments(['%d and %s', Symbol('s'), Object.create(null)])).toBe(
       'NaN and [Object: null prototype] {}',
     );
   });
 
   it('shortens a value for a sentence', () => {
-    expect(showBriefly({ status: 409, kind: 'deposit' })).toBe("{ status: 409, kind: 'deposit' }");
-    expect(showBriefly(Array.from({ length: 1_000 }, (_, n) => n))).toMatch(/^\[ 0, 1, .{190,}…$/);
+    expect(inspectBriefly({ status: 409, kind: 'deposit' })).toBe("{ status: 409, kind: 'deposit' }");
+    expect(inspectBriefly(Array.from({ length: 1_000 }, (_, n) => n))).toMatch(/^\[ 0, 1, .{190,}…$/);
   });
 
   it('cuts a text of ten million characters and says how many are missing', () => {
-    expect(print(['x'.repeat(10_000_000)])).toMatch(/^x{10000}… \(9,990,000 more characters\)$/);
+    expect(formatConsoleArguments(['x'.repeat(10_000_000)])).toMatch(
+      /^x{10000}… \(9,990,000 more characters\)$/,
+    );
   });
 });

@@ -1,11 +1,14 @@
 import inspect from 'object-inspect';
 
 const MAX_CHARACTERS = 10_000;
-const ONE_LINE = 72;
-const BRIEF = 200;
+const MAX_LINE_LENGTH = 72;
+const MAX_BRIEF_LENGTH = 200;
 
-/** Prints like Node: strings as they are, everything else inspected, `%s %d %i %f %j %o %O` replaced. */
-export function print(values: readonly unknown[]): string {
+/**
+ * Formats `console.log` arguments as Node does: strings unchanged, other values inspected, and `%s %d %i %f
+ * %j %o %O` replaced.
+ */
+export function formatConsoleArguments(values: readonly unknown[]): string {
   let rest = values;
   const parts: string[] = [];
   if (typeof values[0] === 'string') {
@@ -16,25 +19,25 @@ export function print(values: readonly unknown[]): string {
         if (rest.length === 0) return directive;
         const value = rest[0];
         rest = rest.slice(1);
-        return fill(directive, value);
+        return formatDirective(directive, value);
       }),
     );
   }
-  parts.push(...rest.map((value) => (typeof value === 'string' ? value : show(value))));
-  return cut(parts.join(' '), MAX_CHARACTERS);
+  parts.push(...rest.map((value) => (typeof value === 'string' ? value : inspectValue(value))));
+  return truncateText(parts.join(' '), MAX_CHARACTERS);
 }
 
-export const cut = (text: string, most: number): string =>
-  text.length <= most
+export const truncateText = (text: string, maxLength: number): string =>
+  text.length <= maxLength
     ? text
-    : `${text.slice(0, most)}… (${(text.length - most).toLocaleString('en')} more characters)`;
+    : `${text.slice(0, maxLength)}… (${(text.length - maxLength).toLocaleString('en')} more characters)`;
 
-function fill(directive: string, value: unknown): string {
+function formatDirective(directive: string, value: unknown): string {
   switch (directive) {
     case '%s':
-      return typeof value === 'string' ? value : show(value);
+      return typeof value === 'string' ? value : inspectValue(value);
     case '%d':
-      return typeof value === 'bigint' ? show(value) : String(asNumber(value));
+      return typeof value === 'bigint' ? inspectValue(value) : String(asNumber(value));
     case '%i':
       return String(Math.trunc(asNumber(value)));
     case '%f':
@@ -42,7 +45,7 @@ function fill(directive: string, value: unknown): string {
     case '%c':
       return '';
     default:
-      return show(value);
+      return inspectValue(value);
   }
 }
 
@@ -50,29 +53,29 @@ const asNumber = (value: unknown) => (typeof value === 'symbol' || isObject(valu
 const isObject = (value: unknown) => typeof value === 'object' && value !== null;
 
 /** Prints any value, even one that throws when it is read. */
-export function show(value: unknown): string {
+export function inspectValue(value: unknown): string {
   return safely(() => {
     if (value instanceof Error) return showError(value, new Set());
     const line = inspect(value, { depth: 6, maxStringLength: MAX_CHARACTERS });
-    return line.length <= ONE_LINE
+    return line.length <= MAX_LINE_LENGTH
       ? line
       : inspect(value, { depth: 6, indent: 2, maxStringLength: MAX_CHARACTERS });
   });
 }
 
 /** Prints a value on one line, short enough for a sentence. */
-export function showBriefly(value: unknown): string {
+export function inspectBriefly(value: unknown): string {
   const text = safely(() =>
     value instanceof Error
       ? showError(value, new Set())
-      : inspect(value, { depth: 3, maxStringLength: BRIEF }),
+      : inspect(value, { depth: 3, maxStringLength: MAX_BRIEF_LENGTH }),
   ).replace(/\s*\n\s*/g, ' ');
-  return text.length <= BRIEF ? text : `${text.slice(0, BRIEF)}…`;
+  return text.length <= MAX_BRIEF_LENGTH ? text : `${text.slice(0, MAX_BRIEF_LENGTH)}…`;
 }
 
-function safely(print: () => string): string {
+function safely(format: () => string): string {
   try {
-    return print();
+    return format();
   } catch (error) {
     return `[cannot be printed: ${messageOf(error)}]`;
   }
@@ -86,11 +89,13 @@ export function messageOf(error: unknown): string {
   }
 }
 
-function showError(error: Error, above: Set<unknown>): string {
+function showError(error: Error, ancestors: Set<unknown>): string {
   const { name, message, cause } = error;
-  const head = [name, message].map((part) => (typeof part === 'string' ? part : show(part))).join(': ');
-  above.add(error);
+  const head = [name, message]
+    .map((part) => (typeof part === 'string' ? part : inspectValue(part)))
+    .join(': ');
+  ancestors.add(error);
   if (cause === undefined) return head;
-  if (above.has(cause)) return `${head}\n  caused by [Circular]`;
-  return `${head}\n  caused by ${cause instanceof Error ? showError(cause, above) : show(cause)}`;
+  if (ancestors.has(cause)) return `${head}\n  caused by [Circular]`;
+  return `${head}\n  caused by ${cause instanceof Error ? showError(cause, ancestors) : inspectValue(cause)}`;
 }

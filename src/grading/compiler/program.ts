@@ -13,7 +13,7 @@ export const builtinNames: readonly string[] = [
 ];
 
 /** Absolute virtual path → source, for example `{ '/example.ts': '…' }`. */
-export type Files = Readonly<Record<string, string>>;
+export type SourceFiles = Readonly<Record<string, string>>;
 
 /** A program that a worker can evaluate without a compiler. */
 export interface CompiledProgram {
@@ -29,14 +29,16 @@ export interface ProgramModule {
   readonly imports: Readonly<Record<string, string>>;
 }
 
-export type Resolve = (specifier: string, importer: string) => string | undefined;
+export type ImportResolver = (specifier: string, importer: string) => string | undefined;
 
 /**
- * @throws CompileError when a file that the entry needs does not compile, or imports something that does not exist
+ * Compiles an entry file and everything that it imports.
+ *
+ * @throws CompileError if one of these files doesn't compile, or imports something that doesn't exist
  */
-export function compileProgram(files: Files, entry: string): CompiledProgram {
+export function compileProgram(files: SourceFiles, entry: string): CompiledProgram {
   const has = (path: string) => Object.hasOwn(files, path);
-  const resolve: Resolve = (specifier, importer) => {
+  const resolve: ImportResolver = (specifier, importer) => {
     if (builtinNames.includes(specifier)) return specifier;
     return isPath(specifier) ? resolveRelative(specifier, importer, has) : undefined;
   };
@@ -44,13 +46,14 @@ export function compileProgram(files: Files, entry: string): CompiledProgram {
   const exported = new Map<string, ReadonlySet<string>>();
   const add = (path: string) => {
     if (Object.hasOwn(modules, path)) return;
-    const { module, program } = compileWhole(files[path]!, path, resolve);
+    const { module, program } = compileWithAst(files[path]!, path, resolve);
     modules[path] = module;
     exported.set(path, exportedNames(program));
     for (const target of Object.values(module.imports)) if (has(target)) add(target);
     for (const { name, from } of importedNames(program)) {
       const names = exported.get(module.imports[from]!);
-      if (names && !names.has(name) && !names.has('*')) throw exportsNoSuch(name, from, path, files[path]!);
+      if (names && !names.has(name) && !names.has('*'))
+        throw missingExportError(name, from, path, files[path]!);
     }
   };
   add(entry);
@@ -61,18 +64,18 @@ export function compileProgram(files: Files, entry: string): CompiledProgram {
 export const compileModule = (
   source: string,
   path: string,
-  resolve: Resolve,
+  resolve: ImportResolver,
   options: CompileOptions = {},
-): ProgramModule => compileWhole(source, path, resolve, options).module;
+): ProgramModule => compileWithAst(source, path, resolve, options).module;
 
-function compileWhole(source: string, path: string, resolve: Resolve, options: CompileOptions = {}) {
+function compileWithAst(source: string, path: string, resolve: ImportResolver, options: CompileOptions = {}) {
   const compiled = compile(source, path, options);
   const imports: Record<string, string> = {};
   for (const node of compiled.program.body) {
     if (!('source' in node) || !node.source) continue;
     const specifier = String(node.source.value);
     const target = resolve(specifier, path);
-    if (target === undefined) throw leadsNowhere(specifier, path, source);
+    if (target === undefined) throw unresolvedImportError(specifier, path, source);
     imports[specifier] = target;
   }
   return { module: { body: wrapModule(compiled, path), imports }, program: compiled.program };
@@ -81,10 +84,11 @@ function compileWhole(source: string, path: string, resolve: Resolve, options: C
 const isPath = (specifier: string) => /^[./]/.test(specifier);
 
 /**
- * The names that the module itself uses. What it only exports again may be a type, which has no value at run time.
+ * The imported names that the module itself uses. A name that it only re-exports can be a type, which doesn't
+ * exist at run time.
  */
 function importedNames(program: Tree): { name: string; from: string }[] {
-  const handedOn = new Set(
+  const reexported = new Set(
     program.body.flatMap((node) =>
       node.type === 'ExportNamedDeclaration' ? node.specifiers.map(({ local }) => nameOf(local)) : [],
     ),
@@ -93,14 +97,15 @@ function importedNames(program: Tree): { name: string; from: string }[] {
     node.type !== 'ImportDeclaration'
       ? []
       : node.specifiers.flatMap((specifier) => {
-          if (specifier.type === 'ImportNamespaceSpecifier' || handedOn.has(specifier.local.name)) return [];
+          if (specifier.type === 'ImportNamespaceSpecifier' || reexported.has(specifier.local.name))
+            return [];
           const name = specifier.type === 'ImportSpecifier' ? nameOf(specifier.imported) : 'default';
           return { name, from: String(node.source.value) };
         }),
   );
 }
 
-const exportsNoSuch = (name: string, from: string, path: string, source: string) =>
+const missingExportError = (name: string, from: string, path: string, source: string) =>
   new CompileError(
     `'${from}' does not export ${name}, which ${path} imports. Add export to its declaration, or correct the name here.`,
     path,
@@ -108,7 +113,7 @@ const exportsNoSuch = (name: string, from: string, path: string, source: string)
     lineOfImport(from, source),
   );
 
-function leadsNowhere(specifier: string, path: string, source: string): CompileError {
+function unresolvedImportError(specifier: string, path: string, source: string): CompileError {
   const reason = isPath(specifier)
     ? 'which does not exist.'
     : `which is not available here. Available: ${builtinNames.join(', ')}.`;

@@ -1,4 +1,6 @@
-/** `./account.ts` beside `/example.ts` → `/account.ts`; the extension is optional. */
+/**
+ * Resolves a relative import: `./account.ts` from `/example.ts` is `/account.ts`. The extension is optional.
+ */
 export function resolveRelative(
   specifier: string,
   importer: string,

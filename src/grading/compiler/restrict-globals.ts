@@ -1,16 +1,17 @@
 /**
- * The globals that a program gets besides the language: those that the workers of every browser and every Node have.
- * All others are removed, so that using them fails with a clear "is not defined" everywhere. The real protection is the
- * frame's opaque origin and its content security policy in the page, and the process of node/sandbox.ts in Node.
+ * The host globals that a program can use, which workers have in every browser and Node version. All others
+ * are removed, so that using them fails with the same "is not defined" everywhere. This isn't a security
+ * boundary: that's the frame's opaque origin and content security policy in the browser, and
+ * `sandbox/process/sandbox.ts` in Node.
  */
-export const hosted: readonly string[] = [
+export const hostGlobals: readonly string[] = [
   'AbortController', 'AbortSignal', 'DOMException', 'Event', 'EventTarget', 'MessageChannel', 'MessagePort', 'TextDecoder', 'TextEncoder',
   'URL', 'URLSearchParams', 'atob', 'btoa', 'clearInterval', 'clearTimeout', 'console', 'crypto', 'performance', 'queueMicrotask', 'setInterval', 'setTimeout',
   'structuredClone',
 ]; // oxfmt-ignore
 
 /** ECMAScript 2023, which Node 20 supports completely. */
-const language = [
+const languageGlobals = [
   'AggregateError', 'Array', 'ArrayBuffer', 'Atomics', 'BigInt', 'BigInt64Array', 'BigUint64Array', 'Boolean', 'DataView', 'Date',
   'Error', 'EvalError', 'FinalizationRegistry', 'Float32Array', 'Float64Array', 'Function', 'Infinity', 'Int16Array', 'Int32Array',
   'Int8Array', 'Intl', 'JSON', 'Map', 'Math', 'NaN', 'Number', 'Object', 'Promise', 'Proxy', 'RangeError', 'ReferenceError', 'Reflect',
@@ -20,7 +21,7 @@ const language = [
 ]; // oxfmt-ignore
 
 /** Newer features that some engines have: a program that uses them would run in one browser but not in another. */
-export const newer: readonly string[] = [
+export const unsupportedBuiltIns: readonly string[] = [
   'Array.fromAsync', 'ArrayBuffer.prototype.detached', 'ArrayBuffer.prototype.transfer', 'ArrayBuffer.prototype.transferToFixedLength',
   'Atomics.pause', 'DataView.prototype.getFloat16', 'DataView.prototype.setFloat16', 'Date.prototype.toTemporalInstant', 'Error.isError',
   'Intl.DurationFormat', 'JSON.isRawJSON', 'JSON.rawJSON', 'Map.groupBy', 'Map.prototype.getOrInsert',
@@ -31,34 +32,38 @@ export const newer: readonly string[] = [
   'Uint8Array.prototype.toHex', 'WeakMap.prototype.getOrInsert', 'WeakMap.prototype.getOrInsertComputed',
 ]; // oxfmt-ignore
 
-const ofIterators = [
+const iteratorHelpers = [
   'drop', 'every', 'filter', 'find', 'flatMap', 'forEach', 'map', 'reduce', 'some', 'take', 'toArray',
 ]; // oxfmt-ignore
 
-/** Removes everything that does not exist on every platform. Names that begin with `__` belong to the grader. */
-export function confine(scope: typeof globalThis): void {
-  const kept = new Set([...hosted, ...language]);
-  // A browser keeps some of its names on prototypes of the global object. The last of these also belong to other
-  // objects.
+/**
+ * Removes every global that isn't available on all platforms. Names that start with `__` belong to the
+ * grader.
+ */
+export function restrictGlobals(scope: typeof globalThis): void {
+  const kept = new Set([...hostGlobals, ...languageGlobals]);
+  // Browsers define some globals on the global object's prototypes. Stop at the prototypes that other objects
+  // share.
   const shared: (object | null)[] = [EventTarget.prototype, Object.prototype, null];
   for (let object: object = scope; !shared.includes(object); object = Object.getPrototypeOf(object)) {
     for (const name of Object.getOwnPropertyNames(object))
       if (!kept.has(name) && !name.startsWith('__')) Reflect.deleteProperty(object, name);
   }
-  // A browser would give a deleted one back from a prototype, and Node would not. Both get the same order.
-  for (const name of hosted) {
+  // Redefine these as own properties, so that deleting and enumerating them works the same way in browsers
+  // and in Node.
+  for (const name of hostGlobals) {
     const value: unknown = Reflect.get(scope, name);
     Reflect.deleteProperty(scope, name);
     Object.defineProperty(scope, name, { value, configurable: true, writable: true });
   }
-  for (const path of newer) {
+  for (const path of unsupportedBuiltIns) {
     const steps = path.split('.');
     const name = steps.pop()!;
     const holder = steps.reduce<object>((object, step) => Reflect.get(object, step), scope);
     Reflect.deleteProperty(holder, name);
   }
   const iterators = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
-  for (const name of ofIterators) Reflect.deleteProperty(iterators, name);
+  for (const name of iteratorHelpers) Reflect.deleteProperty(iterators, name);
   // A frame with an opaque origin has only a part of `crypto`.
   Reflect.deleteProperty(Object.getPrototypeOf(crypto), 'subtle');
   Object.defineProperty(crypto, 'randomUUID', { value: randomUUID, configurable: true, writable: true });

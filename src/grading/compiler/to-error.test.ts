@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createGuard } from './loop-guard.ts';
-import { asError } from './to-error.ts';
+import { createLoopGuard } from './loop-guard.ts';
+import { toError } from './to-error.ts';
 
-describe('asError', () => {
+describe('toError', () => {
   it.each([
     [{ status: 409, kind: 'deposit' }, "{ status: 409, kind: 'deposit' }"],
     [Object.create(null), '[Object: null prototype] {}'],
@@ -11,67 +11,69 @@ describe('asError', () => {
     [Symbol('s'), 'Symbol(s)'],
     [[], '[]'],
   ])('prints %o as the console does', (thrown, printed) => {
-    expect(asError(thrown)).toMatchObject({
+    expect(toError(thrown)).toMatchObject({
       name: 'Thrown value',
       message: `The code threw ${printed}, which is not an Error.`,
     });
   });
 
   it('handles a proxy that cannot be read', () => {
-    const look = () => {
+    const fail = () => {
       throw new Error('nobody looks');
     };
-    expect(asError(new Proxy({}, { getPrototypeOf: look })).message).toBe(
+    expect(toError(new Proxy({}, { getPrototypeOf: fail })).message).toBe(
       'The code threw [cannot be printed: nobody looks], which is not an Error.',
     );
   });
 
   it('says where a value was thrown', () => {
-    const guard = createGuard(1_000);
+    const guard = createLoopGuard(1_000);
     const value = guard.threw({ status: 409 });
-    expect(asError(value, guard).stack).toMatch(/to-error\.test\.ts/);
+    expect(toError(value, guard).stack).toMatch(/to-error\.test\.ts/);
   });
 
   it('does not change an error that a reporter can read, including its causes', () => {
     const error = new RangeError('outer', { cause: new Error('inner') });
-    expect(asError(error)).toBe(error);
+    expect(toError(error)).toBe(error);
   });
 
   it('converts fields to strings where needed, also in a cause and in circular causes', () => {
     const error = Object.assign(new RangeError('outer', { cause: { status: 409 } }), {
       message: { code: 1 },
     });
-    const told = asError(error);
-    expect(told).toMatchObject({ name: 'RangeError', message: '{ code: 1 }', stack: error.stack });
-    expect(told.cause).toMatchObject({ message: 'The code threw { status: 409 }, which is not an Error.' });
-    const circle = new Error('circle');
-    circle.cause = circle;
-    expect(asError(circle)).toMatchObject({ message: 'circle' });
+    const converted = toError(error);
+    expect(converted).toMatchObject({ name: 'RangeError', message: '{ code: 1 }', stack: error.stack });
+    expect(converted.cause).toMatchObject({
+      message: 'The code threw { status: 409 }, which is not an Error.',
+    });
+    const circular = new Error('circle');
+    circular.cause = circular;
+    expect(toError(circular)).toMatchObject({ message: 'circle' });
   });
 
   it('keeps an AggregateError, which a reporter would replace by its parts, or by nothing', () => {
-    const error = asError(new AggregateError([], 'All promises were rejected'));
+    const error = toError(new AggregateError([], 'All promises were rejected'));
     expect(error).not.toBeInstanceOf(AggregateError);
     expect(error).toMatchObject({ name: 'AggregateError', message: 'All promises were rejected' });
   });
 
   it('gives the same message in the browser as in Node', () => {
-    const words = "Failed to execute 'structuredClone' on 'WorkerGlobalScope': f() {} could not be cloned.";
-    expect(asError(new DOMException(words, 'DataCloneError'))).toMatchObject({
+    const message = "Failed to execute 'structuredClone' on 'WorkerGlobalScope': f() {} could not be cloned.";
+    expect(toError(new DOMException(message, 'DataCloneError'))).toMatchObject({
       name: 'DataCloneError',
       message: 'f() {} could not be cloned.',
     });
   });
 
   it('explains why a function that only newer engines have does not exist', () => {
-    const error = asError(new TypeError('Object.groupBy is not a function'));
+    const error = toError(new TypeError('Object.groupBy is not a function'));
     expect(error.message).toBe(
       'Object.groupBy is not a function. It isn’t available in Node 20, the oldest version that this course supports.',
     );
   });
 
   it('names the misleading letter in an unknown name', () => {
-    const error = asError(new ReferenceError('v\u0430lue is not defined'));
+    const error = toError(new ReferenceError('v\u0430lue is not defined'));
     expect(error.message).toMatch(
       /^v\u0430lue is not defined\. The character \u0430 is U\+0430, .* looks like a\./,
     );

@@ -1,7 +1,7 @@
 import type { Trace } from '../../sim/trace/trace.ts';
 
-/** The line in the console that replaces a trace drawn by the page. */
-export function drawnLine({ events, omitted }: Trace): string {
+/** The console line that stands in for a printed trace, which the page shows as a diagram. */
+export function tracePlaceholder({ events, omitted }: Trace): string {
   const all = events.length + omitted;
   const end = events.at(-1)?.at ?? 0;
   const cut = omitted > 0 ? `; the first ${count(events.length)} are drawn below.` : ', drawn below.';
@@ -9,9 +9,10 @@ export function drawnLine({ events, omitted }: Trace): string {
 }
 
 /**
- * Whether a line of an `.out` file says that its example draws a run: the page then reserves space for the picture.
+ * Whether a line of an `.out` file is a trace placeholder, in which case the page reserves space for the
+ * diagram.
  */
-export const isDrawnLine = (line: string): boolean =>
+export const isTracePlaceholder = (line: string): boolean =>
   /^A run of [\d,]+ events? in .*drawn below\.$/.test(line);
 
 const count = (number: number) => number.toLocaleString('en');

@@ -1,64 +1,71 @@
 import { describe, expect, it } from 'vitest';
-import { createCopier, lengthOf, rest, type Plain } from '../verdict/serialize-value.ts';
-import type { Callable, Exports, ReferenceSet } from './oracle.ts';
-import { createRecorder, parametersIn } from './call-recorder.ts';
+import {
+  createSerializer,
+  originalLength,
+  placeholderKey,
+  type SerializedValue,
+} from '../verdict/serialize-value.ts';
+import type { Callable, ExportedValues, ReferenceSet } from './oracle.ts';
+import { createCallRecorder, parseParameterNames } from './call-recorder.ts';
 
 const guard = {
   turn() {},
   begin() {},
   endlessLine: undefined,
   suspectLine: undefined,
-  answeredOn: () => undefined,
+  returnLineOf: () => undefined,
   lastReturn: undefined,
 };
 
 describe('an exported value', () => {
-  it('keeps its name, length and behaviour, and is the same each time it is read', async () => {
+  it('keeps its name, length and behavior, and is the same each time it is read', async () => {
     class Clock {
       time = 3;
     }
     const node = { count: 0, step: (by: number) => (node.count += by) };
-    const answer = {
+    const solution = {
       add: (one: number, other: number) => one + other,
       later: async () => 5,
       Clock,
       node,
       limit: 7,
     };
-    const seen = createRecorder(guard).watch(answer) as typeof answer;
-    expect([seen.add.name, seen.add.length, seen.add(1, 2), await seen.later(), seen.limit]).toEqual([
-      'add',
-      2,
-      3,
-      5,
-      7,
-    ]);
-    expect(seen.add).toBe(seen.add);
-    expect(new seen.Clock()).toBeInstanceOf(Clock);
-    expect([seen.node.step(2), seen.node.count]).toEqual([2, 2]);
+    const watched = createCallRecorder(guard).watch(solution) as typeof solution;
+    expect([
+      watched.add.name,
+      watched.add.length,
+      watched.add(1, 2),
+      await watched.later(),
+      watched.limit,
+    ]).toEqual(['add', 2, 3, 5, 7]);
+    expect(watched.add).toBe(watched.add);
+    expect(new watched.Clock()).toBeInstanceOf(Clock);
+    expect([watched.node.step(2), watched.node.count]).toEqual([2, 2]);
   });
 });
 
 describe('a recorder', () => {
-  /** The first call for which this answer is to blame. */
-  function blameFor<Answer extends Exports>(
-    answer: Answer,
-    reference: Exports,
-    ask: (seen: Answer) => void,
+  /**
+   * Runs `exercise` against the solution and returns the first call that differs from the reference solution.
+   */
+  function firstWrongCall<Solution extends ExportedValues>(
+    solution: Solution,
+    reference: ExportedValues,
+    exercise: (watched: Solution) => void,
     more: Partial<ReferenceSet> = {},
   ) {
-    const recorder = createRecorder(guard);
-    recorder.compareWith({ reference, variants: [], seen: {}, mayAskAgain: false, ...more });
+    const recorder = createCallRecorder(guard);
+    recorder.compareWith({ reference, variants: [], observables: {}, hasPureCallbacks: false, ...more });
     recorder.beginComparison();
     try {
-      ask(recorder.watch(answer) as Answer);
+      exercise(recorder.watch(solution) as Solution);
     } catch {
-      // The mistake ends the test.
+      // The recorder throws at the first wrong call.
     }
     return recorder.endComparison();
   }
 
-  it('blames a call that gives nothing where the reference gives something, and the other way round', () => {
+  it('reports a call that returns nothing where the reference returns a value, and vice versa', () => {
     for (const [one, other] of [
       [undefined, 0],
       [0, undefined],
@@ -66,44 +73,48 @@ describe('a recorder', () => {
       [null, undefined],
     ])
       expect(
-        blameFor<Exports>({ find: () => one }, { find: () => other }, ({ find }) => (find as Callable)()),
+        firstWrongCall<ExportedValues>({ find: () => one }, { find: () => other }, ({ find }) =>
+          (find as Callable)(),
+        ),
       ).toBeDefined();
   });
 
-  it('blames a call whose result has not even the form that others read', () => {
-    const seen = { list: (items: readonly number[]) => items.toSorted() };
-    const blame = blameFor<Exports>(
+  it('reports a call whose result can’t be projected to its observable part', () => {
+    const observables = { list: (items: readonly number[]) => items.toSorted() };
+    const wrongCall = firstWrongCall<ExportedValues>(
       { list: () => undefined },
       { list: () => [2] },
       ({ list }) => (list as Callable)(),
-      { seen },
+      { observables },
     );
-    expect(blame?.call.name).toBe('list');
+    expect(wrongCall?.call.name).toBe('list');
   });
 
-  it('blames the first call that the reference answers differently, and none after it', () => {
-    const answer = { half: (n: number) => n >> 1 };
-    const blame = blameFor(answer, { half: (n: number) => n / 2 }, ({ half }) => [4, 3, 1].map(half));
-    expect(blame).toMatchObject({
+  it('reports only the first call that differs from the reference', () => {
+    const solution = { half: (n: number) => n >> 1 };
+    const wrongCall = firstWrongCall(solution, { half: (n: number) => n / 2 }, ({ half }) =>
+      [4, 3, 1].map(half),
+    );
+    expect(wrongCall).toMatchObject({
       call: { name: 'half', given: [{ name: 'n', value: 3 }], result: 1 },
       differences: [{ at: '', expected: '1.5', received: '1' }],
     });
   });
 
-  it('names the arguments of a function that only collects them', () => {
-    const answer = { give: (...all: readonly unknown[]) => all.length };
+  it('names the arguments of a function with a rest parameter', () => {
+    const solution = { give: (...all: readonly unknown[]) => all.length };
     const give = (to: string, cents: number) => `${cents} to ${to}`;
-    expect(blameFor(answer, { give }, ({ give }) => give('ana', 5))?.call.given).toEqual([
+    expect(firstWrongCall(solution, { give }, ({ give }) => give('ana', 5))?.call.given).toEqual([
       { name: 'to', value: 'ana' },
       { name: 'cents', value: 5 },
     ]);
   });
 
-  it('says that a call changed what an earlier one had returned', () => {
+  it('reports a call that mutates an earlier result', () => {
     const list: number[] = [];
-    const answer = { upTo: (n: number) => (list.splice(0, 9, ...Array(n).keys()), list) };
+    const solution = { upTo: (n: number) => (list.splice(0, 9, ...Array(n).keys()), list) };
     const reference = { upTo: (n: number) => [...Array(n).keys()] };
-    expect(blameFor(answer, reference, ({ upTo }) => [1, 2].map(upTo))).toMatchObject({
+    expect(firstWrongCall(solution, reference, ({ upTo }) => [1, 2].map(upTo))).toMatchObject({
       earlier: { name: 'upTo', given: [{ name: 'n', value: 1 }] },
       call: { name: 'upTo', given: [{ name: 'n', value: 2 }] },
       sentence:
@@ -111,17 +122,17 @@ describe('a recorder', () => {
     });
   });
 
-  it('says so of a result that was also an argument', () => {
+  it('reports a mutated result that was also passed as an argument', () => {
     const clock = { time: 0 };
-    const answer = { tick: (_clock: object) => (clock.time++, clock) };
+    const solution = { tick: (_clock: object) => (clock.time++, clock) };
     const reference = { tick: ({ time }: typeof clock) => ({ time: time + 1 }) };
-    const tickTwice = ({ tick }: typeof answer) => void tick(tick({ time: 0 }));
-    expect(blameFor(answer, reference, tickTwice)?.sentence).toMatch(
+    const tickTwice = ({ tick }: typeof solution) => void tick(tick({ time: 0 }));
+    expect(firstWrongCall(solution, reference, tickTwice)?.sentence).toMatch(
       /^Your solution mutated a value that it returned/,
     );
   });
 
-  it('asks another process after a restart', () => {
+  it('calls a fresh module instance after a restart', () => {
     const load = () => {
       const memory = new Map<number, string>();
       return {
@@ -129,122 +140,132 @@ describe('a recorder', () => {
         restore: (key: number) => memory.get(key) ?? '',
       };
     };
-    const recorder = createRecorder(guard);
+    const recorder = createCallRecorder(guard);
     const reference = { save: (text: string) => text, restore: (text: string) => text };
-    recorder.compareWith({ reference, variants: [], seen: { save: 'own' }, mayAskAgain: false });
+    recorder.compareWith({ reference, variants: [], observables: { save: 'own' }, hasPureCallbacks: false });
     recorder.restartWith(load());
     recorder.beginComparison();
-    const answer = recorder.watch(load()) as ReturnType<typeof load>;
-    expect(() => answer.restore(answer.save('a'))).toThrow();
+    const solution = recorder.watch(load()) as ReturnType<typeof load>;
+    expect(() => solution.restore(solution.save('a'))).toThrow();
     expect(recorder.endComparison()?.call.name).toBe('restore');
   });
 
-  it('takes an object of a class for its fields', () => {
+  it('compares a class instance by its fields', () => {
     class Clock {
       time = 3;
     }
     const begin = ({ begin }: { begin: () => object }) => void begin();
-    expect(blameFor({ begin: () => new Clock() }, { begin: () => ({ time: 3 }) }, begin)).toBeUndefined();
+    expect(
+      firstWrongCall({ begin: () => new Clock() }, { begin: () => ({ time: 3 }) }, begin),
+    ).toBeUndefined();
   });
 
-  it('blames the suite’s calls, but not those that the answer itself makes', () => {
-    const right = { twice: (call: () => number) => call() * 2, one: () => 1 };
-    const answer = { ...right, one: () => 3 };
-    expect(blameFor(answer, right, ({ twice, one }) => void twice(one))).toBeUndefined();
-    expect(blameFor(answer, right, ({ one }) => void one())?.call.name).toBe('one');
+  it('compares the suite’s calls, but not the solution’s internal ones', () => {
+    const correct = { twice: (call: () => number) => call() * 2, one: () => 1 };
+    const solution = { ...correct, one: () => 3 };
+    expect(firstWrongCall(solution, correct, ({ twice, one }) => void twice(one))).toBeUndefined();
+    expect(firstWrongCall(solution, correct, ({ one }) => void one())?.call.name).toBe('one');
   });
 
-  it('blames a value where the reference gives nothing', () => {
+  it('reports a value where the reference returns null', () => {
     const first = (list: readonly number[]) => list[0] ?? null;
-    const answer = { first: (list: readonly number[]) => Math.min(...list) };
-    expect(blameFor(answer, { first }, ({ first }) => void first([]))?.differences).toEqual([
+    const solution = { first: (list: readonly number[]) => Math.min(...list) };
+    expect(firstWrongCall(solution, { first }, ({ first }) => void first([]))?.differences).toEqual([
       { at: '', expected: 'null', received: 'Infinity' },
     ]);
   });
 
   it('says which argument a call changed', () => {
     const add = (log: readonly number[], entry: number) => [...log, entry];
-    const answer = { add: (log: number[], entry: number) => (log.push(entry), log) };
-    expect(blameFor(answer, { add }, ({ add }) => void add([1], 2))).toMatchObject({
+    const solution = { add: (log: number[], entry: number) => (log.push(entry), log) };
+    expect(firstWrongCall(solution, { add }, ({ add }) => void add([1], 2))).toMatchObject({
       call: { given: [{ name: 'log', value: [1], after: [1, 2] }, { name: 'entry' }], result: [1, 2] },
       differences: [{ expected: '[ 1 ]', received: '[ 1, 2 ]' }],
     });
   });
 
   it('compares what a function does to a map that it may change', () => {
-    const answer = { put: (map: Map<string, number>, key: string) => void map.set(key, 1) };
-    const right = { put: (map: Map<string, number>, key: string) => void map.set(key, 2) };
-    const put = ({ put }: typeof answer) => put(new Map(), 'a');
-    expect(blameFor(answer, answer, put)).toBeUndefined();
-    expect(blameFor(answer, right, put)?.call.name).toBe('put');
+    const solution = { put: (map: Map<string, number>, key: string) => void map.set(key, 1) };
+    const correct = { put: (map: Map<string, number>, key: string) => void map.set(key, 2) };
+    const put = ({ put }: typeof solution) => put(new Map(), 'a');
+    expect(firstWrongCall(solution, solution, put)).toBeUndefined();
+    expect(firstWrongCall(solution, correct, put)?.call.name).toBe('put');
   });
 
   it('says what was thrown, and what should have been', () => {
     const read = (text: string) => Number(text);
-    const refuse = () => {
+    const reject = () => {
       throw new RangeError('(0 , _road.length)(...) is too far');
     };
-    expect(blameFor({ read: refuse }, { read }, ({ read }) => void read())?.sentence).toBe(
+    expect(firstWrongCall({ read: reject }, { read }, ({ read }) => void read())?.sentence).toBe(
       'Expected it to return `NaN`, but it threw RangeError: length(...) is too far.',
     );
     const long = { read: () => Array(40).fill(1) };
-    expect(blameFor<Exports>({ read: refuse }, long, ({ read }) => (read as Callable)())?.sentence).toBe(
-      'Expected it to return a value, but it threw RangeError: length(...) is too far.',
-    );
-    expect(blameFor({ read }, { read: refuse }, ({ read }) => void read('7'))?.sentence).toBe(
+    expect(
+      firstWrongCall<ExportedValues>({ read: reject }, long, ({ read }) => (read as Callable)())?.sentence,
+    ).toBe('Expected it to return a value, but it threw RangeError: length(...) is too far.');
+    expect(firstWrongCall({ read }, { read: reject }, ({ read }) => void read('7'))?.sentence).toBe(
       'Expected it to throw RangeError, but it returned `7`.',
     );
   });
 
-  it('leaves free what nobody sees, and accepts what another right answer gives', () => {
-    const right = { vote: () => ({ votes: ['a', 'b'], sent: 2 }) };
-    const answer = { vote: () => ({ votes: ['b', 'a'], sent: 2 }) };
-    const vote = ({ vote }: typeof answer) => void vote();
-    expect(blameFor(answer, right, vote)).toBeDefined();
+  it('ignores unobservable differences, and accepts a variant’s result', () => {
+    const correct = { vote: () => ({ votes: ['a', 'b'], sent: 2 }) };
+    const solution = { vote: () => ({ votes: ['b', 'a'], sent: 2 }) };
+    const vote = ({ vote }: typeof solution) => void vote();
+    expect(firstWrongCall(solution, correct, vote)).toBeDefined();
     expect(
-      blameFor(answer, right, vote, { seen: { vote: ({ votes }) => [...votes].sort() } }),
+      firstWrongCall(solution, correct, vote, { observables: { vote: ({ votes }) => [...votes].sort() } }),
     ).toBeUndefined();
-    expect(blameFor(answer, right, vote, { variants: [answer] })).toBeUndefined();
+    expect(firstWrongCall(solution, correct, vote, { variants: [solution] })).toBeUndefined();
   });
 
-  it('tells null from undefined', () => {
-    const blame = blameFor({ find: () => undefined }, { find: () => null }, ({ find }) => void find());
-    expect(blame?.differences).toMatchObject([{ expected: 'null', received: 'undefined' }]);
+  it('distinguishes null from undefined', () => {
+    const wrongCall = firstWrongCall(
+      { find: () => undefined },
+      { find: () => null },
+      ({ find }) => void find(),
+    );
+    expect(wrongCall?.differences).toMatchObject([{ expected: 'null', received: 'undefined' }]);
   });
 
-  it('blames a result that lacks what others look at', () => {
-    const [right, answer] = [{ vote: () => ({ votes: ['a'] }) }, { vote: () => undefined }];
-    const seen = { vote: ({ votes }: { votes: string[] }) => votes.length };
-    expect(blameFor(answer, right, ({ vote }) => void vote(), { seen })?.call.name).toBe('vote');
+  it('reports a result that lacks an observable field', () => {
+    const [correct, solution] = [{ vote: () => ({ votes: ['a'] }) }, { vote: () => undefined }];
+    const observables = { vote: ({ votes }: { votes: string[] }) => votes.length };
+    expect(firstWrongCall(solution, correct, ({ vote }) => void vote(), { observables })?.call.name).toBe(
+      'vote',
+    );
   });
 
-  it('asks no variant that the answer has decided against', () => {
-    // The variant counts from 0. It would take the third round, counted from 1, for one that has begun.
-    const right = { next: (n: number) => n + 1, isOver: (n: number) => n > 3 };
+  it('ignores a variant that the solution has already contradicted', () => {
+    // The variant counts from 0, so it would misread round numbers that are counted from 1.
+    const correct = { next: (n: number) => n + 1, isOver: (n: number) => n > 3 };
     const variant = { next: (n: number) => n, isOver: (n: number) => n >= 3 };
-    const answer = { next: right.next, isOver: variant.isOver };
-    const ask = ({ next, isOver }: typeof answer) => void isOver(next(2));
-    expect(blameFor(answer, right, ask, { variants: [variant] })?.call.name).toBe('isOver');
+    const solution = { next: correct.next, isOver: variant.isOver };
+    const exercise = ({ next, isOver }: typeof solution) => void isOver(next(2));
+    expect(firstWrongCall(solution, correct, exercise, { variants: [variant] })?.call.name).toBe('isOver');
   });
 
-  it('blames no drawn call over which the reference itself stumbles', () => {
-    const right = { balance: (accounts: Record<string, number>, name: string) => accounts[name] ?? 0 };
-    const answer = {
+  it('ignores a generated call that the reference itself mishandles', () => {
+    const correct = { balance: (accounts: Record<string, number>, name: string) => accounts[name] ?? 0 };
+    const solution = {
       balance: (accounts: Record<string, number>, name: string) =>
         new Map(Object.entries(accounts)).get(name) ?? 0,
     };
-    const recorder = createRecorder(guard);
-    recorder.compareWith({ reference: right, variants: [], seen: {}, mayAskAgain: false });
+    const recorder = createCallRecorder(guard);
+    recorder.compareWith({ reference: correct, variants: [], observables: {}, hasPureCallbacks: false });
     recorder.beginComparison(true);
-    (recorder.watch(answer) as typeof answer).balance({}, '__proto__');
-    expect(recorder.hasBlame).toBe(false);
+    (recorder.watch(solution) as typeof solution).balance({}, '__proto__');
+    expect(recorder.hasWrongCall).toBe(false);
   });
 
-  it('asks a clock that is passed in only once', () => {
-    let asked = 0;
+  it('calls a clock argument only once', () => {
+    let callCount = 0;
     const stamp = (clock: () => number) => clock();
-    expect(blameFor({ stamp }, { stamp }, ({ stamp }) => void stamp(() => ++asked))).toBeUndefined();
-    expect(asked).toBe(1);
+    expect(
+      firstWrongCall({ stamp }, { stamp }, ({ stamp }) => void stamp(() => ++callCount)),
+    ).toBeUndefined();
+    expect(callCount).toBe(1);
   });
 });
 
@@ -256,7 +277,7 @@ it('reads the names of parameters, even with defaults, and omits destructured on
     'step(state, input,) {}',
     '() => 1',
   ];
-  expect(texts.map(parametersIn)).toEqual([
+  expect(texts.map(parseParameterNames)).toEqual([
     ['voter', 'from', '...more'],
     ['a', undefined],
     ['log'],
@@ -266,40 +287,43 @@ it('reads the names of parameters, even with defaults, and omits destructured on
 });
 
 describe('a copy', () => {
-  const copy = (value: unknown) => createCopier().copy(value);
+  const copy = (value: unknown) => createSerializer().copy(value);
 
   it('is data that JSON preserves', () => {
-    const circle: Record<string, unknown> = {
+    const circular: Record<string, unknown> = {
       votes: new Set(['a']),
       balances: new Map([['ana', -0]]),
       none: undefined,
     };
-    circle['self'] = circle;
-    circle['run'] = () => {};
-    circle['cents'] = NaN;
-    const copied = copy(circle);
+    circular['self'] = circular;
+    circular['run'] = () => {};
+    circular['cents'] = NaN;
+    const copied = copy(circular);
     expect(JSON.parse(JSON.stringify(copied))).toEqual(copied);
     expect(copied).toMatchObject({
       votes: ['a'],
       balances: { ana: 0 },
-      none: { [rest]: 'undefined' },
-      run: { [rest]: 'a function' },
-      cents: { [rest]: 'NaN' },
+      none: { [placeholderKey]: 'undefined' },
+      run: { [placeholderKey]: 'a function' },
+      cents: { [placeholderKey]: 'NaN' },
     });
   });
 
   it('is small, however large the value, and says what is missing', () => {
     const log = Array.from({ length: 1_000 }, () => ({ log: Array(1_000).fill('x'.repeat(1_000)) }));
     expect(JSON.stringify(copy(log)).length).toBeLessThan(50_000);
-    expect(copy(Array(20).fill(1))).toEqual([...Array(16).fill(1), { [rest]: '4 more, ending with 1' }]);
-    expect([0, 1, 16, 17, 200].map((size) => lengthOf(copy(Array(size).fill(1)) as Plain[]))).toEqual([
-      0, 1, 16, 17, 200,
+    expect(copy(Array(20).fill(1))).toEqual([
+      ...Array(16).fill(1),
+      { [placeholderKey]: '4 more, ending with 1' },
     ]);
+    expect(
+      [0, 1, 16, 17, 200].map((size) => originalLength(copy(Array(size).fill(1)) as SerializedValue[])),
+    ).toEqual([0, 1, 16, 17, 200]);
   });
 
   it('of a value that cannot be read says so', () => {
     const { proxy, revoke } = Proxy.revocable({}, {});
     revoke();
-    expect(copy(proxy)).toEqual({ [rest]: 'something that cannot be read' });
+    expect(copy(proxy)).toEqual({ [placeholderKey]: 'something that cannot be read' });
   });
 });

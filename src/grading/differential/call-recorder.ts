@@ -1,121 +1,138 @@
+/**
+ * Differential testing (McKeeman 1998, "Differential Testing for Software"): intercepts the calls that a test
+ * suite makes to a solution, and finds the first one whose outcome differs from the reference solution's.
+ */
 import type { Steps } from '../../lib/data/generator-task.ts';
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
-import type { Guard } from '../compiler/loop-guard.ts';
-import { showBriefly } from '../compiler/print.ts';
-import { asError } from '../compiler/to-error.ts';
+import type { LoopGuard } from '../compiler/loop-guard.ts';
+import { inspectBriefly } from '../compiler/print.ts';
+import { toError } from '../compiler/to-error.ts';
 import {
   createOracle,
-  functionIn,
+  getExportedFunction,
   type Callable,
-  type Exports,
-  type Outcome,
+  type ExportedValues,
+  type InvocationOutcome,
   type ReferenceSet,
-  type WrongCall,
+  type MismatchedCall,
 } from './oracle.ts';
 import { shrinkWrongCall } from './shrink-wrong-call.ts';
 import type { PlainNames } from './shrink-call.ts';
-import { copyOf } from '../verdict/data.ts';
+import { deepCopy } from '../verdict/deep-values.ts';
 import { differencesBetween, type Differences } from '../verdict/differences.ts';
-import { createCopier } from '../verdict/serialize-value.ts';
-import type { Call } from '../verdict/verdict.ts';
+import { createSerializer } from '../verdict/serialize-value.ts';
+import type { SerializedCall } from '../verdict/verdict.ts';
 
-/** The call that is to blame for a failed test, and where its result differs from the right one. */
+/** The call that caused a test to fail, and how its result differs from the expected one. */
 export interface FirstWrongCall extends Differences {
-  readonly call: Call;
-  /** Such as `It gave 3, and should throw RangeError.`, if that is not a matter of different values. */
+  readonly call: SerializedCall;
+  /**
+   * Describes a failure that isn't a difference between values: `Expected it to throw RangeError, but it
+   * returned 3.`
+   */
   readonly sentence?: string;
-  /** The line from which the answer came, or the only function of the learner's that ran. */
+  /** The line that returned the result, or the line of the solution's only function that ran. */
   readonly line?: number;
-  /** The line of the last `return` that was reached: if the other one only passes on the answer of a function, it came from here. */
+  /**
+   * The line of the last `return` that ran. If `line` only forwards another function's result, the value came
+   * from here.
+   */
   readonly lastReturn?: number;
-  /** The stack of the error that it threw. */
+  /** The stack trace, if the call threw. */
   readonly stack?: string;
-  /** The call whose result it changed. */
-  readonly earlier?: Call;
+  /** The earlier call whose result this call mutated. */
+  readonly earlier?: SerializedCall;
 }
 
-/** A call as it was made. */
+/** A call's function name and its original, uncopied arguments. */
 export interface RecordedCall {
   readonly name: string;
   readonly given: readonly unknown[];
 }
 
-type Names = readonly (string | undefined)[];
+type ParameterNames = readonly (string | undefined)[];
 
-/** Whether a process calls this function when it begins again, with what the one before it has saved. */
+/** Whether a process calls this function after a restart, with the data that the previous process saved. */
 export const isRestart = (name: string): boolean => /^(restore|restart|start|replay)$/.test(name);
 
-/** Ends a comparison: what a program does after its first mistake says nothing more. */
-const mistakeFound = new Error('The mistake is found.');
+/** Thrown to abort a comparison, because the calls after the first wrong one add no information. */
+const comparisonAborted = new Error('The mistake is found.');
 
-/** How many calls of a suite are kept as examples of what can be asked. */
-const mostExamples = 2_000;
+/** How many of a suite's calls are kept as seed inputs for the fuzzer. */
+const maxExamples = 2_000;
 
 /**
- * Stands between the suite and the answer. Usually it only remembers the last call, which costs nothing. To find the
- * call that is to blame for a failure, it also makes each call to the right answers.
+ * Creates a proxy layer between the test suite and the solution. Normally it only records calls, which is
+ * cheap. Between `beginComparison` and `endComparison`, it also sends each call to the oracle.
+ *
+ * @param toPlain converts each result before the suite receives it
  */
-export function createRecorder(
-  guard: Pick<Guard, 'turn' | 'begin' | 'endlessLine' | 'suspectLine' | 'answeredOn' | 'lastReturn'>,
+export function createCallRecorder(
+  guard: Pick<LoopGuard, 'turn' | 'begin' | 'endlessLine' | 'suspectLine' | 'returnLineOf' | 'lastReturn'>,
   toPlain = (result: unknown) => result,
 ) {
-  const views = new WeakMap<object, unknown>();
-  const parameters = new Map<string, Names>();
+  const proxies = new WeakMap<object, unknown>();
+  const parameters = new Map<string, ParameterNames>();
   const examples: RecordedCall[] = [];
-  let right: ReferenceSet | undefined;
-  let beside: ReturnType<typeof createOracle> | undefined;
-  let restarted: Exports | undefined;
+  let references: ReferenceSet | undefined;
+  let oracle: ReturnType<typeof createOracle> | undefined;
+  let restarted: ExportedValues | undefined;
   let isRestarted = false;
-  let isInside = false;
+  let isInSolution = false;
   let last: RecordedCall | undefined;
   let steps: string[] = [];
-  let blame: FirstWrongCall | undefined;
+  let firstWrong: FirstWrongCall | undefined;
   /** The real arguments behind each report, which holds only truncated copies. */
-  const sources = new WeakMap<FirstWrongCall, { readonly wrong: WrongCall; readonly solution: Callable }>();
+  const sources = new WeakMap<
+    FirstWrongCall,
+    { readonly wrong: MismatchedCall; readonly solution: Callable }
+  >();
 
-  const report = (wrong: WrongCall): FirstWrongCall => ({
-    ...blameOf(wrong, callOf, guard.answeredOn(wrong.name) ?? guard.suspectLine),
+  const report = (wrong: MismatchedCall): FirstWrongCall => ({
+    ...describeWrongCall(wrong, callOf, guard.returnLineOf(wrong.name) ?? guard.suspectLine),
     ...(guard.lastReturn !== undefined && { lastReturn: guard.lastReturn }),
   });
 
-  function call(name: string, ask: Callable, given: readonly unknown[]): unknown {
-    if (isInside) return ask(...given);
-    if (blame) throw mistakeFound;
+  function call(name: string, invoke: Callable, given: readonly unknown[]): unknown {
+    if (isInSolution) return invoke(...given);
+    if (firstWrong) throw comparisonAborted;
     last = { name, given };
-    if (!beside && examples.length < mostExamples) examples.push(last);
-    isInside = true;
+    if (!oracle && examples.length < maxExamples) examples.push(last);
+    isInSolution = true;
     try {
-      if (!beside) return ask(...given);
+      if (!oracle) return invoke(...given);
       guard.turn();
       isRestarted ||= restarted !== undefined && isRestart(name);
       const solution: Callable = isRestarted
-        ? (...args) => toPlain(functionIn(restarted!, name)(...args))
-        : ask;
-      const { outcome, wrong } = beside.compare(name, given, solution);
+        ? (...args) => toPlain(getExportedFunction(restarted!, name)(...args))
+        : invoke;
+      const { outcome, wrong } = oracle.compare(name, given, solution);
       if (wrong) {
-        blame = report(wrong);
-        sources.set(blame, { wrong, solution });
-        throw mistakeFound;
+        firstWrong = report(wrong);
+        sources.set(firstWrong, { wrong, solution });
+        throw comparisonAborted;
       }
       if ('threw' in outcome) throw outcome.threw;
-      return outcome.gave;
+      return outcome.returned;
     } finally {
-      isInside = false;
+      isInSolution = false;
     }
   }
 
-  /** The same value, but every call is recorded: a function, or an object that contains functions. */
-  function view(value: unknown, name: string): unknown {
+  /**
+   * Wraps a function, or an object with functions, so that calls are recorded. Other values aren't wrapped.
+   */
+  function wrap(value: unknown, name: string): unknown {
     if ((typeof value !== 'function' && typeof value !== 'object') || value === null) return value;
-    if (!views.has(value)) views.set(value, viewOf(value, name));
-    return views.get(value);
+    if (!proxies.has(value)) proxies.set(value, createProxy(value, name));
+    return proxies.get(value);
   }
 
-  function viewOf(value: object, name: string): unknown {
+  function createProxy(value: object, name: string): unknown {
     if (typeof value === 'function') {
       const text = Function.prototype.toString.call(value);
       if (/^class\b/.test(text)) return value;
-      parameters.set(name, parametersIn(text));
+      parameters.set(name, parseParameterNames(text));
       return new Proxy(value as Callable, {
         apply: (target, self, given) =>
           call(name, (...given) => toPlain(Reflect.apply(target, self, given)), given),
@@ -129,89 +146,99 @@ export function createRecorder(
     return new Proxy(value, {
       get(target, key) {
         const found: unknown = Reflect.get(target, key);
-        // A proxy must return a property that can never change as it is.
+        // A proxy must return a non-configurable property unchanged.
         const isFixed = Object.getOwnPropertyDescriptor(target, key)?.configurable === false;
         return typeof found === 'function' && Object.hasOwn(target, key) && !isFixed
-          ? view(found, `${name}.${String(key)}`)
+          ? wrap(found, `${name}.${String(key)}`)
           : found;
       },
     });
   }
 
-  function callOf(made: RecordedCall): Call {
-    const copier = createCopier();
-    const given = namesFor(made).map((name, at) => ({
+  function callOf(recorded: RecordedCall): SerializedCall {
+    const copier = createSerializer();
+    const given = namesFor(recorded).map((name, at) => ({
       ...(name !== undefined && { name }),
-      value: copier.copy(made.given[at]),
+      value: copier.copy(recorded.given[at]),
     }));
-    return { name: made.name, given };
+    return { name: recorded.name, given };
   }
 
-  /** The names of the arguments. `entries.reduce(evolve, order)` passes more of them than the function has parameters. */
-  function namesFor({ name, given }: RecordedCall): Names {
+  /**
+   * The parameter names for a call. `entries.reduce(evolve, order)` passes more arguments than the function
+   * declares.
+   */
+  function namesFor({ name, given }: RecordedCall): ParameterNames {
     const own = parameters.get(name)!;
     const rest = own.findIndex((parameter) => parameter?.startsWith('...'));
     if (rest < 0) return own;
-    // `(...given) =>` names nothing, but the reference solution does.
-    const names = right ? parametersIn(String(right.reference[name])) : [];
+    // A rest parameter doesn't name its arguments, so use the reference solution's names.
+    const names = references ? parseParameterNames(String(references.reference[name])) : [];
     return given.map((_, at) => (at < rest ? own[at] : names[at]));
   }
 
   return {
-    /** Wraps the answer's exports for the suite. */
-    watch: (exports: Exports): Record<string, unknown> =>
+    /** Wraps the solution's exports for the suite. */
+    watch: (exports: ExportedValues): Record<string, unknown> =>
       Object.defineProperties(
         {},
         Object.fromEntries(
           Object.keys(exports).map((name) => [
             name,
-            { enumerable: true, get: () => view(exports[name], name) },
+            { enumerable: true, get: () => wrap(exports[name], name) },
           ]),
         ),
       ),
 
-    /** Provides the right answers. Without them, no call is to blame. */
-    compareWith(answers: ReferenceSet) {
-      right = answers;
+    /** Sets the correct solutions. Required before `beginComparison`. */
+    compareWith(referenceSet: ReferenceSet) {
+      references = referenceSet;
     },
 
     /** Starts a new test. */
     begin() {
-      last = blame = undefined;
-      isInside = false;
+      last = firstWrong = undefined;
+      isInSolution = false;
       steps = [];
     },
 
-    /** Provides the answer as the next process loads it, which is asked from the first restart on. */
-    restartWith(exports: Exports) {
+    /**
+     * Sets a freshly loaded copy of the solution, which simulates a new process. It receives all calls from
+     * the first restart on.
+     */
+    restartWith(exports: ExportedValues) {
       restarted = exports;
     },
 
-    /** Whether functions among the arguments are pure. */
-    get mayAskAgain() {
-      return right?.mayAskAgain === true;
+    /** Whether functions passed as arguments are pure. */
+    get hasPureCallbacks() {
+      return references?.hasPureCallbacks === true;
     },
 
     get canCompare() {
-      return right !== undefined;
+      return references !== undefined;
     },
 
-    /** From now on, each call is also made to the right answers. @param isBlind see `besideRight` */
-    beginComparison(isBlind = false) {
-      blame = undefined;
-      beside = createOracle(right!, isBlind);
+    /**
+     * Starts sending each call to the oracle too.
+     *
+     * @param isGenerated see `createOracle`
+     */
+    beginComparison(isGenerated = false) {
+      firstWrong = undefined;
+      oracle = createOracle(references!, isGenerated);
       isRestarted = false;
     },
 
-    get hasBlame() {
-      return blame !== undefined;
+    get hasWrongCall() {
+      return firstWrong !== undefined;
     },
 
-    /** @returns the first call that was answered wrongly */
+    /** Stops comparing, and returns the first wrong call if there was one. */
     endComparison(): FirstWrongCall | undefined {
-      const found = blame;
-      blame = undefined;
-      beside = undefined;
+      const found = firstWrong;
+      firstWrong = undefined;
+      oracle = undefined;
       return found;
     },
 
@@ -219,24 +246,24 @@ export function createRecorder(
      * Finds a simpler call that fails in the same way.
      *
      * @param found a result of `endComparison`
-     * @param plain present if the call was generated
+     * @param plainNames present if the call was generated
      */
     *shrink(found: FirstWrongCall, plainNames?: PlainNames): Steps<FirstWrongCall> {
       const { wrong, solution } = sources.get(found)!;
       let simplest = found;
-      isInside = true;
+      isInSolution = true;
       try {
-        const onSimpler = (simpler: WrongCall) => void (simplest = report(simpler));
+        const onSimpler = (simpler: MismatchedCall) => void (simplest = report(simpler));
         yield* shrinkWrongCall(wrong, {
           solution,
-          references: right!,
+          references: references!,
           examples,
           guard,
           plainNames,
           onSimpler,
         });
       } finally {
-        isInside = false;
+        isInSolution = false;
       }
       return simplest;
     },
@@ -251,46 +278,46 @@ export function createRecorder(
       }
     },
 
-    /** Notes a step that the test describes itself. */
+    /** Records a test's own description of a step, for the failure message. */
     note(step: string) {
       steps.push(step);
     },
 
-    /** The steps that the test has noted. */
+    /** The steps that the current test has recorded. */
     get steps(): readonly string[] {
       return steps;
     },
 
     /** The last call of the test. */
-    get last(): Call | undefined {
+    get last(): SerializedCall | undefined {
       return last && callOf(last);
     },
 
-    /** Calls of the suite so far: examples of what can be asked. */
+    /** The suite's calls so far, which are the fuzzer's seed inputs. */
     get examples(): readonly RecordedCall[] {
       return examples;
     },
   };
 }
 
-export type Recorder = ReturnType<typeof createRecorder>;
+export type CallRecorder = ReturnType<typeof createCallRecorder>;
 
-function blameOf(
-  { changed, earlier, outcome, received, expected, ...made }: WrongCall,
-  callOf: (made: RecordedCall) => Call,
+function describeWrongCall(
+  { changed, earlier, outcome, received, expected, ...recorded }: MismatchedCall,
+  callOf: (recorded: RecordedCall) => SerializedCall,
   line?: number,
 ): FirstWrongCall {
-  const copy = (value: unknown) => createCopier().copy(value);
-  const asked = callOf(made);
-  const isSpoilt = (at: number) => at === changed && 'gave' in received;
-  const call: Call = {
-    ...asked,
-    given: asked.given.map((argument, at) =>
-      isSpoilt(at) ? { ...argument, after: copy((received as { gave: unknown }).gave) } : argument,
+  const copy = (value: unknown) => createSerializer().copy(value);
+  const copiedCall = callOf(recorded);
+  const isMutated = (at: number) => at === changed && 'returned' in received;
+  const call: SerializedCall = {
+    ...copiedCall,
+    given: copiedCall.given.map((argument, at) =>
+      isMutated(at) ? { ...argument, after: copy((received as { returned: unknown }).returned) } : argument,
     ),
     ...('threw' in outcome
-      ? { threw: normalizeErrorMessage(showBriefly(outcome.threw)) }
-      : outcome.gave !== undefined && { result: copy(outcome.gave) }),
+      ? { threw: normalizeErrorMessage(inspectBriefly(outcome.threw)) }
+      : outcome.returned !== undefined && { result: copy(outcome.returned) }),
   };
   const shared = { call, ...(line !== undefined && { line }) };
   if (earlier)
@@ -299,39 +326,39 @@ function blameOf(
       earlier: callOf(earlier),
       differences: [],
       more: 0,
-      sentence: `Your solution mutated a value that it returned earlier${howItChanged(expected, received)}. Return a new array or object each time.`,
+      sentence: `Your solution mutated a value that it returned earlier${describeMutation(expected, received)}. Return a new array or object each time.`,
     };
-  if ('gave' in received && 'gave' in expected)
+  if ('returned' in received && 'returned' in expected)
     return {
       ...shared,
-      ...differencesBetween(copyOf(expected.gave), copyOf(received.gave)),
+      ...differencesBetween(deepCopy(expected.returned), deepCopy(received.returned)),
     };
-  const did =
+  const actualText =
     'threw' in outcome
       ? `threw ${call.threw!.replace(/\.$/, '')}`
-      : `returned \`${showBriefly(outcome.gave)}\``;
-  const wish = 'gave' in expected ? showBriefly(expected.gave) : '';
-  // Nobody reads a whole state in a sentence, and the line that threw says more.
-  const should =
+      : `returned \`${inspectBriefly(outcome.returned)}\``;
+  const expectedValue = 'returned' in expected ? inspectBriefly(expected.returned) : '';
+  // A whole state is unreadable in a sentence, and the line that threw is more useful.
+  const expectedText =
     'threw' in expected
       ? `throw ${String(expected.threw)}`
-      : wish.length > 80
+      : expectedValue.length > 80
         ? 'return a value'
-        : `return \`${wish}\``;
-  const { stack } = ('threw' in outcome && outcome.threw instanceof Error && asError(outcome.threw)) || {};
+        : `return \`${expectedValue}\``;
+  const { stack } = ('threw' in outcome && outcome.threw instanceof Error && toError(outcome.threw)) || {};
   return {
     ...shared,
     differences: [],
     more: 0,
-    sentence: `Expected it to ${should}, but it ${did}.`,
+    sentence: `Expected it to ${expectedText}, but it ${actualText}.`,
     ...(typeof stack === 'string' && { stack }),
   };
 }
 
-/** The first place in which a result is not what it was. */
-function howItChanged(before: Outcome, now: Outcome): string {
-  if (!('gave' in before && 'gave' in now)) return '';
-  const [first] = differencesBetween(copyOf(before.gave), copyOf(now.gave)).differences;
+/** Describes the first difference between a result's old and current value, as the end of a sentence. */
+function describeMutation(before: InvocationOutcome, now: InvocationOutcome): string {
+  if (!('returned' in before && 'returned' in now)) return '';
+  const [first] = differencesBetween(deepCopy(before.returned), deepCopy(now.returned)).differences;
   if (!first) return '';
   const { at, expected, received } = first;
   const was = expected === undefined ? 'was not there' : `was \`${expected}\``;
@@ -340,7 +367,7 @@ function howItChanged(before: Outcome, now: Outcome): string {
 }
 
 /** Reads the names of a function's parameters from its source text: `['log', '...entries']`. */
-export function parametersIn(text: string): readonly (string | undefined)[] {
+export function parseParameterNames(text: string): readonly (string | undefined)[] {
   const code = text.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
   const only = /^(?:async\s+)?([\w$]+)\s*=>/.exec(code)?.[1];
   if (only !== undefined) return [only];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { StatefulTestFailure } from './stateful-test.ts';
 import { fuzzCalls } from './fuzz-calls.ts';
-import { createRecorder } from './call-recorder.ts';
+import { createCallRecorder } from './call-recorder.ts';
 
 type Book = Readonly<Record<string, number>>;
 const put = (book: Book, name: string, cents: number): Book => ({ ...book, [name]: cents });
@@ -11,62 +11,62 @@ const guard = {
   begin() {},
   endlessLine: undefined,
   suspectLine: undefined,
-  answeredOn: () => undefined,
+  returnLineOf: () => undefined,
   lastReturn: undefined,
 };
 
-/** Asks calls like these two. @returns the one that is answered wrongly, or nothing */
-async function wrongOf(answer: typeof put, name = 'ana') {
-  const recorder = createRecorder(guard);
-  recorder.compareWith({ reference: { put }, variants: [], seen: {}, mayAskAgain: false });
-  const watched = recorder.watch({ put: answer }) as { put: typeof put };
+/** Fuzzes the solution from two seed calls, and returns the first wrong call if there is one. */
+async function findWrongCall(solution: typeof put, name = 'ana') {
+  const recorder = createCallRecorder(guard);
+  recorder.compareWith({ reference: { put }, variants: [], observables: {}, hasPureCallbacks: false });
+  const watched = recorder.watch({ put: solution }) as { put: typeof put };
   watched.put({ [name]: 1 }, name, 9);
   watched.put({}, 'bo', 10);
   try {
     await fuzzCalls({
       examples: recorder.examples,
-      answer: watched,
+      solution: watched,
       reference: { put },
       code: '',
       recorder,
       guard,
       pause: async () => {},
     });
-  } catch (lost) {
-    if (!(lost instanceof StatefulTestFailure)) throw lost;
-    return lost.blame?.call;
+  } catch (error) {
+    if (!(error instanceof StatefulTestFailure)) throw error;
+    return error.wrongCall?.call;
   }
   return undefined;
 }
 
-it('finds what none of the suite’s own calls asked', async () => {
-  expect(await wrongOf(put)).toBeUndefined();
-  const wrong = await wrongOf((book, name, cents) => put(book, name, cents === 11 ? 12 : cents));
+it('finds a bug that none of the suite’s calls triggers', async () => {
+  expect(await findWrongCall(put)).toBeUndefined();
+  const wrong = await findWrongCall((book, name, cents) => put(book, name, cents === 11 ? 12 : cents));
   expect(wrong?.given[2]?.value).toBe(11);
 });
 
-it('asks for names that every object inherits only if the suite does', async () => {
-  const asked = new Set<string>();
-  const watch: typeof put = (book, name, cents) => (asked.add(name), put(book, name, cents));
-  await wrongOf(watch);
-  expect(asked.has('__proto__')).toBe(false);
-  await wrongOf(watch, 'toString');
-  expect(asked.has('__proto__')).toBe(true);
+it('uses inherited property names only if the suite does', async () => {
+  const usedNames = new Set<string>();
+  const watch: typeof put = (book, name, cents) => (usedNames.add(name), put(book, name, cents));
+  await findWrongCall(watch);
+  expect(usedNames.has('__proto__')).toBe(false);
+  await findWrongCall(watch, 'toString');
+  expect(usedNames.has('__proto__')).toBe(true);
 });
 
 it('never gives two items of a list the same name, and never edits a state in one place', async () => {
   type Log = readonly { readonly id: string; readonly term: number }[];
   const find = (log: Log, id: string) => log.findIndex((entry) => entry.id === id);
   const logs: Log[] = [];
-  const recorder = createRecorder(guard);
-  recorder.compareWith({ reference: { find }, variants: [], seen: {}, mayAskAgain: false });
-  const answer = recorder.watch({ find: (log: Log, id: string) => (logs.push(log), find(log, id)) });
-  const log = ['ana', 'bo', 'cy'].map((id, nth) => ({ id, term: nth === 0 ? 1 : 2 }));
-  for (const id of ['ana', 'cy', 'dee']) (answer['find'] as typeof find)(log, id);
+  const recorder = createCallRecorder(guard);
+  recorder.compareWith({ reference: { find }, variants: [], observables: {}, hasPureCallbacks: false });
+  const solution = recorder.watch({ find: (log: Log, id: string) => (logs.push(log), find(log, id)) });
+  const log = ['ana', 'bo', 'cy'].map((id, index) => ({ id, term: index === 0 ? 1 : 2 }));
+  for (const id of ['ana', 'cy', 'dee']) (solution['find'] as typeof find)(log, id);
   const { examples } = recorder;
   await fuzzCalls({
     examples,
-    answer,
+    solution,
     reference: { find },
     code: '',
     recorder,
@@ -76,22 +76,24 @@ it('never gives two items of a list the same name, and never edits a state in on
 
   expect(logs.length).toBeGreaterThan(300);
   expect(logs.filter((each) => new Set(each.map(({ id }) => id)).size < each.length)).toEqual([]);
-  expect(logs.filter((each) => each.some(({ term }, nth) => term < (each[nth - 1]?.term ?? 0)))).toEqual([]);
+  expect(logs.filter((each) => each.some(({ term }, index) => term < (each[index - 1]?.term ?? 0)))).toEqual(
+    [],
+  );
 });
 
 it('grows a log to a thousand entries, although the commands in the known logs all differ', async () => {
   const count = (log: readonly object[]) => log.length;
-  let longest = 0;
-  const recorder = createRecorder(guard);
-  recorder.compareWith({ reference: { count }, variants: [], seen: {}, mayAskAgain: false });
-  const answer = recorder.watch({
-    count: (log: readonly object[]) => ((longest = Math.max(longest, log.length)), count(log)),
+  let maxLength = 0;
+  const recorder = createCallRecorder(guard);
+  recorder.compareWith({ reference: { count }, variants: [], observables: {}, hasPureCallbacks: false });
+  const solution = recorder.watch({
+    count: (log: readonly object[]) => ((maxLength = Math.max(maxLength, log.length)), count(log)),
   });
-  (answer['count'] as typeof count)(['set x 1', 'set x 2'].map((command) => ({ term: 1, command })));
+  (solution['count'] as typeof count)(['set x 1', 'set x 2'].map((command) => ({ term: 1, command })));
   const { examples } = recorder;
   await fuzzCalls({
     examples,
-    answer,
+    solution,
     reference: { count },
     code: '',
     recorder,
@@ -99,16 +101,16 @@ it('grows a log to a thousand entries, although the commands in the known logs a
     pause: async () => {},
   });
 
-  expect(longest).toBeGreaterThan(1_000);
+  expect(maxLength).toBeGreaterThan(1_000);
 });
 
 it.each<[string, typeof put]>([
   [
-    'a name that begins another one',
+    'a name that is a prefix of another',
     (book, name, cents) => put(book, Object.keys(book).find((each) => each.startsWith(name)) ?? name, cents),
   ],
   [
-    'an answer that is remembered under too little of the question',
+    'a cache with an incomplete key',
     (
       (known: Map<string, Book>): typeof put =>
       (book, name, cents) => {
@@ -123,7 +125,7 @@ it.each<[string, typeof put]>([
     (book, name, cents) => Object.fromEntries(Object.entries(put(book, name, cents)).slice(-1000)),
   ],
   [
-    'a result that is used again',
+    'a reused result object',
     (
       (shared: Record<string, number>): typeof put =>
       (book, name, cents) => {
@@ -133,6 +135,6 @@ it.each<[string, typeof put]>([
       }
     )({}),
   ],
-])('finds %s', async (_, answer) => {
-  expect(await wrongOf(answer)).toBeDefined();
+])('finds %s', async (_, solution) => {
+  expect(await findWrongCall(solution)).toBeDefined();
 });

@@ -1,156 +1,193 @@
+/**
+ * The test oracle for differential testing: decides whether a call's outcome is correct by making the same
+ * call to the reference solution.
+ */
 import { isFrozenError } from '../../lib/text/normalize-js-errors.ts';
-import { copyOf, freezeAll, isSameData, natureOf } from '../verdict/data.ts';
+import { deepCopy, deepFreeze, isSameData, mutabilityOf } from '../verdict/deep-values.ts';
 
 /** What a module exports: functions, values, and objects with functions. */
-export type Exports = Readonly<Record<string, unknown>>;
+export type ExportedValues = Readonly<Record<string, unknown>>;
 
 /**
- * What others can observe of a result, by the name of the function. All else is free. Without an entry, nothing is.
- * `own`: only the answer itself can read it, such as a snapshot in a format of its choice.
+ * For each function, a projection of its result to the observable part. Only that part is compared. Without
+ * an entry, the whole result is.
+ *
+ * `own` means that only the solution itself reads the result, such as a snapshot in a format of its choice,
+ * so it isn't compared.
  */
 export type Observables = Readonly<Record<string, 'own' | ((result: never, ...given: never[]) => unknown)>>;
 
+/** The correct solutions to an exercise, and the rules for comparing a solution with them. */
 export interface ReferenceSet {
-  readonly reference: Exports;
-  /** Other right answers: where they differ from the reference, each of them is right. */
-  readonly variants: readonly Exports[];
-  readonly seen: Observables;
-  /** Whether functions among the arguments are pure, so that the right answers can call them, too. */
-  readonly mayAskAgain: boolean;
+  readonly reference: ExportedValues;
+  /** Alternative correct solutions. Where they differ from the reference, either result is accepted. */
+  readonly variants: readonly ExportedValues[];
+  readonly observables: Observables;
+  /** Whether functions passed as arguments are pure, so that the correct solutions can call them too. */
+  readonly hasPureCallbacks: boolean;
 }
 
-export type Outcome = { readonly gave: unknown } | { readonly threw: unknown };
+export type InvocationOutcome = { readonly returned: unknown } | { readonly threw: unknown };
 
-/** A call that no right answer would have answered in this way. */
-export interface WrongCall {
+/** A call whose outcome matches none of the correct solutions. */
+export interface MismatchedCall {
   readonly name: string;
   readonly given: readonly unknown[];
-  readonly outcome: Outcome;
-  /** The two outcomes as others see them. If the call changed an argument, these are its values after and before. */
-  readonly received: Outcome;
-  readonly expected: Outcome;
-  /** The index of an argument that it changed, and should not. */
+  readonly outcome: InvocationOutcome;
+  /**
+   * The observable parts of the two outcomes. If the call mutated an argument, these are its values after and
+   * before.
+   */
+  readonly received: InvocationOutcome;
+  readonly expected: InvocationOutcome;
+  /** The index of the argument that the call mutated. */
   readonly changed?: number;
-  /** The call whose result it changed. `received` and `expected` are this result now and before, if that is known. */
-  readonly earlier?: Past;
+  /**
+   * The earlier call whose result this one mutated. `received` and `expected` are then that result's current
+   * and original values, if known.
+   */
+  readonly earlier?: PastCall;
 }
 
 export type Callable = (...given: readonly unknown[]) => unknown;
 
-interface Past {
+interface PastCall {
   readonly name: string;
   readonly given: readonly unknown[];
-  readonly outcome: Outcome;
-  readonly received: Outcome;
-  readonly expected: Outcome;
-  /** Whether it was answered as the reference does. */
+  readonly outcome: InvocationOutcome;
+  readonly received: InvocationOutcome;
+  readonly expected: InvocationOutcome;
+  /** Whether the outcome matched the reference solution's. */
   readonly isSame: boolean;
 }
 
 /**
- * Makes each call to the reference solution, too. Nothing is guessed: the first difference that others can see is the
- * mistake. The reference continues from the state that the answer gave, so a freedom that was used does no harm later.
+ * Creates an oracle for one sequence of calls. The first observable difference from the reference solution is
+ * the bug. The reference receives the states that the solution produced, so a permitted difference doesn't
+ * cause a mismatch later.
  *
- * @param isBlind whether the calls are drawn, and may ask what never happens. Then a call counts only if all right answers
- *   give one result, and if the answer does not stumble over what it is given
+ * @param isGenerated whether the calls come from the fuzzer and might be invalid. A mismatch then counts only
+ * if all correct solutions agree, and the solution didn't crash on the input.
  */
-export function createOracle({ reference, variants, seen, mayAskAgain }: ReferenceSet, isBlind = false) {
-  const past: Past[] = [];
-  /** The lists and objects that came back, with the call that returned them. */
-  const returned = new Map<unknown, Past>();
+export function createOracle(
+  { reference, variants, observables, hasPureCallbacks }: ReferenceSet,
+  isGenerated = false,
+) {
+  const past: PastCall[] = [];
+  /** Maps each returned array and object to the call that returned it. */
+  const callByResult = new Map<unknown, PastCall>();
   /** Errors that the reference throws on purpose. */
-  const refusals = new Set<unknown>();
-  const others = variants.map((answer) => ({ answer, asked: 0, isOut: false }));
+  const deliberateErrors = new Set<unknown>();
+  const variantStates = variants.map((implementation) => ({
+    implementation,
+    checkedCalls: 0,
+    isRuledOut: false,
+  }));
 
   /**
-   * Whether a variant gives this result. It no longer counts once the answer has decided against it: a variant that
-   * counts rounds from 0 would otherwise misread those that are counted from 1.
+   * Whether a variant produces this result. A variant is ruled out once the solution has contradicted it.
+   * Otherwise, a variant that counts rounds from 0 would misread rounds that are counted from 1.
    */
-  function isVariant(call: Past): boolean {
-    return others.some((other) => {
-      for (; !other.isOut && other.asked < past.length; other.asked++) {
-        const { name, given, received, expected } = past[other.asked]!;
-        const its = rightly(other.answer, name, given);
-        other.isOut = !isSameData(its, received) && !isSameData(its, expected);
+  function isVariant(call: PastCall): boolean {
+    return variantStates.some((other) => {
+      for (; !other.isRuledOut && other.checkedCalls < past.length; other.checkedCalls++) {
+        const { name, given, received, expected } = past[other.checkedCalls]!;
+        const variantOutcome = observeCall(other.implementation, name, given);
+        other.isRuledOut = !isSameData(variantOutcome, received) && !isSameData(variantOutcome, expected);
       }
-      return !other.isOut && isSameData(rightly(other.answer, call.name, call.given), call.received);
+      return (
+        !other.isRuledOut &&
+        isSameData(observeCall(other.implementation, call.name, call.given), call.received)
+      );
     });
   }
 
-  /** Whether a call says nothing about the answer, because nobody asks this. */
-  const isStrange = ({ name, given, received, expected }: Past) =>
-    ('threw' in received && stumbles.includes(String(received.threw)) && !refusals.has(received.threw)) ||
-    ('threw' in expected ? expected.threw === 'TypeError' : isSpoilt(expected.gave)) ||
-    variants.some((answer) => !isSameData(rightly(answer, name, given), expected));
+  /** Whether a generated call is probably outside the function's domain, so that a mismatch means nothing. */
+  const isInvalidInput = ({ name, given, received, expected }: PastCall) =>
+    ('threw' in received &&
+      invalidInputErrors.includes(String(received.threw)) &&
+      !deliberateErrors.has(received.threw)) ||
+    ('threw' in expected ? expected.threw === 'TypeError' : isCorrupt(expected.returned)) ||
+    variants.some((implementation) => !isSameData(observeCall(implementation, name, given), expected));
 
-  function rightly(answer: Exports, name: string, given: readonly unknown[]): Outcome {
-    const own = given.some((value) => natureOf(value) === 'changing')
-      ? given.map((value) => copyOf(value))
+  function observeCall(
+    implementation: ExportedValues,
+    name: string,
+    given: readonly unknown[],
+  ): InvocationOutcome {
+    const own = given.some((value) => mutabilityOf(value) === 'changing')
+      ? given.map((value) => deepCopy(value))
       : given;
-    return see(name, outcomeOf(functionIn(answer, name), own), own);
+    return observe(name, outcomeOf(getExportedFunction(implementation, name), own), own);
   }
 
-  function see(name: string, outcome: Outcome, given: readonly unknown[]): Outcome {
-    if ('threw' in outcome) return { threw: nameOf(outcome.threw) };
-    // A function that returns nothing is meant to change what it is given.
-    const gave =
-      outcome.gave === undefined ? given.find((value) => natureOf(value) === 'changing') : outcome.gave;
-    const view = Object.hasOwn(seen, name) ? seen[name] : undefined;
-    if (typeof view !== 'function') return { gave };
+  function observe(name: string, outcome: InvocationOutcome, given: readonly unknown[]): InvocationOutcome {
+    if ('threw' in outcome) return { threw: errorNameOf(outcome.threw) };
+    // A function that returns nothing is expected to mutate its argument.
+    const returned =
+      outcome.returned === undefined
+        ? given.find((value) => mutabilityOf(value) === 'changing')
+        : outcome.returned;
+    const project = Object.hasOwn(observables, name) ? observables[name] : undefined;
+    if (typeof project !== 'function') return { returned };
     try {
-      return { gave: (view as Callable)(gave, ...given) };
+      return { returned: (project as Callable)(returned, ...given) };
     } catch {
-      return { gave }; // An answer can return anything, such as nothing where a list should be.
+      return { returned }; // A solution can return anything, such as undefined instead of a list.
     }
   }
 
   /**
-   * @param name such as `apply`, or `raftNode.step`
-   * @param given is frozen if it contains only lists, records and scalars
+   * Calls both the solution and the reference solution, and compares their outcomes.
+   *
+   * @param name such as `apply` or `raftNode.step`
+   * @param given the arguments, which get frozen if they contain only arrays, plain objects and primitives
    */
   function compare(
     name: string,
     given: readonly unknown[],
-    ask: Callable,
-  ): { readonly outcome: Outcome; readonly wrong?: WrongCall } {
-    const natures = given.map((value) => natureOf(value));
-    // A clock that is passed in may count how often it is asked, and a class shows only what its methods return.
-    const isOwn = Object.hasOwn(seen, name) && seen[name] === 'own';
-    if (isOwn || (natures.includes('live') && !mayAskAgain)) return { outcome: outcomeOf(ask, given) };
-    const isFixed = natures.every((nature) => nature === 'fixed');
-    if (isFixed) given.forEach(freezeAll);
-    const before = natures.includes('changing') ? given.map((value) => copyOf(value)) : given;
-    const expected = rightly(reference, name, before);
-    if ('threw' in expected && expected.threw !== 'TypeError') refusals.add(expected.threw);
-    const outcome = outcomeOf(ask, given);
-    if ('gave' in expected && natureOf(expected.gave) === 'live') return { outcome };
+    invoke: Callable,
+  ): { readonly outcome: InvocationOutcome; readonly wrong?: MismatchedCall } {
+    const mutabilities = given.map((value) => mutabilityOf(value));
+    // Don't repeat a call with stateful arguments: a clock might count its calls, and an instance can't be
+    // compared by value.
+    const isOwn = Object.hasOwn(observables, name) && observables[name] === 'own';
+    if (isOwn || (mutabilities.includes('live') && !hasPureCallbacks))
+      return { outcome: outcomeOf(invoke, given) };
+    const isFixed = mutabilities.every((nature) => nature === 'fixed');
+    if (isFixed) given.forEach(deepFreeze);
+    const before = mutabilities.includes('changing') ? given.map((value) => deepCopy(value)) : given;
+    const expected = observeCall(reference, name, before);
+    if ('threw' in expected && expected.threw !== 'TypeError') deliberateErrors.add(expected.threw);
+    const outcome = outcomeOf(invoke, given);
+    if ('returned' in expected && mutabilityOf(expected.returned) === 'live') return { outcome };
     if (isFixed && 'threw' in outcome && outcome.threw instanceof TypeError) {
-      const spoilt = spoiltBy(ask, given);
-      if (spoilt) return { outcome, wrong: { name, given, ...spoilt } };
-      // Only what has been an argument is frozen.
+      const mutation = findMutatedArgument(invoke, given);
+      if (mutation) return { outcome, wrong: { name, given, ...mutation } };
+      // Only arguments get frozen, so the solution mutated an earlier result that was passed back in.
       const earlier = isFrozenError(outcome.threw.message)
-        ? past.findLast((call) => call.name === name && 'gave' in call.outcome)
+        ? past.findLast((call) => call.name === name && 'returned' in call.outcome)
         : undefined;
       if (earlier) return { outcome, wrong: { name, given, outcome, received: outcome, expected, earlier } };
     }
-    const received = see(name, outcome, given);
+    const received = observe(name, outcome, given);
     const isSame = isSameData(received, expected);
     const call = { name, given: before, outcome, received, expected, isSame };
-    const isRight = isSame || (isBlind ? isStrange(call) : isVariant(call));
+    const isCorrect = isSame || (isGenerated ? isInvalidInput(call) : isVariant(call));
     past.push(call);
-    const wrong = isRight ? lateChange(call) : call;
+    const wrong = isCorrect ? findMutatedResult(call) : call;
     return { outcome, ...(wrong && { wrong }) };
   }
 
-  /** Whether a call changed what an earlier one had returned, because the answer uses a list or an object again. */
-  function lateChange(call: Past): WrongCall | undefined {
-    // A function may be meant to change a map, even after it has returned it.
-    if (!('gave' in call.outcome) || natureOf(call.outcome.gave) !== 'fixed') return undefined;
-    for (const part of changeableIn(call.outcome)) {
-      const earlier = returned.get(part);
-      returned.set(part, call);
+  /** Detects a call that mutated an earlier result, because the solution reuses an array or an object. */
+  function findMutatedResult(call: PastCall): MismatchedCall | undefined {
+    // A function can be allowed to mutate a Map, even after returning it.
+    if (!('returned' in call.outcome) || mutabilityOf(call.outcome.returned) !== 'fixed') return undefined;
+    for (const part of mutablePartsOf(call.outcome)) {
+      const earlier = callByResult.get(part);
+      callByResult.set(part, call);
       if (!earlier?.isSame) continue;
-      const received = see(earlier.name, earlier.outcome, earlier.given);
+      const received = observe(earlier.name, earlier.outcome, earlier.given);
       if (!isSameData(received, earlier.expected))
         return { ...call, received, expected: earlier.expected, earlier };
     }
@@ -160,50 +197,63 @@ export function createOracle({ reference, variants, seen, mayAskAgain }: Referen
   return { compare };
 }
 
-/** A frozen argument makes a function throw that changes it. So it is called again with a copy, to see what it changed. */
-function spoiltBy(ask: Callable, given: readonly unknown[]) {
-  const after = given.map((value) => copyOf(value));
-  const outcome = outcomeOf(ask, after);
+/**
+ * Finds the argument that a function mutates. Frozen arguments only make it throw, so it's called again with
+ * copies.
+ */
+function findMutatedArgument(invoke: Callable, given: readonly unknown[]) {
+  const after = given.map((value) => deepCopy(value));
+  const outcome = outcomeOf(invoke, after);
   const changed = after.findIndex((value, at) => !isSameData(value, given[at]));
   if (changed < 0) return undefined;
-  return { outcome, received: { gave: after[changed] }, expected: { gave: given[changed] }, changed };
+  return { outcome, received: { returned: after[changed] }, expected: { returned: given[changed] }, changed };
 }
 
-/** Whether it is a list or an object that was never an argument: those are frozen. */
-const canChange = (value: unknown): value is object =>
+/** Whether a value is an unfrozen array or object, which means that it has never been an argument. */
+const isMutable = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Object.isFrozen(value);
 
-/** The lists and objects in a result that a call can still change. */
-const changeableIn = (outcome: Outcome): readonly unknown[] => {
-  const look = (value: unknown): readonly unknown[] =>
-    canChange(value) ? [value, ...Object.values(value).flatMap(look)] : [];
-  return 'gave' in outcome ? look(outcome.gave) : [];
+/** The arrays and objects in a result that a later call could mutate. */
+const mutablePartsOf = (outcome: InvocationOutcome): readonly unknown[] => {
+  const visit = (value: unknown): readonly unknown[] =>
+    isMutable(value) ? [value, ...Object.values(value).flatMap(visit)] : [];
+  return 'returned' in outcome ? visit(outcome.returned) : [];
 };
 
-function outcomeOf(call: Callable, given: readonly unknown[]): Outcome {
+function outcomeOf(call: Callable, given: readonly unknown[]): InvocationOutcome {
   try {
-    return { gave: call(...given) };
+    return { returned: call(...given) };
   } catch (threw) {
     return { threw };
   }
 }
 
-/** @param name `step`, or `raftNode.step` */
-export function functionIn(exports: Exports, name: string): Callable {
+/**
+ * Looks up an exported function, or a bound method of an exported object.
+ *
+ * @param name such as `step` or `raftNode.step`
+ */
+export function getExportedFunction(exports: ExportedValues, name: string): Callable {
   const dot = name.indexOf('.');
   if (dot < 0) return exports[name] as Callable;
-  const holder = exports[name.slice(0, dot)] as Exports;
+  const holder = exports[name.slice(0, dot)] as ExportedValues;
   const method = holder[name.slice(dot + 1)] as Callable;
   return (...given) => method.apply(holder, [...given]);
 }
 
-/** Whether the reference solution itself stumbled over a name such as `__proto__`, or counted with what is missing. */
-const isSpoilt = (value: unknown): boolean =>
+/**
+ * Whether a result contains `NaN` or `Object.prototype`: the reference solution itself mishandled a missing
+ * value, or a name such as `__proto__`.
+ */
+const isCorrupt = (value: unknown): boolean =>
   value !== value ||
   value === Object.prototype ||
-  (typeof value === 'object' && value !== null && Object.values(value).some(isSpoilt));
+  (typeof value === 'object' && value !== null && Object.values(value).some(isCorrupt));
 
-/** The answer read a field of nothing, made a list of a negative length, or counted up to an enormous number. */
-const stumbles = ['TypeError', 'RangeError', 'EndlessLoopError'];
+/**
+ * Errors that invalid input typically causes: a property of undefined, a negative array length, or a loop up
+ * to a huge number.
+ */
+const invalidInputErrors = ['TypeError', 'RangeError', 'EndlessLoopError'];
 
-const nameOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.name : 'a value');
+const errorNameOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.name : 'a value');

@@ -3,7 +3,7 @@
  * that the exercise rules out. It extends `invariants.ts` with the properties that removing an item can violate. The
  * estimate errs on the strict side: a property that holds by coincidence only makes the result larger.
  */
-import { isFields } from '../verdict/data.ts';
+import { isPlainObject } from '../verdict/deep-values.ts';
 import { inferInvariants } from '../verdict/invariants.ts';
 
 type Arguments = readonly unknown[];
@@ -52,8 +52,8 @@ function noteListProperties(args: Arguments, isName: (key: string) => boolean, n
     note(`${path} has items`, list.length > 0);
     if (!isNested) anchors.set(`${path}.length`, list.length);
     const [first] = list;
-    for (const field of isFields(first) ? Object.keys(first) : ['']) {
-      const column = list.map((item) => (isFields(item) ? item[field] : item));
+    for (const field of isPlainObject(first) ? Object.keys(first) : ['']) {
+      const column = list.map((item) => (isPlainObject(item) ? item[field] : item));
       if (field === 'kind' || field === 'type') note(`${path}[0].${field}`, column[0]);
       if (column.length === 0 || !column.every((value) => typeof value === 'number')) continue;
       note(`${path}[0].${field}`, column[0]);
@@ -71,7 +71,7 @@ function noteListProperties(args: Arguments, isName: (key: string) => boolean, n
   const visit = (value: unknown, path: string, isNested: boolean): void => {
     if (typeof value === 'number' && !isNested) anchors.set(path, value);
     else if (Array.isArray(value)) visitList(value, path, isNested);
-    else if (isFields(value)) {
+    else if (isPlainObject(value)) {
       const isRows = isTable(value, isName);
       note(`${path} has items`, Object.keys(value).length > 0);
       if (isRows) note(`${path} is balanced`, isBalanced(Object.values(value)), true);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../../lib/data/generator-task.ts';
-import { shrinkCall, type ShrinkOptions } from './shrink-call.ts';
+import { shrinkCall, type CallShrinkOptions } from './shrink-call.ts';
 
 const shrink = <Args extends [unknown, ...unknown[]]>(
   args: Args,
   fails: (...args: NoInfer<Args>) => boolean,
-  options: Partial<ShrinkOptions> = {},
+  options: Partial<CallShrinkOptions> = {},
 ) =>
   runToCompletion(
     shrinkCall(args, {
@@ -38,16 +38,14 @@ it('restores a plain name unless the unusual one matters', () => {
     ['id111', 'c'],
   ]);
   const args: [object, string, string] = [{ id1: 5, id11: 7 }, 'id111', 'constructor'];
-  expect(shrink(args, (table) => Object.keys(table).length === 2, { plainNames })).toEqual([
+  expect(shrink(args, (...[table]) => Object.keys(table).length === 2, { plainNames })).toEqual([
     { a: 5, b: 7 },
     'c',
     'ana',
   ]);
-  expect(shrink(['id1', 'id11', 'id111'], (one, other) => other.startsWith(one), { plainNames })).toEqual([
-    'id1',
-    'id11',
-    'c',
-  ]);
+  expect(
+    shrink(['id1', 'id11', 'id111'], (...[one, other]) => other.startsWith(one), { plainNames }),
+  ).toEqual(['id1', 'id11', 'c']);
 });
 
 it('keeps positions consecutive and postings balanced', () => {

@@ -12,7 +12,7 @@
  */
 import type { Steps } from '../../lib/data/generator-task.ts';
 import { ddmin } from '../../sim/shrink/ddmin.ts';
-import { isFields } from '../verdict/data.ts';
+import { isPlainObject } from '../verdict/deep-values.ts';
 import { inferPreconditions, isTable } from './preconditions.ts';
 
 type Arguments = readonly unknown[];
@@ -21,7 +21,7 @@ type Path = readonly string[];
 /** Maps each unusual name that an input mutator introduced to the name in the test suite that it replaced. */
 export type PlainNames = ReadonlyMap<string, string>;
 
-export interface ShrinkOptions {
+export interface CallShrinkOptions {
   /** The arguments of valid calls to the same function. */
   readonly validCalls: readonly Arguments[];
   /** The shapes (see `shapeOf`) of the records that the reference solution builds. */
@@ -47,7 +47,7 @@ const spareNames = ['ana', 'ben', 'cem', 'dee', 'eva', 'finn', 'gus', 'hana'];
 /** @returns arguments that still fail: the last ones for which `fails` returned true, or the original ones */
 export function* shrinkCall(
   original: Arguments,
-  { validCalls, builtShapes, plainNames, fails }: ShrinkOptions,
+  { validCalls, builtShapes, plainNames, fails }: CallShrinkOptions,
 ): Steps<Arguments> {
   const names = new Set([...namesIn([original, validCalls]), ...spareNames]);
   const isName = (key: string) => names.has(key);
@@ -123,7 +123,7 @@ export function* shrinkCall(
     }
     for (const key of Object.keys(valueAt(args, path) as object)) yield* removeItems([...path, key], isState);
   }
-  const isBuilt = (item: unknown) => isFields(item) && builtShapes.has(shapeOf(item));
+  const isBuilt = (item: unknown) => isPlainObject(item) && builtShapes.has(shapeOf(item));
 
   if (plainNames) {
     yield* restoreNames();
@@ -142,7 +142,7 @@ export function* shrinkCall(
 export const smallSize = 24;
 
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  Array.isArray(value) || isFields(value);
+  Array.isArray(value) || isPlainObject(value);
 
 /** The number of values in a value, including itself. */
 export const sizeOf = (value: unknown): number =>
@@ -160,7 +160,8 @@ export function containersIn(value: unknown, found = new Set<object>()): Set<obj
   return found;
 }
 
-const isEvent = (item: unknown) => isFields(item) && ('type' in item || 'kind' in item || 'event' in item);
+const isEvent = (item: unknown) =>
+  isPlainObject(item) && ('type' in item || 'kind' in item || 'event' in item);
 
 /** `kind`, `type` and `status` say what an item is, so they count as more than text. */
 function differOnlyInText(one: unknown, other: unknown): boolean {
@@ -187,7 +188,7 @@ function renamed(args: Arguments, names: ReadonlyMap<string, string>): Arguments
   const visit = (value: unknown): unknown => {
     if (typeof value === 'string') return rename(value);
     if (Array.isArray(value)) return value.map(visit);
-    if (!isFields(value)) return value;
+    if (!isPlainObject(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [rename(key), visit(inner)]));
   };
   return args.map(visit);

@@ -1,12 +1,18 @@
 /** Connects the shrinker (`shrink-call.ts`) to the oracle: decides which calls to shrink, and what counts as the same failure. */
 import type { Steps } from '../../lib/data/generator-task.ts';
-import type { Guard } from '../compiler/loop-guard.ts';
-import { copyOf, freezeAll, natureOf, TooDeepError } from '../verdict/data.ts';
+import type { LoopGuard } from '../compiler/loop-guard.ts';
+import { deepCopy, deepFreeze, mutabilityOf, TooDeepError } from '../verdict/deep-values.ts';
 import { differencesBetween } from '../verdict/differences.ts';
-import { createOracle, functionIn, type Callable, type ReferenceSet, type WrongCall } from './oracle.ts';
+import {
+  createOracle,
+  getExportedFunction,
+  type Callable,
+  type ReferenceSet,
+  type MismatchedCall,
+} from './oracle.ts';
 import { containersIn, shapeOf, shrinkCall, sizeOf, smallSize, type PlainNames } from './shrink-call.ts';
 
-type Example = Pick<WrongCall, 'name' | 'given'>;
+type Example = Pick<MismatchedCall, 'name' | 'given'>;
 
 interface WrongCallContext {
   /** The learner's function. */
@@ -14,31 +20,32 @@ interface WrongCallContext {
   readonly references: ReferenceSet;
   /** The calls that the test suite has made, to any function. */
   readonly examples: readonly Example[];
-  readonly guard: Pick<Guard, 'turn' | 'begin' | 'endlessLine'>;
+  readonly guard: Pick<LoopGuard, 'turn' | 'begin' | 'endlessLine'>;
   /** Present if the call was generated. */
   readonly plainNames: PlainNames | undefined;
   /** Called right after each simpler call that fails, while the guard still knows which lines ran. */
-  readonly onSimpler: (wrong: WrongCall) => void;
+  readonly onSimpler: (wrong: MismatchedCall) => void;
 }
 
 /** How many of the suite's calls to each function are used to infer preconditions. */
 const maxExamples = 120;
 
 export function* shrinkWrongCall(
-  original: WrongCall,
+  original: MismatchedCall,
   { solution, references, examples, guard, plainNames, onSimpler }: WrongCallContext,
 ): Steps<void> {
   const { name, given } = original;
   const isRepeatable = (call: Example) =>
     call.given.every(
-      (value) => natureOf(value) === 'fixed' || (references.mayAskAgain && natureOf(value) === 'live'),
+      (value) =>
+        mutabilityOf(value) === 'fixed' || (references.hasPureCallbacks && mutabilityOf(value) === 'live'),
     );
   // It takes two calls to mutate an earlier result. A short handwritten call matches its test's title as it is.
   if (original.earlier || !isRepeatable(original) || (!plainNames && sizeOf(given) <= 2 * smallSize)) return;
 
   const signature = signatureOf(original, !plainNames);
   let isStopped = false;
-  const retry = (args: readonly unknown[], isGenerated: boolean): WrongCall | undefined => {
+  const retry = (args: readonly unknown[], isGenerated: boolean): MismatchedCall | undefined => {
     if (isStopped) return undefined;
     guard.turn();
     try {
@@ -87,11 +94,11 @@ function sample<Item>(items: readonly Item[]): readonly Item[] {
  *
  * @param withField whether the same field must be wrong, because the test's title and hint are about it
  */
-function signatureOf({ changed, earlier, expected, received }: WrongCall, withField: boolean): string {
+function signatureOf({ changed, earlier, expected, received }: MismatchedCall, withField: boolean): string {
   const errors = [expected, received].map((outcome) => ('threw' in outcome ? String(outcome.threw) : ''));
   const [first] =
-    withField && 'gave' in expected && 'gave' in received
-      ? differencesBetween(copyOf(expected.gave), copyOf(received.gave)).differences
+    withField && 'returned' in expected && 'returned' in received
+      ? differencesBetween(deepCopy(expected.returned), deepCopy(received.returned)).differences
       : [];
   return [changed, earlier !== undefined, ...errors, first?.at.split(/[.[]| › /)[0]].join();
 }
@@ -100,16 +107,18 @@ function signatureOf({ changed, earlier, expected, received }: WrongCall, withFi
 function* shapesBuiltBy(
   { reference }: ReferenceSet,
   calls: readonly Example[],
-  guard: Pick<Guard, 'turn'>,
+  guard: Pick<LoopGuard, 'turn'>,
 ): Steps<ReadonlySet<string>> {
   const shapes = new Set<string>();
   for (const { name, given } of calls) {
     yield;
     guard.turn();
-    const args = given.map((value) => (natureOf(value) === 'fixed' ? freezeAll(copyOf(value)) : value));
+    const args = given.map((value) =>
+      mutabilityOf(value) === 'fixed' ? deepFreeze(deepCopy(value)) : value,
+    );
     const passedIn = containersIn(args);
     try {
-      for (const built of containersIn(functionIn(reference, name)(...args)))
+      for (const built of containersIn(getExportedFunction(reference, name)(...args)))
         if (!passedIn.has(built) && !Array.isArray(built)) shapes.add(shapeOf(built));
     } catch {
       // The suite also makes calls that must throw.

@@ -1,158 +1,189 @@
+/**
+ * Stateful property-based testing: runs random sequences of operations against the solution and the reference
+ * solution, and shrinks a failing sequence by delta debugging.
+ */
 import { seededRandom, type Random } from '../../sim/random.ts';
 import { ddmin } from '../../sim/shrink/ddmin.ts';
 import type { Steps } from '../../lib/data/generator-task.ts';
-import type { Guard } from '../compiler/loop-guard.ts';
-import type { Exports, Observables } from './oracle.ts';
-import { isSameData } from '../verdict/data.ts';
+import type { LoopGuard } from '../compiler/loop-guard.ts';
+import type { ExportedValues, Observables } from './oracle.ts';
+import { isSameData } from '../verdict/deep-values.ts';
 import { differencesBetween } from '../verdict/differences.ts';
-import { createRecorder, type FirstWrongCall, type RecordedCall, type Recorder } from './call-recorder.ts';
+import {
+  createCallRecorder,
+  type FirstWrongCall,
+  type RecordedCall,
+  type CallRecorder,
+} from './call-recorder.ts';
 import type { PlainNames } from './shrink-call.ts';
-import { differenceInWords } from '../verdict/messages.ts';
+import { formatDifference } from '../verdict/messages.ts';
 
 /**
- * The content of an exercise's `play.ts`: a game with its functions, at full size. It expects nothing, because each call
- * is also made to the reference solution.
+ * What an exercise's `play.ts` exports: a generator of long, random call sequences. It needs no assertions,
+ * because each call is compared with the reference solution.
  */
-export interface StatefulTest<Answer> {
-  /** What others can observe of a result, see `Seen`. */
-  readonly seen?: Observables;
-  /** Whether functions among the arguments are pure, so that the reference solution can call them, too. */
-  readonly mayAskAgain?: boolean;
-  /** Whether a function tries every order of what it is given: a few items more, and it would take hours. */
-  readonly triesOrders?: true;
-  /** How many turns a game has; 200 by default. */
+export interface StatefulTest<Solution> {
+  /** The observable part of each function's result. See `Observables`. */
+  readonly observables?: Observables;
+  /** Whether functions passed as arguments are pure, so that the reference solution can call them too. */
+  readonly hasPureCallbacks?: boolean;
+  /**
+   * Set if a function searches all orderings of its input. The fuzzer then skips larger inputs, which could
+   * take hours.
+   */
+  readonly searchesAllOrderings?: true;
+  /** The number of steps per run. The default is 200. */
   readonly turns?: number;
   /**
-   * Begins a game. The function that it returns plays one turn. A class cannot be asked twice, so a turn with one
-   * returns what it did, in a sentence, and what others saw.
+   * Starts a run, and returns a function that performs one step. Method calls on a class instance can't be
+   * repeated for comparison, so a step that uses one returns a sentence that describes it, and the values to
+   * compare.
    */
   begin?(
-    answer: Answer,
-    draw: RandomSource,
-  ): (draw: RandomSource) => void | readonly [did: string, seen: unknown];
+    solution: Solution,
+    random: RandomSource,
+  ): (random: RandomSource) => void | readonly [description: string, observed: unknown];
 }
 
 export interface RandomSource extends Random {
   /**
-   * One of these kinds of turns. Each game prefers some of them and leaves others out, because a hundred accounts exist
-   * only in a game that opens many and closes none (swarm testing: Groce et al. 2012).
+   * Picks a kind of operation. Each run favors some kinds and omits others, because a hundred accounts exist
+   * only in a run that opens many and closes none (Groce et al. 2012, "Swarm Testing").
    */
   kind<Kind extends string>(kinds: readonly Kind[]): Kind;
-  /** A number in this data, or one beside it: mistakes live at limits. */
+  /** Picks a number that occurs in the data, or one that's off by one, because bugs cluster at boundaries. */
   near(...data: readonly unknown[]): number;
 }
 
-type Turn = (draw: RandomSource) => void | readonly [did: string, seen: unknown];
+type Step = (random: RandomSource) => void | readonly [description: string, observed: unknown];
 
-/** A game that the answer loses, as short as possible. */
+/**
+ * A generated call, or a minimized sequence of steps, in which the solution differs from the reference
+ * solution.
+ */
 export class StatefulTestFailure extends Error {
   override readonly name = 'AssertionError';
-  readonly blame: FirstWrongCall | undefined;
+  readonly wrongCall: FirstWrongCall | undefined;
   readonly plainNames: PlainNames;
-  /** @param found the call that is to blame, or what happened in sentences */
+  /** @param found the first wrong call, or a description of the failing steps */
   constructor(found: FirstWrongCall | string, plainNames: PlainNames = new Map()) {
     super(typeof found === 'string' ? found : 'A call returned the wrong result.');
-    this.blame = typeof found === 'string' ? undefined : found;
+    this.wrongCall = typeof found === 'string' ? undefined : found;
     this.plainNames = plainNames;
   }
 }
 
-interface Table {
-  readonly answer: Exports;
-  readonly reference: Exports;
-  readonly recorder: Pick<Recorder, 'beginComparison' | 'hasBlame' | 'endComparison'>;
-  readonly guard: Pick<Guard, 'turn'>;
-  /** Lets the thread show that it is alive. */
+interface StatefulTestContext {
+  readonly solution: ExportedValues;
+  readonly reference: ExportedValues;
+  readonly recorder: Pick<CallRecorder, 'beginComparison' | 'hasWrongCall' | 'endComparison'>;
+  readonly guard: Pick<LoopGuard, 'turn'>;
+  /** Yields to the event loop, so that the watchdog doesn't consider the thread blocked. */
   readonly pause: () => Promise<unknown>;
 }
 
-/** @throws LostGame */
-export async function runStatefulTests(play: StatefulTest<Exports>, table: Table, games = 10): Promise<void> {
-  for (let game = 0; game < games; game++) {
-    const steps = shortestLoss(play, table, game);
+/**
+ * Runs a stateful test with several fixed seeds.
+ *
+ * @throws StatefulTestFailure for the first run that fails
+ */
+export async function runStatefulTests(
+  test: StatefulTest<ExportedValues>,
+  context: StatefulTestContext,
+  runCount = 10,
+): Promise<void> {
+  for (let run = 0; run < runCount; run++) {
+    const steps = runAndShrink(test, context, run);
     let step = steps.next();
-    for (; !step.done; step = steps.next()) await table.pause();
+    for (; !step.done; step = steps.next()) await context.pause();
     if (step.value) throw new StatefulTestFailure(step.value.found);
   }
 }
 
-/** The calls of a game that the reference solution plays alone: their states can exist, and are larger than those of a suite. */
-export async function callsOfGame(
-  { begin, turns = 200 }: StatefulTest<Exports>,
-  reference: Exports,
-  { guard, pause }: Pick<Table, 'pause'> & { readonly guard: Guard },
+/**
+ * Records the calls of one run against the reference solution, as seeds for the fuzzer. Their states are
+ * reachable, and larger than a suite's.
+ */
+export async function recordReferenceCalls(
+  { begin, turns = 200 }: StatefulTest<ExportedValues>,
+  reference: ExportedValues,
+  { guard, pause }: Pick<StatefulTestContext, 'pause'> & { readonly guard: LoopGuard },
 ): Promise<readonly RecordedCall[]> {
   if (!begin) return [];
-  const { watch, examples } = createRecorder(guard);
-  const draw = drawFrom(0);
-  const turn = begin(watch(reference), draw);
+  const { watch, examples } = createCallRecorder(guard);
+  const random = createRandomSource(0);
+  const turn = begin(watch(reference), random);
   for (let left = turns; left > 0; left--) {
     if (left % 20 === 0) await pause();
     guard.turn();
-    turn(draw);
+    turn(random);
   }
   return examples;
 }
 
-interface Loss {
+interface FailedRun {
   readonly found: FirstWrongCall | string;
   readonly turns: number;
 }
 
-function* shortestLoss(play: StatefulTest<Exports>, table: Table, game: number): Steps<Loss | undefined> {
-  const seeds = Array.from({ length: play.turns ?? 200 }, (_, turn) => game * 1_000_003 + turn);
-  const lost = yield* playOnce(play, table, game, seeds);
-  if (!lost) return undefined;
-  let left = 30 * lost.turns;
-  const shortest = yield* ddmin(seeds.slice(0, lost.turns), function* (fewer) {
+function* runAndShrink(
+  test: StatefulTest<ExportedValues>,
+  context: StatefulTestContext,
+  run: number,
+): Steps<FailedRun | undefined> {
+  const seeds = Array.from({ length: test.turns ?? 200 }, (_, turn) => run * 1_000_003 + turn);
+  const failed = yield* runOnce(test, context, run, seeds);
+  if (!failed) return undefined;
+  let left = 30 * failed.turns;
+  const shortest = yield* ddmin(seeds.slice(0, failed.turns), function* (fewer) {
     left -= fewer.length;
-    return left > 0 && isAlike(lost.found, (yield* playOnce(play, table, game, fewer))?.found);
+    return left > 0 && isSameFailure(failed.found, (yield* runOnce(test, context, run, fewer))?.found);
   });
-  return yield* playOnce(play, table, game, shortest);
+  return yield* runOnce(test, context, run, shortest);
 }
 
-const isAlike = (one: FirstWrongCall | string, other: FirstWrongCall | string | undefined) =>
+const isSameFailure = (one: FirstWrongCall | string, other: FirstWrongCall | string | undefined) =>
   typeof one === 'string' || typeof other !== 'object'
     ? typeof one === typeof other
     : one.call.name === other.call.name;
 
-/** @param seeds one for each turn, so that a turn can be left out without a change to the others */
-function* playOnce(
-  { begin }: StatefulTest<Exports>,
-  { answer, reference, recorder, guard }: Table,
-  game: number,
+/** @param seeds one per step, so that removing a step doesn't change the others */
+function* runOnce(
+  { begin }: StatefulTest<ExportedValues>,
+  { solution, reference, recorder, guard }: StatefulTestContext,
+  run: number,
   seeds: readonly number[],
-): Steps<Loss | undefined> {
-  const drawOf = drawingIn(game);
-  const did: string[] = [];
-  let right: Turn | undefined;
+): Steps<FailedRun | undefined> {
+  const randomFor = randomSourcesFor(run);
+  const descriptions: string[] = [];
+  let referenceStep: Step | undefined;
   let turns = 0;
-  let blame: FirstWrongCall | undefined;
+  let firstWrong: FirstWrongCall | undefined;
   recorder.beginComparison();
   try {
-    const turn: Turn = begin!(answer, drawOf(game));
+    const turn: Step = begin!(solution, randomFor(run));
     for (const seed of seeds) {
       if (turns++ % 20 === 0) yield;
-      // A long game is no endless loop.
+      // Reset the loop guard, so that a long run isn't mistaken for an infinite loop.
       guard.turn();
-      const done = turn(drawOf(seed));
+      const done = turn(randomFor(seed));
       if (!done) continue;
-      right ??= begin!(reference, drawOf(game));
-      const [, expected] = right(drawOf(seed))!;
-      did.push(done[0]);
+      referenceStep ??= begin!(reference, randomFor(run));
+      const [, expected] = referenceStep(randomFor(seed))!;
+      descriptions.push(done[0]);
       if (isSameData(done[1], expected)) continue;
       const { differences } = differencesBetween(expected, done[1]);
       return {
-        found: `${[...abridged(did), ...differences.slice(0, 2).map(differenceInWords)].join('.\n')}.`,
+        found: `${[...abridged(descriptions), ...differences.slice(0, 2).map(formatDifference)].join('.\n')}.`,
         turns,
       };
     }
   } catch (error) {
-    if (!recorder.hasBlame) throw error;
+    if (!recorder.hasWrongCall) throw error;
   } finally {
-    blame = recorder.endComparison();
+    firstWrong = recorder.endComparison();
   }
-  return blame && { found: blame, turns };
+  return firstWrong && { found: firstWrong, turns };
 }
 
 /** Omits the middle of a sequence that is still long after shrinking, so that the difference at its end is seen. */
@@ -161,27 +192,28 @@ const abridged = (steps: readonly string[]): readonly string[] =>
     ? steps
     : [...steps.slice(0, 4), `${steps.length - 10} more steps follow`, ...steps.slice(-6)];
 
-/** The draws of a game. */
-function drawingIn(game: number): (seed: number) => RandomSource {
-  const tasteOf = tasteIn(game);
-  return (seed) => withTaste(seededRandom(seed), tasteOf);
+/** Returns a factory for the random sources of one run, which all share the same weights. */
+function randomSourcesFor(run: number): (seed: number) => RandomSource {
+  const weightOf = swarmWeights(run);
+  return (seed) => withWeights(seededRandom(seed), weightOf);
 }
 
-/** Draws without an end. */
-export const drawFrom = (seed: number): RandomSource => withTaste(seededRandom(seed), tasteIn(seed));
+/** Creates a seeded random source with its own weights for `kind`. */
+export const createRandomSource = (seed: number): RandomSource =>
+  withWeights(seededRandom(seed), swarmWeights(seed));
 
-/** How often a game chooses a kind of turn. The first game has no taste. */
-function tasteIn(game: number): (kind: string) => number {
-  const taste = seededRandom(game);
+/** The weight of each kind of operation in a run. Run 0 uses equal weights. */
+function swarmWeights(run: number): (kind: string) => number {
+  const weightRandom = seededRandom(run);
   const weights = new Map<string, number>();
   return (kind) => {
-    const known = weights.get(kind) ?? (game === 0 ? 1 : taste.pick([0, 0.2, 1, 1, 8]));
+    const known = weights.get(kind) ?? (run === 0 ? 1 : weightRandom.pick([0, 0.2, 1, 1, 8]));
     weights.set(kind, known);
     return known;
   };
 }
 
-const withTaste = (random: Random, weightOf: (kind: string) => number): RandomSource => ({
+const withWeights = (random: Random, weightOf: (kind: string) => number): RandomSource => ({
   ...random,
   kind(kinds) {
     let left = random.next() * kinds.reduce((sum, kind) => sum + weightOf(kind), 0);

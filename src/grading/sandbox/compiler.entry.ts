@@ -1,15 +1,15 @@
-import { prepare } from './prepare.ts';
-import type { Job } from './protocol.ts';
+import { prepareJob } from './prepare.ts';
+import type { SandboxJob } from './protocol.ts';
 
 // The worker's side of compiler.ts.
-addEventListener('message', ({ data }: MessageEvent<Job>) => postMessage(prepare(data)));
+addEventListener('message', ({ data }: MessageEvent<SandboxJob>) => postMessage(prepareJob(data)));
 
-// The very first compilation is ten times slower than the second, so do it before somebody waits for one.
+// The first compilation is ten times slower than the second, so warm up with a sample.
 const sample = `
 import { seededRandom } from '#course/sim';
 export interface Account { readonly id: string; balance?: number }
 export type Command = { kind: 'open' } | { kind: 'deposit'; amount: number };
-export class Refused extends Error { constructor(readonly why: string) { super(why); } }
+export class RejectedError extends Error { constructor(readonly why: string) { super(why); } }
 export function apply(account: Account, command: Command): Account {
   for (const [key, value] of Object.entries(account)) if (value === undefined) console.log(\`\${key}?\`);
   switch (command.kind) {
@@ -20,6 +20,9 @@ export function apply(account: Account, command: Command): Account {
 const random = seededRandom(1 as number);
 for (let i = 0; i < 3; i++) while (random.chance(0.5)) [1, 2].map((n) => n * 2);
 `;
-// Separate tasks, so that a real job can go in between.
+// Use separate tasks, so that a real job can run in between.
 for (let times = 0; times < 5; times++)
-  setTimeout(() => prepare({ do: 'run', files: { '/sample.ts': sample }, entry: '/sample.ts' }), 20 * times);
+  setTimeout(
+    () => prepareJob({ do: 'run', files: { '/sample.ts': sample }, entry: '/sample.ts' }),
+    20 * times,
+  );

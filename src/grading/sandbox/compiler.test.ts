@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openCompiler, type CompilerWorker } from './compiler.ts';
-import type { Prepared } from './prepare.ts';
-import type { Job } from './protocol.ts';
-import { compileTimedOut } from './slow-compile.ts';
+import type { PreparedJob } from './prepare.ts';
+import type { SandboxJob } from './protocol.ts';
+import { compileTimedOut } from './compile-timeout.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const job = (entry: string): Job => ({ do: 'run', files: {}, entry });
-const compiled = { answer: { say: 'cleared' } } as const;
+const job = (entry: string): SandboxJob => ({ do: 'run', files: {}, entry });
+const compiled = { response: { say: 'cleared' } } as const;
 
 function setUp() {
   const workers: (CompilerWorker & { reply(): void })[] = [];
-  const results: [id: number, prepared: Prepared][] = [];
+  const results: [id: number, prepared: PreparedJob][] = [];
   const compiler = openCompiler(() => {
     const worker = {
       postMessage: vi.fn(),
@@ -37,7 +37,7 @@ it('stops a compilation that takes too long, and gives the next job to a new wor
   expect(workers[0]!.terminate).toHaveBeenCalled();
   expect(workers[1]!.postMessage).toHaveBeenCalledExactlyOnceWith(job('/2.ts'));
   workers[0]!.reply();
-  expect(results).toEqual([[1, { answer: { say: 'failed', failure: compileTimedOut } }]]);
+  expect(results).toEqual([[1, { response: { say: 'failed', failure: compileTimedOut } }]]);
   workers[1]!.reply();
   expect(results[1]).toEqual([2, compiled]);
 });

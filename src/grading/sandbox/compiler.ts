@@ -1,14 +1,14 @@
-import type { Prepared } from './prepare.ts';
-import type { Job } from './protocol.ts';
-import { compileTimedOut } from './slow-compile.ts';
+import type { PreparedJob } from './prepare.ts';
+import type { SandboxJob } from './protocol.ts';
+import { compileTimedOut } from './compile-timeout.ts';
 import { startWatchdog, type Watchdog } from './watchdog.ts';
 
 /** A worker that runs compiler.entry.ts. */
 export type CompilerWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
 
-export interface Compiler {
+export interface CompileQueue {
   /** Queues a job. `onPrepared` is called once, unless the job is canceled. */
-  compile(id: number, job: Job, onPrepared: (prepared: Prepared) => void): void;
+  compile(id: number, job: SandboxJob, onPrepared: (prepared: PreparedJob) => void): void;
   /** @returns whether the job was still waiting for its result */
   cancel(id: number): boolean;
 }
@@ -19,14 +19,17 @@ export interface Compiler {
  *
  * @param limitMs per job, without the time that it waits in the queue
  */
-export function openCompiler(spawn: () => CompilerWorker, limitMs: number): Compiler {
-  const jobs = new Map<number, { readonly job: Job; readonly onPrepared: (prepared: Prepared) => void }>();
+export function openCompiler(spawn: () => CompilerWorker, limitMs: number): CompileQueue {
+  const jobs = new Map<
+    number,
+    { readonly job: SandboxJob; readonly onPrepared: (prepared: PreparedJob) => void }
+  >();
   let current: { readonly id: number; readonly watchdog: Watchdog } | undefined;
   let worker: CompilerWorker | undefined = start();
 
   function start(): CompilerWorker {
     const started = spawn();
-    started.onmessage = ({ data }: MessageEvent<Prepared>) => finish(data);
+    started.onmessage = ({ data }: MessageEvent<PreparedJob>) => finish(data);
     started.onerror = (event) => {
       event.preventDefault();
       giveUp();
@@ -40,10 +43,10 @@ export function openCompiler(spawn: () => CompilerWorker, limitMs: number): Comp
       worker.terminate();
     }
     worker = undefined;
-    finish({ answer: { say: 'failed', failure: compileTimedOut } });
+    finish({ response: { say: 'failed', failure: compileTimedOut } });
   }
 
-  function finish(prepared: Prepared) {
+  function finish(prepared: PreparedJob) {
     if (!current) return;
     const { id, watchdog } = current;
     const waiting = jobs.get(id);

@@ -12,7 +12,7 @@ import type {
   RuntimeKind,
   RuntimePart,
 } from './protocol.ts';
-import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner.ts';
+import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner-types.ts';
 import { createFrame, findFrame, frameLoaded } from './frame-element.ts';
 import { loadFailure } from './load-failure.ts';
 import { readMessage, malformedMessageFailure } from './read-message.ts';

@@ -1,26 +1,32 @@
-const mark = 'data-lockstep-frame';
+const frameAttribute = 'data-lockstep-frame';
 
 /** No network access, and only scripts and workers. */
 const policy = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:";
 
-/** The page's only hidden frame. It has an opaque origin, so the browser gives it its own process. */
+/**
+ * Creates the hidden sandbox frame, one per page. It has an opaque origin, so the browser can isolate it in
+ * its own process.
+ */
 export function createFrame(source: string): HTMLIFrameElement {
-  keepFramesHere();
+  restrictFrameNavigation();
   const frame = document.createElement('iframe');
-  frame.setAttribute(mark, '');
+  frame.setAttribute(frameAttribute, '');
   frame.setAttribute('sandbox', 'allow-scripts');
   frame.setAttribute('aria-hidden', 'true');
   frame.tabIndex = -1;
   frame.title = 'Code runner';
   frame.style.cssText = 'position:absolute;width:0;height:0;border:0;visibility:hidden';
   frame.srcdoc = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}"><script>${source.replaceAll('</script', '<\\/script')}</script>`;
-  frame.addEventListener('load', () => frame.setAttribute(mark, 'loaded'), { once: true });
+  frame.addEventListener('load', () => frame.setAttribute(frameAttribute, 'loaded'), { once: true });
   document.body.append(frame);
   return frame;
 }
 
-/** No policy of its own keeps a frame from leaving for another address, with data in it. That of the page around it does. */
-function keepFramesHere(): void {
+/**
+ * A frame's own policy can't stop it from navigating to a URL that leaks data, but the parent's `frame-src`
+ * can.
+ */
+function restrictFrameNavigation(): void {
   const policy = document.createElement('meta');
   policy.httpEquiv = 'Content-Security-Policy';
   policy.content = "frame-src 'self'";
@@ -28,9 +34,9 @@ function keepFramesHere(): void {
 }
 
 export const findFrame = (): HTMLIFrameElement | null =>
-  document.querySelector<HTMLIFrameElement>(`iframe[${mark}]`);
+  document.querySelector<HTMLIFrameElement>(`iframe[${frameAttribute}]`);
 
 export function frameLoaded(frame: HTMLIFrameElement): Promise<unknown> {
-  if (frame.getAttribute(mark) === 'loaded') return Promise.resolve();
+  if (frame.getAttribute(frameAttribute) === 'loaded') return Promise.resolve();
   return new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
 }

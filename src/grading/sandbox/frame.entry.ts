@@ -1,12 +1,12 @@
 import { startFrame } from './iframe-host.ts';
-import type { Limits } from './protocol.ts';
+import type { SandboxLimits } from './protocol.ts';
 
-// The policy of the frame forbids every connection but these.
+// The frame's content security policy blocks every kind of connection except WebRTC.
 for (const name of ['RTCPeerConnection', 'webkitRTCPeerConnection']) Reflect.deleteProperty(globalThis, name);
 
 addEventListener(
   'message',
-  (event: MessageEvent<{ limits: Limits }>) => {
+  (event: MessageEvent<{ limits: SandboxLimits }>) => {
     if (event.source === parent) startFrame(event.ports[0]!, event.data.limits);
   },
   { once: true },

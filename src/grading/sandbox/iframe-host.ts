@@ -44,12 +44,12 @@ export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
   function start({ id, kind, job, course }: Extract<FrameCommand, { command: 'start' }>) {
     function onPrepared(prepared: PreparedJob) {
       // A compile error quotes the source, so it can be as long as the source.
-      if ('answer' in prepared) return post(id, createOutputLimiter()(prepared.response)[0]!);
-      const { order: compiledJob } = prepared;
+      if ('response' in prepared) return post(id, createOutputLimiter()(prepared.response)[0]!);
+      const { job: compiledJob } = prepared;
       const { entry, modules } = compiledJob.program;
       dispatch(id, kind, { ...compiledJob, program: { entry, modules: { ...course, ...modules } } });
     }
-    if ('program' in job) onPrepared({ order: job });
+    if ('program' in job) onPrepared({ job });
     else compiler!.compile(id, job, onPrepared);
   }
 
@@ -74,7 +74,7 @@ export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
       event.preventDefault();
       end(id, 'crashed');
     };
-    worker.postMessage({ port: port2, order: compiledJob }, [port2]);
+    worker.postMessage({ port: port2, job: compiledJob }, [port2]);
     // Delay the spare worker, so that starting it doesn't compete with this run for the CPU.
     setTimeout(keepSpare, 300, kind);
   }

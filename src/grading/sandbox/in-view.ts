@@ -3,6 +3,6 @@ export function isInView(element: Element): boolean {
   return top < innerHeight && bottom > 0;
 }
 
-/** The elements in view, in the page as the server drew it, that will run or grade code. */
-export const willInView = (kind: 'run' | 'grade'): readonly Element[] =>
+/** The visible elements of the server-rendered page that will run or grade code. */
+export const visibleCodeElements = (kind: 'run' | 'grade'): readonly Element[] =>
   [...document.querySelectorAll(`[data-will="${kind}"]`)].filter(isInView);

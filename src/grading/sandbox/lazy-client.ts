@@ -1,12 +1,12 @@
 import type * as Client from './client.ts';
 import { loadFailure } from './load-failure.ts';
-import type { RunEvent, RunHandle, RunRequest } from './runner.ts';
+import type { RunEvent, RunHandle, RunRequest } from './runner-types.ts';
 
-/** The runner, for pages that a reader may leave without running anything. */
+/** Loads the sandbox client lazily, for pages that a reader might leave without running anything. */
 let client: typeof Client | undefined;
 const load = async () => (client ??= await import(/* webpackChunkName: "lockstep-client" */ './client.ts'));
 
-/** As `run` of the client, which loads with the first call. Later runs begin at once. */
+/** Like the client's `run`. The first call loads the client, and later runs start immediately. */
 export function run(request: RunRequest, onEvent: (event: RunEvent) => void): RunHandle {
   if (client) return client.run(request, onEvent);
   let started: RunHandle | undefined;

@@ -1,4 +1,6 @@
-/** Tells the reader that a part of the runner is missing, for example offline before the first visit. */
+/**
+ * The failure to show when part of the runner can't be loaded, for example offline before it has been cached.
+ */
 export function loadFailure(error: unknown) {
   const reason = error instanceof Error ? ` (${error.message})` : '';
   return {

@@ -1,15 +1,15 @@
-import { answerPath, isScenario } from '../verdict/answer-file.ts';
+import { compiledSolutionPath, isScenario } from '../verdict/solution-paths.ts';
 import {
-  partOf,
-  partPath,
-  playPath,
-  rightPath,
-  unfinishedIn,
+  dependencyOf,
+  compiledDependencyPath,
+  statefulTestPath,
+  referencePath,
+  unfinishedModuleFor,
   unfinishedPath,
-  type Imports,
-  type Parts,
+  type AllowedImports,
+  type DependencySources,
 } from '../verdict/dependencies.ts';
-import { answerModules, contractOf, precheck, type Contract } from '../verdict/precheck.ts';
+import { allowedModules, contractOf, precheck, type ModuleContract } from '../verdict/precheck.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { CompileError } from '../compiler/compile.ts';
 import {
@@ -18,30 +18,39 @@ import {
   type CompiledProgram,
   type ProgramModule,
 } from '../compiler/program.ts';
-import type { Job, CompiledJob, WorkerMessage } from './protocol.ts';
-import type { CompiledSuite, GradeRequest } from './runner.ts';
+import type { SandboxJob, CompiledJob, WorkerMessage } from './protocol.ts';
+import type { CompiledSuite, GradeRequest } from './runner-types.ts';
 
-export type Prepared = { readonly order: CompiledJob } | { readonly answer: WorkerMessage };
+/** A compiled job, or the final message for a job that can't run. */
+export type PreparedJob = { readonly job: CompiledJob } | { readonly response: WorkerMessage };
 
 /**
- * Compiles what a job needs outside the worker: a worker lives for one run only, and would have to compile from a
- * cold start.
+ * Compiles a job outside the worker that runs it. That worker lasts for only one run, so its compiler would
+ * always be cold.
  */
-export function prepare(job: Job): Prepared {
+export function prepareJob(job: SandboxJob): PreparedJob {
   try {
     if (job.do === 'run') {
       const { files, entry } = job;
-      return { order: { do: 'run', files, program: compileProgram(files, entry) } };
+      return { job: { do: 'run', files, program: compileProgram(files, entry) } };
     }
-    const refused = precheck(job.exercise, job.answer, job.suite, job.parts);
-    if (refused) return { answer: { say: 'refused', failure: refused } };
+    const failure = precheck(job.exercise, job.answer, job.suite, job.parts);
+    if (failure) return { response: { say: 'refused', failure } };
     const { exercise, suite, seed } = job;
-    return { order: { do: 'grade', exercise, program: gradingProgram(job), right: suite.right, seed } };
+    return {
+      job: {
+        do: 'grade',
+        exercise,
+        program: gradingProgram(job),
+        referenceCount: suite.referenceCount,
+        seed,
+      },
+    };
   } catch (error) {
-    // Report every error, because somebody is waiting for an answer.
+    // Report every error, because the caller is waiting for a response.
     const { name, message, path, line, column, frame } = error as Partial<CompileError> & Error;
     return {
-      answer: {
+      response: {
         say: 'failed',
         failure: { kind: 'does-not-compile', name, message, file: path, line, column, frame },
       },
@@ -51,104 +60,107 @@ export function prepare(job: Job): Prepared {
 
 const suitePath = (exercise: ExerciseId) => `/test/exercises/${exercise}/suite.test.ts`;
 
-/** The files that judge an answer. */
+/** The source files that grade a solution. */
 export interface SuiteFiles {
   readonly suite: string;
   /** The content of `play.ts`, if the exercise has one. */
   readonly play?: string;
-  /** The reference solution, then its variants. None if the answer is a scenario. */
-  readonly right: readonly string[];
-  /** The reference solutions of the exercises whose answers it can import. */
-  readonly parts: Parts;
+  /** The reference solution, then its variants. Empty for a scenario. */
+  readonly references: readonly string[];
+  /** The reference solutions of the exercise's dependencies. */
+  readonly parts: DependencySources;
 }
 
 /** @throws CompileError */
 export function compileSuite(
   exercise: ExerciseId,
-  { suite, play, right, parts }: SuiteFiles,
-  mayImport: Imports,
+  { suite, play, references, parts }: SuiteFiles,
+  mayImport: AllowedImports,
 ): CompiledSuite {
   const resolve = (specifier: string) =>
-    specifier === `#exercise/${exercise}` ? answerPath(exercise) : specifier;
+    specifier === `#exercise/${exercise}` ? compiledSolutionPath(exercise) : specifier;
   const trusted = { guarded: false };
   const modules: Record<string, ProgramModule> = {
     [suitePath(exercise)]: compileModule(suite, suitePath(exercise), resolve, trusted),
   };
-  if (play !== undefined) modules[playPath] = compileModule(play, playPath, resolve, trusted);
-  for (const [nth, text] of right.entries()) {
-    const path = rightPath(nth);
-    modules[path] = compileModule(text, path, resolveFor(exercise, { mayImport }), trusted);
-    addParts(modules, modules[path], parts, { mayImport });
+  if (play !== undefined) modules[statefulTestPath] = compileModule(play, statefulTestPath, resolve, trusted);
+  for (const [index, text] of references.entries()) {
+    const path = referencePath(index);
+    modules[path] = compileModule(text, path, createResolver(exercise, { mayImport }), trusted);
+    addDependencies(modules, modules[path], parts, { mayImport });
   }
-  return { ...contractOf(exercise, suite, mayImport), modules, right: right.length };
+  return { ...contractOf(exercise, suite, mayImport), modules, referenceCount: references.length };
 }
 
-/** The suite as it is, and the answer with its parts, which the right answers use as well. */
+/**
+ * Combines the compiled suite with the learner's solution and dependencies. The correct solutions use the
+ * same dependencies.
+ */
 function gradingProgram(request: GradeRequest): CompiledProgram {
-  const { modules } = answerProgram(request, request.suite);
+  const { modules } = compileSolutionProgram(request, request.suite);
   return { entry: suitePath(request.exercise), modules: { ...request.suite.modules, ...modules } };
 }
 
 /**
- * The answer with instructions for the guard, and all parts that it can reach.
+ * Compiles a solution with instrumentation, together with its transitive dependencies.
  *
  * @throws CompileError
  */
-export function answerProgram(
+export function compileSolutionProgram(
   {
     exercise,
     answer,
     parts = {},
     stub,
   }: Pick<GradeRequest, 'exercise' | 'answer' | 'parts'> & { stub?: string },
-  contract: Pick<Contract, 'mayImport'>,
+  contract: Pick<ModuleContract, 'mayImport'>,
 ): CompiledProgram {
-  const entry = answerPath(exercise);
+  const entry = compiledSolutionPath(exercise);
   if (isScenario(exercise)) return { entry, modules: { [entry]: textModule(answer) } };
-  const compiled = compileModule(answer, entry, resolveFor(exercise, contract), { stub });
+  const compiled = compileModule(answer, entry, createResolver(exercise, contract), { stub });
   const modules = { [entry]: compiled };
-  addParts(modules, compiled, parts, contract);
+  addDependencies(modules, compiled, parts, contract);
   return { entry, modules };
 }
 
-/** A module whose default export is a text. */
+/** A module whose default export is a string. */
 const textModule = (text: string): ProgramModule => ({
   body: `(function(require,exports){exports.default=${JSON.stringify(text)}})`,
   imports: {},
 });
 
-function addParts(
+function addDependencies(
   modules: Record<string, ProgramModule>,
   importer: ProgramModule,
-  parts: Parts,
-  contract: Pick<Contract, 'mayImport'>,
+  parts: DependencySources,
+  contract: Pick<ModuleContract, 'mayImport'>,
 ): void {
-  for (const part of Object.keys(importer.imports).flatMap((specifier) => partOf(specifier) ?? [])) {
-    const path = partPath(part);
+  for (const part of Object.keys(importer.imports).flatMap((specifier) => dependencyOf(specifier) ?? [])) {
+    const path = compiledDependencyPath(part);
     if (Object.hasOwn(modules, path)) continue;
-    const resolve = resolveFor(part, contract);
+    const resolve = createResolver(part, contract);
     modules[path] = compileModule(
       parts[part]!,
       path,
       (specifier) => (specifier === '#course/unfinished' ? unfinishedPath(part) : resolve(specifier)),
-      { apart: true },
+      { isDependency: true },
     );
     modules[unfinishedPath(part)] = compileModule(
-      unfinishedIn(part),
+      unfinishedModuleFor(part),
       unfinishedPath(part),
       (specifier) => specifier,
       { guarded: false },
     );
-    addParts(modules, modules[path], parts, contract);
+    addDependencies(modules, modules[path], parts, contract);
   }
 }
 
-/** Resolves the imports that an answer may use. */
-function resolveFor(exercise: ExerciseId, { mayImport }: Pick<Contract, 'mayImport'>) {
-  const allowed = answerModules(mayImport[exercise] ?? []);
+/** Creates a resolver that accepts only an exercise's allowed imports. */
+function createResolver(exercise: ExerciseId, { mayImport }: Pick<ModuleContract, 'mayImport'>) {
+  const allowed = allowedModules(mayImport[exercise] ?? []);
   return (specifier: string) => {
     if (!allowed.includes(specifier)) return undefined;
-    const part = partOf(specifier);
-    return part === undefined ? specifier : partPath(part);
+    const part = dependencyOf(specifier);
+    return part === undefined ? specifier : compiledDependencyPath(part);
   };
 }

@@ -1,13 +1,17 @@
+/**
+ * The messages between the page, the sandbox frame and its workers. `say` is a message's type, and `do` is a
+ * job's.
+ */
 import type { limits } from '../verdict/limits.ts';
 import type { TestEvent } from '../verdict/test-events.ts';
 import type { ExerciseId, Failure } from '../verdict/verdict.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { CompiledProgram } from '../compiler/program.ts';
-import type { ConsoleEntry, Files, GradeRequest } from './runner.ts';
+import type { ConsoleEntry, SourceFiles, GradeRequest } from './runner-types.ts';
 
 /** A request from the page. */
-export type Job =
-  | { readonly do: 'run'; readonly files: Files; readonly entry: string }
+export type SandboxJob =
+  | { readonly do: 'run'; readonly files: SourceFiles; readonly entry: string }
   | ({ readonly do: 'grade' } & GradeRequest);
 
 /** The same request for a worker, compiled. */
@@ -17,12 +21,12 @@ export type CompiledJob = {
 } &
   /** `files` are used to show the line that failed. */
   (
-    | { readonly do: 'run'; readonly files: Files; readonly program: CompiledProgram }
+    | { readonly do: 'run'; readonly files: SourceFiles; readonly program: CompiledProgram }
     | {
         readonly do: 'grade';
         readonly exercise: ExerciseId;
         readonly program: CompiledProgram;
-        readonly right: number;
+        readonly referenceCount: number;
         readonly seed?: number;
       }
   );
@@ -33,13 +37,13 @@ export type WorkerFailure = Failure & { readonly file?: string };
 export type WorkerMessage =
   | { readonly say: 'alive' }
   | { readonly say: 'console'; readonly entries: readonly ConsoleEntry[]; readonly dropped: number }
-  /** A run of the simulated world that the program printed. */
+  /** A simulation trace that the program printed. */
   | { readonly say: 'trace'; readonly trace: Trace }
-  /** What the page's own file has told, see `tell`. */
+  /** A value that the program passed to `tell` from `#course/page`. */
   | { readonly say: 'told'; readonly value: unknown }
   | { readonly say: 'cleared' }
   | { readonly say: 'journal'; readonly entry: TestEvent }
-  /** The answer is refused before any test runs. */
+  /** The solution was rejected before any test ran. */
   | { readonly say: 'refused'; readonly failure: Failure }
   | { readonly say: 'finished'; readonly ms: number }
   | { readonly say: 'failed'; readonly failure: WorkerFailure };
@@ -50,7 +54,9 @@ export interface DebuggerNotice {
   readonly isAttached: boolean;
 }
 
-/** `blocked`: no sign of progress. `overran`: the whole run took too long. `crashed`: the worker died. */
+/**
+ * `blocked`: no progress for too long. `overran`: the whole run took too long. `crashed`: the worker exited.
+ */
 export type KillReason = 'blocked' | 'overran' | 'crashed' | 'stopped';
 
 export type FrameMessage = WorkerMessage | { readonly say: 'killed'; readonly why: KillReason };
@@ -66,16 +72,16 @@ export type FrameCommand =
       readonly command: 'start';
       readonly id: number;
       readonly kind: RuntimeKind;
-      readonly job: Job | CompiledJob;
-      /** The modules of the course that the program imports, and perhaps others. */
+      readonly job: SandboxJob | CompiledJob;
+      /** At least the course modules that the program imports. */
       readonly course: CompiledProgram['modules'];
     }
   | { readonly command: 'stop'; readonly id: number }
   | { readonly command: 'provide'; readonly part: RuntimePart; readonly source: string };
 
 /** The methods of a MessagePort that a worker needs; the port of a Node worker thread has them, too. */
-export interface Port {
+export interface WorkerPort {
   postMessage(message: unknown): void;
 }
 
-export type Limits = typeof limits;
+export type SandboxLimits = typeof limits;

@@ -35,9 +35,9 @@ const entries: readonly TestEvent[] = [
       state: 'fail',
       error: { name: 'Error', message: 'no', stack: '' },
       compared: { differences, more: 0 },
-      blame: { call, differences, more: 1, line: 4 },
+      wrongCall: { call, differences, more: 1, line: 4 },
       last: call,
-      drawn: { what: 'Math.random()', line: 9 },
+      nondeterministicCall: { what: 'Math.random()', line: 9 },
     },
   },
 ];
@@ -53,12 +53,12 @@ const messages: readonly FrameMessage[] = [
   { say: 'killed', why: 'blocked' },
 ];
 
-describe('a message of the runner', () => {
+describe('a message from the sandbox', () => {
   it.each(messages)('is read as it is: case %#', (message) => {
     expect(readMessage(message)).toEqual(message);
   });
 
-  it('is cut where nobody reads any further', () => {
+  it('has its long strings truncated', () => {
     const read = readMessage({
       say: 'console',
       entries: [{ ...line, text: 'x'.repeat(1e7) }],
@@ -88,7 +88,7 @@ describe('a message of the runner', () => {
     { say: 'failed', failure: { ...failure, message: ['no'] } },
     { say: 'failed', failure: { ...failure, calls: [{ ...call, result: new Map() }] } },
     { say: 'killed', why: 'tired' },
-  ])('that no runner sends is refused in a sentence: case %#', (message) => {
+  ])('is rejected with an explanation if it’s malformed: case %#', (message) => {
     expect(() => readMessage(message)).toThrow(/^[A-Z].+\.$/);
   });
 });

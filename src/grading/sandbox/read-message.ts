@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { readTrace } from '../../sim/trace/read.ts';
 import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
-import type { Plain } from '../verdict/serialize-value.ts';
+import type { SerializedValue } from '../verdict/serialize-value.ts';
 import type { Failure } from '../verdict/verdict.ts';
 import { truncate } from './limit-output.ts';
 import type { FrameMessage } from './protocol.ts';
@@ -11,14 +11,14 @@ export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const time = v.pipe(v.number(), v.finite());
 
 /** Checks the length first, so that nothing reads millions of items. */
-export const listOf = <Item extends v.GenericSchema>(item: Item, most = 2_000) =>
+export const listOf = <Item extends v.GenericSchema>(item: Item, maxLength = 2_000) =>
   v.pipe(
-    v.custom<readonly unknown[]>((value) => Array.isArray(value) && value.length <= most),
+    v.custom<readonly unknown[]>((value) => Array.isArray(value) && value.length <= maxLength),
     v.array(item),
   );
 
-/** An argument or a result, as `createCopier` copies it. */
-const plain = v.custom<Plain>((value) => createSizeEstimator(1_000)(value) < Infinity);
+/** An argument or a result, as `createSerializer` copies it. */
+const plain = v.custom<SerializedValue>((value) => createSizeEstimator(1_000)(value) < Infinity);
 
 const call = v.object({
   name: text,
@@ -59,7 +59,7 @@ const result = v.object({
   state: v.picklist(['pass', 'fail', 'skip']),
   error: v.optional(error),
   compared: v.optional(v.object({ about: v.optional(text), differences, more: count })),
-  blame: v.optional(
+  wrongCall: v.optional(
     v.object({
       call,
       differences,
@@ -73,8 +73,8 @@ const result = v.object({
   ),
   last: v.optional(call),
   waited: v.optional(time),
-  drawn: v.optional(v.object({ what: text, line: count })),
-  isUnsteady: v.optional(v.boolean()),
+  nondeterministicCall: v.optional(v.object({ what: text, line: count })),
+  isFlaky: v.optional(v.boolean()),
   unfinished: v.optional(text),
   endlessLine: v.optional(v.number()),
   suspectLine: v.optional(count),
@@ -125,10 +125,10 @@ const message = v.variant('say', [
 ]) satisfies v.GenericSchema<unknown, FrameMessage | { say: 'alive' }>;
 
 /**
- * Reads what a run says to the page, or to the terminal. A program shares its thread with the code that speaks for it, and may have changed that. So
- * whatever is kept or shown of a run comes through here.
+ * Validates a message from a sandbox. A program shares its thread with the code that sends messages and could
+ * have tampered with it, so everything that's stored or shown must pass through here.
  *
- * @throws TypeError with a sentence, if no runner says this
+ * @throws TypeError if the message is malformed
  */
 export function readMessage(data: unknown): FrameMessage {
   const read = v.safeParse(message, data);
@@ -136,8 +136,8 @@ export function readMessage(data: unknown): FrameMessage {
   return read.output;
 }
 
-/** Ends a run that has said something else than a runner says. */
-export const tampered = ({ message }: Error): Failure => ({
+/** The failure for a run that sent a malformed message. */
+export const malformedMessageFailure = ({ message }: Error): Failure => ({
   kind: 'tampered',
   name: 'TamperError',
   message: `The program interfered with the code runner, so it was stopped. ${message}`,

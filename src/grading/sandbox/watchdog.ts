@@ -1,38 +1,38 @@
-/** In milliseconds: without a sign of progress, and as a whole. */
+/** In milliseconds: how long a run can go without progress, and how long it can take in total. */
 export type TimeLimits = Readonly<Record<'blocked' | 'total', number>>;
 
 export interface Watchdog {
-  /** The run has shown a sign of progress. */
-  heard(): void;
+  /** Records a sign of progress. */
+  heartbeat(): void;
   stop(): void;
 }
 
-const tick = 100;
+const tickMs = 100;
 
 /**
- * Stops a run that is silent for too long, or takes too long as a whole. It counts its own ticks instead of reading a
- * clock: while the machine sleeps, or is too busy for the watchdog, no time passes for the run either. Silence is
- * measured from the first sign of progress, because before that a busy machine is still starting the worker.
+ * Calls `end` if a run is silent for too long, or takes too long in total. It counts timer ticks instead of
+ * reading a clock, so time doesn't count while the machine is suspended or overloaded. Silence is measured
+ * from the first heartbeat, because a busy machine can be slow to start the worker.
  *
- * @param passed how many milliseconds of its time the run has used since the last tick, if the host knows
+ * @param passed the milliseconds that the run has used since the last tick, if the host can measure that
  */
 export function startWatchdog(
   limits: TimeLimits,
   end: (why: 'blocked' | 'overran') => void,
-  passed: () => number | undefined = () => tick,
+  passed: () => number | undefined = () => tickMs,
 ): Watchdog {
   let isAlive = false;
   let silent = 0;
   let total = 0;
   const timer = setInterval(() => {
-    const time = passed() ?? tick;
+    const time = passed() ?? tickMs;
     if (isAlive) silent += time;
     total += time;
     if (silent > limits.blocked) end('blocked');
     else if (total > limits.total) end('overran');
-  }, tick);
+  }, tickMs);
   return {
-    heard() {
+    heartbeat() {
       isAlive = true;
       silent = 0;
     },

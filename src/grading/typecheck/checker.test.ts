@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { readLibrary } from '../cli/library.ts';
-import { hosted } from '../compiler/restrict-globals.ts';
+import { readTypeLibrary } from '../cli/type-library.ts';
+import { hostGlobals } from '../compiler/restrict-globals.ts';
 import { createChecker } from './checker.ts';
 
-const checker = createChecker(await readLibrary());
+const checker = createChecker(await readTypeLibrary());
 const diagnose = (code: string) => checker.diagnose({ '/a.ts': code }, '/a.ts');
 const messages = (code: string) => diagnose(code).map(({ message }) => message);
 /** The offset of the `¦` in the code, and the code without it. */
@@ -52,10 +52,10 @@ describe('a type problem', () => {
     ]);
   });
 
-  it('is no name that exists wherever the program runs', () => {
+  it('isn’t reported for globals that exist on every platform', () => {
     // `globals.ts` says why.
     const others = /^(Event|EventTarget|DOMException|MessageChannel|MessagePort|AbortSignal)$/;
-    expect(messages(hosted.filter((name) => !others.test(name)).join(';\n'))).toEqual([]);
+    expect(messages(hostGlobals.filter((name) => !others.test(name)).join(';\n'))).toEqual([]);
     expect(
       messages(
         'const text: string = btoa("a") + new TextDecoder().decode(new TextEncoder().encode("a")) + new URLSearchParams([["a", "b"]]);',

@@ -1,24 +1,24 @@
 import ts from 'typescript';
-import { whyMissing } from '../verdict/missing-globals.ts';
-import { partFile, partOf } from '../verdict/dependencies.ts';
+import { explainMissingGlobal } from '../verdict/missing-globals.ts';
+import { dependencyFile, dependencyOf } from '../verdict/dependencies.ts';
 import type { TypeProblem } from '../verdict/type-problems.ts';
-import { tooManyParts } from '../compiler/syntax-errors.ts';
+import { tooComplexMessage } from '../compiler/syntax-errors.ts';
 import { resolveRelative } from '../compiler/resolve.ts';
-import type { Files } from '../compiler/program.ts';
-import { options } from './options.ts';
+import type { SourceFiles } from '../compiler/program.ts';
+import { learnerCompilerOptions } from './options.ts';
 
-/** The declarations against which programs are checked, made by ../node/library.ts. */
-export interface Library {
+/** The declarations against which programs are checked. ../cli/declarations.ts collects them. */
+export interface TypeLibrary {
   /** Path → text, below `/~lib/`. */
-  readonly files: Files;
+  readonly files: SourceFiles;
   /** Specifier → path, for example `#course/sim` → `/~lib/src/sim/index.d.ts`. */
   readonly modules: Readonly<Record<string, string>>;
 }
 
-export const LIBRARY = '/~lib/';
+export const LIBRARY_ROOT = '/~lib/';
 
 /** Offsets count UTF-16 units from the start of the file. */
-export interface Hover {
+export interface HoverInfo {
   readonly from: number;
   readonly to: number;
   /** The declaration in pieces, each with TypeScript's name for its kind. */
@@ -27,7 +27,7 @@ export interface Hover {
 }
 
 export interface Completions {
-  /** Where the word begins that the option replaces. */
+  /** The offset of the word that a completion replaces. */
   readonly from: number;
   readonly options: readonly CompletionOption[];
 }
@@ -40,55 +40,60 @@ export interface CompletionOption {
   readonly rank: number;
 }
 
-export type Definition =
+export type DefinitionLocation =
   | { readonly in: 'files'; readonly path: string; readonly line: number; readonly column: number }
   /** Declared in a module of the course or in the language itself, so the learner has no file for it. */
   | { readonly in: 'library' };
 
-/** Every question contains all the current files, so that no answer is about old ones. */
-export interface Checker {
-  diagnose(files: Files, path: string): TypeProblem[];
-  hover(files: Files, path: string, offset: number): Hover | undefined;
+/** Every request includes all current files, so that no result is based on stale ones. */
+export interface TypeChecker {
+  diagnose(files: SourceFiles, path: string): TypeProblem[];
+  hover(files: SourceFiles, path: string, offset: number): HoverInfo | undefined;
   /**
-   * @param typed the character that triggered the question: only some dots and quotation marks begin something to
-   * complete
+   * @param typed the character that triggered the request. Only some dots and quotation marks start a
+   * completion.
    */
-  complete(files: Files, path: string, offset: number, typed?: string): Completions | undefined;
+  complete(files: SourceFiles, path: string, offset: number, typed?: string): Completions | undefined;
   /** The type and documentation of an option. */
-  describe(files: Files, path: string, offset: number, label: string): Omit<Hover, 'from' | 'to'> | undefined;
-  definition(files: Files, path: string, offset: number): Definition | undefined;
+  describe(
+    files: SourceFiles,
+    path: string,
+    offset: number,
+    label: string,
+  ): Omit<HoverInfo, 'from' | 'to'> | undefined;
+  definition(files: SourceFiles, path: string, offset: number): DefinitionLocation | undefined;
 }
 
 /**
  * TypeScript's language service over files in memory. The page's worker and the command line both use this function,
  * so a type error has the same message and the same place in both.
  */
-export function createChecker(library: Library, jsDocParsingMode?: ts.JSDocParsingMode): Checker {
+export function createChecker(library: TypeLibrary, jsDocParsingMode?: ts.JSDocParsingMode): TypeChecker {
   const files = virtualFiles(library);
   const service = ts.createLanguageService({ ...languageHost(library, files), jsDocParsingMode });
 
   return {
-    diagnose(now, path) {
-      files.replace(now);
+    diagnose(current, path) {
+      files.replace(current);
       return diagnosticsOf(service, path)
-        .map((diagnostic) => problem(diagnostic, now[path]!))
+        .map((diagnostic) => toTypeProblem(diagnostic, current[path]!))
         .sort((a, b) => a.line - b.line || a.column - b.column);
     },
 
-    hover(now, path, offset) {
-      files.replace(now);
+    hover(current, path, offset) {
+      files.replace(current);
       const info = service.getQuickInfoAtPosition(path, offset);
       if (!info) return undefined;
       const { start, length } = info.textSpan;
-      return { from: start, to: start + length, ...described(info) };
+      return { from: start, to: start + length, ...toDescription(info) };
     },
 
-    complete(now, path, offset, typed) {
-      files.replace(now);
+    complete(current, path, offset, typed) {
+      files.replace(current);
       const triggerCharacter = triggers.find((character) => character === typed);
       const found = service.getCompletionsAtPosition(path, offset, { triggerCharacter });
       if (!found) return undefined;
-      const word = /[\w$]*$/.exec(now[path]!.slice(0, offset))![0];
+      const word = /[\w$]*$/.exec(current[path]!.slice(0, offset))![0];
       const span = found.optionalReplacementSpan;
       return {
         from: span ? span.start : offset - word.length,
@@ -100,8 +105,8 @@ export function createChecker(library: Library, jsDocParsingMode?: ts.JSDocParsi
       };
     },
 
-    describe(now, path, offset, label) {
-      files.replace(now);
+    describe(current, path, offset, label) {
+      files.replace(current);
       const details = service.getCompletionEntryDetails(
         path,
         offset,
@@ -111,15 +116,15 @@ export function createChecker(library: Library, jsDocParsingMode?: ts.JSDocParsi
         undefined,
         undefined,
       );
-      return details && described(details);
+      return details && toDescription(details);
     },
 
-    definition(now, path, offset) {
-      files.replace(now);
+    definition(current, path, offset) {
+      files.replace(current);
       const found = service.getDefinitionAtPosition(path, offset) ?? [];
-      const own = found.find(({ fileName }) => Object.hasOwn(now, fileName));
+      const own = found.find(({ fileName }) => Object.hasOwn(current, fileName));
       if (!own) return found.length > 0 ? { in: 'library' } : undefined;
-      return { in: 'files', path: own.fileName, ...placeOf(now[own.fileName]!, own.textSpan.start) };
+      return { in: 'files', path: own.fileName, ...positionOf(current[own.fileName]!, own.textSpan.start) };
     },
   };
 }
@@ -128,17 +133,17 @@ export function createChecker(library: Library, jsDocParsingMode?: ts.JSDocParsi
 function diagnosticsOf(service: ts.LanguageService, path: string): DiagnosticAt[] {
   try {
     const found = [...service.getSyntacticDiagnostics(path), ...service.getSemanticDiagnostics(path)];
-    const never = found.filter(({ code }) => code === unreachableCode);
-    return found.filter(({ start = 0 }) => !never.some((each) => covers(each, start)));
+    const unreachable = found.filter(({ code }) => code === unreachableCode);
+    return found.filter(({ start = 0 }) => !unreachable.some((each) => covers(each, start)));
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    return [{ code: 0, category: ts.DiagnosticCategory.Warning, messageText: tooManyParts }];
+    return [{ code: 0, category: ts.DiagnosticCategory.Warning, messageText: tooComplexMessage }];
   }
 }
 
 /**
- * After an endless loop or a `throw`, TypeScript knows no types of variables any more, and finds errors that are none. It
- * reports such code as an error of its own, which is left out, too: code that never runs does no harm.
+ * In unreachable code, such as after an infinite loop or a `throw`, TypeScript loses its narrowing and
+ * reports false errors. Those are dropped, along with the harmless "unreachable code" error itself.
  */
 const unreachableCode = 7027;
 const covers = ({ start = 0, length = 0 }: DiagnosticAt, offset: number): boolean =>
@@ -151,37 +156,37 @@ const triggers = ['.', "'", '"', '`'] as const;
 
 interface VirtualFiles {
   /** Replaces the files; a file whose text has changed gets a new version. */
-  replace(now: Files): void;
+  replace(current: SourceFiles): void;
   paths(): string[];
   isOwn(path: string): boolean;
   read(path: string): string | undefined;
   version(path: string): string;
 }
 
-function virtualFiles(library: Library): VirtualFiles {
-  let own: Files = {};
+function virtualFiles(library: TypeLibrary): VirtualFiles {
+  let own: SourceFiles = {};
   const known = new Map<string, { text: string; version: number }>();
   return {
-    replace(now) {
-      own = now;
-      for (const [path, text] of Object.entries(now)) {
+    replace(current) {
+      own = current;
+      for (const [path, text] of Object.entries(current)) {
         const before = known.get(path);
         if (before?.text !== text) known.set(path, { text, version: (before?.version ?? 0) + 1 });
       }
     },
-    paths: () => [`${LIBRARY}globals.d.ts`, ...Object.keys(own)],
+    paths: () => [`${LIBRARY_ROOT}globals.d.ts`, ...Object.keys(own)],
     isOwn: (path) => Object.hasOwn(own, path),
     read: (path) => own[path] ?? library.files[path],
     version: (path) => String(known.get(path)?.version ?? 0),
   };
 }
 
-function languageHost(library: Library, files: VirtualFiles): ts.LanguageServiceHost {
+function languageHost(library: TypeLibrary, files: VirtualFiles): ts.LanguageServiceHost {
   const exists = (path: string) => files.read(path) !== undefined;
   return {
-    getCompilationSettings: () => options,
+    getCompilationSettings: () => learnerCompilerOptions,
     getCurrentDirectory: () => '/',
-    getDefaultLibFileName: () => `${LIBRARY}lib.es2023.d.ts`,
+    getDefaultLibFileName: () => `${LIBRARY_ROOT}lib.es2023.d.ts`,
     getScriptFileNames: files.paths,
     getScriptVersion: files.version,
     getScriptSnapshot(path) {
@@ -203,10 +208,15 @@ function languageHost(library: Library, files: VirtualFiles): ts.LanguageService
 }
 
 /** Resolves imports like the runner, so that the checked files are those that run. */
-function resolveOwn(specifier: string, importer: string, has: (path: string) => boolean, library: Library) {
+function resolveOwn(
+  specifier: string,
+  importer: string,
+  has: (path: string) => boolean,
+  library: TypeLibrary,
+) {
   if (/^[./]/.test(specifier)) return resolveRelative(specifier, importer, has);
-  const part = partOf(specifier);
-  if (part !== undefined) return [partFile(part)].find(has);
+  const part = dependencyOf(specifier);
+  if (part !== undefined) return [dependencyFile(part)].find(has);
   const importable = specifier.startsWith('#course/') || specifier === 'vitest';
   return importable ? library.modules[specifier] : undefined;
 }
@@ -215,7 +225,7 @@ function resolveInLibrary(
   specifier: string,
   importer: string,
   has: (path: string) => boolean,
-  library: Library,
+  library: TypeLibrary,
 ) {
   if (!specifier.startsWith('.')) return library.modules[specifier];
   return resolveRelative(specifier.replace(/(\.d)?\.[jt]s$/, '.d.ts'), importer, has);
@@ -228,28 +238,28 @@ const severities: Record<ts.DiagnosticCategory, TypeProblem['severity']> = {
   [ts.DiagnosticCategory.Message]: 'info',
 };
 
-function problem(
+function toTypeProblem(
   { start = 0, length = 0, code, category, messageText }: DiagnosticAt,
   text: string,
 ): TypeProblem {
-  const end = placeOf(text, start + length);
+  const end = positionOf(text, start + length);
   return {
-    ...placeOf(text, start),
+    ...positionOf(text, start),
     endLine: end.line,
     endColumn: end.column,
     code,
-    message: inWords(messageText),
+    message: formatDiagnosticMessage(messageText),
     severity: severities[category],
   };
 }
 
 /** Counts lines as editors do, by `\n`; TypeScript also ends one at U+2028. */
-function placeOf(text: string, offset: number): { line: number; column: number } {
+function positionOf(text: string, offset: number): { line: number; column: number } {
   const before = text.slice(0, offset).split('\n');
   return { line: before.length, column: before.at(-1)!.length + 1 };
 }
 
-function described({ displayParts = [], documentation }: ts.QuickInfo | ts.CompletionEntryDetails) {
+function toDescription({ displayParts = [], documentation }: ts.QuickInfo | ts.CompletionEntryDetails) {
   // For something imported, the last line only repeats the import.
   const last = displayParts.findLastIndex(({ kind }) => kind === 'lineBreak');
   const repeats = displayParts[1]?.text === 'alias' && displayParts[last + 1]?.text === 'import';
@@ -266,7 +276,7 @@ function described({ displayParts = [], documentation }: ts.QuickInfo | ts.Compl
  *
  * TypeScript explains an error as a tree: the first line says what is wrong, and each deeper level says why.
  */
-function inWords(message: string | ts.DiagnosticMessageChain): string {
+function formatDiagnosticMessage(message: string | ts.DiagnosticMessageChain): string {
   const text = ts
     .flattenDiagnosticMessageText(message, '\n')
     .split('\n')
@@ -277,6 +287,6 @@ function inWords(message: string | ts.DiagnosticMessageChain): string {
     .replace(/ Do you need to (install type definitions|change your target library)\b.*$/, '');
   if (/^Cannot find name 'node:/.test(text)) return text.replace('name', 'module');
   const name = /^Cannot find name '(\w+)'/.exec(text)?.[1];
-  const missing = whyMissing(name);
+  const missing = explainMissingGlobal(name);
   return missing === undefined ? text : `Cannot find name '${name}'. ${missing}`;
 }

@@ -1,6 +1,6 @@
 import service from '@generated/lockstep-language/default/service.json';
-import { createLanguage } from './language.ts';
-import { watched } from './worker-load-error.ts';
+import { createLanguageClient } from './language-client.ts';
+import { forwardLoadErrors } from './worker-load-error.ts';
 
-/** The page's only language worker. Import this module late, because no page should load it at first. */
-export const language = createLanguage(() => watched(new Worker(service.url)) as never);
+/** The page's shared language service. Import this module lazily, to keep it out of the initial bundle. */
+export const language = createLanguageClient(() => forwardLoadErrors(new Worker(service.url)) as never);

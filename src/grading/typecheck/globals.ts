@@ -1,9 +1,10 @@
 /**
- * The globals that a program has besides ECMAScript, both in the page's worker and in Node. They do not include the
- * DOM: a name that does not exist at run time must not exist for the type checker. `Event` and its relatives exist, and
- * are left out all the same, because many files forget to import an `Event` of their own.
+ * Declarations of the globals that a program has besides ECMAScript's, in both the browser's worker and Node.
+ * The DOM is omitted, because a name that doesn't exist at run time must not type-check. `Event` and related
+ * types do exist but are omitted too, so that forgetting to import an exercise's own `Event` type is an
+ * error.
  */
-export const globals = `
+export const globalDeclarations = `
 interface Console {
   log(...values: unknown[]): void;
   info(...values: unknown[]): void;

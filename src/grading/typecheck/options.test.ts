@@ -1,13 +1,13 @@
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { root } from '../../lib/node/repo-root.ts';
-import { options } from './options.ts';
+import { learnerCompilerOptions } from './options.ts';
 
 it('checks learners’ code as strictly as tsconfig.json checks the course', () => {
   const { config } = ts.readConfigFile(`${root}/tsconfig.json`, ts.sys.readFile);
   const course = ts.parseJsonConfigFileContent(config, ts.sys, root).options;
   // Intended differences: a learner’s program has no DOM, no Node, no JSX, and only the lesson’s files beside it.
-  const own: ts.CompilerOptions = { ...options };
+  const own: ts.CompilerOptions = { ...learnerCompilerOptions };
   for (const key of [
     'lib',
     'types',
@@ -21,6 +21,6 @@ it('checks learners’ code as strictly as tsconfig.json checks the course', () 
     delete own[key];
   }
   expect(own).toEqual(course);
-  expect(options.lib).toEqual(['lib.es2023.d.ts']);
-  expect(options.types).toEqual([]);
+  expect(learnerCompilerOptions.lib).toEqual(['lib.es2023.d.ts']);
+  expect(learnerCompilerOptions.types).toEqual([]);
 });

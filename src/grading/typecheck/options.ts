@@ -4,7 +4,7 @@ import ts from 'typescript';
  * Learners' code is checked as strictly as the course itself (tsconfig.json; options.test.ts compares the two), but
  * for a program that runs outside a page.
  */
-export const options: ts.CompilerOptions = {
+export const learnerCompilerOptions: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2022,
   lib: ['lib.es2023.d.ts'],
   types: [],
@@ -15,7 +15,7 @@ export const options: ts.CompilerOptions = {
   noUncheckedIndexedAccess: true,
   noImplicitOverride: true,
   noFallthroughCasesInSwitch: true,
-  allowUnreachableCode: false, // `checker.ts` needs to know it
+  allowUnreachableCode: false, // `checker.ts` uses this error to find unreachable code
   exactOptionalPropertyTypes: false,
   verbatimModuleSyntax: true,
   isolatedModules: true,

@@ -1,54 +1,66 @@
 import type { TypeProblem } from '../verdict/type-problems.ts';
-import type { Files } from '../compiler/program.ts';
-import type { Checker, Completions, Definition, Hover } from './checker.ts';
+import type { SourceFiles } from '../compiler/program.ts';
+import type { TypeChecker, Completions, DefinitionLocation, HoverInfo } from './checker.ts';
 
-interface Place {
-  readonly files: Files;
+interface CursorPosition {
+  readonly files: SourceFiles;
   readonly path: string;
   readonly offset: number;
 }
 
-/** The page's questions to its language worker. Every question contains the files that it is about. */
-export interface Questions {
-  readonly diagnose: { readonly files: Files };
-  readonly hover: Place;
-  /** `typed`: the character that triggered the question; absent if the reader asked for it. */
-  readonly complete: Place & { readonly typed?: string };
-  readonly describe: Place & { readonly label: string };
-  readonly definition: Place;
+/**
+ * The parameters of each kind of request to the language worker. Every request includes the current files.
+ */
+export interface LanguageRequestParams {
+  readonly diagnose: { readonly files: SourceFiles };
+  readonly hover: CursorPosition;
+  /**
+   * `typed` is the character that triggered the request. It's absent if the user invoked completion
+   * explicitly.
+   */
+  readonly complete: CursorPosition & { readonly typed?: string };
+  readonly describe: CursorPosition & { readonly label: string };
+  readonly definition: CursorPosition;
 }
 
-export type Kind = keyof Questions;
+export type LanguageRequestKind = keyof LanguageRequestParams;
 
-export interface Answers {
+export interface LanguageResponses {
   /** Path → its problems, for every file. */
   readonly diagnose: Readonly<Record<string, readonly TypeProblem[]>>;
-  readonly hover: Hover | undefined;
+  readonly hover: HoverInfo | undefined;
   readonly complete: Completions | undefined;
-  readonly describe: Omit<Hover, 'from' | 'to'> | undefined;
-  readonly definition: Definition | undefined;
+  readonly describe: Omit<HoverInfo, 'from' | 'to'> | undefined;
+  readonly definition: DefinitionLocation | undefined;
 }
 
-/** A question as it is sent; its id comes back with the answer. */
-export type Asked = {
-  [K in Kind]: { readonly id: number; readonly ask: K; readonly question: Questions[K] };
-}[Kind];
+/** A request message. The response has the same `id`. */
+export type LanguageRequest = {
+  [K in LanguageRequestKind]: {
+    readonly id: number;
+    readonly ask: K;
+    readonly question: LanguageRequestParams[K];
+  };
+}[LanguageRequestKind];
 
-export type WorkerMessage =
+export type LanguageWorkerMessage =
   | { readonly say: 'ready' }
-  | { readonly say: 'answer'; readonly id: number; readonly answer: Answers[Kind] }
+  | { readonly say: 'answer'; readonly id: number; readonly answer: LanguageResponses[LanguageRequestKind] }
   | { readonly say: 'failed'; readonly id: number; readonly message: string };
 
-export function answer(checker: Checker, asked: Asked): Answers[Kind] {
-  const { files } = asked.question;
-  switch (asked.ask) {
+export function handleRequest(
+  checker: TypeChecker,
+  request: LanguageRequest,
+): LanguageResponses[LanguageRequestKind] {
+  const { files } = request.question;
+  switch (request.ask) {
     case 'diagnose':
       return Object.fromEntries(Object.keys(files).map((path) => [path, checker.diagnose(files, path)]));
     case 'complete':
-      return checker.complete(files, asked.question.path, asked.question.offset, asked.question.typed);
+      return checker.complete(files, request.question.path, request.question.offset, request.question.typed);
     case 'describe':
-      return checker.describe(files, asked.question.path, asked.question.offset, asked.question.label);
+      return checker.describe(files, request.question.path, request.question.offset, request.question.label);
     default:
-      return checker[asked.ask](files, asked.question.path, asked.question.offset);
+      return checker[request.ask](files, request.question.path, request.question.offset);
   }
 }

@@ -1,15 +1,15 @@
-export const workerIsMissing = 'lockstep:worker-is-missing';
+export const workerLoadErrorEvent = 'lockstep:worker-is-missing';
 
 /**
- * Only a worker itself hears that its script could not be loaded. This passes it on to the window, and so to
+ * A worker's load error fires only on the Worker object. This forwards it to the window, for
  * src/features/bootstrap/chunk-load-recovery.ts.
  */
-export function watched(worker: Worker): Worker {
+export function forwardLoadErrors(worker: Worker): Worker {
   worker.addEventListener('error', (event) => {
-    // An error of the running script has a message, and is another matter.
+    // An `ErrorEvent` is a runtime error, not a load error.
     if (event instanceof ErrorEvent) return;
-    dispatchEvent(new Event(workerIsMissing));
-    // The service worker keeps an old edition, but not its largest scripts.
+    dispatchEvent(new Event(workerLoadErrorEvent));
+    // The service worker might be serving an old version of the site, whose largest scripts it doesn't cache.
     navigator.serviceWorker
       ?.getRegistration()
       .then((registration) => registration?.update())

@@ -1,19 +1,19 @@
 import library from 'lockstep:library';
 import { createChecker } from './checker.ts';
-import { answer, type Asked, type WorkerMessage } from './protocol.ts';
+import { handleRequest, type LanguageRequest, type LanguageWorkerMessage } from './protocol.ts';
 
 /** The page's language worker, shared by all editors. Built by src/plugins/typecheck-worker.ts. */
-const say = (message: WorkerMessage) => postMessage(message);
+const send = (message: LanguageWorkerMessage) => postMessage(message);
 
 const checker = createChecker(library);
-// Read and bind the libraries before the first question.
+// Parse and bind the libraries before the first request.
 checker.diagnose({ '/nothing.ts': '' }, '/nothing.ts');
-say({ say: 'ready' });
+send({ say: 'ready' });
 
-addEventListener('message', ({ data }: MessageEvent<Asked>) => {
+addEventListener('message', ({ data }: MessageEvent<LanguageRequest>) => {
   try {
-    say({ say: 'answer', id: data.id, answer: answer(checker, data) });
+    send({ say: 'answer', id: data.id, answer: handleRequest(checker, data) });
   } catch (error) {
-    say({ say: 'failed', id: data.id, message: String(error) });
+    send({ say: 'failed', id: data.id, message: String(error) });
   }
 });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { buildVerdict } from './build-verdict.ts';
-import type { TestEvent, RawResult } from './test-events.ts';
+import type { TestEvent, RawTestResult } from './test-events.ts';
 
-describe('a journal', () => {
+describe('buildVerdict', () => {
   const tests = ['opens', 'closes', 'a cluster'];
-  const journal: TestEvent[] = [
+  const events: TestEvent[] = [
     { at: 'printed', lines: ['loaded'], dropped: 0 },
     { at: 'collected', tests },
     { at: 'start', test: 'opens' },
-    { at: 'printed', lines: Array.from({ length: 21 }, (_, nth) => `line ${nth + 1}`), dropped: 4 },
+    { at: 'printed', lines: Array.from({ length: 21 }, (_, index) => `line ${index + 1}`), dropped: 4 },
     { at: 'end', test: 'opens', result: { state: 'pass' } },
     { at: 'end', test: 'a cluster', result: { state: 'skip', skipped: 'Steps come first.' } },
   ];
 
   it('reports for each test its result, why it was skipped, and what it printed', () => {
-    const verdict = buildVerdict('c/e', '', journal, 'completed');
+    const verdict = buildVerdict('c/e', '', events, 'completed');
     expect(verdict.printed).toEqual(['loaded']);
     expect(verdict.tests).toEqual([
       { name: 'opens', state: 'passed', printed: expect.arrayContaining(['line 20', '… and 5 more lines']) },
@@ -24,7 +24,7 @@ describe('a journal', () => {
     expect(verdict.tests[0]!.printed).toHaveLength(21);
   });
 
-  const failureOf = (result: Partial<RawResult>) =>
+  const failureOf = (result: Partial<RawTestResult>) =>
     buildVerdict(
       'c/e',
       '',
@@ -44,11 +44,11 @@ describe('a journal', () => {
     expect(failureOf({ error }).kind).toBe('threw');
   });
 
-  it('says that an answer is nondeterministic, and why', () => {
-    expect(failureOf({ drawn: { what: 'Math.random()', line: 3 } })).toMatchObject({
+  it('says that a solution is nondeterministic, and why', () => {
+    expect(failureOf({ nondeterministicCall: { what: 'Math.random()', line: 3 } })).toMatchObject({
       kind: 'nondeterministic',
       line: 3,
     });
-    expect(failureOf({ isUnsteady: true }).kind).toBe('nondeterministic');
+    expect(failureOf({ isFlaky: true }).kind).toBe('nondeterministic');
   });
 });

@@ -1,40 +1,44 @@
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
-import { differenceInWords, matcherInWords } from './messages.ts';
-import { answerLine } from './answer-file.ts';
-import { lineOfAnswer } from './line-of-answer.ts';
+import { formatDifference, formatMatcherMessage } from './messages.ts';
+import { solutionLineInStack } from './solution-paths.ts';
+import { lineOfResult } from './line-of-result.ts';
 import { codeFrame } from '../compiler/code-frame.ts';
-import { elsewhere, endlessLoopMessage, seconds } from '../compiler/loop-guard.ts';
-import { whyMissing } from './missing-globals.ts';
+import { unreportedLine, endlessLoopMessage, formatSeconds } from '../compiler/loop-guard.ts';
+import { explainMissingGlobal } from './missing-globals.ts';
 import type { Comparison } from './comparison.ts';
-import type { Ending, TestEvent, RawError, RawResult } from './test-events.ts';
-import { limits, mostPrinted } from './limits.ts';
+import type { RunEnding, TestEvent, RawError, RawTestResult } from './test-events.ts';
+import { limits, maxPrintedLines } from './limits.ts';
 import { concludeVerdict, type ExerciseId, type Failure, type TestVerdict, type Verdict } from './verdict.ts';
 
-/** Turns a journal into a verdict, even if it ends early. Pure: the same journal gives the same verdict. */
+/**
+ * Builds a verdict from the events of a test run, even if the run ended early. It's a pure function.
+ *
+ * @param solution the learner's source code, for code frames
+ */
 export function buildVerdict(
   exercise: ExerciseId,
-  answer: string,
-  journal: readonly TestEvent[],
-  ending: Ending,
+  solution: string,
+  events: readonly TestEvent[],
+  ending: RunEnding,
 ): Verdict {
-  const collected = journal.find((entry) => entry.at === 'collected');
+  const collected = events.find((event) => event.at === 'collected');
   if (!collected) return concludeVerdict(exercise, [], loadingFailure(ending));
   if (collected.waited !== undefined)
     return concludeVerdict(
       exercise,
       [],
-      timedOut(`${waitedInWords('file', collected.waited)} Look for a top-level \`await\`.`),
+      timedOut(`${formatWait('file', collected.waited)} Look for a top-level \`await\`.`),
     );
-  if (collected.error) return concludeVerdict(exercise, [], failureFrom(collected.error, answer));
+  if (collected.error) return concludeVerdict(exercise, [], failureFromError(collected.error, solution));
   if (collected.tampered !== undefined)
     return concludeVerdict(exercise, [], tamperedFailure(collected.tampered));
 
   const verdicts = new Map<string, TestVerdict>();
-  for (const entry of journal) {
-    if (entry.at === 'start') verdicts.set(entry.test, interrupted(entry.test, ending));
-    if (entry.at === 'end') verdicts.set(entry.test, testVerdict(entry.test, entry.result, answer));
+  for (const event of events) {
+    if (event.at === 'start') verdicts.set(event.test, interrupted(event.test, ending));
+    if (event.at === 'end') verdicts.set(event.test, testVerdict(event.test, event.result, solution));
   }
-  const printed = printedIn(journal);
+  const printed = printedIn(events);
   const tests = collected.tests.map((name): TestVerdict => {
     const verdict = verdicts.get(name) ?? { name, state: 'not-run' };
     return { ...verdict, ...printed.get(name) };
@@ -44,86 +48,93 @@ export function buildVerdict(
 
 const whileLoading = '';
 
-/** By the name of the test that was running when it was printed. */
-function printedIn(journal: readonly TestEvent[]): Map<string, { readonly printed: readonly string[] }> {
+/** Groups console output by the test that was running. */
+function printedIn(events: readonly TestEvent[]): Map<string, { readonly printed: readonly string[] }> {
   const lines = new Map<string, string[]>();
-  const cut = new Map<string, number>();
+  const droppedCounts = new Map<string, number>();
   let test = whileLoading;
-  for (const entry of journal) {
-    if (entry.at === 'start') test = entry.test;
-    if (entry.at !== 'printed') continue;
-    const all = [...(lines.get(test) ?? []), ...entry.lines];
-    lines.set(test, all.slice(0, mostPrinted));
-    cut.set(test, (cut.get(test) ?? 0) + all.slice(mostPrinted).length + entry.dropped);
+  for (const event of events) {
+    if (event.at === 'start') test = event.test;
+    if (event.at !== 'printed') continue;
+    const all = [...(lines.get(test) ?? []), ...event.lines];
+    lines.set(test, all.slice(0, maxPrintedLines));
+    droppedCounts.set(
+      test,
+      (droppedCounts.get(test) ?? 0) + all.slice(maxPrintedLines).length + event.dropped,
+    );
   }
   return new Map(
     [...lines].map(([test, printed]) => {
-      const more = cut.get(test)!;
+      const more = droppedCounts.get(test)!;
       return [test, { printed: more > 0 ? [...printed, `… and ${more} more lines`] : printed }];
     }),
   );
 }
 
-function testVerdict(name: string, result: RawResult, answer: string): TestVerdict {
+function testVerdict(name: string, result: RawTestResult, solution: string): TestVerdict {
   const { tampered, unfinished, endlessLine, waited, state, error = noError, last, skipped } = result;
   if (tampered !== undefined) return { name, state: 'failed', failure: tamperedFailure(tampered) };
   if (unfinished !== undefined) return { name, state: 'todo', todo: unfinished };
-  const endless =
+  const timeout =
     endlessLine !== undefined
-      ? endlessLoop(endlessLine, answer)
-      : waited !== undefined && timedOut(waitedInWords('test', waited));
-  if (endless) return { name, state: 'timed-out', failure: { ...endless, ...(last && { calls: [last] }) } };
+      ? endlessLoop(endlessLine, solution)
+      : waited !== undefined && timedOut(formatWait('test', waited));
+  if (timeout) return { name, state: 'timed-out', failure: { ...timeout, ...(last && { calls: [last] }) } };
   if (state === 'pass') return { name, state: 'passed' };
   if (state === 'skip') return { name, state: 'not-run', ...(skipped !== undefined && { why: skipped }) };
-  return { name, state: 'failed', failure: testFailure(error, result, answer) };
+  return { name, state: 'failed', failure: testFailure(error, result, solution) };
 }
 
-export function testFailure(error: RawError, result: RawResult, answer: string): Failure {
-  const { blame, drawn, isUnsteady = false } = result;
-  if (drawn)
+export function testFailure(error: RawError, result: RawTestResult, solution: string): Failure {
+  const { wrongCall, nondeterministicCall, isFlaky = false } = result;
+  if (nondeterministicCall)
     return nondeterministic(
-      `Your solution calls \`${drawn.what}\` on line ${drawn.line}, so it isn’t deterministic. Use only the function’s arguments.`,
-      drawn.line,
-      answer,
+      `Your solution calls \`${nondeterministicCall.what}\` on line ${nondeterministicCall.line}, so it isn’t deterministic. Use only the function’s arguments.`,
+      nondeterministicCall.line,
+      solution,
     );
-  if (isUnsteady)
+  if (isFlaky)
     return nondeterministic(
       'This test failed once and passed when it was repeated, so your solution depends on state outside its functions. Use only the function’s arguments.',
       undefined,
-      answer,
+      solution,
     );
-  if (!blame) return failureFrom(error, answer, result);
-  const { call, earlier, differences, more, sentence, stack = '' } = blame;
-  const line = answerLine(stack) ?? (blame.line && lineOfAnswer(answer, blame, differences[0]?.at));
+  if (!wrongCall) return failureFromError(error, solution, result);
+  const { call, earlier, differences, more, sentence, stack = '' } = wrongCall;
+  const line =
+    solutionLineInStack(stack) ?? (wrongCall.line && lineOfResult(solution, wrongCall, differences[0]?.at));
   return {
     kind: call.threw === undefined || earlier ? 'wrong' : 'threw',
     name: call.threw === undefined || earlier ? 'AssertionError' : error.name,
-    message: sentence ?? comparisonInWords(blame),
+    message: sentence ?? formatComparison(wrongCall),
     calls: earlier ? [earlier, call] : [call],
     ...(differences.length > 0 && { differences }),
     ...(more > 0 && { moreDifferences: more }),
-    ...at(line, answer),
+    ...sourceLocation(line, solution),
   };
 }
 
-const nondeterministic = (message: string, line: number | undefined, answer: string): Failure => ({
+const nondeterministic = (message: string, line: number | undefined, solution: string): Failure => ({
   kind: 'nondeterministic',
   name: 'NondeterministicError',
   message,
-  ...at(line, answer),
+  ...sourceLocation(line, solution),
 });
 
-const waitedInWords = (what: 'file' | 'test', ms: number) =>
-  `The ${what} waited ${seconds(ms)} for a promise that never settled.`;
+const formatWait = (what: 'file' | 'test', ms: number) =>
+  `The ${what} waited ${formatSeconds(ms)} for a promise that never settled.`;
 
-/** `suspectLine` is the line that caused a wrong value, if only one function of the learner's ran. */
-export function failureFrom(
+/**
+ * Converts an error to a failure. `suspectLine` is the line that caused a wrong value, which is known if only
+ * one of the solution's functions ran.
+ */
+export function failureFromError(
   error: RawError,
-  answer: string,
-  { suspectLine, compared }: Pick<RawResult, 'suspectLine' | 'compared'> = {},
+  solution: string,
+  { suspectLine, compared }: Pick<RawTestResult, 'suspectLine' | 'compared'> = {},
 ): Failure {
-  const { name, message } = clean(error, compared);
-  if (name === 'EndlessLoopError') return endlessLoop(Number(/line (\d+)/.exec(message)?.[1]), answer);
+  const { name, message } = normalizeError(error, compared);
+  if (name === 'EndlessLoopError') return endlessLoop(Number(/line (\d+)/.exec(message)?.[1]), solution);
   if (name === 'AssertionError') {
     return {
       kind: 'wrong',
@@ -131,42 +142,42 @@ export function failureFrom(
       message,
       ...(compared && { differences: compared.differences }),
       ...(compared && compared.more > 0 && { moreDifferences: compared.more }),
-      ...at(suspectLine, answer),
+      ...sourceLocation(suspectLine, solution),
     };
   }
-  const line = answerLine(error.stack);
+  const line = solutionLineInStack(error.stack);
   const kind = /^(Invalid string length|Array buffer allocation failed)/.test(message)
     ? 'out-of-memory'
     : 'threw';
-  return { kind, name, message, ...at(line, answer) };
+  return { kind, name, message, ...sourceLocation(line, solution) };
 }
 
 const noError: RawError = { name: 'Error', message: 'The test failed without an error message.', stack: '' };
 
-function clean(error: RawError, compared?: Comparison): { name: string; message: string } {
+function normalizeError(error: RawError, compared?: Comparison): { name: string; message: string } {
   const { name } = error;
-  if (name === 'AssertionError' && compared) return { name, message: comparisonInWords(compared) };
-  const message = normalizeErrorMessage(withoutColour(error.message));
+  if (name === 'AssertionError' && compared) return { name, message: formatComparison(compared) };
+  const message = normalizeErrorMessage(stripAnsi(error.message));
   const absentName = /^(\w+) is not defined$/.exec(message)?.[1];
-  const why = whyMissing(absentName);
+  const why = explainMissingGlobal(absentName);
   if (why !== undefined) return { name, message: `${absentName} is not defined. ${why}` };
   if (/^Maximum call stack size exceeded/.test(message)) {
     return { name, message: `${message}: a function kept calling itself and never returned.` };
   }
-  return { name, message: name === 'AssertionError' ? matcherInWords(message) : message };
+  return { name, message: name === 'AssertionError' ? formatMatcherMessage(message) : message };
 }
 
-function comparisonInWords({ about, differences, more }: Comparison): string {
+function formatComparison({ about, differences, more }: Comparison): string {
   if (about !== undefined) return /[.!?]$/.test(about) ? about : `${about}.`;
   const count = differences.length + more;
-  return count === 1 ? `${differenceInWords(differences[0]!)}.` : `${count} values differ.`;
+  return count === 1 ? `${formatDifference(differences[0]!)}.` : `${count} values differ.`;
 }
 
-function loadingFailure(ending: Ending): Failure {
+function loadingFailure(ending: RunEnding): Failure {
   if (ending === 'crashed') return outOfMemory;
   if (ending === 'stopped') return timedOut('You stopped the check before the first test.');
   return timedOut(
-    `The file did not finish loading within ${seconds(limits.blocked)}. Look for an infinite loop at the top level.`,
+    `The file did not finish loading within ${formatSeconds(limits.blocked)}. Look for an infinite loop at the top level.`,
   );
 }
 
@@ -178,19 +189,23 @@ const outOfMemory: Failure = {
   message: 'The run exceeded the memory limit and was stopped.',
 };
 
-function interrupted(name: string, ending: Ending): TestVerdict {
+function interrupted(name: string, ending: RunEnding): TestVerdict {
   if (ending === 'stopped') return { name, state: 'not-run' };
-  const failure = killed(ending, 'whole check', ' during this test');
+  const failure = killedRunFailure(ending, 'whole check', ' during this test');
   return { name, state: failure.kind === 'timed-out' ? 'timed-out' : 'failed', failure };
 }
 
-/** Why a run was killed. @param during where, as the end of a sentence */
-export function killed(ending: Ending, what = 'run', during = ''): Failure {
+/**
+ * The failure for a run that was killed.
+ *
+ * @param during the end of the sentence, such as ` during this test`
+ */
+export function killedRunFailure(ending: RunEnding, what = 'run', during = ''): Failure {
   if (ending === 'crashed') return outOfMemory;
   return timedOut(
     ending === 'overran'
-      ? `The ${what} took more than ${seconds(limits.total)} and was stopped${during}.`
-      : `Your code blocked for ${seconds(limits.blocked)}. Look for endless recursion between promises, or a very large array. The run was stopped${during}.`,
+      ? `The ${what} took more than ${formatSeconds(limits.total)} and was stopped${during}.`
+      : `Your code blocked for ${formatSeconds(limits.blocked)}. Look for endless recursion between promises, or a very large array. The run was stopped${during}.`,
   );
 }
 
@@ -200,18 +215,18 @@ const tamperedFailure = (path: string): Failure => ({
   message: `Your solution modified \`${path}\`, a built-in that the grader also uses. Don’t modify built-ins.`,
 });
 
-function endlessLoop(line: number, answer: string): Failure {
+function endlessLoop(line: number, solution: string): Failure {
   return {
     kind: 'timed-out',
     name: 'EndlessLoopError',
     message: endlessLoopMessage(line, limits.loop),
-    ...at(line === elsewhere ? undefined : line, answer),
+    ...sourceLocation(line === unreportedLine ? undefined : line, solution),
   };
 }
 
-function at(line: number | undefined, answer: string): { line?: number; frame?: string } {
-  return line === undefined ? {} : { line, frame: codeFrame(answer, line) };
+function sourceLocation(line: number | undefined, solution: string): { line?: number; frame?: string } {
+  return line === undefined ? {} : { line, frame: codeFrame(solution, line) };
 }
 
 // oxlint-disable-next-line no-control-regex
-const withoutColour = (text: string) => text.replace(/\u001b\[\d+(;\d+)*m/g, '');
+const stripAnsi = (text: string) => text.replace(/\u001b\[\d+(;\d+)*m/g, '');

@@ -1,16 +1,20 @@
 import { differencesBetween, type Differences } from './differences.ts';
 
-/** Two values that an expectation compared. */
+/** The differences that a failed equality assertion found. */
 export interface Comparison extends Differences {
-  /** The suite's own message, if there is one: `expect(value, 'this')`. */
+  /** The test's recorded steps and its custom message, if any: `expect(value, 'message')`. */
   readonly about?: string;
 }
 
-/** More would hide the last ones. */
-const mostSteps = 8;
+/** More steps would distract from the last ones, which matter most. */
+const maxSteps = 8;
 
-/** The two values in an error about equality; undefined for other errors. @param steps what led there, in sentences */
-export function comparisonIn(error: Error, steps: readonly string[] = []): Comparison | undefined {
+/**
+ * Extracts the differences from a failed equality assertion. Returns undefined for other errors.
+ *
+ * @param steps sentences that describe what the test did before
+ */
+export function comparisonFromError(error: Error, steps: readonly string[] = []): Comparison | undefined {
   if (!isAssertion(error)) return undefined;
   const [, about, match] =
     /^(?:([\s\S]+?): )?expected [\s\S]* to (deeply equal|strictly equal|match object|be [\s\S]*\/\/ Object\.is)/.exec(
@@ -21,12 +25,14 @@ export function comparisonIn(error: Error, steps: readonly string[] = []): Compa
     subset: match === 'match object',
   });
   if (differences.length === 0) return undefined;
-  const told = [...steps.slice(-mostSteps), ...(about === undefined ? [] : [about])];
-  return { ...(told.length > 0 && { about: told.join('.\n') }), differences, more };
+  const sentences = [...steps.slice(-maxSteps), ...(about === undefined ? [] : [about])];
+  return { ...(sentences.length > 0 && { about: sentences.join('.\n') }), differences, more };
 }
 
-/** Whether the suite explains the failure in its own words, as `expect.fail` does: a matcher says what it expected. */
-export const isToldBySuite = (error: Error): boolean =>
+/**
+ * Whether an assertion has only a custom message, as from `expect.fail`, instead of a matcher's "expected …".
+ */
+export const hasCustomMessage = (error: Error): boolean =>
   error.name === 'AssertionError' && !/^(?:[\s\S]+?: )?expected /.test(error.message);
 
 interface Assertion extends Error {

@@ -1,38 +1,49 @@
 import type { ExerciseId } from './verdict.ts';
 
 /**
- * The current answers to other exercises that an answer can import, by exercise: `import { isUpToDate } from
- * '#exercise/raft/grant-vote'`. Such a part may import further parts.
+ * The source code of solutions to other exercises that a solution can import, by exercise ID: `import {
+ * isUpToDate } from '#exercise/raft/grant-vote'`. A dependency can have its own dependencies. Fields named
+ * `parts` hold this type.
  */
-export type Parts = Readonly<Record<ExerciseId, string>>;
+export type DependencySources = Readonly<Record<ExerciseId, string>>;
 
 /**
- * What the answers to these exercises may import in addition to `#course/unfinished`: modules of the course, and
- * parts.
+ * The specifiers that each exercise's solution can import besides `#course/unfinished`: course modules and
+ * other exercises.
  */
-export type Imports = Readonly<Record<ExerciseId, readonly string[]>>;
+export type AllowedImports = Readonly<Record<ExerciseId, readonly string[]>>;
 
-export const partSpecifier = (part: ExerciseId): string => `#exercise/${part}`;
-export const partOf = (specifier: string): ExerciseId | undefined => /^#exercise\/(.+)$/.exec(specifier)?.[1];
+export const dependencySpecifier = (dependency: ExerciseId): string => `#exercise/${dependency}`;
+export const dependencyOf = (specifier: string): ExerciseId | undefined =>
+  /^#exercise\/(.+)$/.exec(specifier)?.[1];
 
 /**
- * The path of a compiled part in stack traces, so that its lines are not taken for those of the answer (see
- * `answerPath`).
+ * The path of a compiled dependency in stack traces. It differs from `compiledSolutionPath`, so that their
+ * lines aren't confused.
  */
-export const partPath = (part: ExerciseId): string => `/exercises/${part}.part.js`;
+export const compiledDependencyPath = (dependency: ExerciseId): string => `/exercises/${dependency}.part.js`;
 
-/** The path of a part's source beside an answer, for the type checker and the runner. */
-export const partFile = (part: ExerciseId): string => `/${part}.ts`;
+/** The path of a dependency's source file, for the type checker and the runner. */
+export const dependencyFile = (dependency: ExerciseId): string => `/${dependency}.ts`;
 
-export const partFiles = (parts: Parts): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.entries(parts).map(([part, text]) => [partFile(part), text]));
+export const dependencyFiles = (dependencies: DependencySources): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(dependencies).map(([dependency, text]) => [dependencyFile(dependency), text]),
+  );
 
-/** Replaces `#course/unfinished` in a part, so that the message names the exercise that is still to do. */
-export const unfinishedPath = (part: ExerciseId): string => `${partPath(part)}.unfinished.js`;
-export const unfinishedIn = (part: ExerciseId): string =>
+/**
+ * The module that replaces `#course/unfinished` in a dependency, so that the message names the unfinished
+ * exercise.
+ */
+export const unfinishedPath = (dependency: ExerciseId): string =>
+  `${compiledDependencyPath(dependency)}.unfinished.js`;
+export const unfinishedModuleFor = (dependency: ExerciseId): string =>
   `import { unfinished as toDo } from '#course/unfinished';
-export const unfinished = (what) => toDo(${JSON.stringify(`${part}: `)} + what);`;
+export const unfinished = (what) => toDo(${JSON.stringify(`${dependency}: `)} + what);`;
 
-/** The paths of what judges an answer: the right answers, the reference solution first, and the exercise's `play.ts`. */
-export const rightPath = (nth: number): string => `/right/${nth}.js`;
-export const playPath = '/right/play.js';
+/**
+ * The module path of a correct solution. Index 0 is the reference solution, and the rest are its variants.
+ */
+export const referencePath = (index: number): string => `/reference/${index}.js`;
+/** The module path of the exercise's stateful test, `play.ts`. */
+export const statefulTestPath = '/reference/play.js';

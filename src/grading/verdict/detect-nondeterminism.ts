@@ -1,8 +1,8 @@
-import { withPaths } from '../compiler/script.ts';
-import { answerLine } from './answer-file.ts';
+import { restoreStackPaths } from '../compiler/evaluate-script.ts';
+import { solutionLineInStack } from './solution-paths.ts';
 
-/** What an answer has used that is not among its arguments, and the line on which it did so. */
-export interface Drawn {
+/** A solution's call to a clock, a random number generator or a timer. */
+export interface NondeterministicCall {
   /** Such as `Math.random()`. */
   readonly what: string;
   readonly line: number;
@@ -10,9 +10,11 @@ export interface Drawn {
 
 const { defineProperty } = Object;
 
-/** The host's own functions: a thread that grades one answer after another must not wrap what it has wrapped. */
+/**
+ * The original functions, saved so that a thread that grades several solutions doesn't wrap them repeatedly.
+ */
 const { setTimeout, setInterval, clearTimeout, clearInterval, Date, crypto, performance } = globalThis;
-type Functions = Record<string, (...given: unknown[]) => unknown>;
+type Functions = Record<string, (...args: unknown[]) => unknown>;
 const sources = (
   [
     [Math, 'random', 'Math.random()'],
@@ -28,38 +30,38 @@ const sources = (
 }));
 
 /**
- * Notices what an answer takes from outside: the time, random numbers, and timers, which outlive the test that has set
- * them. Suites and libraries use them, too, so only calls from the answer's own lines count.
+ * Patches the clock, random number and timer functions to detect a solution's calls to them. Suites and
+ * libraries use them too, so only calls with the solution in their stack trace count.
  */
-export function watchOutside() {
-  const timers = new Map<unknown, Drawn>();
-  let drawn: Drawn | undefined;
+export function detectNondeterminism() {
+  const timers = new Map<unknown, NondeterministicCall>();
+  let firstCall: NondeterministicCall | undefined;
 
-  const callOf = (what: string): Drawn | undefined => {
-    const line = answerLine(withPaths(new Error().stack ?? ''));
+  const callOf = (what: string): NondeterministicCall | undefined => {
+    const line = solutionLineInStack(restoreStackPaths(new Error().stack ?? ''));
     return line === undefined ? undefined : { what, line };
   };
   for (const { holder, name, what, original } of sources) {
-    const value = (...given: unknown[]) => {
-      drawn ??= callOf(what);
-      return Reflect.apply(original, holder, given);
+    const value = (...args: unknown[]) => {
+      firstCall ??= callOf(what);
+      return Reflect.apply(original, holder, args);
     };
     defineProperty(holder, name, { value, configurable: true, writable: true });
   }
   globalThis.Date = new Proxy(Date, {
-    construct(target, given, self) {
-      if (given.length === 0) drawn ??= callOf('new Date()');
-      return Reflect.construct(target, given, self) as object;
+    construct(target, args, self) {
+      if (args.length === 0) firstCall ??= callOf('new Date()');
+      return Reflect.construct(target, args, self) as object;
     },
   });
 
   const schedule = (original: typeof setTimeout, what: string, once: boolean) =>
-    ((callback: (...given: unknown[]) => void, ms?: number, ...given: unknown[]) => {
+    ((callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
       const id: unknown = original(() => {
         if (once) timers.delete(id);
-        callback(...given);
+        callback(...args);
       }, ms);
-      // Without a delay, it fires before the verdict.
+      // A timer without a delay fires before the test's result is recorded.
       const call = ms ? callOf(what) : undefined;
       if (call) timers.set(id, call);
       return id;
@@ -77,13 +79,13 @@ export function watchOutside() {
 
   return {
     begin() {
-      drawn = undefined;
+      firstCall = undefined;
     },
-    get drawn() {
-      return drawn;
+    get nondeterministicCall() {
+      return firstCall;
     },
-    /** Ends the timers that still run, so that no later test is blamed for them. @returns the first one */
-    endTimers(): Drawn | undefined {
+    /** Cancels pending timers, so that they can't fail a later test, and returns the first one. */
+    endTimers(): NondeterministicCall | undefined {
       const [first] = timers.values();
       for (const id of timers.keys()) clearTimeout(id as number);
       timers.clear();

@@ -1,10 +1,11 @@
 /**
- * The built-ins that grader and answer share. An answer that replaces `Array.prototype.includes` could make a wrong
- * result pass, or break the grader with a misleading message. So each change is detected, undone and named.
+ * The built-ins that the grader and the solution share. A solution that replaces `Array.prototype.includes`
+ * could make a wrong result pass, or break the grader with a misleading message, so each change is detected,
+ * undone and reported.
  *
- * `Date` and `Math` are not checked, because suites replace their functions on purpose.
+ * `Date` and `Math` aren't checked, because suites replace their functions on purpose.
  */
-const names = [
+const builtInNames = [
   'Object', 'Function', 'Array', 'String', 'Number', 'Boolean', 'Symbol', 'BigInt', 'Promise', 'Map', 'Set', 'WeakMap',
   'WeakSet', 'RegExp', 'Error', 'TypeError', 'RangeError', 'JSON', 'Reflect', 'ArrayBuffer', 'Uint8Array',
 ] as const; // oxfmt-ignore
@@ -12,7 +13,7 @@ const names = [
 /** V8's own settings on `Error`, which libraries change. */
 const ignored = new Set<PropertyKey>(['stackTraceLimit', 'prepareStackTrace', 'captureStackTrace']);
 
-/** Loops, spreads and `Promise.all` use them. */
+/** Values whose iterator prototypes are checked, because loops, spreads and `Promise.all` depend on them. */
 const iterables = {
   '[].values()': [],
   'new Map().entries()': new Map(),
@@ -23,25 +24,27 @@ const iterables = {
 type Snapshot = { path: string; object: object; properties: Map<PropertyKey, PropertyDescriptor> }[];
 
 /**
- * @returns a function that undoes all changes made since, and returns the path of the first one, such as
- * `Array.prototype.map`
+ * Takes a snapshot of the built-ins.
+ *
+ * @returns a function that undoes all changes since the snapshot, and returns the path of the first one, such
+ * as `Array.prototype.map`
  */
-export function watchIntrinsics(): () => string | undefined {
+export function detectTampering(): () => string | undefined {
   const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = { ...reflect };
-  const snapshot: Snapshot = names.flatMap((name) => {
+  const snapshot: Snapshot = builtInNames.flatMap((name) => {
     const object = globalThis[name as 'Object'] as unknown as { prototype?: object };
     const targets = [{ path: name as string, object: object as object }];
     if (object.prototype) targets.push({ path: `${name}.prototype`, object: object.prototype });
-    return targets.map(({ path, object }) => ({ path, object, properties: describe(object) }));
+    return targets.map(({ path, object }) => ({ path, object, properties: descriptorsOf(object) }));
   });
   for (const [path, iterable] of Object.entries(iterables)) {
     const object = Object.getPrototypeOf(iterable[Symbol.iterator]()) as object;
-    snapshot.push({ path, object, properties: describe(object) });
+    snapshot.push({ path, object, properties: descriptorsOf(object) });
   }
-  // Suites install their own timers and clocks, but only an answer deletes one.
-  const globals = describe(globalThis);
+  // Suites replace timers and clocks, so only deleting a global counts as tampering.
+  const globals = descriptorsOf(globalThis);
 
-  function describe(object: object) {
+  function descriptorsOf(object: object) {
     const properties = new Map<PropertyKey, PropertyDescriptor>();
     for (const key of ownKeys(object)) {
       if (!ignored.has(key)) properties.set(key, getOwnPropertyDescriptor(object, key)!);
@@ -49,7 +52,8 @@ export function watchIntrinsics(): () => string | undefined {
     return properties;
   }
 
-  // Without `for … of` and destructuring: an answer may have broken the iterator that they need.
+  // Avoids `for … of` and array destructuring, because the solution might have broken the iterator that they
+  // use.
   return () => {
     let changed: string | undefined;
     globals.forEach((before, key) => {

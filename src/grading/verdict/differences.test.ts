@@ -53,7 +53,7 @@ describe('the difference between two values', () => {
     });
   });
 
-  it('separates the words of a suite from the fields', () => {
+  it('separates a test’s labels from field names', () => {
     expect(between({ 'after a refusal': { term: 5 } }, { 'after a refusal': { term: 4 } })).toEqual([
       { at: 'after a refusal › term', expected: '5', received: '4' },
     ]);
@@ -64,7 +64,7 @@ describe('the difference between two values', () => {
     expect(between({ term: 4 }, state, true)).toEqual([{ at: 'term', expected: '4', received: '5' }]);
   });
 
-  it('has no place if the values are plain', () => {
+  it('has an empty path for primitive values', () => {
     expect(between(3, -1)).toEqual([{ at: '', expected: '3', received: '-1' }]);
   });
 

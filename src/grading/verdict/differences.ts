@@ -1,23 +1,23 @@
 import { equals, iterableEquality, subsetEquality } from '@vitest/expect';
-import { showBriefly } from '../compiler/print.ts';
+import { inspectBriefly } from '../compiler/print.ts';
 import { formatPath, type PathSegment } from './value-path.ts';
-import type { Difference } from './verdict.ts';
+import type { ValueDifference } from './verdict.ts';
 
-/** More would hide the first one. */
-const most = 6;
+/** More differences would distract from the first one. */
+const maxDifferences = 6;
 
-/** A list this short is easier to read as a whole. */
-const short = 60;
+/** A list that prints in at most this many characters is easier to read as a whole. */
+const maxInlineListLength = 60;
 
 export interface Differences {
-  readonly differences: readonly Difference[];
+  readonly differences: readonly ValueDifference[];
   /** How many further differences there are. */
   readonly more: number;
 }
 
 /**
- * Finds the smallest fields in which two values differ, with their places, so that nobody has to compare two whole
- * states by eye.
+ * A structural diff: finds the innermost fields in which two values differ, with their paths, so that nobody
+ * has to compare two whole states by eye.
  *
  * @param subset whether to ignore fields that only the received value has, as `toMatchObject` does
  * @param show prints a value on one line
@@ -27,10 +27,10 @@ export function differencesBetween(
   received: unknown,
   {
     subset = false,
-    show = showBriefly,
+    show = inspectBriefly,
   }: { readonly subset?: boolean; readonly show?: (value: unknown) => string } = {},
 ): Differences {
-  const found: Difference[] = [];
+  const found: ValueDifference[] = [];
   const testers = subset ? [iterableEquality, subsetEquality] : [iterableEquality];
   const add = (path: readonly PathSegment[], expected?: string, received?: string) =>
     found.push({
@@ -52,19 +52,19 @@ export function differencesBetween(
     path: readonly PathSegment[],
   ): void {
     const whole = [show(expected), show(received)] as const;
-    if (whole.every((text) => text.length <= short)) return void add(path, ...whole);
-    const isAlike = (one: unknown, other: unknown) => equals(one, other, testers);
-    const most = Math.min(expected.length, received.length);
+    if (whole.every((text) => text.length <= maxInlineListLength)) return void add(path, ...whole);
+    const isEqual = (one: unknown, other: unknown) => equals(one, other, testers);
+    const minLength = Math.min(expected.length, received.length);
     let begin = 0;
-    while (begin < most && isAlike(received[begin], expected[begin])) begin++;
+    while (begin < minLength && isEqual(received[begin], expected[begin])) begin++;
     let end = 0;
-    while (end < most - begin && isAlike(received.at(-1 - end), expected.at(-1 - end))) end++;
-    // Items were lost or added in one place: all after it would seem to differ.
-    if (begin + end === most) {
-      for (const [nth, item] of expected.slice(begin, expected.length - end).entries())
-        add([...path, begin + nth], show(item));
-      for (const [nth, item] of received.slice(begin, received.length - end).entries())
-        add([...path, begin + nth], undefined, show(item));
+    while (end < minLength - begin && isEqual(received.at(-1 - end), expected.at(-1 - end))) end++;
+    // Items were removed or inserted in one place. Comparing by index would report every later item too.
+    if (begin + end === minLength) {
+      for (const [offset, item] of expected.slice(begin, expected.length - end).entries())
+        add([...path, begin + offset], show(item));
+      for (const [offset, item] of received.slice(begin, received.length - end).entries())
+        add([...path, begin + offset], undefined, show(item));
       return;
     }
     if (expected.length !== received.length)
@@ -91,7 +91,7 @@ export function differencesBetween(
   }
 
   compare(expected, received, []);
-  return { differences: found.slice(0, most), more: Math.max(0, found.length - most) };
+  return { differences: found.slice(0, maxDifferences), more: Math.max(0, found.length - maxDifferences) };
 }
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { createCopier, type Plain } from './serialize-value.ts';
-import type { Call } from './verdict.ts';
+import { createSerializer, type SerializedValue } from './serialize-value.ts';
+import type { SerializedCall } from './verdict.ts';
 import { explainFailure } from './explain-failure.ts';
-import type { Difference, Failure } from './verdict.ts';
+import type { ValueDifference, Failure } from './verdict.ts';
 
 const voter = { currentTerm: 5, votedFor: 'n2', log: Array(9).fill({ term: 5, command: 'add' }) };
-const asked = (after: object, reply: object): Call => ({
+const voteCall = (after: object, reply: object): SerializedCall => ({
   name: 'handleRequestVote',
   given: [
     { name: 'voter', value: voter },
@@ -15,8 +15,8 @@ const asked = (after: object, reply: object): Call => ({
   result: { voter: { ...voter, ...after }, reply: { ...reply } },
 });
 const wrong = (
-  calls: readonly Call[],
-  differences: readonly Difference[],
+  calls: readonly SerializedCall[],
+  differences: readonly ValueDifference[],
   more: Partial<Failure> = {},
 ): Failure => ({
   kind: 'wrong',
@@ -27,10 +27,10 @@ const wrong = (
   ...more,
 });
 
-describe('the story of a failed test', () => {
+describe('the explanation of a failed test', () => {
   it('says what was called, what it returned, and what it should have returned', () => {
     const failure = wrong(
-      [asked({ votedFor: 'n3' }, { voteGranted: true })],
+      [voteCall({ votedFor: 'n3' }, { voteGranted: true })],
       [
         { at: 'reply.voteGranted', expected: 'false', received: 'true' },
         { at: 'voter.votedFor', expected: "'n2'", received: "'n3'" },
@@ -63,7 +63,7 @@ describe('the story of a failed test', () => {
   });
 
   it('shows the first items of a long list, and the last one', () => {
-    const names = createCopier().copy(Array.from({ length: 50 }, (_, nth) => `member ${nth + 1}`));
+    const names = createSerializer().copy(Array.from({ length: 50 }, (_, index) => `member ${index + 1}`));
     expect(
       explainFailure(wrong([{ name: 'begin', given: [{ name: 'members', value: names }], result: 0 }], [])),
     ).toContain("`members: [ 'member 1', 'member 2', … 48 more, ending with 'member 50' ]`");
@@ -71,7 +71,7 @@ describe('the story of a failed test', () => {
 
   it('shows the row of a large table that another argument refers to', () => {
     const accounts = Object.fromEntries(
-      Array.from({ length: 14 }, (_, nth) => [`c${nth}`, { status: 'open', balance: nth }]),
+      Array.from({ length: 14 }, (_, index) => [`c${index}`, { status: 'open', balance: index }]),
     );
     const given = [
       { name: 'accounts', value: accounts },
@@ -82,8 +82,8 @@ describe('the story of a failed test', () => {
     );
   });
 
-  it('blames no field for a value that the test computed from the result', () => {
-    const call: Call = { name: 'commit', given: [{ name: 'position', value: 3 }], result: 0 };
+  it('names no field for a value that the test derived from the result', () => {
+    const call: SerializedCall = { name: 'commit', given: [{ name: 'position', value: 3 }], result: 0 };
     expect(
       explainFailure(wrong([call], [{ at: 'entry 3', expected: "'committed'", received: "'lost'" }])),
     ).toBe(
@@ -92,7 +92,7 @@ describe('the story of a failed test', () => {
   });
 
   it('says that a call changed its argument', () => {
-    const call: Call = {
+    const call: SerializedCall = {
       name: 'add',
       given: [{ name: 'server', value: { votes: ['a'] }, after: { votes: ['a', 'b'] } }],
       result: { done: true },
@@ -105,7 +105,7 @@ describe('the story of a failed test', () => {
   });
 
   it('says what a call deleted from its argument, or added to it', () => {
-    const change = (value: Plain, after: Plain, difference: Difference) =>
+    const change = (value: SerializedValue, after: SerializedValue, difference: ValueDifference) =>
       explainFailure(
         wrong([{ name: 'free', given: [{ name: 'seats', value, after }], result: true }], [difference]),
       );
@@ -117,8 +117,8 @@ describe('the story of a failed test', () => {
     );
   });
 
-  it('says what the call threw, or why it never came back', () => {
-    const calls: readonly Call[] = [{ name: 'step', given: [], threw: 'RangeError: too far' }];
+  it('says what the call threw, or why it never returned', () => {
+    const calls: readonly SerializedCall[] = [{ name: 'step', given: [], threw: 'RangeError: too far' }];
     const message = 'Expected it to return `3`, but it threw RangeError: too far.';
     expect(explainFailure({ kind: 'threw', name: 'RangeError', message, calls })).toBe(
       `\`step\` was called. ${message}`,
@@ -128,7 +128,7 @@ describe('the story of a failed test', () => {
     ).toBe('`step` was called. The loop …');
   });
 
-  it('is the suite’s own if no call is to blame', () => {
+  it('is the suite’s own message if no wrong call is known', () => {
     expect(explainFailure({ kind: 'threw', name: 'RangeError', message: 'too far' })).toBe(
       'RangeError: too far',
     );

@@ -1,18 +1,18 @@
 /** Describes a call in one sentence, for the page and the terminal. */
 import { formatList } from '../../lib/text/format-list.ts';
-import { isAlike } from './call.ts';
+import { hasSimilarFields } from './call-parts.ts';
 import {
   isList,
   isRecord,
   isSame,
-  lengthOf,
-  rest,
-  showPlain,
-  standIn,
-  type Plain,
-  type PlainRecord,
+  originalLength,
+  placeholderKey,
+  formatSerialized,
+  placeholderText,
+  type SerializedValue,
+  type SerializedRecord,
 } from './serialize-value.ts';
-import type { Argument, Call } from './verdict.ts';
+import type { CallArgument, SerializedCall } from './verdict.ts';
 
 /** The length, in characters, beyond which an argument's lists and tables are abridged. */
 const maxArgumentLength = 280;
@@ -24,7 +24,7 @@ const maxFields = 16;
  * Names every argument and every field of it, because any of them can decide the result. Only functions are left out,
  * and the later items of long lists and tables.
  */
-export function formatCall({ name, given }: Call): string {
+export function formatCall({ name, given }: SerializedCall): string {
   const shown = given.filter(({ value }) => hasData(value));
   const args = shown.map((argument, index) => {
     const label = argument.name === undefined ? '' : `${argument.name}: `;
@@ -34,32 +34,33 @@ export function formatCall({ name, given }: Call): string {
   return `\`${name}\` was called${args.length === 0 ? '' : ` with ${formatList(args)}`}.`;
 }
 
-function hasData(value: Plain): boolean {
-  if (standIn(value) !== undefined) return !['a function', 'undefined'].includes(standIn(value)!);
-  const parts = isList(value) || isRecord(value) ? Object.values<Plain>(value) : [];
+function hasData(value: SerializedValue): boolean {
+  if (placeholderText(value) !== undefined)
+    return !['a function', 'undefined'].includes(placeholderText(value)!);
+  const parts = isList(value) || isRecord(value) ? Object.values<SerializedValue>(value) : [];
   return parts.length === 0 || parts.some(hasData);
 }
 
 /** A record that repeats most of an earlier argument is written as `{ ...before, term: 2 }`. */
 function formatArgument(
-  { name = '', value }: Argument,
-  earlier: readonly Argument[],
+  { name = '', value }: CallArgument,
+  earlier: readonly CallArgument[],
   mentioned: ReadonlySet<string>,
 ): string {
-  const base = earlier.find((other) => other.name !== undefined && isAlike(other.value, value));
+  const base = earlier.find((other) => other.name !== undefined && hasSimilarFields(other.value, value));
   if (base && isRecord(value) && isRecord(base.value)) {
     const before = base.value;
     const changed = Object.entries(value).filter(([field, inner]) => !isSame(inner, before[field]));
     const hasAllFields = Object.keys(before).every((field) => Object.hasOwn(value, field));
     // Truncated copies can look the same although the values differ.
-    const isComplete = !JSON.stringify(value).includes(rest);
+    const isComplete = !JSON.stringify(value).includes(placeholderKey);
     if (hasAllFields && isComplete && changed.length > 0 && changed.length * 2 <= Object.keys(value).length)
       return `{ ...${base.name}, ${formatValue(Object.fromEntries(changed), name, mentioned).slice(2)}`;
   }
   return formatValue(value, name, mentioned);
 }
 
-function formatValue(value: Plain, name: string, mentioned: ReadonlySet<string>): string {
+function formatValue(value: SerializedValue, name: string, mentioned: ReadonlySet<string>): string {
   const versions = [Infinity, 8, 4, 2, 1].map((maxItems) => abridge(value, name, { maxItems, mentioned }));
   return versions.find((text) => text.length <= maxArgumentLength) ?? versions.at(-1)!;
 }
@@ -71,17 +72,17 @@ interface Abridgment {
   readonly mentioned: ReadonlySet<string>;
 }
 
-function abridge(value: Plain, name: string, options: Abridgment): string {
-  if (standIn(value) !== undefined) return showPlain(value);
+function abridge(value: SerializedValue, name: string, options: Abridgment): string {
+  if (placeholderText(value) !== undefined) return formatSerialized(value);
   if (isList(value)) return abridgeList(value, name, options);
-  return isRecord(value) ? abridgeRecord(value, options) : showPlain(value);
+  return isRecord(value) ? abridgeRecord(value, options) : formatSerialized(value);
 }
 
-function abridgeList(list: readonly Plain[], name: string, options: Abridgment): string {
+function abridgeList(list: readonly SerializedValue[], name: string, options: Abridgment): string {
   const { maxItems, mentioned } = options;
-  const length = lengthOf(list);
+  const length = originalLength(list);
   if (length === 0) return '[]';
-  const [isTruncated, ending = ''] = /^\d+ more(, .*)?$/s.exec(standIn(list.at(-1)!) ?? '') ?? [];
+  const [isTruncated, ending = ''] = /^\d+ more(, .*)?$/s.exec(placeholderText(list.at(-1)!) ?? '') ?? [];
   const items = isTruncated ? list.slice(0, -1) : list;
   // The lessons draw a Raft log as the terms of its entries.
   const terms = items.map((entry) => (isRecord(entry) && !('members' in entry) ? entry['term'] : undefined));
@@ -102,15 +103,16 @@ function abridgeList(list: readonly Plain[], name: string, options: Abridgment):
   return `[ ${texts.join(', ')} ]`;
 }
 
-function abridgeRecord(record: PlainRecord, options: Abridgment): string {
+function abridgeRecord(record: SerializedRecord, options: Abridgment): string {
   const { maxItems, mentioned } = options;
-  const entries = Object.entries(record).filter(([key]) => key !== rest);
-  const size = entries.length + (Number.parseInt(String(record[rest])) || 0);
-  const isTable = size > maxFields || (size > 4 && entries.every(([, row]) => isAlike(row, entries[0]![1])));
+  const entries = Object.entries(record).filter(([key]) => key !== placeholderKey);
+  const size = entries.length + (Number.parseInt(String(record[placeholderKey])) || 0);
+  const isTable =
+    size > maxFields || (size > 4 && entries.every(([, row]) => hasSimilarFields(row, entries[0]![1])));
   const shownFirst = size > entries.length ? Math.min(maxItems, 3) : maxItems;
   const shown = entries.filter(([key], index) => !isTable || index < shownFirst || mentioned.has(key));
   const texts = shown.map(([key, inner]) => {
-    const label = /^[\w$]+$/.test(key) ? key : showPlain(key);
+    const label = /^[\w$]+$/.test(key) ? key : formatSerialized(key);
     return `${label}: ${abridge(inner, key, mentioned.has(key) ? { ...options, maxItems: Math.max(maxItems, 4) } : options)}`;
   });
   if (shown.length < size) texts.push(`… ${size - shown.length} more`);
@@ -118,5 +120,9 @@ function abridgeRecord(record: PlainRecord, options: Abridgment): string {
 }
 
 /** The strings and numbers in a value, outside of lists. */
-const scalarsIn = (value: Plain): readonly string[] =>
-  isList(value) ? [] : isRecord(value) ? Object.values<Plain>(value).flatMap(scalarsIn) : [String(value)];
+const scalarsIn = (value: SerializedValue): readonly string[] =>
+  isList(value)
+    ? []
+    : isRecord(value)
+      ? Object.values<SerializedValue>(value).flatMap(scalarsIn)
+      : [String(value)];

@@ -1,8 +1,8 @@
-import { stateInWords } from './messages.ts';
+import { testStateLabels } from './messages.ts';
 import type { TestVerdict } from './verdict.ts';
 
-/** Tests that are shown only as a number. */
-export interface Fold {
+/** Tests with the same state, which are collapsed into one line with a count. */
+export interface TestGroup {
   readonly state: TestVerdict['state'];
   /** Why they did not run. */
   readonly why?: string;
@@ -10,15 +10,16 @@ export interface Fold {
 }
 
 /**
- * Failures first, one by one. All other tests share one line for each state, and for each reason not to run.
+ * Splits tests for display. Failures are listed individually in `open`. The others are grouped by state and
+ * by skip reason.
  */
-export function foldTests(tests: readonly TestVerdict[]): {
+export function groupTests(tests: readonly TestVerdict[]): {
   readonly open: readonly TestVerdict[];
-  readonly folds: readonly Fold[];
+  readonly folds: readonly TestGroup[];
 } {
   const isOpen = ({ failure }: TestVerdict) => failure !== undefined;
   const open = tests.filter(isOpen);
-  const folds = new Map<string, Fold>();
+  const folds = new Map<string, TestGroup>();
   for (const state of ['todo', 'not-run', 'passed'] as const) {
     for (const test of tests) {
       if (test.state !== state || isOpen(test)) continue;
@@ -35,5 +36,5 @@ export function foldTests(tests: readonly TestVerdict[]): {
 }
 
 /** `passed: 10 tests` */
-export const foldInWords = ({ state, tests }: Fold): string =>
-  `${stateInWords[state]}: ${tests.length === 1 ? '1 test' : `${tests.length} tests`}`;
+export const formatTestGroup = ({ state, tests }: TestGroup): string =>
+  `${testStateLabels[state]}: ${tests.length === 1 ? '1 test' : `${tests.length} tests`}`;

@@ -1,11 +1,11 @@
-import { isScenario } from './answer-file.ts';
+import { isScenario } from './solution-paths.ts';
 import type { Verdict } from './verdict.ts';
 
-/** A hint for a test, or several, each of which says more than the one before. */
+/** A hint for a test, or a sequence of increasingly specific hints. */
 export type Hint = string | readonly string[];
 
-export const stagesOf = (hint: Hint): readonly string[] => (typeof hint === 'string' ? [hint] : hint);
+export const hintLevelsOf = (hint: Hint): readonly string[] => (typeof hint === 'string' ? [hint] : hint);
 
-/** Whether the answer has run. If a line cannot be read, the message about it is all that helps. */
+/** Whether the solution ran. If it couldn't be parsed, the error message is more useful than a hint. */
 export const hasRun = ({ exercise, tests }: Verdict): boolean =>
   tests.length > 0 && !(isScenario(exercise) && tests.some(({ failure }) => failure?.line !== undefined));

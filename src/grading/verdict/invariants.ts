@@ -1,4 +1,4 @@
-import { isFields } from './data.ts';
+import { isPlainObject } from './deep-values.ts';
 
 type Arguments = readonly unknown[];
 
@@ -63,7 +63,7 @@ function valuesByPath(given: Arguments, isName: (key: string) => boolean): Value
     else if (Array.isArray(value)) {
       add(values.numbers, `${path}.length`, value.length);
       for (const item of value) visit(item, `${path}[]`);
-    } else if (isFields(value)) {
+    } else if (isPlainObject(value)) {
       const keys = Object.keys(value);
       const isTable = keys.length > maxFields || keys.some((key) => isName(key) || /^\d+$/.test(key));
       for (const key of keys) {

@@ -1,10 +1,12 @@
-/** The limits for both the page and the command line, in milliseconds. */
+/** Time limits in milliseconds, for both the browser and the command line. */
 export const limits = {
-  /** How long a loop in the learner's file may run in one turn before the guard throws. */
+  /** How long a loop in the learner's file can run without yielding before the loop guard throws. */
   loop: 1_000,
-  /** The same for a loop with few iterations so far: ten times the longest correct turn. */
+  /**
+   * The same for a loop with few iterations so far. It's ten times what the slowest correct solution needs.
+   */
   slowLoop: 2_500,
-  /** How long a test may wait. Time in which the thread is busy does not count. */
+  /** How long a test can wait for a promise. Time in which the thread is busy doesn't count. */
   test: 3_000,
   /**
    * The run is killed after this time without a sign of progress: recursion in microtasks, a runaway regular
@@ -17,5 +19,5 @@ export const limits = {
   compile: 10_000,
 } as const;
 
-/** How many lines of an answer's output are kept for each test. */
-export const mostPrinted = 20;
+/** How many lines of a solution's console output are kept per test. */
+export const maxPrintedLines = 20;

@@ -1,9 +1,10 @@
 import { chai } from 'vitest';
-import { copyOf } from './data.ts';
+import { deepCopy } from './deep-values.ts';
 
 /**
- * Lets Vitest compare plain copies: an object of the answer may bring its own idea of equality, and `toEqual` would
- * follow it (`asymmetricMatch`). The matchers of the suite, such as `expect.any(String)`, stay as they are.
+ * Makes Vitest's equality matchers compare plain copies. Otherwise, a solution could return an object with an
+ * `asymmetricMatch` method, and `toEqual` would use it. The suite's own matchers, such as
+ * `expect.any(String)`, still work.
  */
 export function comparePlainCopies(): void {
   chai.use(({ Assertion }, { overwriteMethod, flag }) => {
@@ -13,8 +14,8 @@ export function comparePlainCopies(): void {
         matcher,
         (original: (this: object, expected: unknown) => unknown) =>
           function (this: object, expected: unknown) {
-            flag(this, 'object', copyOf(flag(this, 'object')));
-            return original.call(this, copyOf(expected));
+            flag(this, 'object', deepCopy(flag(this, 'object')));
+            return original.call(this, deepCopy(expected));
           },
       );
   });

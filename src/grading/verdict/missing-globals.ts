@@ -1,7 +1,7 @@
 const noPage = 'This code runs outside the page: it has no document, no window and no storage.';
 const noNetwork = 'This code has no network access. Pass in the data that it needs.';
 const nodeOnly = ['process', 'Buffer', 'global', 'setImmediate', 'clearImmediate', '__dirname', '__filename'];
-const absent: Readonly<Record<string, string>> = {
+const explanations: Readonly<Record<string, string>> = {
   document: noPage,
   window: noPage,
   parent: noPage,
@@ -28,6 +28,6 @@ const absent: Readonly<Record<string, string>> = {
   exports: 'This course uses ES modules. Use export instead.',
 };
 
-/** Why a name that programs use elsewhere does not exist here; undefined for unknown names. */
-export const whyMissing = (name: string | undefined): string | undefined =>
-  name !== undefined && Object.hasOwn(absent, name) ? absent[name] : undefined;
+/** Explains why a familiar global isn't available to learners' code. Returns undefined for other names. */
+export const explainMissingGlobal = (name: string | undefined): string | undefined =>
+  name !== undefined && Object.hasOwn(explanations, name) ? explanations[name] : undefined;

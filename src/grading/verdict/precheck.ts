@@ -1,48 +1,54 @@
 import type { Program } from 'acorn';
 import { formatList } from '../../lib/text/format-list.ts';
-import { nearest } from '../../lib/text/did-you-mean.ts';
+import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { asCompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import { courseModules } from '../compiler/course-modules.ts';
 import { exportedNames, nameOf } from '../compiler/ast.ts';
-import { answerPath, isScenario } from './answer-file.ts';
-import { partOf, type Imports, type Parts } from './dependencies.ts';
+import { compiledSolutionPath, isScenario } from './solution-paths.ts';
+import { dependencyOf, type AllowedImports, type DependencySources } from './dependencies.ts';
 import type { ExerciseId, Failure } from './verdict.ts';
 
 export { exportedNames };
 
 /**
- * The modules that an answer may import: only those that its exercise lists. The course's own modules contain what
- * some exercises ask for: `#course/machines` exports a voter, which would reduce the exercise on voting to a single
+ * The modules that a solution can import: only those that its exercise lists. Other course modules contain
+ * solutions. For example, `#course/machines` exports a voter, which would reduce the voting exercise to one
  * line.
  */
-export const answerModules = (listed: readonly string[]): readonly string[] => [
+export const allowedModules = (listed: readonly string[]): readonly string[] => [
   '#course/unfinished',
   ...listed,
 ];
 
-/** What an exercise requires of an answer's imports and exports. */
-export interface Contract {
-  /** Names that the suite imports from the answer. */
-  readonly wanted: readonly string[];
-  /** What the answer may import, and what each part that it can reach may import. */
-  readonly mayImport: Imports;
+/** What an exercise requires of a solution's imports and exports. */
+export interface ModuleContract {
+  /** The names that the suite imports from the solution. */
+  readonly requiredExports: readonly string[];
+  /** The allowed imports of the solution and of each transitive dependency. */
+  readonly mayImport: AllowedImports;
 }
 
-export const contractOf = (exercise: ExerciseId, suite: string, mayImport: Imports): Contract => ({
-  wanted: importedNames(parseModule(stripTypes(suite, 'suite'), 'suite'), `#exercise/${exercise}`),
+export const contractOf = (
+  exercise: ExerciseId,
+  suite: string,
+  mayImport: AllowedImports,
+): ModuleContract => ({
+  requiredExports: importedNames(parseModule(stripTypes(suite, 'suite'), 'suite'), `#exercise/${exercise}`),
   mayImport,
 });
 
 /**
- * Finds problems without running anything: the file is empty, does not compile, imports something that does not exist
- * or is not allowed, imports a part with one of these problems, or does not export what the tests import. A scenario is
- * read by its tests.
+ * Finds problems without running anything: the file is empty, doesn't compile, has an unknown or disallowed
+ * import, has a dependency with one of these problems, or lacks an export that the tests import. Scenarios
+ * are parsed by their tests instead.
+ *
+ * @param importers the chain of exercises that import this one, to detect cycles
  */
 export function precheck(
   exercise: ExerciseId,
-  answer: string,
-  { wanted, mayImport }: Contract,
-  parts: Parts = {},
+  solution: string,
+  { requiredExports, mayImport }: ModuleContract,
+  dependencies: DependencySources = {},
   importers: readonly ExerciseId[] = [],
 ): Failure | undefined {
   if (isScenario(exercise)) return undefined;
@@ -52,55 +58,62 @@ export function precheck(
     message,
     ...(line !== undefined && { line }),
   });
-  if (answer.trim() === '') return fail('This file is empty. Reset restores the starter code.');
+  if (solution.trim() === '') return fail('This file is empty. Reset restores the starter code.');
 
   let program: Program;
-  const path = answerPath(exercise);
+  const path = compiledSolutionPath(exercise);
   try {
-    program = parseModule(stripTypes(answer, path), path, answer);
+    program = parseModule(stripTypes(solution, path), path, solution);
   } catch (error) {
-    const { message, line, column, frame } = asCompileError(error, answer, path);
+    const { message, line, column, frame } = asCompileError(error, solution, path);
     return { kind: 'does-not-compile', name: 'SyntaxError', message, line, column, frame };
   }
 
   // Removing the types leaves every statement on its line.
-  const lineOf = (offset: number) => stripTypes(answer, exercise).slice(0, offset).split('\n').length;
-  const allowed = answerModules(mayImport[exercise] ?? []);
-  for (const { from, offset } of imports(program)) {
-    if (!allowed.includes(from)) return fail(refusedImport(from, allowed), lineOf(offset));
-    const part = partOf(from);
-    if (part === undefined) continue;
+  const lineOf = (offset: number) => stripTypes(solution, exercise).slice(0, offset).split('\n').length;
+  const allowed = allowedModules(mayImport[exercise] ?? []);
+  for (const { from, offset } of importsOf(program)) {
+    if (!allowed.includes(from)) return fail(disallowedImportMessage(from, allowed), lineOf(offset));
+    const dependency = dependencyOf(from);
+    if (dependency === undefined) continue;
     const chain = [...importers, exercise];
-    if (chain.includes(part)) return fail(circle([...chain, part]), lineOf(offset));
-    const broken = precheck(part, parts[part] ?? '', { wanted: [], mayImport }, parts, chain);
-    if (broken) return fail(brokenPart(part, broken), lineOf(offset));
+    if (chain.includes(dependency))
+      return fail(circularImportMessage([...chain, dependency]), lineOf(offset));
+    const failure = precheck(
+      dependency,
+      dependencies[dependency] ?? '',
+      { requiredExports: [], mayImport },
+      dependencies,
+      chain,
+    );
+    if (failure) return fail(dependencyErrorMessage(dependency, failure), lineOf(offset));
   }
 
   const exported = exportedNames(program);
-  const missing = wanted.filter((name) => !exported.has(name) && !exported.has('*'));
+  const missing = requiredExports.filter((name) => !exported.has(name) && !exported.has('*'));
   if (missing.length === 0) return undefined;
-  const others = [...exported].filter((name) => !wanted.includes(name));
+  const others = [...exported].filter((name) => !requiredExports.includes(name));
   return fail(
     `This file does not export ${formatList(missing.map((name) => `\`${name}\``))}, which the tests import. ` +
-      whatToExport(missing, others),
+      missingExportAdvice(missing, others),
   );
 }
 
-function whatToExport(missing: readonly string[], others: readonly string[]): string {
-  const renamed = missing.map((name) => [nearest(name, others), name] as const);
+function missingExportAdvice(missing: readonly string[], others: readonly string[]): string {
+  const renamed = missing.map((name) => [closestMatch(name, others), name] as const);
   if (renamed.every(([other]) => other !== undefined))
     return `Rename ${formatList(renamed.map(([other, name]) => `\`${other}\` to \`${name}\``))}.`;
   return `Add \`export\` to ${missing.length === 1 ? 'its declaration' : 'their declarations'}. If your starter code didn’t have it, the exercise has changed: Reset gives you the new starter code and keeps your solution in the history.`;
 }
 
-/** @param chain each one imports the next, and the last one occurs twice */
-const circle = (chain: readonly ExerciseId[]): string =>
+/** @param chain exercises that each import the next. The last one occurs twice. */
+const circularImportMessage = (chain: readonly ExerciseId[]): string =>
   `These solutions have a circular import: ${chain.slice(chain.indexOf(chain.at(-1)!)).join(' → ')}. Remove one of the imports.`;
 
-const brokenPart = (part: ExerciseId, { line, message }: Failure): string =>
-  `This file imports your solution to ${part}, which has an error. ${line === undefined ? '' : `Line ${line} there: `}${message}`;
+const dependencyErrorMessage = (dependency: ExerciseId, { line, message }: Failure): string =>
+  `This file imports your solution to ${dependency}, which has an error. ${line === undefined ? '' : `Line ${line} there: `}${message}`;
 
-function refusedImport(from: string, allowed: readonly string[]): string {
+function disallowedImportMessage(from: string, allowed: readonly string[]): string {
   if (from === 'vitest') return `This file imports '${from}', which is only available to the tests.`;
   if ((courseModules as readonly string[]).includes(from))
     return `This file imports '${from}', which is only available in live examples. This exercise can import ${formatList(allowed)}.`;
@@ -109,7 +122,7 @@ function refusedImport(from: string, allowed: readonly string[]): string {
   return `This file imports '${from}', which does not exist. An exercise is a single file, and this one can import ${formatList(allowed)}.`;
 }
 
-export function* imports(program: Program): Iterable<{ from: string; offset: number }> {
+export function* importsOf(program: Program): Iterable<{ from: string; offset: number }> {
   for (const node of program.body) {
     if (
       node.type === 'ImportDeclaration' ||

@@ -1,48 +1,55 @@
-import type { Parts } from './dependencies.ts';
+import type { DependencySources } from './dependencies.ts';
 import { isTypeError } from './type-problems.ts';
-import type { ExerciseId, Failure, Lent, Verdict } from './verdict.ts';
+import type { ExerciseId, Failure, ReferenceFallback, Verdict } from './verdict.ts';
 
-/** The parts with which an answer is graded, and which of them are the reference solution's. */
+/**
+ * The dependencies with which a solution is graded. `lent` lists those that fell back to the reference
+ * solution.
+ */
 export interface ResolvedDependencies {
-  /** Only those that the answer imports, directly or indirectly. */
-  readonly parts: Parts;
-  readonly lent: readonly Lent[];
+  /** Only those that the solution imports, directly or indirectly. */
+  readonly parts: DependencySources;
+  readonly lent: readonly ReferenceFallback[];
 }
 
-export interface Lender {
-  /** The learner's current answers. */
-  readonly own: Parts;
-  readonly stubs: Parts;
-  readonly references: Parts;
-  /** Grades the learner's answer to a part, as its own exercise is graded. @returns `troubleIn` the verdict */
-  judge(part: ExerciseId, answer: string): Promise<string | undefined>;
+export interface DependencyCandidates {
+  /** The learner's current solutions. */
+  readonly own: DependencySources;
+  readonly stubs: DependencySources;
+  readonly references: DependencySources;
+  /**
+   * Grades the learner's solution to a dependency with that exercise's own suite.
+   *
+   * @returns the result of `unsolvedReason` for the verdict
+   */
+  judge(part: ExerciseId, solution: string): Promise<string | undefined>;
 }
 
 /**
- * In an exercise that lends, a part is the learner's if it solves its own exercise. Otherwise the reference solution
- * does its work, so that no earlier exercise can block this one.
+ * Chooses the source code for each dependency: the learner's if it solves its own exercise, and otherwise the
+ * reference solution, so that an earlier exercise can't block this one.
  */
 export async function resolveDependencies(
-  answer: string,
-  { own, stubs, references, judge }: Lender,
+  solution: string,
+  { own, stubs, references, judge }: DependencyCandidates,
 ): Promise<ResolvedDependencies> {
   const parts: Record<ExerciseId, string> = {};
-  const lent: Lent[] = [];
+  const lent: ReferenceFallback[] = [];
   const missing = (part: ExerciseId) => !Object.hasOwn(parts, part) && Object.hasOwn(references, part);
-  const troubleWith = (part: ExerciseId, text: string) => {
+  const fallbackReason = (part: ExerciseId, text: string) => {
     if (text === references[part]) return undefined;
     return text === stubs[part] || text.trim() === '' ? notFinished : judge(part, text);
   };
   const add = async (importer: string): Promise<void> => {
     for (const { part, runs } of importedBy(importer)) {
       if (!runs || !missing(part)) continue;
-      const why = await troubleWith(part, own[part] ?? '');
+      const why = await fallbackReason(part, own[part] ?? '');
       parts[part] = why === undefined ? own[part]! : references[part]!;
       if (why !== undefined) lent.push({ part, why });
       await add(parts[part]);
     }
   };
-  /** Parts that do not run: the type checker reads them. */
+  /** Adds type-only dependencies, which the type checker needs but which never run. */
   const addTypes = (importer: string): void => {
     for (const { part } of importedBy(importer)) {
       if (!missing(part)) continue;
@@ -50,41 +57,45 @@ export async function resolveDependencies(
       addTypes(parts[part]);
     }
   };
-  await add(answer);
-  [answer, ...Object.values(parts)].forEach(addTypes);
+  await add(solution);
+  [solution, ...Object.values(parts)].forEach(addTypes);
   return { parts, lent };
 }
 
-/** Such as `state-machines/bank-account is the course’s here: yours fails 2 of its 13 tests.` */
-export const lentInWords = ({ part, why }: Lent): string =>
+/** Tells the learner that a dependency fell back to the reference solution, and why. */
+export const formatFallback = ({ part, why }: ReferenceFallback): string =>
   `Using the reference solution for ${part}, because yours ${why}.`;
 
-/** The verdict on an answer that was graded with these parts. */
-export const withLent = (verdict: Verdict, lent: readonly Lent[]): Verdict =>
+/** Adds the list of reference fallbacks to a verdict, if there are any. */
+export const withFallbacks = (verdict: Verdict, lent: readonly ReferenceFallback[]): Verdict =>
   lent.length === 0 ? verdict : { ...verdict, lent };
 
-/** The parts that a file imports. One of which it imports only types does not run. */
+/** The exercises that a file imports. `runs` is false for type-only imports. */
 const importedBy = (text: string): readonly { readonly part: ExerciseId; readonly runs: boolean }[] =>
-  [...text.matchAll(imports)].map(([, names = '', part]) => ({ part: part!, runs: !onlyTypes.test(names) }));
+  [...text.matchAll(importPattern)].map(([, names = '', part]) => ({
+    part: part!,
+    runs: !onlyTypes.test(names),
+  }));
 
-const imports =
+const importPattern =
   /(?:^|;)\s*(?:import|export)\b([^'"();=]*?)(?:\bfrom)?\s*['"]#exercise\/([\w-]+\/[\w-]+)['"]/gm;
 const onlyTypes = /^\s*(type\b|\{(\s*type\s[^,}]*,?)+\s*\})/;
 
 const notFinished = 'is not finished';
 
 /**
- * Why the answer does not solve its exercise, as the end of a sentence that begins with “yours”. Undefined if it does.
+ * Why a solution doesn't solve its exercise, as the end of a sentence that starts with “yours”. Undefined if
+ * it does.
  */
-export function troubleIn({ outcome, tests, total, failure }: Verdict): string | undefined {
+export function unsolvedReason({ outcome, tests, total, failure }: Verdict): string | undefined {
   if (outcome === 'solved') return undefined;
-  const endless = tests.find(({ state }) => state === 'timed-out')?.failure;
-  if (failure ?? endless) return failureInWords((failure ?? endless)!);
+  const timeout = tests.find(({ state }) => state === 'timed-out')?.failure;
+  if (failure ?? timeout) return describeFailure((failure ?? timeout)!);
   const failed = tests.filter(({ state }) => state === 'failed').length;
   return failed === 0 ? notFinished : `fails ${failed} of its ${total} tests`;
 }
 
-function failureInWords(failure: Failure): string {
+function describeFailure(failure: Failure): string {
   const { kind, name, line } = failure;
   const where = line === undefined ? '' : ` (line ${line})`;
   if (isTypeError(failure)) return `has a type error${where}`;

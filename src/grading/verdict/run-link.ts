@@ -1,11 +1,11 @@
 import type { ExerciseId } from './verdict.ts';
 
-/** The beginning of the hash in a link to a run of an answer. The exercise's page looks for it. */
+/** The hash prefix of a link to a simulated run of a solution. The exercise page reads it. */
 export const runHashPrefix = '#stage=';
 
 /**
- * A line that leads to a run of the learner's own answer in its system. A test that prints it cannot wait for compression, so the hash is
- * plain text.
+ * A message line that links to a simulated run of the learner's solution. The hash is uncompressed, because
+ * compression is asynchronous and tests build this line synchronously.
  */
 export const runLink = (exercise: ExerciseId, scenario: string): string =>
   `See this run on a timeline: /exercises/${exercise}/${runHashPrefix}0.${encodeURIComponent(JSON.stringify({ scenario }))}`;

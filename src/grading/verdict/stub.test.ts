@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cutScenarioStub, cutStub } from './stub.ts';
+import { generateScenarioStub, generateStub } from './stub.ts';
 
 it('replaces the solution with an unfinished part, and adds the import that it needs', () => {
   const solution = `/** Adds. */
@@ -11,7 +11,7 @@ export function add(a: number): Sum {
   // END SOLUTION
 }
 `;
-  expect(cutStub(solution)).toBe(`/** Adds. */
+  expect(generateStub(solution)).toBe(`/** Adds. */
 import { unfinished } from '#course/unfinished';
 import type { Sum } from './sum.ts';
 
@@ -39,7 +39,7 @@ function price(net: number): number {
   // END SOLUTION
 }
 `;
-  expect(cutStub(solution)).toBe(`/** Adds. */
+  expect(generateStub(solution)).toBe(`/** Adds. */
 import { unfinished } from '#course/unfinished';
 import { add } from './add.ts';
 
@@ -62,7 +62,7 @@ crash n1
 # END SOLUTION
 until 1s
 `;
-  expect(cutScenarioStub(solution)).toBe(`# The task.
+  expect(generateScenarioStub(solution)).toBe(`# The task.
 system hunt-ferry
 
 # To do: write what happens
@@ -75,6 +75,6 @@ it.each([
   ['never opened', '1\n// END SOLUTION', /Line 2: END SOLUTION without/],
   ['opened twice', '// BEGIN SOLUTION: x\n// BEGIN SOLUTION: y\n', /Line 2: .* line 1/],
   ['without a description', '// BEGIN SOLUTION\n// END SOLUTION', /Line 1: .*has no description/],
-])('refuses a mark that is %s, and names the line', (_name, solution, message) => {
-  expect(() => cutStub(solution)).toThrow(message);
+])('rejects a marker that is %s, and names the line', (_name, solution, message) => {
+  expect(() => generateStub(solution)).toThrow(message);
 });

@@ -1,32 +1,34 @@
 /**
- * Cuts the stub from the reference solution, so that the two always match. The learner's part is between `// BEGIN
- * SOLUTION: what to do` and `// END SOLUTION` (nbgrader's convention). A line `// GIVEN: what is left to do` between them
- * keeps the lines before it; without a description, nothing is left to do.
+ * Generates the starter code from the reference solution, so that the two always match. The learner's part is
+ * between `// BEGIN SOLUTION: what to do` and `// END SOLUTION` (nbgrader's convention). A line `// GIVEN:
+ * what is left to do` between them keeps the lines before it. Without a description, nothing is left to do.
  *
- * @throws Error naming the line, if a mark has no partner or no description
+ * @throws Error with the line number, if a marker is unmatched or has no description
  */
-export const cutStub = (solution: string): string =>
+export const generateStub = (solution: string): string =>
   insertImport(replaceSolutions(solution, '//', (todo) => `unfinished('${todo.replaceAll("'", "\\'")}');`));
 
-/** Does the same for a scenario, whose comments begin with `#`. Its tests find the line “To do”. */
-export const cutScenarioStub = (solution: string): string =>
+/**
+ * Like `generateStub`, for a scenario, whose comments start with `#`. Its tests look for the “To do” line.
+ */
+export const generateScenarioStub = (solution: string): string =>
   replaceSolutions(solution, '#', (todo) => `# To do: ${todo}`);
 
-/** Names the lesson of a stub after its first comment, which is the task. */
-export const nameLesson = (stub: string, lesson: string): string =>
+/** Inserts a `Lesson:` comment after the stub's first comment, which describes the task. */
+export const addLessonComment = (stub: string, lesson: string): string =>
   stub.startsWith('#')
     ? stub.replace(/^(#.*\n)+/, `$&\n# Lesson: ${lesson}\n`)
     : stub.replace(/^\/\*\*[\s\S]*?\*\/\n/, `$&// Lesson: ${lesson}\n`);
 
-/** The solution as its reader should see it. */
-export const withoutMarks = (solution: string): string =>
+/** Removes the stub markers from a reference solution, for display. */
+export const withoutStubMarkers = (solution: string): string =>
   solution.replace(/^\s*(\/\/|#) (BEGIN SOLUTION|END SOLUTION|GIVEN).*\n/gm, '');
 
 function replaceSolutions(solution: string, comment: string, unfinished: (todo: string) => string): string {
   const out: string[] = [];
   let openedAt: number | undefined;
-  /** What the stub has in place of the open block, and the lines of that block so far. */
-  let gap: readonly string[] = [];
+  /** The stub's replacement for the open block, and the block's lines so far. */
+  let replacement: readonly string[] = [];
   let block: string[] = [];
   const begins = new RegExp(`^(\\s*)${comment} BEGIN SOLUTION:?\\s*(.*)$`);
   const givens = new RegExp(`^(\\s*)${comment} GIVEN(?:: (.*))?$`);
@@ -35,25 +37,25 @@ function replaceSolutions(solution: string, comment: string, unfinished: (todo: 
     const begin = begins.exec(text);
     const given = givens.exec(text);
     const end = ends.test(text);
-    const refuse = (problem: string) => {
+    const fail = (problem: string) => {
       throw new Error(`Line ${index + 1}: ${problem}`);
     };
     if (begin) {
       if (openedAt !== undefined)
-        refuse(`BEGIN SOLUTION inside the one opened on line ${openedAt}. Close that first.`);
+        fail(`BEGIN SOLUTION inside the one opened on line ${openedAt}. Close that first.`);
       if (!begin[2])
-        refuse(
+        fail(
           `BEGIN SOLUTION has no description. Write what the learner has to do: \`${comment} BEGIN SOLUTION: reject …\`.`,
         );
-      gap = [`${begin[1]}${unfinished(begin[2]!)}`];
+      replacement = [`${begin[1]}${unfinished(begin[2]!)}`];
       block = [];
       openedAt = index + 1;
     } else if (end) {
-      if (openedAt === undefined) refuse('END SOLUTION without a BEGIN SOLUTION.');
-      out.push(...gap);
+      if (openedAt === undefined) fail('END SOLUTION without a BEGIN SOLUTION.');
+      out.push(...replacement);
       openedAt = undefined;
     } else if (openedAt === undefined) out.push(text);
-    else if (given) gap = [...block, ...(given[2] ? [`${given[1]}${unfinished(given[2])}`] : [])];
+    else if (given) replacement = [...block, ...(given[2] ? [`${given[1]}${unfinished(given[2])}`] : [])];
     else block.push(text);
   });
   if (openedAt !== undefined)

@@ -1,51 +1,58 @@
+/** Helpers for the exercises' test suites, which import this module as `#suite`. */
 import { afterEach, expect, inject, it, type TestContext } from 'vitest';
 import { unfinished } from './unfinished.ts';
 
 export type { StatefulTest } from '../differential/stateful-test.ts';
 
 /**
- * Skips whole runs while a test of a single step fails, because they would teach nothing more. While a step is still
- * to do, they are to do as well. Call this while the tests are collected.
+ * Makes tests depend on all earlier ones. They're skipped if an earlier test failed, because they'd add no
+ * information, and they're “to do” if an earlier test is. Call this while tests are being collected.
  *
- * @param note the reason that a skipped test shows
- * @returns a function to call at the start of each test of whole runs
+ * @param note the reason shown for a skipped test
+ * @returns a function to call at the start of each dependent test
  */
-export function stepsBefore(note: string): (context: Pick<TestContext, 'skip'>) => void {
+export function requireEarlierTests(recordStep: string): (context: Pick<TestContext, 'skip'>) => void {
   let todo: string | undefined;
-  let isWrong = false;
+  let hasFailed = false;
   afterEach(({ task }) => {
     for (const { message } of task.result?.errors ?? []) {
       const [, what] = /To do: (.*)/.exec(message) ?? [];
-      if (what === undefined) isWrong = true;
+      if (what === undefined) hasFailed = true;
       else todo ??= what;
     }
   });
   return ({ skip }) => {
     if (todo !== undefined) unfinished(todo);
-    skip(isWrong, note);
+    skip(hasFailed, recordStep);
   };
 }
 
-/** Questions about an answer that is a scenario. Each returns what is wrong, and the line that is the reason. */
-export interface Questions {
-  /** What the stub asks for, if nothing is written yet. */
+/**
+ * Checks for a solution that is a scenario. Each returns a problem and the line that causes it, or undefined
+ * if it passes.
+ */
+export interface ScenarioChecks {
+  /** The stub's “To do” text, if the learner hasn't written anything yet. */
   readonly todo: string | undefined;
   readonly tests: Readonly<
     Record<string, () => { readonly sentence: string; readonly line?: number } | undefined>
   >;
 }
 
-/** Makes a test of each question. Those after the first flaw are skipped, because they would say the same. */
-export function ask({ todo, tests }: Questions): void {
-  const onceOthersPass = stepsBefore('Skipped until the failing test above passes.');
-  for (const [name, findFlaw] of Object.entries(tests))
+/**
+ * Defines one test per check. Tests after the first failure are skipped, because they'd report the same
+ * problem.
+ */
+export function defineScenarioTests({ todo, tests }: ScenarioChecks): void {
+  const onceOthersPass = requireEarlierTests('Skipped until the failing test above passes.');
+  for (const [name, check] of Object.entries(tests))
     it(name, (context) => {
       if (todo !== undefined) unfinished(todo);
       onceOthersPass(context);
-      const flaw = findFlaw();
-      if (flaw === undefined) return;
-      if (flaw.line !== undefined) (inject('blame' as never) as (line: number) => void)(flaw.line);
-      expect.fail(flaw.sentence);
+      const problem = check();
+      if (problem === undefined) return;
+      if (problem.line !== undefined) (inject('reportLine' as never) as (line: number) => void)(problem.line);
+      expect.fail(problem.sentence);
     });
 }
 
@@ -64,7 +71,7 @@ export const longReplay = 1_200;
  * combinations.
  */
 export function edgeCase(name: string, test: () => void): void {
-  const onceOthersPass = stepsBefore('This edge case runs once all earlier tests pass.');
+  const onceOthersPass = requireEarlierTests('This edge case runs once all earlier tests pass.');
   it(name, (context) => {
     onceOthersPass(context);
     (inject('withoutExamples' as never) as (test: () => void) => void)(test);
@@ -72,34 +79,39 @@ export function edgeCase(name: string, test: () => void): void {
 }
 
 /**
- * The last test of a suite: hundreds of calls, mixed from those that the suite has made, and the games of `play.ts`. The
- * reference solution answers each of them, too, so there is nothing to expect. Call this after all other tests.
+ * Defines a suite's randomized test, which fuzzes the suite's calls and runs the stateful test in `play.ts`.
+ * Each call is compared with the reference solution. Call this after all other tests.
  */
-export function atFullSize(): void {
-  const onceOthersPass = stepsBefore('The randomized test runs once all other tests pass.');
+export function defineRandomizedTest(): void {
+  const onceOthersPass = requireEarlierTests('The randomized test runs once all other tests pass.');
   it('matches the reference solution on hundreds of random calls', async (context) => {
     onceOthersPass(context);
-    await (inject('play' as never) as () => Promise<void>)();
+    await (inject('runRandomizedTest' as never) as () => Promise<void>)();
   });
 }
 
 /**
- * Notes a step of a test in a sentence, without a full stop. If an expectation of the test fails, the verdict tells its
- * last steps: the methods of a class are no calls that the grader could compare.
+ * Records a step of a test, as a sentence without a period. A failure message lists the last steps. Use it
+ * for classes, whose method calls the grader can't record.
  */
-export const note = (step: string): void => (inject('note' as never) as (step: string) => void)(step);
+export const recordStep = (step: string): void =>
+  (inject('recordStep' as never) as (step: string) => void)(step);
 
-/** The seeds 1, 2, 3 …, up to this count, or only the one that `npm test -- raft/raft-node --seed 7` names. */
+/**
+ * The seeds from 1 to `count`, or only the one given on the command line: `npm test -- raft/raft-node --seed
+ * 7`.
+ */
 export function seeds(count: number): readonly number[] {
   const named = inject('seed' as never) as number | undefined;
   return named === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [named];
 }
 
 /**
- * The values that an error of the answer does not name. Learners choose the words: `v7`, `schema=7.` and `#7` name 7, and
- * `1,280` names 1280. `17` and the id `e7` do not name 7, unless it is there as well.
+ * Returns the values that an error message doesn't mention. The wording is up to the learner: `v7`,
+ * `schema=7.` and `#7` all mention 7, and `1,280` mentions 1280. `17` doesn't mention 7, and neither does
+ * `e7` if that ID is one of the values.
  */
-export function unnamedIn<Value extends string | number>(
+export function valuesMissingFrom<Value extends string | number>(
   message: string,
   values: readonly Value[],
 ): readonly Value[] {
@@ -114,8 +126,8 @@ export function unnamedIn<Value extends string | number>(
   });
 }
 
-/** The last line of a message about one seed. */
-export const alone = (exercise: string, seed: number): string =>
+/** The last line of a failure message, with the command that reruns one seed. */
+export const rerunSeedHint = (exercise: string, seed: number): string =>
   `To run only this seed: npm test -- ${exercise} --seed ${seed}`;
 
 export { runLink } from './run-link.ts';

@@ -1,11 +1,11 @@
 import type { Comparison } from './comparison.ts';
-import type { Drawn } from './detect-nondeterminism.ts';
+import type { NondeterministicCall } from './detect-nondeterminism.ts';
 import type { FirstWrongCall } from '../differential/call-recorder.ts';
-import type { Call } from './verdict.ts';
+import type { SerializedCall } from './verdict.ts';
 
 /**
- * A record that a grading run writes entry by entry: as messages in the page, as lines of a file on the command line.
- * If the run has to be killed, the journal remains, and says which test was running.
+ * An event of a grading run, sent as a message in the browser and written as a line of a file on the command
+ * line. If the run is killed, the events so far show which test was running.
  */
 export type TestEvent =
   | {
@@ -16,26 +16,26 @@ export type TestEvent =
       readonly tampered?: string;
     }
   | { readonly at: 'start'; readonly test: string }
-  /** What the answer printed since the last entry. `dropped` is the number of lines that were cut. */
+  /** The solution's console output since the previous event. `dropped` is the number of omitted lines. */
   | { readonly at: 'printed'; readonly lines: readonly string[]; readonly dropped: number }
-  | { readonly at: 'end'; readonly test: string; readonly result: RawResult };
+  | { readonly at: 'end'; readonly test: string; readonly result: RawTestResult };
 
-export interface RawResult {
+export interface RawTestResult {
   readonly state: 'pass' | 'fail' | 'skip';
   readonly error?: RawError;
   /** The differences that an expectation found. */
   readonly compared?: Comparison;
-  /** The call that is to blame for a failed test, if it is known. */
-  readonly blame?: FirstWrongCall;
-  /** The last call, if the test never came back from it, or had to wait too long. */
-  readonly last?: Call;
-  /** How many milliseconds the test waited, if that was too long. */
+  /** The first call that differed from the reference solution, if known. */
+  readonly wrongCall?: FirstWrongCall;
+  /** The last call, if the test hung in it or timed out. */
+  readonly last?: SerializedCall;
+  /** How long the test waited, in milliseconds, if it timed out. */
   readonly waited?: number;
-  /** What the answer took from outside: the time, or a random number. */
-  readonly drawn?: Drawn;
+  /** The solution's first use of a clock or a random number. */
+  readonly nondeterministicCall?: NondeterministicCall;
   /** The test passed when it was repeated. */
-  readonly isUnsteady?: boolean;
-  /** What `unfinished(…)` asked for, even if the answer caught its error. */
+  readonly isFlaky?: boolean;
+  /** The argument of `unfinished(…)`, even if the solution caught its error. */
   readonly unfinished?: string;
   /** The line of a loop that had to be stopped. */
   readonly endlessLine?: number;
@@ -47,22 +47,27 @@ export interface RawResult {
   readonly skipped?: string;
 }
 
-/** An error as Vitest reports it: already printed, safe to copy. */
+/** An error as Vitest reports it, with only string fields, so that it's safe to post. */
 export interface RawError {
   readonly name: string;
   readonly message: string;
   readonly stack: string;
 }
 
-/** How the run ended. `crashed`: the process or worker died, most likely because it ran out of memory. */
-export type Ending = 'completed' | 'blocked' | 'overran' | 'crashed' | 'stopped';
+/**
+ * How the run ended. `blocked` and `overran` mean that it exceeded `limits.blocked` or `limits.total`.
+ * `crashed` means that the process or worker exited, most likely because it ran out of memory.
+ */
+export type RunEnding = 'completed' | 'blocked' | 'overran' | 'crashed' | 'stopped';
 
-/** The output of a worker's console, for the journal. */
-export const printedEntry = (said: {
+/** Converts a batch of a worker's console output to an event. */
+export const toPrintedEvent = (output: {
   readonly entries: readonly { readonly text: string; readonly depth: number }[];
   readonly dropped: number;
 }): TestEvent => ({
   at: 'printed',
-  lines: said.entries.flatMap(({ text, depth }) => text.split('\n').map((line) => '  '.repeat(depth) + line)),
-  dropped: said.dropped,
+  lines: output.entries.flatMap(({ text, depth }) =>
+    text.split('\n').map((line) => '  '.repeat(depth) + line),
+  ),
+  dropped: output.dropped,
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
   isTypeError,
-  joinTypes,
-  typeErrorsInWords,
+  combineTestsAndTypes,
+  summarizeTypeErrors,
   withTypeProblems,
   type TypeProblem,
 } from './type-problems.ts';
@@ -24,12 +24,12 @@ const failed: TestVerdict = {
   state: 'failed',
   failure: { kind: 'wrong', name: 'AssertionError', message: 'expected 1 to be 2' },
 };
-const answer = 'one;\ntwo;\nconst n: number = "3";\n';
+const solution = 'one;\ntwo;\nconst n: number = "3";\n';
 const solved = concludeVerdict('c/e', [passed]);
 
 describe('a type error', () => {
   it('fails an exercise whose tests all pass, with its line, its message and the code around it', () => {
-    const verdict = withTypeProblems(solved, [problem(3)], answer);
+    const verdict = withTypeProblems(solved, [problem(3)], solution);
     expect(verdict.outcome).toBe('failed');
     expect(verdict.failure).toEqual({
       kind: 'does-not-compile',
@@ -44,7 +44,7 @@ describe('a type error', () => {
   });
 
   it('leaves every test in its state', () => {
-    const verdict = withTypeProblems(concludeVerdict('c/e', [passed, failed]), [problem(3)], answer);
+    const verdict = withTypeProblems(concludeVerdict('c/e', [passed, failed]), [problem(3)], solution);
     expect(verdict.tests).toEqual([passed, failed]);
     expect(verdict).toMatchObject({ passed: 1, total: 2 });
     expect(verdictSentence(verdict, 2)).toBe(
@@ -57,7 +57,7 @@ describe('a type error', () => {
       withTypeProblems(
         solved,
         Array.from({ length: count }, (_, at) => problem(at + 1)),
-        answer,
+        solution,
       ).failure!.message;
     expect(message(2)).toMatch(/\. There is 1 more type error\.$/);
     expect(message(4)).toMatch(/\. There are 3 more type errors\.$/);
@@ -65,59 +65,59 @@ describe('a type error', () => {
 
   it('does not replace an earlier failure: a file that never got to its tests', () => {
     const broken = concludeVerdict('c/e', [], { kind: 'threw', name: 'Error', message: 'at once' });
-    expect(withTypeProblems(broken, [problem(3)], answer)).toBe(broken);
+    expect(withTypeProblems(broken, [problem(3)], solution)).toBe(broken);
     expect(isTypeError(broken.failure!)).toBe(false);
   });
 
   it('is always reported as an error', () => {
-    expect(withTypeProblems(solved, [problem(1, 'warning'), problem(2, 'info')], answer)).toBe(solved);
-    expect(withTypeProblems(solved, [], answer)).toBe(solved);
+    expect(withTypeProblems(solved, [problem(1, 'warning'), problem(2, 'info')], solution)).toBe(solved);
+    expect(withTypeProblems(solved, [], solution)).toBe(solved);
   });
 
   it('in an example is counted and located, with the file name if there are several', () => {
     const message = "Type 'string' is not assignable to type 'number'.";
-    expect(typeErrorsInWords([problem(3)])).toEqual({ count: '1 type error on', place: 'line 3', message });
-    expect(typeErrorsInWords([{ ...problem(3), file: 'account.ts' }, problem(5)])).toEqual({
+    expect(summarizeTypeErrors([problem(3)])).toEqual({ count: '1 type error on', place: 'line 3', message });
+    expect(summarizeTypeErrors([{ ...problem(3), file: 'account.ts' }, problem(5)])).toEqual({
       count: '2 type errors, the first on',
       place: 'line 3 of account.ts',
       message,
     });
-    expect(typeErrorsInWords([problem(3, 'info')])).toBeUndefined();
+    expect(summarizeTypeErrors([problem(3, 'info')])).toBeUndefined();
   });
 });
 
 describe('tests and types, checked at the same time', () => {
-  /** After everything that has already settled. */
+  /** Resolves after all promises that have already settled. */
   const later = <Value>(value: Value) => new Promise<Value>((resolve) => setTimeout(resolve, 0, value));
 
   it('give one verdict if the types are known first', async () => {
-    const { verdict, typed } = joinTypes(later(solved), Promise.resolve([problem(3)]), answer);
+    const { verdict, typed } = combineTestsAndTypes(later(solved), Promise.resolve([problem(3)]), solution);
     expect((await verdict).outcome).toBe('failed');
     expect(await typed).toBe(await verdict);
   });
 
   it('give two if the types are late: that of the tests, then the complete one', async () => {
-    const { verdict, typed } = joinTypes(Promise.resolve(solved), later([problem(3)]), answer);
+    const { verdict, typed } = combineTestsAndTypes(Promise.resolve(solved), later([problem(3)]), solution);
     expect((await verdict).outcome).toBe('solved');
     expect((await typed).outcome).toBe('failed');
   });
 
   it('give the tests’ own verdict if there are no type errors', async () => {
-    const { verdict, typed } = joinTypes(Promise.resolve(solved), later([]), answer);
+    const { verdict, typed } = combineTestsAndTypes(Promise.resolve(solved), later([]), solution);
     expect(await typed).toBe(await verdict);
   });
 
   it('do not wait for types that would change nothing', async () => {
     const broken = concludeVerdict('c/e', [], { kind: 'threw', name: 'Error', message: 'at once' });
     const never = new Promise<never>(() => {});
-    expect(await joinTypes(Promise.resolve(broken), never, answer).typed).toBe(broken);
+    expect(await combineTestsAndTypes(Promise.resolve(broken), never, solution).typed).toBe(broken);
   });
 
   it('keep the tests’ verdict if the types cannot be checked, and say why', async () => {
-    const { verdict, typed } = joinTypes(
+    const { verdict, typed } = combineTestsAndTypes(
       Promise.resolve(solved),
       Promise.reject(new Error('offline')),
-      answer,
+      solution,
     );
     expect(await verdict).toBe(solved);
     await expect(typed).rejects.toThrow('offline');

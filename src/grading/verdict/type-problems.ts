@@ -15,13 +15,13 @@ export interface TypeProblem {
 }
 
 /**
- * A type error fails an exercise, even if the tests have run and keep their states, which show how far the answer
- * would get. An earlier failure stays, because the file never got to its tests.
+ * Fails a verdict if there's a type error. The tests keep their states, which still show the learner's
+ * progress. An existing file-level failure takes precedence.
  */
 export function withTypeProblems(
   verdict: Verdict,
   problems: readonly TypeProblem[],
-  answer: string,
+  solution: string,
 ): Verdict {
   const [first, ...more] = problems.filter(({ severity }) => severity === 'error');
   if (!first || verdict.failure) return verdict;
@@ -32,7 +32,7 @@ export function withTypeProblems(
     message: more.length === 0 ? message : `${message} ${andMore(more.length)}`,
     line,
     column,
-    frame: codeFrame(answer, line, column),
+    frame: codeFrame(solution, line, column),
   };
   return { ...verdict, ...concludeVerdict(verdict.exercise, verdict.tests, failure) };
 }
@@ -45,22 +45,22 @@ export interface TypedVerdict {
 }
 
 /**
- * Checks tests and types at the same time. The tests' verdict does not wait for the type checker, which may still
- * have to load. Usually the types are ready first, because the learner has used the editor.
+ * Combines a test run with a concurrent type check. The tests' verdict doesn't wait for the type checker,
+ * which might still be loading. Usually the types are ready first, because the learner has used the editor.
  */
-export function joinTypes(
+export function combineTestsAndTypes(
   tests: Promise<Verdict>,
   types: Promise<readonly TypeProblem[]>,
-  answer: string,
+  solution: string,
 ): TypedVerdict {
   let known: readonly TypeProblem[] = [];
   types.then(
     (problems) => (known = problems),
     () => {}, // `typed` reports it
   );
-  const verdict = tests.then((judged) => withTypeProblems(judged, known, answer));
-  const typed = verdict.then(async (judged) =>
-    judged.failure ? judged : withTypeProblems(judged, await types, answer),
+  const verdict = tests.then((testVerdict) => withTypeProblems(testVerdict, known, solution));
+  const typed = verdict.then(async (testVerdict) =>
+    testVerdict.failure ? testVerdict : withTypeProblems(testVerdict, await types, solution),
   );
   typed.catch(() => {}); // callers that await it get the error
   return { verdict, typed };
@@ -70,7 +70,7 @@ export function joinTypes(
 export const isTypeError = ({ kind, name }: Failure): boolean =>
   kind === 'does-not-compile' && name.startsWith('TypeError TS');
 
-export interface TypeErrorsInWords {
+export interface TypeErrorSummary {
   /** `1 type error on`, or `2 type errors, the first on` */
   readonly count: string;
   /** `line 3`, or `line 3 of account.ts` if there are several files */
@@ -79,12 +79,13 @@ export interface TypeErrorsInWords {
 }
 
 /**
- * Summarises the type errors in an example's files; undefined if there are none. @param problems each with its
- * `file`, if there are several
+ * Summarizes the type errors in an example's files. Returns undefined if there are none.
+ *
+ * @param problems each with its `file`, if there are several files
  */
-export function typeErrorsInWords(
+export function summarizeTypeErrors(
   problems: readonly (TypeProblem & { readonly file?: string })[],
-): TypeErrorsInWords | undefined {
+): TypeErrorSummary | undefined {
   const [first, ...more] = problems.filter(({ severity }) => severity === 'error');
   if (!first) return undefined;
   const { line, file, message } = first;

@@ -1,7 +1,10 @@
 /** A field, or the index of an item. */
 export type PathSegment = string | number;
 
-/** `after a refusal › log[2].term` */
+/**
+ * Formats a path like `log[2].term`. Keys that aren't identifiers are set off with `›`: `after a restart ›
+ * log[2].term`.
+ */
 export function formatPath(path: readonly PathSegment[]): string {
   let place = '';
   let isPhrase = false;

@@ -2,68 +2,68 @@ import { TestRunner } from 'vitest';
 import type { File, Task, Test } from '@vitest/runner';
 import { getNames, getTests } from '@vitest/runner/utils';
 import { stackFrames } from '../../lib/text/normalize-js-errors.ts';
-import type { Guard } from '../compiler/loop-guard.ts';
-import { cut, showBriefly } from '../compiler/print.ts';
-import { asError, asUncaught } from '../compiler/to-error.ts';
+import type { LoopGuard } from '../compiler/loop-guard.ts';
+import { truncateText, inspectBriefly } from '../compiler/print.ts';
+import { toError, toUncaughtError } from '../compiler/to-error.ts';
 import { onUncaught } from '../compiler/uncaught.ts';
-import { watchIntrinsics } from './detect-tampering.ts';
-import { comparisonIn, isToldBySuite } from './comparison.ts';
+import { detectTampering } from './detect-tampering.ts';
+import { comparisonFromError, hasCustomMessage } from './comparison.ts';
 import { StatefulTestFailure } from '../differential/stateful-test.ts';
-import type { TestEvent, RawError, RawResult } from './test-events.ts';
+import type { TestEvent, RawError, RawTestResult } from './test-events.ts';
 import { limits } from './limits.ts';
-import { watchOutside, type Drawn } from './detect-nondeterminism.ts';
+import { detectNondeterminism, type NondeterministicCall } from './detect-nondeterminism.ts';
 import type { PlainNames } from '../differential/shrink-call.ts';
-import type { FirstWrongCall, Recorder } from '../differential/call-recorder.ts';
+import type { FirstWrongCall, CallRecorder } from '../differential/call-recorder.ts';
 import { isUnfinished, takeUnfinished } from './unfinished.ts';
 
-interface Grading {
-  readonly guard: Guard;
-  readonly recorder: Recorder;
-  /** Loads the suite, and with it the answer. */
+interface GradingRunnerOptions {
+  readonly guard: LoopGuard;
+  readonly recorder: CallRecorder;
+  /** Loads the suite, which imports the solution. */
   load(): Promise<unknown>;
-  /** Gives the recorder the right answers, if there are any. */
-  loadRight(): Promise<void>;
+  /** Loads the correct solutions into the recorder, if there are any. */
+  loadReferences(): Promise<void>;
   write(entry: TestEvent): void;
 }
 
 /**
- * Vitest's own runner, which also writes a journal. The page and the command line both grade with this class; only
- * the destination of the journal differs.
+ * Creates a subclass of Vitest's runner that reports `TestEvent`s. The browser and the command line both
+ * grade with it, and differ only in where the events go.
  */
-export function journallingRunner({ guard, recorder, load, loadRight, write }: Grading) {
-  const outside = watchOutside();
-  const undoTampering = watchIntrinsics();
-  const turn = nextTurn();
+export function createGradingRunner({ guard, recorder, load, loadReferences, write }: GradingRunnerOptions) {
+  const nondeterminism = detectNondeterminism();
+  const undoTampering = detectTampering();
+  const flushTasks = createTaskFlusher();
   let tampered: string | undefined;
-  let isOver = false;
+  let hasTimedOut = false;
   let uncaught: Error | undefined;
   /** Read before any timer can fire, so that the speed of the machine does not matter. */
-  let lateTimer: Drawn | undefined;
-  /** What is known of the failure of the current test, or of the file. */
-  let found: Partial<RawResult> = {};
-  onUncaught((reason, isPromise) => (uncaught ??= asUncaught(reason, isPromise, guard)));
+  let lateTimer: NondeterministicCall | undefined;
+  /** Details about the failure of the current test, or of the file. */
+  let found: Partial<RawTestResult> = {};
+  onUncaught((reason, isPromise) => (uncaught ??= toUncaughtError(reason, isPromise, guard)));
 
-  return class JournallingRunner extends TestRunner {
-    /** Whether the answer has changed a built-in, so that even this runner may have failed. */
+  return class GradingRunner extends TestRunner {
+    /** Whether the solution has modified a built-in, which could have broken this runner too. */
     get isTampered() {
       return tampered !== undefined;
     }
 
     override async importFile() {
       try {
-        await inTime(limits.test, guard, load);
-        outside.endTimers();
+        await withIdleTimeout(limits.test, guard, load);
+        nondeterminism.endTimers();
       } catch (thrown) {
         if (thrown instanceof OverdueError) found = { waited: thrown.ms };
-        throw asError(thrown, guard);
+        throw toError(thrown, guard);
       }
     }
 
     async onCollected(files: File[]) {
-      // Timers without a delay that the file has set fire before this one: an error in them belongs to the file, not
+      // Let the file's zero-delay timers fire first, so that their errors are attributed to the file and not
       // to a test.
-      await new Promise((resolve) => later(resolve, 1));
-      await turn();
+      await new Promise((resolve) => nativeSetTimeout(resolve, 1));
+      await flushTasks();
       tampered ??= undoTampering();
       const file = files[0]!;
       const error = file.result?.errors?.[0] ?? uncaught;
@@ -78,8 +78,8 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
     }
 
     override async onBeforeRunTask(test: Test) {
-      // An endless answer reaches the time limit only once, not again in each test.
-      if (isOver && test.mode === 'run') {
+      // After one timeout, skip the remaining tests instead of waiting for each to time out.
+      if (hasTimedOut && test.mode === 'run') {
         test.mode = 'skip';
         const result = { state: 'skip', skipped: 'An earlier test did not finish.' } as const;
         write({ at: 'end', test: fullName(test), result });
@@ -93,29 +93,29 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
       found = {};
       guard.begin();
       recorder.begin();
-      outside.begin();
+      nondeterminism.begin();
       super.onBeforeTryTask(test);
     }
 
     async runTask(test: Test) {
-      const run = () => inTime(limits.test, guard, TestRunner.getTestFn(test));
+      const run = () => withIdleTimeout(limits.test, guard, TestRunner.getTestFn(test));
       try {
         await run();
         tampered ??= undoTampering();
-        lateTimer = outside.endTimers();
+        lateTimer = nondeterminism.endTimers();
       } catch (thrown) {
         tampered ??= undoTampering();
-        outside.endTimers();
-        // If a timer threw the error that the test was waiting for, report that error instead of the time-out.
-        const error = uncaught && thrown instanceof OverdueError ? uncaught : asError(thrown, guard);
-        found = await explain(error, run);
+        nondeterminism.endTimers();
+        // If a timer threw while the test was waiting, report that error instead of the timeout.
+        const error = uncaught && thrown instanceof OverdueError ? uncaught : toError(thrown, guard);
+        found = await diagnose(error, run);
         throw error;
       }
     }
 
-    /** A promise that nobody awaits may still reject: wait for that before the verdict. */
+    /** Waits for unhandled rejections before the test's result is recorded. */
     override async onAfterTryTask(test: Test) {
-      await turn();
+      await flushTasks();
       super.onAfterTryTask(test);
       const error = uncaught ?? timerError(lateTimer);
       if (error) throw error;
@@ -135,7 +135,7 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
       const error = test.result?.errors?.[0];
       const unfinished = takeUnfinished();
       const { endlessLine } = guard;
-      isOver ||= endlessLine !== undefined || found.waited !== undefined;
+      hasTimedOut ||= endlessLine !== undefined || found.waited !== undefined;
       write({
         at: 'end',
         test: fullName(test),
@@ -157,37 +157,41 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
   };
 
   /**
-   * Finds out more about the error of a test. If the suite does not tell a story of its own, the test is repeated with
-   * the right answers beside the learner's, which costs nothing as long as all tests pass.
+   * Collects details about a failed test. Unless the suite gave its own message, it repeats the test with the
+   * oracle to find the first wrong call. Passing tests don't pay for that.
    */
-  async function explain(error: Error, repeat: () => Promise<void>): Promise<Partial<RawResult>> {
+  async function diagnose(error: Error, repeat: () => Promise<void>): Promise<Partial<RawTestResult>> {
     const { endlessLine, suspectLine } = guard;
     const { last, steps } = recorder;
-    const { drawn } = outside;
+    const { nondeterministicCall } = nondeterminism;
     if (error instanceof OverdueError) return { waited: error.ms, ...(last && { last }) };
     if (endlessLine !== undefined) return last ? { last } : {};
-    const compared = comparisonIn(error, steps);
+    const compared = comparisonFromError(error, steps);
     const known = {
       ...(compared && { compared }),
       ...(suspectLine !== undefined && { suspectLine }),
-      ...(drawn && { drawn }),
+      ...(nondeterministicCall && { nondeterministicCall }),
     };
     if (error instanceof StatefulTestFailure)
-      return { ...known, ...(error.blame && { blame: await shrink(error.blame, error.plainNames) }) };
-    if (tampered !== undefined || uncaught || isUnfinished() || isToldBySuite(error) || !last) return known;
-    await loadRight();
+      return {
+        ...known,
+        ...(error.wrongCall && { wrongCall: await shrink(error.wrongCall, error.plainNames) }),
+      };
+    if (tampered !== undefined || uncaught || isUnfinished() || hasCustomMessage(error) || !last)
+      return known;
+    await loadReferences();
     if (!recorder.canCompare) return known;
     recorder.beginComparison();
-    const isUnsteady = await silently(repeat).then(
+    const isFlaky = await silently(repeat).then(
       () => true,
       () => false,
     );
-    outside.endTimers();
-    const blame = recorder.endComparison();
-    return { ...known, ...(blame ? { blame: await shrink(blame) } : isUnsteady && { isUnsteady }) };
+    nondeterminism.endTimers();
+    const wrongCall = recorder.endComparison();
+    return { ...known, ...(wrongCall ? { wrongCall: await shrink(wrongCall) } : isFlaky && { isFlaky }) };
   }
 
-  /** Pauses regularly, so that the watchdog doesn't take the thread for blocked. */
+  /** Shrinks a wrong call. It yields regularly, so that the watchdog doesn't consider the thread blocked. */
   async function shrink(found: FirstWrongCall, plainNames?: PlainNames): Promise<FirstWrongCall> {
     if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return found;
     const steps = recorder.shrink(found, plainNames);
@@ -196,18 +200,18 @@ export function journallingRunner({ guard, recorder, load, loadRight, write }: G
         for (let count = 1; ; count++) {
           const step = steps.next();
           if (step.done) return step.value;
-          if (count % 10 === 0) await turn();
+          if (count % 10 === 0) await flushTasks();
         }
       });
     } finally {
       // What the solution did with other inputs isn't part of this test's result.
-      outside.endTimers();
+      nondeterminism.endTimers();
       takeUnfinished();
     }
   }
 }
 
-/** Runs something again without its output, which the console has already shown. */
+/** Runs a function with console output suppressed, for reruns whose output has already been shown. */
 export async function silently<Result>(run: () => Promise<Result>): Promise<Result> {
   const { console } = globalThis;
   globalThis.console = new Proxy(console, { get: () => () => {} });
@@ -218,8 +222,11 @@ export async function silently<Result>(run: () => Promise<Result>): Promise<Resu
   }
 }
 
-/** A timer that outlives its test would disturb another one, at another moment on each machine. */
-const timerError = (timer: Drawn | undefined): Error | undefined =>
+/**
+ * The error for a timer that outlives its test. It would disturb a later test, depending on the machine's
+ * speed.
+ */
+const timerError = (timer: NondeterministicCall | undefined): Error | undefined =>
   timer &&
   Object.assign(
     new Error(
@@ -230,9 +237,9 @@ const timerError = (timer: Drawn | undefined): Error | undefined =>
 
 const fullName = (task: Task) => getNames(task).slice(1).join(' › ');
 
-const later = setTimeout;
-const every = setInterval;
-const stop = clearInterval;
+const nativeSetTimeout = setTimeout;
+const nativeSetInterval = setInterval;
+const nativeClearInterval = clearInterval;
 
 class OverdueError extends Error {
   readonly ms: number;
@@ -243,18 +250,18 @@ class OverdueError extends Error {
 }
 
 /**
- * Rejects when a test or a file waits too long without a new turn of the guard. It counts its own ticks instead of
- * reading a clock, so no time passes while the thread is busy, however slow it is.
+ * Rejects with `OverdueError` if `work` waits longer than `ms` without the guard recording progress. It
+ * counts timer ticks instead of reading a clock, so time in which the thread is busy doesn't count.
  */
-async function inTime(ms: number, guard: Guard, work: () => unknown): Promise<void> {
+async function withIdleTimeout(ms: number, guard: LoopGuard, work: () => unknown): Promise<void> {
   const tick = 100;
   let timer: ReturnType<typeof setInterval>;
   try {
-    // Promise.race would wait forever if the answer broke the iterator of lists.
+    // Promise.race would never settle if the solution broke the array iterator.
     await new Promise((resolve, reject) => {
       let waited = 0;
       let { turns } = guard;
-      timer = every(() => {
+      timer = nativeSetInterval(() => {
         waited = guard.turns === turns ? waited + tick : 0;
         ({ turns } = guard);
         if (waited > ms) reject(new OverdueError(ms));
@@ -262,7 +269,7 @@ async function inTime(ms: number, guard: Guard, work: () => unknown): Promise<vo
       void (async () => work())().then(resolve, reject);
     });
   } finally {
-    stop(timer!);
+    nativeClearInterval(timer!);
   }
 }
 
@@ -272,43 +279,46 @@ interface SerializedError {
   stack?: unknown;
 }
 
-/** How many characters of a message are told, and of a link at its end, which can hold a whole run. */
-const longest = 2_000;
-const longestLink = 16_000;
+/** The maximum length of a message in characters, and of a trailing link, which can encode a whole run. */
+const maxMessageLength = 2_000;
+const maxLinkLength = 16_000;
 
-function cutMessage(message: string): string {
+function truncateMessage(message: string): string {
   const last = message.slice(message.lastIndexOf('\n'));
-  const isLink = last.length <= longestLink && /^\n.+: \/\S*#\S+$/.test(last);
-  return isLink ? cut(message.slice(0, -last.length), longest) + last : cut(message, longest);
+  const isLink = last.length <= maxLinkLength && /^\n.+: \/\S*#\S+$/.test(last);
+  return isLink
+    ? truncateText(message.slice(0, -last.length), maxMessageLength) + last
+    : truncateText(message, maxMessageLength);
 }
 
-/** Hooks of a suite can throw errors that have not passed through `asError`. */
+/** Hooks of a suite can throw errors that have not passed through `toError`. */
 function rawError(error: SerializedError): RawError {
   const text = (value: unknown) => (typeof value === 'string' ? value : undefined);
   return {
-    name: cut(text(error.name) ?? 'Error', longest),
-    message: cutMessage(text(error.message) ?? showBriefly(error)),
-    stack: cut(stackFrames(text(error.stack) ?? ''), longest),
+    name: truncateText(text(error.name) ?? 'Error', maxMessageLength),
+    message: truncateMessage(text(error.message) ?? inspectBriefly(error)),
+    stack: truncateText(stackFrames(text(error.stack) ?? ''), maxMessageLength),
   };
 }
 
 /** The host's own functions, saved before a worker removes them from the program's scope. */
-const immediately = typeof setImmediate === 'function' ? setImmediate : undefined;
+const nativeSetImmediate = typeof setImmediate === 'function' ? setImmediate : undefined;
 const Channel = MessageChannel;
 
 /**
- * Resolves when everything that was ready to run has run, including handlers of unhandled rejections. Avoids timers
- * if possible: browsers delay the sixth timer of a chain by 4 ms, and a suite would wait after every test.
+ * Returns a function that waits until all ready tasks have run, including unhandled-rejection handlers. It
+ * avoids timers, because browsers clamp nested ones to 4 ms, which would slow down every test.
  */
-function nextTurn(): () => Promise<void> {
-  if (immediately) return () => new Promise((resolve) => void immediately(resolve));
+function createTaskFlusher(): () => Promise<void> {
+  if (nativeSetImmediate) return () => new Promise((resolve) => void nativeSetImmediate(resolve));
   const { port1, port2 } = new Channel();
   const hop = () =>
     new Promise<void>((resolve) => {
       port1.onmessage = () => resolve();
       port2.postMessage(undefined);
     });
-  // A rejection is reported in its own turn, which may come after the first message, but comes before the second.
+  // A rejection is reported in its own task, which can come after the first message but always precedes the
+  // second.
   return async () => {
     await hop();
     await hop();

@@ -3,14 +3,21 @@ import { url as inspectorUrl } from 'node:inspector';
 import type { Plugin } from 'vitest/config';
 import { readText } from '../../lib/node/read-text.ts';
 import { root } from '../../lib/node/repo-root.ts';
-import { exerciseIds, filesOf, partsOf, readAbout, readSolution, readStub } from '../cli/catalogue.ts';
+import {
+  exerciseIds,
+  exerciseFilePaths,
+  dependenciesOf,
+  readExerciseMetadata,
+  readReferenceSolution,
+  readStub,
+} from '../cli/catalogue.ts';
 import { readSuite } from '../cli/suite.ts';
 import { exportedNames } from '../compiler/ast.ts';
 import { compile, CompileError } from '../compiler/compile.ts';
 import { compileModule } from '../compiler/program.ts';
-import { answerFile, isScenario } from '../verdict/answer-file.ts';
-import { partOf } from '../verdict/dependencies.ts';
-import { lentInWords, troubleIn } from '../verdict/reference-fallback.ts';
+import { learnerFile, isScenario } from '../verdict/solution-paths.ts';
+import { dependencyOf } from '../verdict/dependencies.ts';
+import { formatFallback, unsolvedReason } from '../verdict/reference-fallback.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 
 /**
@@ -21,45 +28,50 @@ import type { ExerciseId } from '../verdict/verdict.ts';
  */
 export function exercisesPlugin(folder: string): Plugin {
   const ids = exerciseIds(root);
-  const learnerFile = (exercise: ExerciseId) => `${folder}/${answerFile(exercise)}`;
-  const exerciseOf = (id: string) => ids.find((exercise) => learnerFile(exercise) === id.split('?')[0]);
-  const isStub = (exercise: ExerciseId) => readText(learnerFile(exercise)) === readStub(exercise, root);
+  const learnerPath = (exercise: ExerciseId) => `${folder}/${learnerFile(exercise)}`;
+  const exerciseOf = (id: string) => ids.find((exercise) => learnerPath(exercise) === id.split('?')[0]);
+  const isStub = (exercise: ExerciseId) => readText(learnerPath(exercise)) === readStub(exercise, root);
   let isDebugging = false;
 
   /** Why the learner's file can't stand in for the reference solution; undefined if it solves its exercise. */
   async function problemWith(exercise: ExerciseId): Promise<string | undefined> {
-    const path = learnerFile(exercise);
+    const path = learnerPath(exercise);
     if (!existsSync(path) || isStub(exercise)) return 'is not finished';
-    if (readText(path) === readSolution(exercise, root)) return undefined;
-    const { gradeAnswers } = await import('../cli/grade.ts');
-    const [graded] = await gradeAnswers([{ exercise, path, partsIn: folder }]);
-    return troubleIn(graded!.verdict);
+    if (readText(path) === readReferenceSolution(exercise, root)) return undefined;
+    const { gradeSubmissions } = await import('../cli/grade.ts');
+    const [graded] = await gradeSubmissions([{ exercise, path, partsIn: folder }]);
+    return unsolvedReason(graded!.verdict);
   }
 
   /** The module that a suite imports: the learner's exports, with every call recorded. */
   function suiteEntry(exercise: ExerciseId): string {
-    const path = learnerFile(exercise);
+    const path = learnerPath(exercise);
     if (!existsSync(path))
       throw new Error(
         `${path} does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
       );
     const loader = (id: string) => `() => import(${JSON.stringify(id)})`;
-    const { suite, right, play } = readSuite(exercise, root);
-    const own = [exercise, ...partsOf(exercise, root)].map(learnerFile).filter(existsSync).map(readText);
+    const { suite, references, play } = readSuite(exercise, root);
+    const own = [exercise, ...dependenciesOf(exercise, root)]
+      .map(learnerPath)
+      .filter(existsSync)
+      .map(readText);
     const code = {
       learnerCode: own.join('\n'),
-      specificationCode: [suite, right[0]].join('\n'),
-      solutionsCode: [...right, own[0]].join('\n'),
+      specificationCode: [suite, references[0]].join('\n'),
+      solutionsCode: [...references, own[0]].join('\n'),
     };
-    const names = isScenario(exercise) ? ['default'] : [...exportedNames(compile(right[0]!, path).program)];
+    const names = isScenario(exercise)
+      ? ['default']
+      : [...exportedNames(compile(references[0]!, path).program)];
     return `const watched = await globalThis.__lockstep_runner.loadSolution(${JSON.stringify(path)}, {
-  answer: ${loader(path)},
-  restartedAnswer: ${loader(isScenario(exercise) ? path : `${path}?restarted`)},
-  right: [${right.map((_, nth) => loader(referenceId(exercise, nth))).join()}],
-  play: ${play === undefined ? 'undefined' : loader(filesOf(exercise, root).play)},
+  solution: ${loader(path)},
+  restartedSolution: ${loader(isScenario(exercise) ? path : `${path}?restarted`)},
+  references: [${references.map((_, index) => loader(referenceId(exercise, index))).join()}],
+  statefulTest: ${play === undefined ? 'undefined' : loader(exerciseFilePaths(exercise, root).play)},
   ...${JSON.stringify(code)},
 });
-${names.map((name, nth) => `const _${nth} = watched.${name}; export { _${nth} as ${name} };`).join('\n')}`;
+${names.map((name, index) => `const _${index} = watched.${name}; export { _${index} as ${name} };`).join('\n')}`;
   }
 
   /**
@@ -67,7 +79,7 @@ ${names.map((name, nth) => `const _${nth} = watched.${name}; export { _${nth} as
    * statement, because Vite would move those to the top, and breakpoints would then depend on source maps.
    */
   function compileSolution(exercise: ExerciseId, source: string): string {
-    const path = learnerFile(exercise);
+    const path = learnerPath(exercise);
     // Without the loop guard, stepping never leads into the course's code.
     const options = isDebugging ? { guarded: false } : { stub: readStub(exercise, root) };
     const { body, imports } = compileModule(source, path, (specifier) => specifier, options);
@@ -94,39 +106,41 @@ ${names.map((name, nth) => `const _${nth} = watched.${name}; export { _${nth} as
         glob(
           filters.map((filter) => {
             const name = `/${filter.replaceAll('\\', '/')}`;
-            const named = ids.find((exercise) => name.endsWith(`/${answerFile(exercise).split('/')[1]}`));
-            return named ? filesOf(named, root).suite : filter;
+            const named = ids.find((exercise) => name.endsWith(`/${learnerFile(exercise).split('/')[1]}`));
+            return named ? exerciseFilePaths(named, root).suite : filter;
           }),
         );
     },
 
     async resolveId(specifier, importer = '') {
       if (specifier.startsWith(entryPrefix)) return specifier;
-      const exercise = partOf(specifier);
+      const exercise = dependencyOf(specifier);
       if (exercise === undefined || !ids.includes(exercise)) return undefined;
-      if (importer === filesOf(exercise, root).suite) return `${entryPrefix}${exercise}`;
+      if (importer === exerciseFilePaths(exercise, root).suite) return `${entryPrefix}${exercise}`;
       const importing = exerciseOf(importer);
-      if (importing !== undefined && !readAbout(importing, root).lends) return learnerFile(exercise);
+      if (importing !== undefined && !readExerciseMetadata(importing, root).lends)
+        return learnerPath(exercise);
       const why = await problemWith(exercise);
-      if (why === undefined) return learnerFile(exercise);
-      if (importing !== undefined && !isStub(importing)) console.log(lentInWords({ part: exercise, why }));
+      if (why === undefined) return learnerPath(exercise);
+      if (importing !== undefined && !isStub(importing)) console.log(formatFallback({ part: exercise, why }));
       return referenceId(exercise, 0);
     },
 
     load(id) {
       if (id.startsWith(entryPrefix)) return suiteEntry(id.slice(entryPrefix.length));
-      const [, exercise, nth] = /\/test\/exercises\/(.+)\/solution\.ts\?right=(\d+)$/.exec(id) ?? [];
-      return exercise === undefined ? undefined : readSuite(exercise, root).right[Number(nth)];
+      const [, exercise, index] = /\/test\/exercises\/(.+)\/solution\.ts\?reference=(\d+)$/.exec(id) ?? [];
+      return exercise === undefined ? undefined : readSuite(exercise, root).references[Number(index)];
     },
 
     transform(_, id) {
       const exercise = exerciseOf(id);
       if (exercise === undefined) return undefined;
-      const path = learnerFile(exercise);
+      const path = learnerPath(exercise);
       const source = readText(path);
       if (isScenario(exercise)) return { code: `export default ${JSON.stringify(source)};`, map: null };
       // Which file an import resolves to depends on whether that exercise is solved.
-      for (const part of readAbout(exercise, root).parts ?? []) this.addWatchFile(learnerFile(part));
+      for (const part of readExerciseMetadata(exercise, root).parts ?? [])
+        this.addWatchFile(learnerPath(part));
       try {
         return { code: compileSolution(exercise, source), map: lineMap(path, source), moduleType: 'js' };
       } catch (error) {
@@ -141,7 +155,8 @@ ${names.map((name, nth) => `const _${nth} = watched.${name}; export { _${nth} as
 const entryPrefix = '\0lockstep-solution:';
 
 /** The reference solution (0) or one of its variants. Unlike the file on disk, it imports the learner's solutions. */
-const referenceId = (exercise: ExerciseId, nth: number) => `${filesOf(exercise, root).solution}?right=${nth}`;
+const referenceId = (exercise: ExerciseId, index: number) =>
+  `${exerciseFilePaths(exercise, root).solution}?reference=${index}`;
 
 /** A source map that maps each line to the start of the same line, so that debuggers show the TypeScript. */
 const lineMap = (path: string, source: string) => ({

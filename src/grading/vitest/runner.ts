@@ -4,9 +4,9 @@ import type { Test } from '@vitest/runner';
 import { TestRunner } from 'vitest';
 import { readText } from '../../lib/node/read-text.ts';
 import { root } from '../../lib/node/repo-root.ts';
-import { createGuard, elsewhere, EndlessLoopError, type Guard } from '../compiler/loop-guard.ts';
-import { createRecorder } from '../differential/call-recorder.ts';
-import type { Exports } from '../differential/oracle.ts';
+import { createLoopGuard, unreportedLine, EndlessLoopError, type LoopGuard } from '../compiler/loop-guard.ts';
+import { createCallRecorder } from '../differential/call-recorder.ts';
+import type { ExportedValues } from '../differential/oracle.ts';
 import { StatefulTestFailure } from '../differential/stateful-test.ts';
 import { createSuiteContext, type ExerciseModules } from '../sandbox/worker/suite-context.ts';
 import { testFailure } from '../verdict/build-verdict.ts';
@@ -29,8 +29,8 @@ function cpuTime(): number {
  * `unfinished()`, and adds the learner's line to a failure.
  */
 export default class ExerciseRunner extends TestRunner {
-  readonly #guard = createGuard(loopLimit, { workedMs: cpuTime });
-  #recorder = createRecorder(this.#guard);
+  readonly #guard = createLoopGuard(loopLimit, { cpuTimeMs: cpuTime });
+  #recorder = createCallRecorder(this.#guard);
   #path = '';
   #hasLooped = false;
 
@@ -46,7 +46,7 @@ export default class ExerciseRunner extends TestRunner {
   }
 
   /** Called by the module that a suite imports. @returns the learner's exports, with every call recorded */
-  async loadSolution(path: string, modules: ExerciseModules): Promise<Exports> {
+  async loadSolution(path: string, modules: ExerciseModules): Promise<ExportedValues> {
     const { recorder, provided } = createSuiteContext(this.#guard, modules);
     this.#path = path;
     this.#recorder = recorder;
@@ -54,15 +54,15 @@ export default class ExerciseRunner extends TestRunner {
     const { providedContext } = Reflect.get(globalThis, '__vitest_worker__') as { providedContext: object };
     const seed = process.env['LOCKSTEP_SEED'];
     Object.assign(providedContext, provided, { seed: seed ? Number(seed) : undefined });
-    return recorder.watch(await modules.answer());
+    return recorder.watch(await modules.solution());
   }
 
   /** Called by a learner's file. It may also run as a dependency of another exercise, whose lines are the ones to report. */
-  guardFor(path: string): Pick<Guard, 'loop' | 'enter' | 'at' | 'threw'> {
+  guardFor(path: string): Pick<LoopGuard, 'loop' | 'enter' | 'at' | 'threw'> {
     const guard = this.#guard;
     const isUnderTest = () => path === this.#path;
     return {
-      loop: (line) => guard.loop(isUnderTest() ? line : elsewhere),
+      loop: (line) => guard.loop(isUnderTest() ? line : unreportedLine),
       enter: (line) => void (isUnderTest() && guard.enter(line)),
       at: (line, name) => void (isUnderTest() && guard.at(line, name)),
       threw: guard.threw,
@@ -91,13 +91,13 @@ export default class ExerciseRunner extends TestRunner {
 
   /** The stack of a failed assertion has no frame in the learner's file, so add what the grader knows. */
   #explain(error: Error): void {
-    const blame = error instanceof StatefulTestFailure ? error.blame : undefined;
+    const wrongCall = error instanceof StatefulTestFailure ? error.wrongCall : undefined;
     const { last, steps } = this.#recorder;
     const failure =
-      blame &&
+      wrongCall &&
       testFailure(
         { name: error.name, message: '', stack: '' },
-        { state: 'fail', blame },
+        { state: 'fail', wrongCall },
         readText(this.#path),
       );
     const line = failure ? failure.line : this.#guard.suspectLine;

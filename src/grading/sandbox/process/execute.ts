@@ -1,44 +1,46 @@
-import type { Ending } from '../../verdict/test-events.ts';
+import type { RunEnding } from '../../verdict/test-events.ts';
 import { startWatchdog, type TimeLimits } from '../watchdog.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /**
- * Has a sandbox carry out one order. If that does not end as `completed`, end the sandbox: it may be busy forever.
+ * Runs one job in a sandbox, with time limits. Unless the result is `completed`, the caller must end the
+ * sandbox, which might be stuck.
  *
- * @param onMessage gets each message, and returns whether it was the last one
+ * @param onMessage receives each message, and returns whether it was the last one
  */
-export function carryOut(
+export function executeInSandbox(
   sandbox: Sandbox,
-  order: unknown,
+  job: unknown,
   limits: TimeLimits,
   onMessage: (message: unknown) => boolean,
-): Promise<Ending> {
+): Promise<RunEnding> {
   return new Promise((resolve) => {
-    const end = (ending: Ending) => {
+    const end = (ending: RunEnding) => {
       watchdog.stop();
       sandbox.listener = () => {};
       resolve(ending);
     };
-    const watchdog = startWatchdog(limits, end, timeOf(sandbox));
+    const watchdog = startWatchdog(limits, end, createTimeMeter(sandbox));
     sandbox.listener = (message) => {
       if (message === undefined) return end('crashed');
-      watchdog.heard();
+      watchdog.heartbeat();
       if (onMessage(message)) end('completed');
     };
-    sandbox.send(order);
+    sandbox.send(job);
   });
 }
 
 /**
- * On a busy machine a process gets a part of each second. One that only waits uses nothing, and is ended all the same.
+ * Charges a run for its CPU time, so that a busy machine doesn't cause timeouts. It charges at least an
+ * eighth of the wall-clock time, so that an idle process also times out.
  *
- * @returns how much of a run's time has passed since the last call. It counts from the first one, because most orders of
- *   the labs are carried out before that.
+ * @returns a function that gives the milliseconds used since its last call. Its first call returns 0: most of
+ * the labs' jobs finish before then, so no measurement is taken up front.
  */
-function timeOf(sandbox: Sandbox): () => number | undefined {
+function createTimeMeter(sandbox: Sandbox): () => number | undefined {
   let last: { readonly wall: number; readonly work: number } | undefined;
   return () => {
-    const work = sandbox.workedMs();
+    const work = sandbox.cpuTimeMs();
     if (work === undefined) return undefined;
     const before = last;
     last = { wall: performance.now(), work };

@@ -1,13 +1,17 @@
+/** Length-prefixed framing of structured-clone values on a byte stream. */
 import { deserialize, serialize } from 'node:v8';
 
-/** The longest value of a frame, in bytes. The first bytes of an HTTP request are a larger number. */
-const longest = 256 * 1024 * 1024;
+/**
+ * The maximum payload size. The first four bytes of an HTTP request decode to a larger number, so such a
+ * request is rejected.
+ */
+const maxFrameBytes = 256 * 1024 * 1024;
 
-/** These bytes are no frame, so nothing that follows them can be read. */
-export class NoFrame extends Error {}
+/** The stream contains something other than a frame, so nothing after it can be read. */
+export class InvalidFrameError extends Error {}
 
-/** A value after the number of its bytes. It may hold everything that can be cloned. */
-export function frameOf(value: unknown): Buffer {
+/** Encodes a value as a 4-byte big-endian length followed by its V8 serialization. */
+export function encodeFrame(value: unknown): Buffer {
   const bytes = serialize(value);
   const length = Buffer.allocUnsafe(4);
   length.writeUInt32BE(bytes.length);
@@ -15,24 +19,24 @@ export function frameOf(value: unknown): Buffer {
 }
 
 /**
- * Puts the frames of one stream together again, however they were cut. A frame whose end is missing is never handed on.
+ * Returns a function that accepts the chunks of a stream, and calls `onValue` for each complete frame.
  *
- * @throws NoFrame if the bytes are something else
+ * @throws InvalidFrameError from the returned function, if the bytes aren't a frame
  */
-export function readFrames(onValue: (value: unknown) => void): (bytes: Buffer) => void {
-  let parts: Buffer[] = [];
+export function createFrameReader(onValue: (value: unknown) => void): (bytes: Buffer) => void {
+  let chunks: Buffer[] = [];
   let size = 0;
   let needed = 4;
   return (bytes) => {
-    parts.push(bytes);
+    chunks.push(bytes);
     size += bytes.length;
     if (size < needed) return;
-    let rest = parts.length === 1 ? bytes : Buffer.concat(parts);
+    let rest = chunks.length === 1 ? bytes : Buffer.concat(chunks);
     while (rest.length >= (needed = sizeOfFirst(rest))) {
-      onValue(valueIn(rest.subarray(4, needed)));
+      onValue(decodePayload(rest.subarray(4, needed)));
       rest = rest.subarray(needed);
     }
-    parts = [rest];
+    chunks = [rest];
     size = rest.length;
   };
 }
@@ -40,14 +44,14 @@ export function readFrames(onValue: (value: unknown) => void): (bytes: Buffer) =
 function sizeOfFirst(bytes: Buffer): number {
   if (bytes.length < 4) return 4;
   const length = bytes.readUInt32BE();
-  if (length > longest) throw new NoFrame();
+  if (length > maxFrameBytes) throw new InvalidFrameError();
   return 4 + length;
 }
 
-function valueIn(bytes: Buffer): unknown {
+function decodePayload(bytes: Buffer): unknown {
   try {
     return deserialize(bytes);
   } catch {
-    throw new NoFrame();
+    throw new InvalidFrameError();
   }
 }

@@ -1,5 +1,5 @@
 import { courseModules } from '../../compiler/course-modules.ts';
-import type { Builtins } from '../worker/modules.ts';
+import type { BuiltinModules } from '../worker/modules.ts';
 import { buildCache } from '../../cli/build-cache.ts';
 import { root } from '../../../lib/node/repo-root.ts';
 import { openSandbox, type SandboxCode } from './sandbox.ts';
@@ -7,22 +7,22 @@ import { openSandbox, type SandboxCode } from './sandbox.ts';
 /**
  * The default export of a module that runs in a sandbox.
  *
- * @param course the modules that the learner’s code may import
- * @param workedMs how many milliseconds the processor has worked
- * @returns carries out one order
+ * @param course the modules that the learner’s code can import
+ * @param cpuTimeMs returns the process's CPU time in milliseconds
+ * @returns a function that executes one job
  */
 export type SandboxEntry = (
   send: (message: unknown) => void,
-  course: Builtins,
-  workedMs: () => number,
-) => (order: never) => unknown;
+  course: BuiltinModules,
+  cpuTimeMs: () => number,
+) => (job: never) => unknown;
 
 /**
- * Bundles the code of a sandbox, and stores it together with V8's compiled code.
+ * Bundles a sandbox's code, and caches it with V8's code cache.
  *
- * @param entry the path of a module from the root. It exports a `SandboxEntry`.
+ * @param entry the path of a module that exports a `SandboxEntry`, relative to the repository's root
  */
-export async function sandboxCode(name: string, entry: string): Promise<SandboxCode> {
+export async function buildSandboxCode(name: string, entry: string): Promise<SandboxCode> {
   const all = [
     'src/grading/sandbox/process/sandbox.ts',
     'src/grading/sandbox/process/sandbox-code.ts',
@@ -31,8 +31,8 @@ export async function sandboxCode(name: string, entry: string): Promise<SandboxC
   ];
   const bundled = buildCache(name, all);
   const source = bundled.read() ?? bundled.write(await bundle(entry));
-  const ahead = buildCache(`${name}-compiled`, all);
-  const compiled = ahead.read() ?? ahead.write(await compileAhead(source));
+  const codeCache = buildCache(`${name}-compiled`, all);
+  const compiled = codeCache.read() ?? codeCache.write(await compileAhead(source));
   return { source, compiled: Buffer.from(compiled, 'base64') };
 }
 
@@ -43,12 +43,12 @@ async function compileAhead(source: string): Promise<string> {
   return Buffer.from(first as Uint8Array).toString('base64');
 }
 
-const start = (entry: string) => `
+const entrySource = (entry: string) => `
   import open from './${entry}';
   import { asModule } from './src/grading/sandbox/worker/modules.ts';
-  ${courseModules.map((name, nth) => `import * as course${nth} from '${name}';`).join('\n')}
+  ${courseModules.map((name, index) => `import * as course${index} from '${name}';`).join('\n')}
   const course = {
-    ${courseModules.map((name, nth) => `'${name}': () => asModule(course${nth}),`).join('\n')}
+    ${courseModules.map((name, index) => `'${name}': () => asModule(course${index}),`).join('\n')}
   };
   const { cpuUsage } = process;
   const workedMs = () => {
@@ -60,7 +60,7 @@ const start = (entry: string) => `
 async function bundle(entry: string): Promise<string> {
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
-    stdin: { contents: start(entry), resolveDir: root, loader: 'ts' },
+    stdin: { contents: entrySource(entry), resolveDir: root, loader: 'ts' },
     bundle: true,
     write: false,
     format: 'iife',

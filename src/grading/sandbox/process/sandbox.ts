@@ -1,46 +1,48 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { frameOf, NoFrame, readFrames } from './framing.ts';
+import { encodeFrame, InvalidFrameError, createFrameReader } from './framing.ts';
 
 /**
- * A process that runs code which the learner may have from a stranger. It has no rights: no files, programs, network,
- * threads or native code. SECURITY.md says which wall does what on which system.
+ * A child process that runs untrusted code, with no access to files, subprocesses, the network, threads or
+ * native code. SECURITY.md describes each layer of protection on each operating system.
  *
- * The code runs in the main thread, because Node gives a thread all rights back. It shares that thread with whatever
- * judges it, so it can forge any message: believe nothing that comes out except about the code itself.
+ * The code runs in the main thread, because Node's permissions don't apply to worker threads. It shares that
+ * thread with the grader and can forge any message, so trust its messages only as statements about the code
+ * itself.
  */
 export interface Sandbox {
-  /** Gets each message, and undefined once the process has ended. */
+  /** Receives each message, and undefined once the process has exited. */
   listener: (message: unknown) => void;
-  /** Sends one order. The next one is read when this one is done. */
-  send(order: unknown): void;
-  /** How many milliseconds its processor has worked. Only Linux tells. */
-  workedMs(): number | undefined;
+  /** Sends one job. Jobs run one at a time. */
+  send(job: unknown): void;
+  /** The process's CPU time in milliseconds. Only available on Linux. */
+  cpuTimeMs(): number | undefined;
   end(): void;
 }
 
 export interface SandboxCode {
-  /** An expression for a function that gets `send`, and returns a function that carries out one order. */
+  /** An expression for a function that takes `send`, and returns a function that executes one job. */
   readonly source: string;
   /** V8's compiled code. Without it, every process would compile the source again, and take three times as long to start. */
   readonly compiled?: Uint8Array;
 }
 
-const knows = (flag: string) => process.allowedNodeEnvironmentFlags.has(flag);
+const supportsFlag = (flag: string) => process.allowedNodeEnvironmentFlags.has(flag);
 const flags = [
-  knows('--permission') ? '--permission' : '--experimental-permission',
-  // SQLite opens files without asking for permission.
-  ...(knows('--experimental-sqlite') ? ['--no-experimental-sqlite'] : []),
-  // V8 has functions for its own tests that damage memory. A flag would offer them.
+  supportsFlag('--permission') ? '--permission' : '--experimental-permission',
+  // SQLite bypasses the permission model when it opens files.
+  ...(supportsFlag('--experimental-sqlite') ? ['--no-experimental-sqlite'] : []),
+  // V8 has test functions that can corrupt memory, and setting a flag at run time would expose them.
   '--freeze-flags-after-init',
-  '--expose-internals', // for `takeNativeFunctions`, and only until the code starts
+  '--expose-internals', // for emptying `nativeModules`, before the untrusted code starts
   '--max-old-space-size=1024',
   '--no-warnings',
 ];
 
 /**
- * The modules of Node's native code that reach outside of the process. Node's permissions cover neither signals nor, up
- * to Node 24, the network. They are emptied, so that code which finds a way to `require('node:net')` finds nothing in it.
+ * Node's native bindings that reach outside the process. The permission model covers neither signals nor, up
+ * to Node 24, the network. The bindings are emptied, so that they're useless even to code that manages to
+ * `require('node:net')`.
  */
 const nativeModules = [
   'cares_wrap', 'credentials', 'ffi', 'fs_dir', 'fs_event_wrap', 'heap_utils', 'inspector', 'js_udp_wrap', 'os', 'pipe_wrap',
@@ -48,17 +50,18 @@ const nativeModules = [
   'udp_wrap', 'v8', 'wasi', 'webstorage', 'worker',
 ]; // oxfmt-ignore
 
-/** What Node's own JavaScript reads from `process` while code runs. */
-const ofProcess = [
+/** The properties of `process` that Node's own JavaScript needs while code runs. */
+const keptProcessProperties = [
   '_events', '_eventsCount', '_exiting', '_fatalException', 'cwd', 'emitWarning', 'env', 'features', 'hrtime', 'nextTick',
   'platform', 'version', 'versions',
 ]; // oxfmt-ignore
 
 /**
- * Reads and writes without the event loop, which an endless loop would stop. When a script of `--eval` ends, Node puts
- * `module` back into the global scope, and with it `require`: so the code starts in the turn after that.
+ * The child's bootstrap script. It uses synchronous I/O, because an infinite loop would block the event loop.
+ * When an `--eval` script ends, Node restores the global `module`, and with it `require`, so the untrusted
+ * code starts in a later task.
  */
-const inside = `
+const bootstrapScript = `
   'use strict';
   const { readSync, writeSync } = require('node:fs');
   const { deserialize, serialize } = require('node:v8');
@@ -84,75 +87,77 @@ const inside = `
   };
   const { source, compiled } = receive();
   const script = new Script(source, { cachedData: compiled });
-  const carryOut = script.runInThisContext()(send);
+  const execute = script.runInThisContext()(send);
   new Date().getTimezoneOffset(); // reads a file, once
   setImmediate(async () => {
     for (const name of ${JSON.stringify(nativeModules)}) try { removeAll(internalBinding(name)); } catch {}
     removeAll(internalBinding('fs'), ['read', 'writeBuffer']);
-    removeAll(process, ${JSON.stringify(ofProcess)});
+    removeAll(process, ${JSON.stringify(keptProcessProperties)});
     globalThis.console = {};
     send(compiled ? 'ready' : script.createCachedData());
-    for (;;) await carryOut(receive());
+    for (;;) await execute(receive());
   });`;
 
 /**
- * @param seconds the most that its processor may work: an endless loop goes on if this process is killed
- * @returns also what the process says first: the compiled code, if it got none
- * @throws Error with Node's own words if the process cannot start
+ * Starts a sandbox process.
+ *
+ * @param seconds its CPU time limit, which ends an infinite loop even if the parent is killed
+ * @returns the sandbox and its first message, which is V8's code cache if it wasn't given one
+ * @throws Error with Node's output if the process can't start
  */
 export async function openSandbox(
   code: SandboxCode,
   seconds = 60,
 ): Promise<{ readonly sandbox: Sandbox; readonly first: unknown }> {
-  const child = spawn(process.execPath, [...flags, '--eval', inside], {
+  const child = spawn(process.execPath, [...flags, '--eval', bootstrapScript], {
     cwd: '/',
     env: { TZ: process.env['TZ'] },
     stdio: 'pipe',
   });
-  const sandbox = talkTo(child);
-  let trouble = '';
-  child.stderr.on('data', (text) => (trouble += text));
+  const sandbox = connectTo(child);
+  let stderr = '';
+  child.stderr.on('data', (text) => (stderr += text));
   const first = await new Promise((resolve) => {
     sandbox.listener = resolve;
     sandbox.send(code);
   });
   if (first === undefined)
-    throw new Error(`The sandbox for your code couldn’t start. Node reported: ${trouble.trim()}`);
+    throw new Error(`The sandbox for your code couldn’t start. Node reported: ${stderr.trim()}`);
   child.stderr.destroy();
-  await limitFrom(child.pid!, seconds);
-  // An idle one does not keep this process from its end.
+  await applyResourceLimits(child.pid!, seconds);
+  // An idle sandbox must not keep this process alive.
   child.unref();
   for (const pipe of [child.stdin, child.stdout]) (pipe as unknown as { unref(): void }).unref();
   return { sandbox, first };
 }
 
-function talkTo(child: ChildProcessWithoutNullStreams): Sandbox {
+function connectTo(child: ChildProcessWithoutNullStreams): Sandbox {
   const sandbox: Sandbox = {
     listener: () => {},
-    send: (order) => void child.stdin.write(frameOf(order)),
-    workedMs: () => workedMs(child.pid!),
+    send: (job) => void child.stdin.write(encodeFrame(job)),
+    cpuTimeMs: () => readCpuTimeMs(child.pid!),
     end: () => void child.kill('SIGKILL'),
   };
-  const read = readFrames((message) => sandbox.listener(message));
+  const read = createFrameReader((message) => sandbox.listener(message));
   child.stdout.on('data', (bytes) => {
     try {
       read(bytes);
     } catch (error) {
-      if (!(error instanceof NoFrame)) throw error;
+      if (!(error instanceof InvalidFrameError)) throw error;
       sandbox.end();
     }
   });
-  child.stdin.on('error', () => {}); // It has ended, and `close` follows.
+  child.stdin.on('error', () => {}); // The child has exited, and `close` follows.
   child.once('error', () => sandbox.listener(undefined));
   child.once('close', () => sandbox.listener(undefined));
   return sandbox;
 }
 
 /**
- * From now on, Linux itself refuses every new file and socket. `data` bounds the memory outside of V8's heap. Systems
- * without `prlimit` have to do without this wall.
+ * Sets Linux resource limits, so that the kernel rejects every new file and socket. `data` bounds the memory
+ * outside V8's heap. Systems without `prlimit` lack this layer.
  */
-const limitFrom = (pid: number, seconds: number) =>
+const applyResourceLimits = (pid: number, seconds: number) =>
   new Promise((resolve) => {
     if (process.platform !== 'linux') return resolve(undefined);
     const limits = ['--nofile=0', '--fsize=0', '--core=0', `--data=${3 * 2 ** 30}`, `--cpu=${seconds}`];
@@ -161,9 +166,9 @@ const limitFrom = (pid: number, seconds: number) =>
       .once('exit', resolve);
   });
 
-function workedMs(pid: number): number | undefined {
+function readCpuTimeMs(pid: number): number | undefined {
   try {
-    // The name of the program, in brackets, may contain blanks. Linux counts in hundredths of a second.
+    // The program's name, in parentheses, can contain spaces. Times are in hundredths of a second.
     const [, fields] = /^.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, 'latin1'))!;
     const [user, system] = fields!.split(' ').slice(11, 13);
     return (Number(user) + Number(system)) * 10;

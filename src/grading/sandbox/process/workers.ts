@@ -1,48 +1,50 @@
-import { carryOut } from './execute.ts';
-import { sandboxCode } from './sandbox-code.ts';
+import { executeInSandbox } from './execute.ts';
+import { buildSandboxCode } from './sandbox-code.ts';
 import { openSandbox } from './sandbox.ts';
 import { withTimeLimit } from '../../cli/time-limit.ts';
-import { killed } from '../../verdict/build-verdict.ts';
-import type { Ending } from '../../verdict/test-events.ts';
+import { killedRunFailure } from '../../verdict/build-verdict.ts';
+import type { RunEnding } from '../../verdict/test-events.ts';
 import { limits } from '../../verdict/limits.ts';
 import { createOutputLimiter } from '../limit-output.ts';
-import { prepare } from '../prepare.ts';
-import type { Job, WorkerMessage } from '../protocol.ts';
-import { readMessage, tampered } from '../read-message.ts';
-import type { Files } from '../runner.ts';
-import { compileTimedOut } from '../slow-compile.ts';
+import { prepareJob } from '../prepare.ts';
+import type { SandboxJob, WorkerMessage } from '../protocol.ts';
+import { readMessage, malformedMessageFailure } from '../read-message.ts';
+import type { SourceFiles } from '../runner-types.ts';
+import { compileTimedOut } from '../compile-timeout.ts';
 
-/** Runs and grades in Node, with the same code as in the page's workers. */
-export interface Workers {
+/**
+ * A pool of sandbox processes that run and grade code in Node, with the same code as the browser's workers.
+ */
+export interface WorkerPool {
   /** Reports the results through `onMessage`. @returns how the run ended */
-  work(job: Job, onMessage: (message: WorkerMessage) => void): Promise<Ending>;
-  /** Everything that a program printed. The last message says how it ended, also if it was killed. */
-  run(files: Files, entry: string): Promise<readonly WorkerMessage[]>;
+  work(job: SandboxJob, onMessage: (message: WorkerMessage) => void): Promise<RunEnding>;
+  /** Runs a program and returns all its messages. The last one says how it ended, even if it was killed. */
+  run(files: SourceFiles, entry: string): Promise<readonly WorkerMessage[]>;
 }
 
 /**
- * @param reuse whether a process may grade one answer after another. It does so in a third of the time, because its code
- *   is warm. Only for answers of the course itself: one that changes a global could change the next verdict.
+ * @param reuse whether a process can grade several solutions, which is three times faster because its code is
+ * warm. Use it only for the course's own solutions: one that changes a global could affect the next verdict.
  */
-export async function openWorkers({ reuse = false } = {}): Promise<Workers> {
-  const code = await sandboxCode('worker', 'src/grading/sandbox/worker/sandbox.entry.ts');
+export async function openWorkers({ reuse = false } = {}): Promise<WorkerPool> {
+  const code = await buildSandboxCode('worker', 'src/grading/sandbox/worker/sandbox.entry.ts');
   const open = async () => (await openSandbox(code, reuse ? 3_600 : undefined)).sandbox;
-  /** There is always one that has started before it is needed. */
+  /** One process is always started in advance. */
   const idle = [open()];
-  const work: Workers['work'] = async (job, onMessage) => {
+  const work: WorkerPool['work'] = async (job, onMessage) => {
     const limit = createOutputLimiter();
-    const prepared = withTimeLimit(limits.compile, () => prepare(job)) ?? {
-      answer: { say: 'failed', failure: compileTimedOut },
+    const prepared = withTimeLimit(limits.compile, () => prepareJob(job)) ?? {
+      response: { say: 'failed', failure: compileTimedOut },
     };
-    if ('answer' in prepared) {
-      onMessage(limit(prepared.answer)[0]!);
+    if ('response' in prepared) {
+      onMessage(limit(prepared.response)[0]!);
       return 'completed';
     }
     const sandbox = await (idle.pop() ?? open());
-    const ending = await carryOut(sandbox, prepared.order, limits, (said) => {
-      if ((said as Partial<WorkerMessage> | null)?.say === 'alive') return false;
-      return limit(said as WorkerMessage).some((allowed) => {
-        const message = read(allowed);
+    const ending = await executeInSandbox(sandbox, prepared.job, limits, (data) => {
+      if ((data as Partial<WorkerMessage> | null)?.say === 'alive') return false;
+      return limit(data as WorkerMessage).some((allowed) => {
+        const message = parseMessage(allowed);
         onMessage(message);
         return message.say === 'finished' || message.say === 'failed';
       });
@@ -59,16 +61,16 @@ export async function openWorkers({ reuse = false } = {}): Promise<Workers> {
     async run(files, entry) {
       const messages: WorkerMessage[] = [];
       const ending = await work({ do: 'run', files, entry }, (message) => messages.push(message));
-      if (ending !== 'completed') messages.push({ say: 'failed', failure: killed(ending) });
+      if (ending !== 'completed') messages.push({ say: 'failed', failure: killedRunFailure(ending) });
       return messages;
     },
   };
 }
 
-function read(said: unknown): WorkerMessage {
+function parseMessage(data: unknown): WorkerMessage {
   try {
-    return readMessage(said) as WorkerMessage;
+    return readMessage(data) as WorkerMessage;
   } catch (error) {
-    return { say: 'failed', failure: tampered(error as Error) };
+    return { say: 'failed', failure: malformedMessageFailure(error as Error) };
   }
 }

@@ -3,8 +3,8 @@ import { createWorld } from '../../../sim/index.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import { atStart, logger } from '../../../sim/world/testing.ts';
 import { send } from '../../../sim/effects.ts';
-import { isDrawnLine } from '../../compiler/trace-placeholder.ts';
-import type { ConsoleEntry } from '../runner.ts';
+import { isTracePlaceholder } from '../../compiler/trace-placeholder.ts';
+import type { ConsoleEntry } from '../runner-types.ts';
 import { installConsole } from './console.ts';
 
 describe('the console', () => {
@@ -102,16 +102,18 @@ describe('the console', () => {
       world.run();
       return world.trace();
     };
-    const said = () => entries.map(({ level, text }) => `${level}: ${text}`);
+    const printedLines = () => entries.map(({ level, text }) => `${level}: ${text}`);
 
     it('sends it to the page, and prints one line in its place', () => {
       console.log('r1', traceOf(1));
       flush();
       expect(traces).toEqual([traceOf(1)]);
-      expect(said()).toEqual([expect.stringMatching(/^log: r1 A run of 4 events in \d+ ms, drawn below\.$/)]);
+      expect(printedLines()).toEqual([
+        expect.stringMatching(/^log: r1 A run of 4 events in \d+ ms, drawn below\.$/),
+      ]);
       console.info(traceOf(1));
       flush();
-      expect(isDrawnLine(entries.at(-1)!.text)).toBe(true);
+      expect(isTracePlaceholder(entries.at(-1)!.text)).toBe(true);
     });
 
     it('draws the last of several', () => {
@@ -119,7 +121,7 @@ describe('the console', () => {
       flush();
       expect(traces.at(-1)!.seed).toBe(500);
       expect(traces.length).toBeLessThan(100);
-      expect(said()).toHaveLength(500);
+      expect(printedLines()).toHaveLength(500);
     });
 
     it('keeps as much of a long one as a page can draw, and says how much that is', () => {
@@ -128,7 +130,7 @@ describe('the console', () => {
       console.log(long);
       flush();
       expect(traces[0]).toMatchObject({ omitted: 10_000, events: { length: 20_000 } });
-      expect(said()[0]).toMatch(
+      expect(printedLines()[0]).toMatch(
         /^log: A run of 30,000 events in \d+ ms; the first 20,000 are drawn below\.$/,
       );
     });
@@ -137,7 +139,7 @@ describe('the console', () => {
       console.log('old', { ...traceOf(1), version: 2 });
       flush();
       expect(traces).toEqual([]);
-      expect(said()).toEqual([
+      expect(printedLines()).toEqual([
         'error: old This trace has version 2, but only version 1 is supported. Regenerate it from its seed and script.',
       ]);
     });
@@ -148,8 +150,8 @@ describe('the console', () => {
       console.log('after');
       flush();
       expect(traces).toEqual([]);
-      expect(said().at(-1)).toBe('log: after');
-      expect(said().join()).toContain(
+      expect(printedLines().at(-1)).toBe('log: after');
+      expect(printedLines().join()).toContain(
         'error: Event 0 of this trace is a “note” with a wrong or missing “text”.',
       );
     });

@@ -1,9 +1,9 @@
 import { isTrace, readTrace } from '../../../sim/trace/read.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
-import { drawnLine } from '../../compiler/trace-placeholder.ts';
-import { messageOf, print, show } from '../../compiler/print.ts';
-import { withPaths } from '../../compiler/script.ts';
-import type { ConsoleEntry } from '../runner.ts';
+import { tracePlaceholder } from '../../compiler/trace-placeholder.ts';
+import { messageOf, formatConsoleArguments, inspectValue } from '../../compiler/print.ts';
+import { restoreStackPaths } from '../../compiler/evaluate-script.ts';
+import type { ConsoleEntry } from '../runner-types.ts';
 
 export interface ConsoleSink {
   write(entries: ConsoleEntry[], dropped: number): void;
@@ -18,21 +18,21 @@ const FLUSH_MS = 50;
 const MAX_ENTRIES = 2_000;
 
 /**
- * Replaces `console` by one that sends its lines in batches: the first at once, later ones at most every 50 ms, and
- * never more than 2,000 in a run. So a loop that prints a hundred thousand lines does not slow the page down; it only
- * learns how many were cut.
+ * Replaces `console` with one that sends its lines in batches: the first immediately, later ones at most
+ * every 50 ms, and at most 2,000 per run. The rest are only counted, so a loop that prints 100,000 lines
+ * doesn't slow the page down.
  *
- * A printed trace is drawn: the console shows one line for it, and the last trace of a batch goes to the page. If the
- * program broke a rule of the simulated world, the console says so, because callers of `runScenario` often forget to
- * check.
+ * A printed trace becomes a placeholder line, and the last trace of a batch is sent to the page as a diagram.
+ * If the program broke a rule of the simulator, that's logged as an error, because callers of `runScenario`
+ * often forget to check.
  */
 export function installConsole(sink: ConsoleSink): { flush(): void } {
   const now = performance.now.bind(performance);
-  const later = setTimeout;
+  const nativeSetTimeout = setTimeout;
   const counts = new Map<string, number>();
   const timers = new Map<string, number>();
   let buffer: ConsoleEntry[] = [];
-  let drawn: Trace | undefined;
+  let pendingTrace: Trace | undefined;
   let dropped = 0;
   let written = 0;
   let depth = 0;
@@ -41,7 +41,7 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
   let isClear = false;
 
   function flush() {
-    if (drawn) draw(drawn);
+    if (pendingTrace) draw(pendingTrace);
     if (buffer.length === 0 && dropped === 0) return;
     sink.write(buffer, dropped);
     isClear = false;
@@ -58,13 +58,13 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
         level,
         depth,
         ...(group && { group }),
-        text: print(values),
+        text: formatConsoleArguments(values),
         ...callSite(),
       });
   }
 
   function draw(trace: Trace) {
-    drawn = undefined;
+    pendingTrace = undefined;
     try {
       sink.draw(trace);
     } catch (error) {
@@ -73,27 +73,27 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
   }
 
   function push(level: Level, values: readonly unknown[], group = false) {
-    let as = level;
-    const broke: string[] = [];
-    const said = values.map((value) => {
+    let effectiveLevel = level;
+    const violations: string[] = [];
+    const printable = values.map((value) => {
       if (!looksLikeTrace(value)) return value;
       try {
         const trace = readTrace(value);
         const last = (value as Trace).events.at(-1);
-        if (last?.kind === 'broke') broke.push(last.sentence);
-        drawn = trace;
-        return drawnLine(trace);
+        if (last?.kind === 'broke') violations.push(last.sentence);
+        pendingTrace = trace;
+        return tracePlaceholder(trace);
       } catch (error) {
-        as = 'error';
+        effectiveLevel = 'error';
         return messageOf(error);
       }
     });
-    add(as, said, group);
-    for (const sentence of broke) add('error', [sentence]);
+    add(effectiveLevel, printable, group);
+    for (const sentence of violations) add('error', [sentence]);
     if (now() - lastFlush >= FLUSH_MS) flush();
     else if (!scheduled) {
       scheduled = true;
-      later(() => {
+      nativeSetTimeout(() => {
         scheduled = false;
         flush();
       }, FLUSH_MS);
@@ -145,7 +145,7 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
     },
     clear: () => {
       buffer = [];
-      drawn = undefined;
+      pendingTrace = undefined;
       written = 0;
       // A loop that only clears would otherwise send one message per iteration.
       if (!isClear) sink.clear();
@@ -167,12 +167,12 @@ function looksLikeTrace(value: unknown): boolean {
 function table(value: unknown): unknown {
   if (value === null || typeof value !== 'object') return value;
   const rows: [string, unknown][] =
-    value instanceof Map ? [...value].map(([key, row]) => [show(key), row]) : Object.entries(value);
+    value instanceof Map ? [...value].map(([key, row]) => [inspectValue(key), row]) : Object.entries(value);
   const isRecord = (row: unknown): row is Record<string, unknown> => row !== null && typeof row === 'object';
   const columns = [...new Set(rows.flatMap(([, row]) => (isRecord(row) ? Object.keys(row) : ['value'])))];
   const cell = (row: unknown, column: string) => {
-    if (isRecord(row)) return column in row ? show(row[column]) : '';
-    return column === 'value' ? show(row) : '';
+    if (isRecord(row)) return column in row ? inspectValue(row[column]) : '';
+    return column === 'value' ? inspectValue(row) : '';
   };
   const cells = [
     ['', ...columns],
@@ -193,7 +193,7 @@ function table(value: unknown): unknown {
 function callSite(): { file?: string; line?: number } {
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = 8;
-  const stack = withPaths(new Error().stack ?? '');
+  const stack = restoreStackPaths(new Error().stack ?? '');
   Error.stackTraceLimit = limit;
   const found = /[ (@](\/[\w./-]+\.ts):(\d+):\d+\)?$/m.exec(stack);
   return found ? { file: found[1]!, line: Number(found[2]) } : {};

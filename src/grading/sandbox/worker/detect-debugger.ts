@@ -1,11 +1,11 @@
 import type { CompiledProgram } from '../../compiler/program.ts';
-import type { DebuggerNotice, Port } from '../protocol.ts';
+import type { DebuggerNotice, WorkerPort } from '../protocol.ts';
 
 /**
  * Finds out whether a debugger can pause this worker, and tells the frame. Browsers have no API for this. Call it before
  * any of the learner's code runs, so that the code can't fake the result to escape its time limits.
  */
-export function detectDebugger(port: Port, { modules }: CompiledProgram): boolean {
+export function detectDebugger(port: WorkerPort, { modules }: CompiledProgram): boolean {
   const report = (isAttached: boolean) => {
     port.postMessage({ say: 'debugger', isAttached } satisfies DebuggerNotice);
     return isAttached;

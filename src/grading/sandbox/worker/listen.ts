@@ -1,16 +1,19 @@
-import type { CompiledJob, Port } from '../protocol.ts';
+import type { CompiledJob, WorkerPort } from '../protocol.ts';
 import { detectDebugger } from './detect-debugger.ts';
-import type { Builtins } from './modules.ts';
-import { serve, type Grade } from './serve.ts';
+import type { BuiltinModules } from './modules.ts';
+import { serveJob, type GradeJob } from './serve.ts';
 
-/** The frame's first message contains the order and the port for the answer; later messages are ignored. */
-export function listen(builtins?: Builtins, grade?: Grade): void {
+/**
+ * Waits for the frame's first message, which contains the job and the port for responses. Later messages are
+ * ignored.
+ */
+export function listen(builtins?: BuiltinModules, grade?: GradeJob): void {
   addEventListener(
     'message',
-    ({ data }: MessageEvent<{ port: Port; order: CompiledJob }>) =>
-      void serve(
+    ({ data }: MessageEvent<{ port: WorkerPort; job: CompiledJob }>) =>
+      void serveJob(
         data.port,
-        { ...data.order, isDebugging: detectDebugger(data.port, data.order.program) },
+        { ...data.job, isDebugging: detectDebugger(data.port, data.job.program) },
         builtins,
         grade,
       ),

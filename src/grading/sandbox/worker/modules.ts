@@ -1,39 +1,40 @@
-import type { Guard } from '../../compiler/loop-guard.ts';
+import type { LoopGuard } from '../../compiler/loop-guard.ts';
 import type { CompiledProgram } from '../../compiler/program.ts';
-import { evaluate } from '../../compiler/script.ts';
+import { evaluateScript } from '../../compiler/evaluate-script.ts';
 
-export type Exports = Record<string, unknown>;
+export type ModuleExports = Record<string, unknown>;
 
 /**
  * The modules that a program may import besides its own files. Each is evaluated only for a program that imports it.
  */
-export type Builtins = Readonly<Record<string, () => Exports | Promise<Exports>>>;
+export type BuiltinModules = Readonly<Record<string, () => ModuleExports | Promise<ModuleExports>>>;
 
-export const asModule = (namespace: object): Exports => ({ ...namespace });
+export const asModule = (namespace: object): ModuleExports => ({ ...namespace });
 
-type Require = (specifier: string) => Exports;
-type Body = (require: Require, exports: Exports, guard: Guard) => unknown;
+type Require = (specifier: string) => ModuleExports;
+type Body = (require: Require, exports: ModuleExports, guard: LoopGuard) => unknown;
 
 interface Loaded {
-  readonly exports: Exports;
+  readonly exports: ModuleExports;
   ready: Promise<void>;
 }
 
 /**
- * Evaluates a program's modules: dependencies first, each one once, with top-level await.
+ * A module loader for a compiled program. It evaluates dependencies first and each module once, and supports
+ * top-level await.
  *
- * @param toEntry replaces the exports of another module for the entry
+ * @param toEntry wraps the exports of each module that the entry imports
  */
-export function createModules(
+export function createModuleLoader(
   program: CompiledProgram,
-  builtins: Builtins,
-  guard: Guard,
-  toEntry: (exports: Exports, specifier: string) => Exports = (exports) => exports,
+  builtins: BuiltinModules,
+  guard: LoopGuard,
+  toEntry: (exports: ModuleExports, specifier: string) => ModuleExports = (exports) => exports,
 ) {
   const loaded = new Map<string, Loaded>();
-  const provided = new Map<string, Exports>();
+  const provided = new Map<string, ModuleExports>();
 
-  async function load(path: string, importers: readonly string[] = []): Promise<Exports> {
+  async function load(path: string, importers: readonly string[] = []): Promise<ModuleExports> {
     const known = loaded.get(path);
     if (known) {
       // In a cycle, a module gets the other's exports as they are so far, as in every module system.
@@ -47,7 +48,7 @@ export function createModules(
     return module.exports;
   }
 
-  async function start(path: string, exports: Exports, importers: readonly string[]): Promise<void> {
+  async function start(path: string, exports: ModuleExports, importers: readonly string[]): Promise<void> {
     const { body, imports } = program.modules[path]!;
     for (const target of Object.values(imports)) {
       if (Object.hasOwn(program.modules, target)) await load(target, importers);
@@ -59,7 +60,7 @@ export function createModules(
       if (found) return path === program.entry ? toEntry(found, specifier) : found;
       throw new Error(`'${specifier}' is imported at run time. Move the import to the top of ${path}.`);
     };
-    await (evaluate(body, path) as Body)(require, exports, guard);
+    await (evaluateScript(body, path) as Body)(require, exports, guard);
   }
 
   return { load };

@@ -1,9 +1,9 @@
 import type { SandboxEntry } from '../process/sandbox-code.ts';
 import type { CompiledJob } from '../protocol.ts';
 import { grade, testBuiltins } from './grade.ts';
-import { serve } from './serve.ts';
+import { serveJob } from './serve.ts';
 
-const open: SandboxEntry = (postMessage, course, workedMs) => (order: CompiledJob) =>
-  serve({ postMessage }, order, { ...testBuiltins, ...course }, grade, workedMs);
+const open: SandboxEntry = (postMessage, course, cpuTimeMs) => (job: CompiledJob) =>
+  serveJob({ postMessage }, job, { ...testBuiltins, ...course }, grade, cpuTimeMs);
 
 export default open;

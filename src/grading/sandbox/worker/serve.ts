@@ -1,67 +1,71 @@
 import { readTrace } from '../../../sim/trace/read.ts';
-import { failureFrom } from '../../verdict/build-verdict.ts';
+import { failureFromError } from '../../verdict/build-verdict.ts';
 import { limits } from '../../verdict/limits.ts';
 import { unfinished } from '../../verdict/unfinished.ts';
 import { codeFrame } from '../../compiler/code-frame.ts';
-import { confine } from '../../compiler/restrict-globals.ts';
-import { createGuard, type Guard } from '../../compiler/loop-guard.ts';
-import type { CompiledJob, Port, WorkerFailure, WorkerMessage } from '../protocol.ts';
+import { restrictGlobals } from '../../compiler/restrict-globals.ts';
+import { createLoopGuard, type LoopGuard } from '../../compiler/loop-guard.ts';
+import type { CompiledJob, WorkerPort, WorkerFailure, WorkerMessage } from '../protocol.ts';
 import type { CompiledProgram } from '../../compiler/program.ts';
-import { asError, asUncaught } from '../../compiler/to-error.ts';
+import { toError, toUncaughtError } from '../../compiler/to-error.ts';
 import { onUncaught } from '../../compiler/uncaught.ts';
 import { installConsole } from './console.ts';
-import { asModule, createModules, type Builtins } from './modules.ts';
+import { asModule, createModuleLoader, type BuiltinModules } from './modules.ts';
 
-export type Say = (message: WorkerMessage) => void;
-export type Grade = (
-  order: Extract<CompiledJob, { do: 'grade' }>,
-  say: Say,
-  guard: Guard,
-  builtins: Builtins,
+export type SendMessage = (message: WorkerMessage) => void;
+export type GradeJob = (
+  job: Extract<CompiledJob, { do: 'grade' }>,
+  send: SendMessage,
+  guard: LoopGuard,
+  builtins: BuiltinModules,
 ) => Promise<void>;
 
-/** Runs one order. Every run gets a new worker. @param workedMs see `createGuard` */
-export async function serve(
-  port: Port,
-  order: CompiledJob,
-  given: Builtins = {},
-  grade?: Grade,
-  workedMs?: () => number,
+/**
+ * Runs or grades one job inside a worker, and reports to `port`.
+ *
+ * @param cpuTimeMs see `createLoopGuard`
+ */
+export async function serveJob(
+  port: WorkerPort,
+  job: CompiledJob,
+  extraBuiltins: BuiltinModules = {},
+  grade?: GradeJob,
+  cpuTimeMs?: () => number,
 ): Promise<void> {
   // Bind it before any learner's code runs, so that replacing MessagePort.prototype.postMessage later has no effect.
-  const say: Say = port.postMessage.bind(port);
+  const send: SendMessage = port.postMessage.bind(port);
   const builtins = {
     '#course/unfinished': () => asModule({ unfinished }),
     '#course/page': () =>
-      asModule({ tell: (value: unknown) => say({ say: 'told', value: withShortTrace(value) }) }),
-    ...given,
+      asModule({ tell: (value: unknown) => send({ say: 'told', value: withShortTrace(value) }) }),
+    ...extraBuiltins,
   };
-  const every = setInterval;
-  say({ say: 'alive' });
+  const nativeSetInterval = setInterval;
+  send({ say: 'alive' });
   const { clearInterval: stop } = globalThis;
-  const alive = every(() => say({ say: 'alive' }), 200);
-  confine(globalThis);
-  const guard = createGuard(limits.loop, {
-    patienceMs: limits.slowLoop,
-    workedMs,
-    ignoresPauses: order.isDebugging,
+  const heartbeat = nativeSetInterval(() => send({ say: 'alive' }), 200);
+  restrictGlobals(globalThis);
+  const guard = createLoopGuard(limits.loop, {
+    slowLimitMs: limits.slowLoop,
+    cpuTimeMs,
+    ignoresPauses: job.isDebugging,
   });
   const output = installConsole({
-    write: (entries, dropped) => say({ say: 'console', entries, dropped }),
-    draw: (trace) => say({ say: 'trace', trace }),
-    clear: () => say({ say: 'cleared' }),
+    write: (entries, dropped) => send({ say: 'console', entries, dropped }),
+    draw: (trace) => send({ say: 'trace', trace }),
+    clear: () => send({ say: 'cleared' }),
   });
   const startedAt = performance.now();
   try {
-    if (order.do === 'run') await runProgram(order.program, guard, builtins);
-    else await grade!(order, (message) => (output.flush(), say(message)), guard, builtins);
+    if (job.do === 'run') await runProgram(job.program, guard, builtins);
+    else await grade!(job, (message) => (output.flush(), send(message)), guard, builtins);
     output.flush();
-    say({ say: 'finished', ms: performance.now() - startedAt });
+    send({ say: 'finished', ms: performance.now() - startedAt });
   } catch (error) {
     output.flush();
-    say({ say: 'failed', failure: workerFailure(asError(error, guard), order) });
+    send({ say: 'failed', failure: workerFailure(toError(error, guard), job) });
   } finally {
-    stop(alive);
+    stop(heartbeat);
     guard.stop();
   }
 }
@@ -75,12 +79,16 @@ function withShortTrace(result: unknown): unknown {
   }
 }
 
-async function runProgram(program: CompiledProgram, guard: Guard, builtins: Builtins): Promise<void> {
+async function runProgram(
+  program: CompiledProgram,
+  guard: LoopGuard,
+  builtins: BuiltinModules,
+): Promise<void> {
   // A built-in may throw deep inside its own calls: ten frames, V8’s default, would not include the program’s line.
   Error.stackTraceLimit = 50;
-  const modules = createModules(program, builtins, guard);
+  const modules = createModuleLoader(program, builtins, guard);
   const timers = trackTimers();
-  const crash = uncaught(guard);
+  const crash = rejectOnUncaught(guard);
   await Promise.race([modules.load(program.entry).then(timers.settled), timers.stalled, crash]);
 }
 
@@ -89,15 +97,16 @@ async function runProgram(program: CompiledProgram, guard: Guard, builtins: Buil
  * finished, but no timer is left: the top level awaits a promise that nothing will settle.
  */
 function trackTimers() {
-  const { setTimeout: later, setInterval: every, clearTimeout: cancel } = globalThis;
+  const { setTimeout: nativeSetTimeout, setInterval: nativeSetInterval, clearTimeout: cancel } = globalThis;
   const pending = new Set<unknown>();
   let whenIdle: (() => void) | undefined;
   const idle = () => {
     // Wait for two turns: an unhandled rejection is reported in its own turn.
-    if (pending.size === 0) later(() => later(() => pending.size === 0 && whenIdle?.(), 0), 0);
+    if (pending.size === 0)
+      nativeSetTimeout(() => nativeSetTimeout(() => pending.size === 0 && whenIdle?.(), 0), 0);
   };
   const track =
-    (schedule: typeof later, once: boolean) =>
+    (schedule: typeof nativeSetTimeout, once: boolean) =>
     (callback: (...values: unknown[]) => void, ms?: number, ...values: unknown[]) => {
       const id: unknown = schedule(() => {
         if (once) pending.delete(id);
@@ -115,8 +124,8 @@ function trackTimers() {
     if (pending.delete(id)) idle();
   };
   Object.assign(globalThis, {
-    setTimeout: track(later, true),
-    setInterval: track(every as typeof later, false),
+    setTimeout: track(nativeSetTimeout, true),
+    setInterval: track(nativeSetInterval as typeof nativeSetTimeout, false),
     clearTimeout: clear,
     clearInterval: clear,
   });
@@ -128,7 +137,7 @@ function trackTimers() {
       }),
     stalled: new Promise<never>((_, reject) => {
       let quiet = 0;
-      every(() => {
+      nativeSetInterval(() => {
         quiet = pending.size === 0 && !whenIdle ? quiet + 1 : 0;
         if (quiet === 20)
           reject(new StalledError('The program is waiting for a promise that will never settle.'));
@@ -141,21 +150,21 @@ class StalledError extends Error {
   override readonly name = 'StalledError';
 }
 
-function uncaught(guard: Guard): Promise<never> {
+function rejectOnUncaught(guard: LoopGuard): Promise<never> {
   return new Promise((_, reject) => {
-    onUncaught((reason, isPromise) => reject(asUncaught(reason, isPromise, guard)));
+    onUncaught((reason, isPromise) => reject(toUncaughtError(reason, isPromise, guard)));
   });
 }
 
-function workerFailure(error: Error, order: CompiledJob): WorkerFailure {
+function workerFailure(error: Error, job: CompiledJob): WorkerFailure {
   const { name, message, stack = '' } = error;
   if (error instanceof StalledError) return { kind: 'timed-out', name, message };
-  const files = order.do === 'run' ? order.files : {};
+  const files = job.do === 'run' ? job.files : {};
   for (const [, file, line] of stack.matchAll(/[ (@](\/[\w./-]+\.ts):(\d+):\d+\)?$/gm)) {
     const source = Object.hasOwn(files, file!) ? files[file!]! : undefined;
     if (source === undefined) continue;
-    const failure = failureFrom({ name, message, stack }, source);
+    const failure = failureFromError({ name, message, stack }, source);
     return { ...failure, file, line: Number(line), frame: codeFrame(source, Number(line)) };
   }
-  return failureFrom({ name, message, stack }, '');
+  return failureFromError({ name, message, stack }, '');
 }

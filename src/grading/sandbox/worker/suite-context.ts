@@ -1,22 +1,26 @@
-import type { Guard } from '../../compiler/loop-guard.ts';
-import { createRecorder, isRestart } from '../../differential/call-recorder.ts';
+import type { LoopGuard } from '../../compiler/loop-guard.ts';
+import { createCallRecorder, isRestart } from '../../differential/call-recorder.ts';
 import { fuzzCalls } from '../../differential/fuzz-calls.ts';
-import type { Exports } from '../../differential/oracle.ts';
-import { callsOfGame, runStatefulTests, type StatefulTest } from '../../differential/stateful-test.ts';
+import type { ExportedValues } from '../../differential/oracle.ts';
+import {
+  recordReferenceCalls,
+  runStatefulTests,
+  type StatefulTest,
+} from '../../differential/stateful-test.ts';
 import { classResultConverter } from '../../verdict/class-results.ts';
 import { silently } from '../../verdict/vitest-runner.ts';
 
-type Load = () => Promise<Exports>;
+type Load = () => Promise<ExportedValues>;
 
 /** The modules of one exercise. Each loader evaluates its module only once. */
 export interface ExerciseModules {
-  readonly answer: Load;
+  readonly solution: Load;
   /** A second instance of the learner's module, which shares no variables with the first. */
-  readonly restartedAnswer: Load;
+  readonly restartedSolution: Load;
   /** The reference solution, then its variants. Empty for a scenario. */
-  readonly right: readonly Load[];
+  readonly references: readonly Load[];
   /** The exercise's `play.ts`, if it has one. */
-  readonly play: Load | undefined;
+  readonly statefulTest: Load | undefined;
   /** The text of the learner's solution and of the solutions that it imports. */
   readonly learnerCode: string;
   /** The text of the suite and the reference solution. */
@@ -29,41 +33,47 @@ const { setTimeout } = globalThis;
 const pause = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Sets up differential testing for one run of a suite, in the sandbox or under plain Vitest. */
-export function createSuiteContext(guard: Guard, modules: ExerciseModules) {
-  const recorder = createRecorder(
+export function createSuiteContext(guard: LoopGuard, modules: ExerciseModules) {
+  const recorder = createCallRecorder(
     guard,
     classResultConverter(modules.learnerCode, modules.specificationCode),
   );
-  const loadPlay = async () => ((await modules.play?.())?.['play'] ?? {}) as StatefulTest<Exports>;
-  /** Most solutions pass, so the correct ones are loaded only for a failure, and for the last test. */
-  const loadRight = async () => {
-    if (modules.right.length === 0 || recorder.canCompare) return;
-    const [reference, ...variants] = await Promise.all(modules.right.map((load) => load()));
-    const { seen = {}, mayAskAgain = false } = await loadPlay();
-    recorder.compareWith({ reference: reference!, variants, seen, mayAskAgain });
+  const loadStatefulTest = async () =>
+    ((await modules.statefulTest?.())?.['play'] ?? {}) as StatefulTest<ExportedValues>;
+  /** Loads the correct solutions lazily: only a failure and the randomized test need them. */
+  const loadReferences = async () => {
+    if (modules.references.length === 0 || recorder.canCompare) return;
+    const [reference, ...variants] = await Promise.all(modules.references.map((load) => load()));
+    const { observables = {}, hasPureCallbacks = false } = await loadStatefulTest();
+    recorder.compareWith({ reference: reference!, variants, observables, hasPureCallbacks });
   };
-  const play = async () => {
-    await loadRight();
-    const exports = await modules.answer();
-    const answer = recorder.watch(exports);
-    // What a process remembers only in its memory is gone after a restart.
-    if (Object.keys(exports).some(isRestart)) recorder.restartWith(await silently(modules.restartedAnswer));
-    const reference = await modules.right[0]!();
-    const table = { answer, reference, recorder, guard, pause };
-    const play = await loadPlay();
+  const runRandomizedTest = async () => {
+    await loadReferences();
+    const exports = await modules.solution();
+    const solution = recorder.watch(exports);
+    // A restart must lose whatever the solution keeps in module variables.
+    if (Object.keys(exports).some(isRestart)) recorder.restartWith(await silently(modules.restartedSolution));
+    const reference = await modules.references[0]!();
+    const context = { solution, reference, recorder, guard, pause };
+    const play = await loadStatefulTest();
     await fuzzCalls({
-      ...table,
+      ...context,
       examples: recorder.examples,
-      triesOrders: play.triesOrders,
-      played: await callsOfGame(play, reference, table),
+      searchesAllOrderings: play.searchesAllOrderings,
+      statefulCalls: await recordReferenceCalls(play, reference, context),
       code: modules.solutionsCode,
     });
-    if (play.begin) await runStatefulTests(play, table);
+    if (play.begin) await runStatefulTests(play, context);
   };
   return {
     recorder,
-    loadRight,
+    loadReferences,
     /** What the helpers in `#suite` get from `inject`. */
-    provided: { blame: guard.enter, note: recorder.note, withoutExamples: recorder.withoutExamples, play },
+    provided: {
+      reportLine: guard.enter,
+      recordStep: recorder.note,
+      withoutExamples: recorder.withoutExamples,
+      runRandomizedTest,
+    },
   };
 }

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { attemptBid, newAuction, type Auction } from '#exercise/aeron-cluster/auction-client';
 
@@ -103,4 +103,4 @@ edgeCase('a negative raise is rejected, and the rejection is stored', () => {
   ).toEqual({ answers: [no(2, 0), null], bestPrice: 0, winner: -1 });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -12,7 +12,14 @@ import {
   type ClusteredService,
   type Role,
 } from '#course/aeron';
-import { alone, atFullSize, edgeCase, note, seeds, stepsBefore } from '#suite';
+import {
+  rerunSeedHint,
+  defineRandomizedTest,
+  edgeCase,
+  recordStep,
+  seeds,
+  requireEarlierTests,
+} from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AuctionClusteredService } from '#exercise/aeron-cluster/auction-service';
 
@@ -149,7 +156,7 @@ function bench() {
 function member(snapshot: readonly ExpandableArrayBuffer[] | null = null, pollsInVain = 0) {
   const { cluster, open, come, ...more } = bench();
   const service: ClusteredService = new AuctionClusteredService();
-  if (snapshot) note('The service starts from a snapshot');
+  if (snapshot) recordStep('The service starts from a snapshot');
   service.onStart(cluster, snapshot && imageOf(snapshot, pollsInVain));
   let correlationId = 0;
   let position = 0;
@@ -171,7 +178,7 @@ function member(snapshot: readonly ExpandableArrayBuffer[] | null = null, pollsI
       { at = 1_000, offset = 0, length = BID_LENGTH, id = correlationId + 1 } = {},
     ): void {
       const through = session ? `, through session ${session.id}` : '';
-      note(`At ${at} ms, customer ${customerId} bids ${price}${through}`);
+      recordStep(`At ${at} ms, customer ${customerId} bids ${price}${through}`);
       correlationId = id;
       position += 96;
       come(at);
@@ -226,7 +233,7 @@ function imageOf(fragments: readonly ExpandableArrayBuffer[], pollsInVain: numbe
   };
 }
 
-const onceStepsPass = stepsBefore('The three-member test runs once the single-member tests pass.');
+const onceStepsPass = requireEarlierTests('The three-member test runs once the single-member tests pass.');
 beforeEach(() => {
   vi.useFakeTimers();
   vi.setSystemTime(noon);
@@ -341,7 +348,7 @@ describe('a response', () => {
   it('to a client that never reads is dropped, so that other clients are still served', () => {
     const { open, bid } = member();
     const [bo, ana] = [open(), open()];
-    note(`The client of session ${bo.id} stops reading, so every offer to it returns BACK_PRESSURED`);
+    recordStep(`The client of session ${bo.id} stops reading, so every offer to it returns BACK_PRESSURED`);
     bo.refuseForever(BACK_PRESSURED);
     bid(bo, 110, 2);
     bid(ana, 105, 1);
@@ -466,7 +473,7 @@ it('three members stay identical through snapshots, restarts and a failover', as
   const requests = [100, 90, 120, 130, 130, 110, 150, 160].map((price, at) => `bid ${price} by ${at % 3}`);
   for (const seed of seeds(4)) {
     const { sentence, answers } = drill(application, { seed, requests, refusals: seed % 2 });
-    const again = alone('aeron-cluster/auction-service', seed);
+    const again = rerunSeedHint('aeron-cluster/auction-service', seed);
     if (sentence !== null) expect.fail(`${sentence}\n${again}`);
     expect(answers.at(-1), again).toBe('won, best is 160 by 1');
     await new Promise((done) => setTimeout(done));
@@ -496,4 +503,4 @@ edgeCase('a negative price loses, and the winner stays -1 across a snapshot', ()
   ]);
 });
 
-atFullSize();
+defineRandomizedTest();

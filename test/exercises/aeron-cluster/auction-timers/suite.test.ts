@@ -13,7 +13,15 @@ import {
   type Image,
 } from '#course/aeron';
 import { parseScenario, runScenario } from '#course/sim';
-import { alone, atFullSize, edgeCase, longHistory, note, seeds, stepsBefore } from '#suite';
+import {
+  rerunSeedHint,
+  defineRandomizedTest,
+  edgeCase,
+  longHistory,
+  recordStep,
+  seeds,
+  requireEarlierTests,
+} from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AuctionHouse, BID, EXTENSION, OPEN, WITHDRAW } from '#exercise/aeron-cluster/auction-timers';
 
@@ -175,20 +183,20 @@ function house(snapshot: Image | null = null) {
     service,
     heard,
     open(auction: number, duration: number, at = noon) {
-      note(`${clock(at)}, auction ${auction} opens for ${duration / second} s`);
+      recordStep(`${clock(at)}, auction ${auction} opens for ${duration / second} s`);
       return ask(at, OPEN, auction, duration);
     },
     bid(auction: number, price: number, at: number, customer = 1) {
-      note(`${clock(at)}, customer ${customer} bids ${price} in auction ${auction}`);
+      recordStep(`${clock(at)}, customer ${customer} bids ${price} in auction ${auction}`);
       return ask(at, BID, auction, price, customer);
     },
     withdraw(auction: number, at: number) {
-      note(`${clock(at)}, auction ${auction} is withdrawn`);
+      recordStep(`${clock(at)}, auction ${auction} is withdrawn`);
       return ask(at, WITHDRAW, auction);
     },
     /** Delivers a timer event from the log, which removes the timer. @returns the messages that the session receives */
     fire(auction: number, at: number) {
-      note(`${clock(at)}, timer ${auction} fires`);
+      recordStep(`${clock(at)}, timer ${auction} fires`);
       const before = heard.length;
       timers.delete(auction);
       onFollower.delete(auction);
@@ -227,7 +235,7 @@ function imageOf(fragments: readonly ExpandableArrayBuffer[]): Image {
   };
 }
 
-const onceStepsPass = stepsBefore('The three-member tests run once the single-member tests pass.');
+const onceStepsPass = requireEarlierTests('The three-member tests run once the single-member tests pass.');
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
@@ -279,7 +287,7 @@ describe('an auction', () => {
       open(7, 60 * second);
       bid(7, 100, noon + second);
       if (isStalled) {
-        note('The client of the first session stops reading');
+        recordStep('The client of the first session stops reading');
         stopReading();
       }
       fire(7, noon + 60 * second);
@@ -507,7 +515,7 @@ function across(seed: number, stopped: string) {
   return { sentence: failure?.sentence ?? null, answers };
 }
 
-const again = (seed: number) => alone('aeron-cluster/auction-timers', seed);
+const again = (seed: number) => rerunSeedHint('aeron-cluster/auction-timers', seed);
 
 /** Tells the runner that the suite is still running. */
 async function turn(): Promise<void> {
@@ -604,4 +612,4 @@ edgeCase('a bid with a negative price is rejected', () => {
   expect(bid(7, -100, noon), '-100 is not higher than 0').toMatchObject({ isDone: false, bestPrice: 0 });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, stepsBefore } from '#suite';
+import { defineRandomizedTest, edgeCase, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   afterBallot,
@@ -13,7 +13,7 @@ const end = (logLeadershipTermId: number, logPosition: number): LogEnd => ({
   logPosition,
 });
 
-const onceOthersPass = stepsBefore('The combined canvass test runs once the other tests pass.');
+const onceOthersPass = requireEarlierTests('The combined canvass test runs once the other tests pass.');
 
 describe('comparing logs', () => {
   /** Compares in both directions, because a caller may pass either log first. */
@@ -169,4 +169,4 @@ edgeCase('an empty log counts as a report, and term 0 is later than term -1', ()
   ).toBe(true);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize, unnamedIn } from '#suite';
+import { defineRandomizedTest, valuesMissingFrom } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   createRecoveryPlan,
@@ -65,7 +65,7 @@ function sentenceOf(run: () => unknown): string {
 /** The message must name the positions, so that a reader can find them in the log. @returns the message if one is missing */
 function refusalOf(run: () => unknown, ...positions: readonly number[]): string {
   const sentence = sentenceOf(run);
-  return unnamedIn(sentence, positions).length === 0 ? `names ${positions.join(' and ')}` : sentence;
+  return valuesMissingFrom(sentence, positions).length === 0 ? `names ${positions.join(' and ')}` : sentence;
 }
 
 describe('the plan loads', () => {
@@ -267,4 +267,4 @@ it('does not mutate the recording log that it was given', () => {
   expect(entries).toEqual(copy);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -53,7 +53,7 @@ export const play: StatefulTest<typeof Answer> = {
       for (const effect of reaction.effects) if (effect.kind === 'offer') offered = effect.bid.correlationId;
     };
   },
-  seen: {
+  observables: {
     onInput({ client, effects }: Answer.Reaction, before: Answer.Client) {
       const sent = effects.filter(({ kind }) => kind === 'connect' || kind === 'offer');
       // A term means nothing without a session.

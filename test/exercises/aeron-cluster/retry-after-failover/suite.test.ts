@@ -23,7 +23,7 @@ import {
   type NodeId,
   type Program,
 } from '#course/sim';
-import { alone, atFullSize, edgeCase, seeds, stepsBefore } from '#suite';
+import { rerunSeedHint, defineRandomizedTest, edgeCase, seeds, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   newClient,
@@ -36,7 +36,7 @@ import {
   type SessionEvent,
 } from '#exercise/aeron-cluster/retry-after-failover';
 
-const onceStepsPass = stepsBefore('The cluster simulation runs once the single-step tests pass.');
+const onceStepsPass = requireEarlierTests('The cluster simulation runs once the single-step tests pass.');
 
 const event = (code: SessionEvent['code'], change: Partial<SessionEvent> = {}): Input => ({
   kind: 'SessionEvent',
@@ -477,7 +477,7 @@ it('every bid gets a response and counts once, despite cluster failures', async 
     await new Promise((done) => setTimeout(done));
     __lockstep.turn();
     const { sentence, told, auction } = bidThrough(seed);
-    const again = alone('aeron-cluster/retry-after-failover', seed);
+    const again = rerunSeedHint('aeron-cluster/retry-after-failover', seed);
     if (sentence !== undefined) expect.fail(`${sentence}\n${again}`);
     expect(told.length, `responses to 12 bids. ${again}`).toBe(12);
     expect(
@@ -511,4 +511,4 @@ edgeCase('a raise of 0 or less is queued unchanged', () => {
   expect([0, -5].map(queued), 'Only the auction can reject a bid').toEqual([[0], [-5]]);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -13,7 +13,7 @@ import {
   type ExclusivePublication,
   type Image,
 } from '#course/aeron';
-import { atFullSize, stepsBefore, unnamedIn } from '#suite';
+import { defineRandomizedTest, requireEarlierTests, valuesMissingFrom } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { BoxOfficeService } from '#exercise/aeron-cluster/service-snapshot';
 
@@ -182,7 +182,7 @@ class Watched extends BoxOfficeService {
   }
 }
 
-const onceStepsPass = stepsBefore('The three-member test runs once the single-service tests pass.');
+const onceStepsPass = requireEarlierTests('The three-member test runs once the single-service tests pass.');
 
 describe('a snapshot', () => {
   it('begins with a header: version, seats left, next id, and how many reservations follow', () => {
@@ -340,7 +340,7 @@ describe('a SnapshotError is thrown for', () => {
     };
     for (const [version, fragment] of Object.entries(others)) {
       const sentence = sentenceOf(() => restored([fragment]));
-      if (unnamedIn(sentence, [Number(version), 2]).length > 0)
+      if (valuesMissingFrom(sentence, [Number(version), 2]).length > 0)
         expect.fail(`The message should name the versions ${version} and 2, and is “${sentence}”`);
     }
   });
@@ -413,4 +413,4 @@ describe('three members that are restarted from their snapshots', () => {
   });
 });
 
-atFullSize();
+defineRandomizedTest();

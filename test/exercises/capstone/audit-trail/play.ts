@@ -8,7 +8,7 @@ const accountsOf = (balances: ReadonlyMap<string, number>): Accounts =>
 
 /** Money moves between accounts, and somebody forges the trail. In some games it begins with 300 entries. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     entryOf: (entry: Answer.Entry | null) =>
       entry && {
         ...entry,

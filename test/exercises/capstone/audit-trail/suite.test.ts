@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longReplay } from '#suite';
+import { defineRandomizedTest, edgeCase, longReplay } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { balancesIn, entryOf, findFlaw, type Entry, type Posting } from '#exercise/capstone/audit-trail';
 
@@ -237,4 +237,4 @@ edgeCase('an empty string is a valid order ID or account name', () => {
   ).toEqual([' 100', 'cash -100']);
 });
 
-atFullSize();
+defineRandomizedTest();

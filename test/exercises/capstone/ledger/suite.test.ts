@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { post, total, type Accounts, type Command, type Name } from '#exercise/capstone/ledger';
 
@@ -179,4 +179,4 @@ edgeCase('an empty string is a valid account name', () => {
   ).toEqual({ accounts: { '': { status: 'open', balance: 5 } }, outcome: 'done' });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -6,7 +6,7 @@ type Entry = Parameters<typeof Answer.take>[1][number];
 /** The view follows a growing trail. Entries come again, but none comes early: whether it then waits is free. */
 export const play: StatefulTest<typeof Answer> = {
   // The receiver belongs to the answer.
-  seen: { take: ({ position, day, lines }: Answer.View) => ({ position, day, lines }) },
+  observables: { take: ({ position, day, lines }: Answer.View) => ({ position, day, lines }) },
   turns: 50,
   begin({ newView, statementOf, take }, draw) {
     const names = ['cash', 'Ana', 'Ben', '__proto__', 'constructor', '17'];

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { newView, statementOf, take, type Line, type View } from '#exercise/capstone/statement';
 
@@ -180,4 +180,4 @@ edgeCase('a balance of 0 or an empty account name is not treated as missing', ()
   ]);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory, longReplay, stepsBefore } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory, longReplay, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { execute, startDay, type Book, type Order, type Receipt } from '#exercise/capstone/transfers';
 
@@ -22,7 +22,7 @@ const book = (receipts: readonly Receipt[] = [], changed: Partial<Book> = {}): B
   ...changed,
 });
 
-const onceOthersPass = stepsBefore('This follows once no other test fails.');
+const onceOthersPass = requireEarlierTests('This follows once no other test fails.');
 
 describe('a new order', () => {
   it('is executed and gets a receipt', () => {
@@ -201,4 +201,4 @@ edgeCase('an order from far in the future is not-yet, and not too-old', () => {
   expect(execute(book(), order('a1', 20), 0).outcome, 'Day 20 comes after day 10').toBe('not-yet');
 });
 
-atFullSize();
+defineRandomizedTest();

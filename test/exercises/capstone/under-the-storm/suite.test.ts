@@ -1,6 +1,12 @@
-import { promises, stormInSteps, type BankParts, type BankProperty, type BrokenStorm } from '#course/bank';
+import {
+  bankProperties,
+  stormInSteps,
+  type BankParts,
+  type BankProperty,
+  type BrokenStorm,
+} from '#course/bank';
 import type { AnyServer } from '#course/raft';
-import { alone, edgeCase, longHistory, runLink, seeds, stepsBefore } from '#suite';
+import { rerunSeedHint, edgeCase, longHistory, runLink, seeds, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   applyLine,
@@ -38,9 +44,9 @@ const balances = ({ book }: Bank) =>
     ]),
   );
 
-const onceStepsPass = stepsBefore('The storms run once all earlier tests pass.');
+const onceStepsPass = requireEarlierTests('The storms run once all earlier tests pass.');
 const oneAtATime = 'This invariant is checked once no storm violates another one.';
-const onceStormsPass = stepsBefore(oneAtATime);
+const onceStormsPass = requireEarlierTests(oneAtATime);
 
 describe('the bank', () => {
   it('executes orders and responds with their outcomes', () => {
@@ -185,13 +191,13 @@ const titles: Readonly<Record<BankProperty, string>> = {
 };
 
 describe('under the storm,', () => {
-  for (const promise of promises)
+  for (const promise of bankProperties)
     it(titles[promise], async ({ skip }) => {
       (found ? onceStormsPass : onceStepsPass)({ skip });
       const broken = await (found ??= findBroken());
       if (broken === null) return;
       skip(broken.promise !== promise, oneAtATime);
       const { story, scenario, seed } = broken;
-      expect.fail([story, alone(exercise, seed), runLink(exercise, scenario)].join('\n'));
+      expect.fail([story, rerunSeedHint(exercise, seed), runLink(exercise, scenario)].join('\n'));
     });
 });

@@ -46,8 +46,8 @@ const rulesOf = (year: number): Answer.Rules => ({
 
 /** Clients send commands, new ones and old ones, and the process ends between any two effects. */
 export const play: StatefulTest<typeof Answer> = {
-  mayAskAgain: true,
-  seen: { receive: seen, start: seen },
+  hasPureCallbacks: true,
+  observables: { receive: seen, start: seen },
   begin({ receive, start }) {
     let book = [rulesOf(1)];
     let kept: Answer.Kept = { journal: [], marked: 0 };

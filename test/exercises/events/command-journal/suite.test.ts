@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory, longReplay, unnamedIn } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory, longReplay, valuesMissingFrom } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   receive,
@@ -291,7 +291,9 @@ describe('a replay', () => {
     } catch (error) {
       message = String(error);
     }
-    expect({ 'not in the message': unnamedIn(message, [5, 3]) }).toEqual({ 'not in the message': [] });
+    expect({ 'not in the message': valuesMissingFrom(message, [5, 3]) }).toEqual({
+      'not in the message': [],
+    });
   });
 });
 
@@ -384,4 +386,4 @@ edgeCase('an empty ID, an empty query and a charge of 0 are not treated as missi
   ).toEqual({ queries: [''], entries: 1, charges: [charge('1.1', 7, 0)] });
 });
 
-atFullSize();
+defineRandomizedTest();

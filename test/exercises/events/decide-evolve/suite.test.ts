@@ -1,5 +1,5 @@
 import { fold, given } from '#course/events';
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   decide,
@@ -283,4 +283,4 @@ edgeCase('evolve accepts a total of 0 and a negative payment as they are', () =>
   ).toMatchObject({ total: 0, received: -30 });
 });
 
-atFullSize();
+defineRandomizedTest();

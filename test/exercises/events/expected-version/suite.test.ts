@@ -11,7 +11,7 @@ import {
   type NewEvent,
   type RecordedEvent,
 } from '#course/events';
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { carryOut, type Answer, type Outcome, type Store } from '#exercise/events/expected-version';
 
@@ -303,4 +303,4 @@ edgeCase('a command with an empty ID is executed once', () => {
   ).toEqual([[issued(1, 7)], [issued(1, 7)]]);
 });
 
-atFullSize();
+defineRandomizedTest();

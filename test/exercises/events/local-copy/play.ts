@@ -4,7 +4,7 @@ import type * as Answer from './solution.ts';
 /** A shop publishes events, and shipping hears them late, twice, or in another order. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 300,
-  seen: {
+  observables: {
     onEvent: ({ state, effects }: Answer.Step) => ({
       state: { ...state, settled: [...new Set(state.settled)].sort((one, other) => one - other) },
       effects,

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onEvent,
@@ -270,4 +270,4 @@ edgeCase('an empty address or order 0 is not treated as missing', () => {
   ]);
 });
 
-atFullSize();
+defineRandomizedTest();

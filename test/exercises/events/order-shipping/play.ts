@@ -44,7 +44,7 @@ function answerTo(message: Answer.Said, isCancelled: (order: number) => boolean)
 
 /** Hundreds of orders, of which some are cancelled. Answers come late and again, and the process ends at any time. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: { 'shipping.step': seen },
+  observables: { 'shipping.step': seen },
   begin({ shipping }, draw) {
     const orders = draw.pick([5, 300]);
     const cancelled = new Set<number>();

@@ -14,7 +14,15 @@ import {
   type System,
   type Trace,
 } from '#course/sim';
-import { alone, atFullSize, edgeCase, longHistory, longReplay, seeds, stepsBefore } from '#suite';
+import {
+  rerunSeedHint,
+  defineRandomizedTest,
+  edgeCase,
+  longHistory,
+  longReplay,
+  seeds,
+  requireEarlierTests,
+} from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   pause,
@@ -152,7 +160,7 @@ const orderShipped = (order: number): Said => ({
   event: { type: 'OrderShipped', data: { order } },
 });
 
-const onceStepsPass = stepsBefore('The whole shop runs only when all tests of single steps pass.');
+const onceStepsPass = requireEarlierTests('The whole shop runs only when all tests of single steps pass.');
 
 describe('a paid order', () => {
   it('causes a query to orders, and then one to users', () => {
@@ -529,7 +537,7 @@ describe('with lost, duplicated and reordered messages, and crashes of every ser
   underSeeds('every paid order is eventually shipped and announced', (seed) => {
     const sentence = lacking(runScenario(shop, { ...storm, seed }));
     if (sentence !== undefined)
-      expect.fail(`With seed ${seed}: ${sentence}\n${alone('events/order-shipping', seed)}`);
+      expect.fail(`With seed ${seed}: ${sentence}\n${rerunSeedHint('events/order-shipping', seed)}`);
   });
 });
 
@@ -568,4 +576,4 @@ edgeCase('an empty address or order 0 is not treated as missing', () => {
   ]);
 });
 
-atFullSize();
+defineRandomizedTest();

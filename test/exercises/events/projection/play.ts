@@ -22,7 +22,7 @@ function saves(
 
 /** A process reads the events of a store, in batches. It may end between any two saves, and starts again. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     take: (taken: Answer.Taken, saved: Answer.Saved) =>
       saves(
         saved,

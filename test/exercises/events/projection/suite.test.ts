@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   project,
@@ -254,4 +254,4 @@ edgeCase('an empty address, 0 cents or code version 0 is not treated as missing'
   ).toBe(1);
 });
 
-atFullSize();
+defineRandomizedTest();

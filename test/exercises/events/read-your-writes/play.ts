@@ -17,7 +17,7 @@ const seen = ({ gate, replies }: Answer.Step) => ({
 /** Many clients write, and ask at once for what they have written, while the view lags. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 400,
-  seen: { ask: seen, advanced: seen, tick: seen },
+  observables: { ask: seen, advanced: seen, tick: seen },
   begin({ ask, advanced, tick, wakeAt, newGate }, draw) {
     // As a real clock shows it: more than 32 bits.
     let { gate } = tick(newGate, 1_767_614_400_000);

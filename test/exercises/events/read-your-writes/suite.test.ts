@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   advanced,
@@ -199,4 +199,4 @@ edgeCase('a resent query with an empty ID gets one reply', () => {
   ).toHaveLength(1);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize, unnamedIn } from '#suite';
+import { defineRandomizedTest, valuesMissingFrom } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { readHistory, upcast, type StoredEvent } from '#exercise/events/upcast-events';
 
@@ -28,7 +28,7 @@ function sentenceOf(read: () => unknown): string {
 
 /** The message must contain the type and id of the event, and its schema, which leads to the release that wrote it. */
 function lookFor({ type, metadata: { id, schema } }: StoredEvent, sentence: string): string {
-  const missing = unnamedIn(sentence, [type, schema!, id]);
+  const missing = valuesMissingFrom(sentence, [type, schema!, id]);
   return missing.length === 0 ? 'all named' : `${sentence} – does not contain ${missing.join(', ')}`;
 }
 
@@ -167,4 +167,4 @@ describe('a history', () => {
   });
 });
 
-atFullSize();
+defineRandomizedTest();

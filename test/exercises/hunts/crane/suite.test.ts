@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/crane';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('crane'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('crane'), scenario));

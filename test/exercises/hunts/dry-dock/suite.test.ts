@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/dry-dock';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('dry-dock'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('dry-dock'), scenario));

@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/harbour-master';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('harbour-master'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('harbour-master'), scenario));

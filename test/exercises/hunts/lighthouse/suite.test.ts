@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/lighthouse';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('lighthouse'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('lighthouse'), scenario));

@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/pilot-boat';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('pilot-boat'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('pilot-boat'), scenario));

@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/sluice';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('sluice'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('sluice'), scenario));

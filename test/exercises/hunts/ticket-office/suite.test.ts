@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/ticket-office';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('ticket-office'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('ticket-office'), scenario));

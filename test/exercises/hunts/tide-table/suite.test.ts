@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/tide-table';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('tide-table'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('tide-table'), scenario));

@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/toll-bridge';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('toll-bridge'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('toll-bridge'), scenario));

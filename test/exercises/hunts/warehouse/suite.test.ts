@@ -1,5 +1,5 @@
 import { huntNamed, createHuntTests } from '#course/hunts';
 import scenario from '#exercise/hunts/warehouse';
-import { ask } from '#suite';
+import { defineScenarioTests } from '#suite';
 
-ask(createHuntTests(huntNamed('warehouse'), scenario));
+defineScenarioTests(createHuntTests(huntNamed('warehouse'), scenario));

@@ -1,4 +1,4 @@
-import { atFullSize, stepsBefore } from '#suite';
+import { defineRandomizedTest, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   begin,
@@ -28,7 +28,7 @@ const replyTo = (before: Stored, request: Request) =>
 const valuesAfter = (...requests: readonly Request[]) =>
   requests.reduce((now, request) => carryOut(now, handle(now, request)), stored(0)).values;
 
-const onceOthersPass = stepsBefore('This runs once the other tests pass.');
+const onceOthersPass = requireEarlierTests('This runs once the other tests pass.');
 
 describe('the database', () => {
   it('accepts repeated writes from the current leader', () => {
@@ -131,4 +131,4 @@ describe('a member', () => {
   });
 });
 
-atFullSize();
+defineRandomizedTest();

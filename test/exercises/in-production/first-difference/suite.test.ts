@@ -1,4 +1,4 @@
-import { atFullSize, stepsBefore } from '#suite';
+import { defineRandomizedTest, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { firstDifference, lastEqual, type Replica } from '#exercise/in-production/first-difference';
 
@@ -37,7 +37,7 @@ function replica(position: number, every: number, wrongFrom = Infinity): Watched
   };
 }
 
-const onceOthersPass = stepsBefore('This runs once the tests of the last equal position pass.');
+const onceOthersPass = requireEarlierTests('This runs once the tests of the last equal position pass.');
 
 describe('the last equal position', () => {
   it('is the last snapshot before the difference', () => {
@@ -132,4 +132,4 @@ describe('the first difference', () => {
   });
 });
 
-atFullSize();
+defineRandomizedTest();

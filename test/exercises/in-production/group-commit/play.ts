@@ -3,7 +3,7 @@ import type * as Answer from './solution.ts';
 
 /** Each turn is a millisecond: a sync may end, then the server is told the time, and then commands come. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     // The next sync may begin before or after the answers. After a failure the process ends, and its memory with it.
     onSyncEnd: (
       { log, effects }: Answer.Step,

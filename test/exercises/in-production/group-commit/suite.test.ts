@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, stepsBefore } from '#suite';
+import { defineRandomizedTest, edgeCase, requireEarlierTests } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   emptyLog,
@@ -43,7 +43,7 @@ function run(limits: Limits, arrivals: Arrivals, { syncFails = false } = {}) {
   return { only };
 }
 
-const onceOthersPass = stepsBefore('Tests with several syncs run once the other tests pass.');
+const onceOthersPass = requireEarlierTests('Tests with several syncs run once the other tests pass.');
 
 describe('a command', () => {
   it('is written immediately, even while a sync is running', () => {
@@ -144,4 +144,4 @@ edgeCase('a command with an empty ID is acknowledged', () => {
   ]);
 });
 
-atFullSize();
+defineRandomizedTest();

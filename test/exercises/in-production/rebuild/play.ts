@@ -11,7 +11,7 @@ const seen = {
 
 /** Each turn is another cluster after a fire. */
 export const play: StatefulTest<typeof Answer> = {
-  seen,
+  observables: seen,
   turns: 50,
   begin:
     ({ handles, planRecovery }) =>

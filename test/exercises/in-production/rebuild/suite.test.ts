@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { handles, planRecovery, type Disk, type Entry, type Plan } from '#exercise/in-production/rebuild';
 
@@ -182,4 +182,4 @@ it('does not mutate the members or the disks that it is given', () => {
   expect({ members, disks: given }).toEqual({ members: ['n3', 'n1', 'n5', 'n2', 'n4'], disks: disks() });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -3,7 +3,7 @@ import type * as Answer from './solution.ts';
 
 /** Transfers between two groups. Steps and responses are delayed, duplicated or lost. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     // Each solution has its own format for step IDs, so they aren't compared.
     stepOf: (step: Answer.Step | null) => step && { account: step.account, cents: step.cents },
     onOutcome: 'own',

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   carryOut,
@@ -170,4 +170,4 @@ edgeCase('a step with an empty ID is applied once', () => {
   expect(carryOut(once, debit).group.balances, 'The second step is a duplicate').toEqual({ ana: 70 });
 });
 
-atFullSize();
+defineRandomizedTest();

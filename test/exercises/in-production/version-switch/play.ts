@@ -13,7 +13,7 @@ const newest = program(20);
 
 /** Members start with new and old programs, pay, switch and leave. In some runs there are 150 of them. */
 export const play: StatefulTest<typeof Answer> = {
-  mayAskAgain: true,
+  hasPureCallbacks: true,
   turns: 60,
   begin({ announce, apply, begin }, draw) {
     const members = Array.from({ length: draw.pick([150, 2, 5]) }, (_, nth) => `n${nth + 1}`);

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, stepsBefore } from '#suite';
+import { defineRandomizedTest, edgeCase, requireEarlierTests } from '#suite';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   announce,
@@ -39,7 +39,7 @@ const versionsAfter = (before: State, ...entries: readonly Entry[]) => {
   return entries.map((entry) => (now = apply(now, entry, program(10))).version);
 };
 
-const onceOthersPass = stepsBefore('The whole state is compared once the other tests pass.');
+const onceOthersPass = requireEarlierTests('The whole state is compared once the other tests pass.');
 
 afterEach(() => {
   vi.useRealTimers();
@@ -186,4 +186,4 @@ edgeCase('a fee of 0 is a valid fee', () => {
   ).toBe(0);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -9,7 +9,7 @@ const sorted = (account: Answer.Account) => ({
 
 /** Holds, captures and releases that come late, again, or with a slow clock. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     tellTime: sorted,
     apply: ({ account, outcome }: Answer.Transition) => ({ outcome, account: sorted(account) }),
   },

@@ -3,7 +3,7 @@ import type * as Answer from './solution.ts';
 
 /** Batches of a few payments and of hundreds. Somebody pays themselves, and `fees` pays somebody. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     // The order of postings and writes is free, and a write of the old balance changes nothing.
     book: ({ outcomes, postings, writes }: Answer.Batch, balances: Answer.Balances) => ({
       outcomes,

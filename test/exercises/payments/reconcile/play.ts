@@ -15,7 +15,7 @@ const seen = ({ books, reports }: Answer.Step) => ({
 
 /** Each turn is a payment or a morning. Files come again or too early, and lines are late, wrong or doubled. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: { onLine: seen, onFile: seen },
+  observables: { onLine: seen, onFile: seen },
   turns: 100,
   begin({ onFile }, draw) {
     const patience = draw.pick([1, 2, 5]);

@@ -5,7 +5,7 @@ const accounts = ['a', 'b', 'c'];
 
 /** Transactions that read and write a few accounts, in a database that takes turns between them or does not care. */
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     // Any order will do if it explains the run.
     findOrder: (
       order: readonly string[] | null,
@@ -14,7 +14,7 @@ export const play: StatefulTest<typeof Answer> = {
       after: Answer.Balances,
     ) => (order === null ? 'no order' : explains(order, before, transactions, after)),
   },
-  triesOrders: true,
+  searchesAllOrderings: true,
   turns: 40,
   begin({ findOrder, runAlone }) {
     return (draw) => {

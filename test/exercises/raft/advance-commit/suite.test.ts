@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { advanceCommitIndex, type Leader } from '#exercise/raft/advance-commit';
 
@@ -140,4 +140,4 @@ it('does not mutate the leader that it is given', () => {
   expect(before).toEqual(leader());
 });
 
-atFullSize();
+defineRandomizedTest();

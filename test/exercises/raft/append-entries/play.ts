@@ -40,7 +40,7 @@ export const play: StatefulTest<typeof Answer> = {
       }));
     };
   },
-  seen: {
+  observables: {
     handleAppendEntries(
       { follower, reply }: ReturnType<typeof Answer.handleAppendEntries>,
       before: Answer.Follower,

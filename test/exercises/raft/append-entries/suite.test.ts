@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   handleAppendEntries,
@@ -250,4 +250,4 @@ edgeCase('an empty command is stored, and a leaderCommit of 0 commits nothing', 
   });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -2,7 +2,7 @@ import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     /** If several rules forbid a change, any of them may be named. */
     decideChange(decision: Answer.Decision, leader: Answer.Leader, members: readonly string[]) {
       if (decision.kind !== 'refused') return decision;

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { decideChange, type Decision, type Entry, type Leader } from '#exercise/raft/change-members';
 
@@ -152,4 +152,4 @@ edgeCase('a commit index of 0 means that no configuration is committed', () => {
   ).toBe('refused');
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -42,7 +42,7 @@ export const play: StatefulTest<typeof Answer> = {
       }
     };
   },
-  seen: {
+  observables: {
     /** A session may have more fields. The reason of a refusal is a text of the learner’s choice. */
     applyEntry: ({ replica, reply }: Answer.Applied) => ({
       replica: {

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   applyEntry,
@@ -242,4 +242,4 @@ edgeCase('a saved response with a balance of 0 is returned to a retry', () => {
   ).toEqual([done(0), done(0)]);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { handleRequestVote, type Entry, type RequestVote, type Voter } from '#exercise/raft/grant-vote';
 
@@ -163,4 +163,4 @@ it('does not mutate the voter that it is given', () => {
   expect(before).toEqual(came);
 });
 
-atFullSize();
+defineRandomizedTest();

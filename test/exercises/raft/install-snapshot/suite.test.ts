@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   installSnapshot,
@@ -210,4 +210,4 @@ it('does not mutate the server that it is given', () => {
   expect(used).toEqual(unused);
 });
 
-atFullSize();
+defineRandomizedTest();

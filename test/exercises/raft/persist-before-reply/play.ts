@@ -2,7 +2,7 @@ import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     /** The writes may be divided and come in any order, and so may the messages to different servers. */
     effectsOf(effects: readonly Answer.Effect[], { currentTerm, votedFor, log }: Answer.Server) {
       let disk: Answer.Disk = { currentTerm, votedFor, log };

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   effectsOf,
@@ -350,4 +350,4 @@ edgeCase('an entry with an empty command is applied', () => {
   ).toEqual([{ kind: 'apply', index: 1, command: '' }]);
 });
 
-atFullSize();
+defineRandomizedTest();

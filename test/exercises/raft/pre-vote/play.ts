@@ -22,7 +22,7 @@ const seen = ({ server, effects }: Answer.Step) => {
 };
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     onElectionTimeout: seen,
     onPreVote: seen,
     /** A server may record that it has heard from no leader of a new term. */

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onElectionTimeout,
@@ -289,4 +289,4 @@ it('does not mutate the server that it is given', () => {
   expect(before).toEqual(asking(5));
 });
 
-atFullSize();
+defineRandomizedTest();

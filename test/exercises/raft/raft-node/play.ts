@@ -55,7 +55,7 @@ export const play: StatefulTest<typeof Answer> = {
         }
     };
   },
-  seen: {
+  observables: {
     'raftNode.step': (
       { state, effects }: ReturnType<typeof Answer.raftNode.step>,
       before: Answer.Server,

@@ -6,7 +6,14 @@ import {
   type ClusterTestCase,
 } from '#course/raft';
 import { parseScenario, runScenario, send, type CheckResult, type NodeId, type Program } from '#course/sim';
-import { alone, atFullSize, edgeCase, longHistory, seeds, stepsBefore } from '#suite';
+import {
+  rerunSeedHint,
+  defineRandomizedTest,
+  edgeCase,
+  longHistory,
+  seeds,
+  requireEarlierTests,
+} from '#suite';
 import { beforeEach, describe, expect, it } from 'vitest';
 import {
   createRaftNode,
@@ -101,8 +108,8 @@ const refusal = (term: number | null, index: number): Message => ({
 });
 
 // A failure of a later test does not change these conditions.
-const onceStepsPass = stepsBefore('Whole clusters run once no test before them fails.');
-const onceClustersPass = stepsBefore('This is tried once no test before it fails.');
+const onceStepsPass = requireEarlierTests('Whole clusters run once no test before them fails.');
+const onceClustersPass = requireEarlierTests('This is tried once no test before it fails.');
 
 /** Sends these messages to n1 after both have started, and records the answers. */
 const saying = (news: readonly Message[]): Program<Message[], Message> => ({
@@ -129,11 +136,11 @@ function inStep(step: number, title: string, tests: () => void): void {
     beforeEach((context) => {
       for (const earlier of steps.slice(0, step)) for (const passes of earlier) passes(context);
     });
-    (steps[step] ??= []).push(stepsBefore('This runs once the tests of the steps before it pass.'));
+    (steps[step] ??= []).push(requireEarlierTests('This runs once the tests of the steps before it pass.'));
     tests();
   });
 }
-const steps: ReturnType<typeof stepsBefore>[][] = [[]];
+const steps: ReturnType<typeof requireEarlierTests>[][] = [[]];
 
 inStep(1, 'a server that starts', () => {
   it('is a follower without a leader, and starts its election timer', () => {
@@ -705,7 +712,7 @@ const watched: AnyServer = {
 const turn = () => new Promise((done) => setTimeout(done));
 
 async function hold({ drive, ...trial }: ClusterTestCase, seed: number): Promise<CheckResult> {
-  const again = alone('raft/raft-node', seed);
+  const again = rerunSeedHint('raft/raft-node', seed);
   const run = checkClusterInSteps(watched, { ...trial, seed, again }, (cluster) =>
     drive(cluster, clusterTestRandom(seed)),
   );
@@ -760,4 +767,4 @@ describe('an entry of an older term', () => {
   });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -91,7 +91,7 @@ export const play: StatefulTest<typeof Answer> = {
       }
     };
   },
-  seen: {
+  observables: {
     /** The leader may begin a round with each read, and may note more about it. */
     onRead({ round, reads, ...leader }: Answer.Leader, before: Answer.Leader) {
       const { client, request, command, index, round: waitsFor } = reads.at(-1) ?? {};

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   beginToLead,
@@ -206,4 +206,4 @@ it('does not mutate the leader that it is given', () => {
   expect(before).toEqual(came);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -14,7 +14,7 @@ function seen({ server, effects }: Answer.Step, maySetTimer = false) {
 }
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     handleTimeout: (step: Answer.Step) => seen(step),
     /** A new leader may set its timer, and so may a server in a newer term. */
     handleRequestVoteReply: (step: Answer.Step, { currentTerm, role }: Answer.Server) =>

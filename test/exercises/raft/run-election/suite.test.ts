@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   handleHeartbeat,
@@ -285,4 +285,4 @@ it('does not mutate the server that it is given', () => {
   expect(before).toEqual(came);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   apply,
@@ -118,4 +118,4 @@ describe('an account', () => {
   });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { majority, vote, type Balances, type Report } from '#exercise/state-machines/majority-vote';
 
@@ -113,4 +113,4 @@ edgeCase('replica 0 and position 0 are not treated as missing', () => {
   expect(vote(reports).lagging, 'Replica 0 has applied nothing yet').toEqual([0]);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -4,7 +4,7 @@ import type * as Answer from './solution.ts';
 type Applied = ReturnType<typeof Answer.apply>;
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     // Releasing a free seat may be called `released` or `not-yours`.
     apply: ({ bookings, outcome }: Applied, before: Answer.Bookings, { kind, seat, at }: Answer.Input) => ({
       bookings,

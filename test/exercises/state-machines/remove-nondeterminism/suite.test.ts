@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   apply,
@@ -161,4 +161,4 @@ edgeCase('a timestamp of 0 or an empty holder is not treated as missing', () => 
   ).toBe('taken');
 });
 
-atFullSize();
+defineRandomizedTest();

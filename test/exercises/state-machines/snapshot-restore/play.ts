@@ -3,7 +3,7 @@ import type * as Answer from './solution.ts';
 
 export const play: StatefulTest<typeof Answer> = {
   // Only the answer can read its own snapshots. `apply` is given, and the game compares what it does.
-  seen: { takeSnapshot: 'own', restore: 'own', replay: 'own', apply: 'own' },
+  observables: { takeSnapshot: 'own', restore: 'own', replay: 'own', apply: 'own' },
   turns: 30,
   begin({ newLedger, apply, takeSnapshot, restore, replay }) {
     const log: Answer.Entry[] = [];

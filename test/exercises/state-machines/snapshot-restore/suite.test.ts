@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   apply,
@@ -199,4 +199,4 @@ edgeCase('a snapshot keeps ID 0, an empty account name, and balances of 0 or les
   );
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { accepts, firstDifference, run, step, type Table } from '#exercise/state-machines/transition-table';
 
@@ -142,4 +142,4 @@ edgeCase('an empty string is a valid state or input', () => {
   expect(run(blank, ['', '']).path, 'The table has an entry for both steps').toEqual(['a', '', 'a']);
 });
 
-atFullSize();
+defineRandomizedTest();

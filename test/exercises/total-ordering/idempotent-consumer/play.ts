@@ -17,7 +17,7 @@ function fateAfter(saves: Saves, saved: Answer.Saved, all: Saves, record: Answer
 }
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: {
+  observables: {
     onRecord(saves: Saves, saved: Answer.Saved, record: Answer.PaymentRecord) {
       const { offsets, balances, settled } = write(saved, saves);
       const { account } = record;

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onRecord,
@@ -192,4 +192,4 @@ edgeCase('an empty account name or a payment of 0 cents is not treated as missin
   ).toEqual({ balances: { '': 60 }, settled: ['p1', 'p2', 'p3'] });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -11,7 +11,7 @@ const seen = ({ receiver, effects }: Answer.Step) => ({
 const messageOf = (sequence: number): Answer.Message => ({ sequence, command: `command ${sequence}` });
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: { onMessage: seen, onHeartbeat: seen, onTimer: seen },
+  observables: { onMessage: seen, onHeartbeat: seen, onTimer: seen },
   turns: 80,
   begin({ joinAt, onMessage, onHeartbeat, onTimer }, draw) {
     // In some games 200 messages wait: some only for number 1, and others with a gap before each.

@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase } from '#suite';
+import { defineRandomizedTest, edgeCase } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   joinAt,
@@ -164,4 +164,4 @@ edgeCase('a message with an empty command is delivered', () => {
   ).toEqual([2, 3]);
 });
 
-atFullSize();
+defineRandomizedTest();

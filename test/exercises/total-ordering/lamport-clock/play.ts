@@ -3,5 +3,5 @@ import type * as Answer from './solution.ts';
 
 export const play: StatefulTest<typeof Answer> = {
   // `sort` asks for the sign of the result, not for its size.
-  seen: { compare: (order: number) => Math.sign(order) },
+  observables: { compare: (order: number) => Math.sign(order) },
 };

@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   compare,
@@ -89,4 +89,4 @@ it('does not change the clock that it was given', () => {
   expect(before).toEqual(clock('ana', 3));
 });
 
-atFullSize();
+defineRandomizedTest();

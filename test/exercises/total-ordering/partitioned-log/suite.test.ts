@@ -1,4 +1,4 @@
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   append,
@@ -224,4 +224,4 @@ edgeCase('an empty key or value is not treated as missing', () => {
   ).toEqual({ number: 1, records: [record('', '')] });
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -15,7 +15,7 @@ const seen = ({ acknowledged, ...leader }: Answer.Leader, before: Answer.Leader)
 });
 
 export const play: StatefulTest<typeof Answer> = {
-  seen: { append: seen, acknowledge: seen },
+  observables: { append: seen, acknowledge: seen },
   turns: 80,
   begin({ newLeader, append, acknowledge }, draw) {
     const members = Array.from({ length: 1 + draw.integer(9) }, (_, at) => `n${at}`);

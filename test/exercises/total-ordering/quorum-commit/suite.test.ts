@@ -1,4 +1,4 @@
-import { atFullSize } from '#suite';
+import { defineRandomizedTest } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   acknowledge,
@@ -121,4 +121,4 @@ it('does not change the leader that it was given', () => {
   expect(before).toEqual(newLeader('a', ['a', 'b', 'c'], 2));
 });
 
-atFullSize();
+defineRandomizedTest();

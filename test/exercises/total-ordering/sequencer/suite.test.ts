@@ -10,7 +10,7 @@ import {
   type System,
   type Trace,
 } from '#course/sim';
-import { atFullSize, edgeCase, longHistory } from '#suite';
+import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import {
   onMissing,
@@ -262,4 +262,4 @@ edgeCase('an empty client name or command is not treated as missing', () => {
   ).toEqual([1, 1]);
 });
 
-atFullSize();
+defineRandomizedTest();

@@ -1,13 +1,13 @@
-import type { Parts } from '../verdict/dependencies.ts';
-import type { Contract } from '../verdict/precheck.ts';
-import type { Files, CompiledProgram, ProgramModule } from '../compiler/program.ts';
+import type { DependencySources } from '../verdict/dependencies.ts';
+import type { ModuleContract } from '../verdict/precheck.ts';
+import type { SourceFiles, CompiledProgram, ProgramModule } from '../compiler/program.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { ExerciseId, Failure, Verdict } from '../verdict/verdict.ts';
 
-export type { Files };
+export type { SourceFiles };
 
 export interface RunRequest {
-  readonly files: Files;
+  readonly files: SourceFiles;
   /** The path of the file to run. */
   readonly entry: string;
   /** The files as compiled by the build, if they have not changed since. */
@@ -33,7 +33,7 @@ export type RunEvent =
       readonly entries: readonly ConsoleEntry[];
       /** Lines cut since the last event. */ readonly dropped: number;
     }
-  /** A run of the simulated world that the program printed, limited to `traceBounds`. The page shows the last one. */
+  /** A simulation trace that the program printed, limited to `traceBounds`. The page shows the last one. */
   | { readonly kind: 'trace'; readonly trace: Trace }
   /** What the program has passed to `tell`, unchecked. */
   | { readonly kind: 'told'; readonly value: unknown }
@@ -49,24 +49,24 @@ export interface RunHandle {
   stop(): void;
 }
 
-/** The unmodified suite, with what it compares an answer to, compiled when the site is built (`compileSuite`). */
-export interface CompiledSuite extends Contract {
-  /** By path: the suite, the right answers with their parts, and the exercise's `play.ts`. */
+/** A suite and its correct solutions, compiled when the site is built (`compileSuite`). */
+export interface CompiledSuite extends ModuleContract {
+  /** By path: the suite, the correct solutions with their dependencies, and the exercise's `play.ts`. */
   readonly modules: Readonly<Record<string, ProgramModule>>;
-  /** How many right answers there are: the reference solution and its variants. */
-  readonly right: number;
+  /** The number of correct solutions: the reference solution and its variants. */
+  readonly referenceCount: number;
 }
 
 export interface GradeRequest {
   readonly exercise: ExerciseId;
-  /** The learner's file. */
+  /** The source code of the learner's solution. */
   readonly answer: string;
-  /** The stub that the learner started from: its code is never blamed for a failure. */
+  /** The starter code. A failure is never attributed to an unchanged function. */
   readonly stub: string;
-  /** Answers to other exercises that this one can import. */
-  readonly parts?: Parts;
+  /** The source code of the solution's dependencies. */
+  readonly parts?: DependencySources;
   readonly suite: CompiledSuite;
-  /** The only seed to use where the suite tries many. */
+  /** Runs randomized tests with only this seed. */
   readonly seed?: number;
 }
 

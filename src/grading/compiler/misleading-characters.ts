@@ -1,4 +1,6 @@
-/** Characters that no editor for programs inserts, but that word processors, chats and PDF files put into code. */
+/** Detects invisible and confusable Unicode characters (homoglyphs) in source code. */
+
+/** Invisible characters that end up in code pasted from word processors, chats and PDF files. */
 const invisible: Readonly<Record<string, string>> = {
   '\u00AD': 'a soft hyphen',
   '\u180E': 'a vowel separator',
@@ -13,7 +15,7 @@ const invisible: Readonly<Record<string, string>> = {
   '\uFEFF': 'a byte order mark',
 };
 
-/** Character → the one that it looks like. */
+/** Maps a confusable character to the ASCII text that it resembles. */
 const lookAlikes = new Map(
   Object.entries({
     "'": '‘’‚‛′´',
@@ -33,42 +35,42 @@ const lookAlikes = new Map(
 ); // oxfmt-ignore
 
 /**
- * Full-width letters and signs, as an input method for Chinese, Japanese or Korean writes them, are converted by
- * Unicode normalisation.
+ * The ASCII text that a character resembles. Unicode normalization covers the full-width forms that Chinese,
+ * Japanese and Korean input methods produce.
  */
-const takenFor = (character: string): string | undefined => {
+const asciiLookAlikeOf = (character: string): string | undefined => {
   const meant = lookAlikes.get(character) ?? character.normalize('NFKC');
   return meant !== character && /^[\x21-\x7e]+$/.test(meant) ? meant : undefined;
 };
 
-export const codePoint = (character: string): string =>
+export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
 
 /** Explains a misleading character and what to do about it; undefined for an ordinary one. */
-export function aboutCharacter(character: string): string | undefined {
-  const unseen =
+export function explainCharacter(character: string): string | undefined {
+  const invisibleName =
     invisible[character] ?? (/\p{Cc}|\p{Cf}/u.test(character) ? 'a control character' : undefined);
-  if (unseen !== undefined && !/[\t\n\r]/.test(character))
-    return `There is an invisible character here: ${codePoint(character)}, ${unseen}. Delete it.`;
-  const meant = takenFor(character);
+  if (invisibleName !== undefined && !/[\t\n\r]/.test(character))
+    return `There is an invisible character here: ${formatCodePoint(character)}, ${invisibleName}. Delete it.`;
+  const meant = asciiLookAlikeOf(character);
   return meant === undefined
     ? undefined
-    : `The character ${character} is ${codePoint(character)}, which only looks like ${meant}. Write ${meant} instead.`;
+    : `The character ${character} is ${formatCodePoint(character)}, which only looks like ${meant}. Write ${meant} instead.`;
 }
 
 /** The same code with its strings and comments blanked out. */
-export const withoutTexts = (code: string): string =>
+export const blankStringsAndComments = (code: string): string =>
   code.replace(/'[^'\n]*'|"[^"\n]*"|`[^`]*`|\/\/.*|\/\*[^]*?\*\//g, (text) =>
     text.replace(/[^\n]+/g, (line) => ' '.repeat(line.length)),
   );
 
 /** Finds a misleading character in a line: the one at `at`, or else the first. */
-export function findStrange(
+export function findMisleadingCharacter(
   line: string,
   at = 0,
 ): { readonly character: string; readonly index: number } | undefined {
-  const found = [...withoutTexts(line).matchAll(/[^\x20-\x7e]/gu)]
+  const found = [...blankStringsAndComments(line).matchAll(/[^\x20-\x7e]/gu)]
     .map(({ 0: character, index }) => ({ character, index }))
-    .filter(({ character }) => aboutCharacter(character) !== undefined);
+    .filter(({ character }) => explainCharacter(character) !== undefined);
   return found.find(({ index }) => index === at) ?? found[0];
 }

@@ -1,61 +1,61 @@
 import { AsymmetricMatcher } from '@vitest/expect';
 
 /**
- * Data of an answer, as the grader reads it. An answer runs in the same thread, so this module saves the functions that
- * it needs before an answer is loaded.
+ * Copies, freezes and compares the values that a solution returns. The solution runs in the same thread and
+ * could replace built-ins, so this module saves the ones that it needs before the solution loads.
  */
 const { defineProperty, freeze, getPrototypeOf, hasOwn, isFrozen, keys, values } = Object;
 const { isArray } = Array;
 const { isView } = ArrayBuffer;
-const ofAll = Object.prototype;
+const objectPrototype = Object.prototype;
 const { forEach: eachEntry } = Map.prototype;
 const { forEach: eachItem } = Set.prototype;
 const { apply } = Reflect;
 
-/** No answer needs more levels. A value that contains itself has more. */
-const deepest = 1_000;
+/** No valid result is nested this deeply, so reaching the limit also detects circular values. */
+const maxDepth = 1_000;
 
 export class TooDeepError extends Error {
   override readonly name = 'AssertionError';
   constructor() {
     super(
-      `Your solution returned a value that is circular or nested more than ${deepest.toLocaleString('en')} levels deep.`,
+      `Your solution returned a value that is circular or nested more than ${maxDepth.toLocaleString('en')} levels deep.`,
     );
   }
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export const isFields = (value: unknown): value is Fields => {
+export const isPlainObject = (value: unknown): value is Fields => {
   if (typeof value !== 'object' || value === null || isArray(value)) return false;
   const prototype: unknown = getPrototypeOf(value);
-  return prototype === null || prototype === ofAll || getPrototypeOf(prototype) === null;
+  return prototype === null || prototype === objectPrototype || getPrototypeOf(prototype) === null;
 };
 
 /**
- * A plain copy, which does nothing by itself: Vitest takes any object with a function `asymmetricMatch` for a matcher,
- * and a getter or a proxy can change its mind.
+ * Makes a deep copy with no behavior. Vitest treats any object with an `asymmetricMatch` function as a
+ * matcher, and a getter or a proxy can return a different value each time.
  *
  * @throws TooDeepError
  */
-export function copyOf(value: unknown, depth = 0): unknown {
+export function deepCopy(value: unknown, depth = 0): unknown {
   if (typeof value !== 'object' || value === null || value instanceof AsymmetricMatcher) return value;
-  if (depth > deepest) throw new TooDeepError();
+  if (depth > maxDepth) throw new TooDeepError();
   if (isArray(value)) {
     const copy: unknown[] = [];
-    for (let at = 0; at < value.length; at++) copy[at] = copyOf(value[at], depth + 1);
+    for (let at = 0; at < value.length; at++) copy[at] = deepCopy(value[at], depth + 1);
     return copy;
   }
   if (value instanceof Map) {
     const copy = new Map<unknown, unknown>();
     apply(eachEntry, value, [
-      (each: unknown, key: unknown) => copy.set(copyOf(key, depth + 1), copyOf(each, depth + 1)),
+      (each: unknown, key: unknown) => copy.set(deepCopy(key, depth + 1), deepCopy(each, depth + 1)),
     ]);
     return copy;
   }
   if (value instanceof Set) {
     const copy = new Set<unknown>();
-    apply(eachItem, value, [(each: unknown) => copy.add(copyOf(each, depth + 1))]);
+    apply(eachItem, value, [(each: unknown) => copy.add(deepCopy(each, depth + 1))]);
     return copy;
   }
   if (isOpaque(value) && !('asymmetricMatch' in value)) return value;
@@ -63,7 +63,7 @@ export function copyOf(value: unknown, depth = 0): unknown {
   const names = keys(value);
   for (let at = 0; at < names.length; at++) {
     const name = names[at]!;
-    const inside = copyOf((value as Fields)[name], depth + 1);
+    const inside = deepCopy((value as Fields)[name], depth + 1);
     if (name === 'asymmetricMatch' && typeof inside === 'function') continue;
     if (name === '__proto__') defineProperty(copy, name, { value: inside, enumerable: true });
     else (copy as Record<string, unknown>)[name] = inside;
@@ -71,7 +71,7 @@ export function copyOf(value: unknown, depth = 0): unknown {
   return copy;
 }
 
-/** Its fields do not say what it is. */
+/** Whether an object's content isn't in its enumerable properties. */
 const isOpaque = (value: object) =>
   isView(value) ||
   value instanceof ArrayBuffer ||
@@ -81,40 +81,46 @@ const isOpaque = (value: object) =>
   value instanceof Promise;
 
 /**
- * - `fixed`: only lists, records and scalars
- * - `changing`: also maps, sets or bytes, which a function may be meant to change
- * - `live`: also functions, promises or objects of a class, of which only the calls say something
+ * - `fixed`: only arrays, plain objects and primitives
+ * - `changing`: also Maps, Sets or typed arrays, which a function can be expected to mutate
+ * - `live`: also functions, promises or class instances, which can't be compared by value
  */
-export type Nature = 'fixed' | 'changing' | 'live';
+export type Mutability = 'fixed' | 'changing' | 'live';
 
-export function natureOf(value: unknown, depth = 0): Nature {
+export function mutabilityOf(value: unknown, depth = 0): Mutability {
   if (typeof value === 'function') return 'live';
   if (typeof value !== 'object' || value === null || isFrozen(value)) return 'fixed';
-  if (depth > deepest) throw new TooDeepError();
+  if (depth > maxDepth) throw new TooDeepError();
   if (value instanceof Map || value instanceof Set || isView(value)) return 'changing';
-  if (!isArray(value) && !isFields(value)) return 'live';
-  let nature: Nature = 'fixed';
-  const parts = partsOf(value);
-  for (let at = 0; at < parts.length && nature !== 'live'; at++) {
-    const inside = natureOf(parts[at], depth + 1);
-    if (inside !== 'fixed') nature = inside;
+  if (!isArray(value) && !isPlainObject(value)) return 'live';
+  let mutability: Mutability = 'fixed';
+  const parts = childrenOf(value);
+  for (let at = 0; at < parts.length && mutability !== 'live'; at++) {
+    const inside = mutabilityOf(parts[at], depth + 1);
+    if (inside !== 'fixed') mutability = inside;
   }
-  return nature;
+  return mutability;
 }
 
-/** Freezes lists and records. What is frozen already is skipped: a state shares most of its parts with the last one. */
-export function freezeAll<Value>(value: Value): Value {
+/**
+ * Deeply freezes arrays and objects. It skips frozen ones, because a state shares most of its parts with the
+ * previous state.
+ */
+export function deepFreeze<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null || isFrozen(value) || isView(value)) return value;
   freeze(value);
-  const parts = partsOf(value);
-  for (let at = 0; at < parts.length; at++) freezeAll(parts[at]);
+  const parts = childrenOf(value);
+  for (let at = 0; at < parts.length; at++) deepFreeze(parts[at]);
   return value;
 }
 
-/** The keys of a long list would be as many new texts. */
-const partsOf = (value: object): readonly unknown[] => (isArray(value) ? value : values(value));
+/** Returns an array itself, to avoid allocating for each item of a long one. */
+const childrenOf = (value: object): readonly unknown[] => (isArray(value) ? value : values(value));
 
-/** Whether nobody could tell two values apart. A field that is undefined is like one that is missing. */
+/**
+ * Deep equality. A field that is undefined equals a missing one, and the order of Map and Set entries is
+ * ignored.
+ */
 export function isSameData(one: unknown, other: unknown): boolean {
   if (one === other || (one !== one && other !== other)) return true;
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false;
@@ -123,16 +129,19 @@ export function isSameData(one: unknown, other: unknown): boolean {
     for (let at = 0; at < one.length; at++) if (!isSameData(one[at], other[at])) return false;
     return true;
   }
-  if (isFields(one) && isFields(other)) return isSameFields(one, other);
+  if (isPlainObject(one) && isPlainObject(other)) return isSameFields(one, other);
   if (one instanceof Map && other instanceof Map) return isSameData(entriesOf(one), entriesOf(other));
   if (one instanceof Set && other instanceof Set) return isSameData(itemsOf(one), itemsOf(other));
   if (isView(one) && isView(other)) return String(one) === String(other);
   if (one instanceof Date && other instanceof Date) return Number(one) === Number(other);
-  return showsFields(one) && showsFields(other) && isSameFields(one, other);
+  return isComparedByFields(one) && isComparedByFields(other) && isSameFields(one, other);
 }
 
-/** An answer may return an object of a class where a type asks for fields. `copyOf` makes plain ones of both. */
-const showsFields = (value: object): value is Fields =>
+/**
+ * Whether to compare an object by its fields. A solution can return a class instance where the type only
+ * requires fields.
+ */
+const isComparedByFields = (value: object): value is Fields =>
   !isArray(value) && !(value instanceof Map) && !(value instanceof Set) && !isOpaque(value);
 
 function isSameFields(one: Fields, other: Fields): boolean {
@@ -151,7 +160,7 @@ function isSameFields(one: Fields, other: Fields): boolean {
   return true;
 }
 
-/** In the order of their keys: the order in which a map was filled says nothing. */
+/** Sorted by key, because insertion order is irrelevant. */
 const entriesOf = (map: ReadonlyMap<unknown, unknown>) =>
   [...map].sort(([one], [other]) => (String(one) < String(other) ? -1 : 1));
 const itemsOf = (set: ReadonlySet<unknown>) => [...set].map(String).sort();

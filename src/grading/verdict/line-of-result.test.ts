@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lineOfAnswer, lineOfField } from './line-of-answer.ts';
+import { lineOfResult, lineOfField } from './line-of-result.ts';
 
 const code = `function f() {
   return {
@@ -29,9 +29,9 @@ it('does not leave the return, even if it has one line', () => {
   expect(lineOfField('  return f();\n  term,\n', 1, 'term')).toBe(1);
 });
 
-it('follows a call whose answer is passed on', () => {
+it('follows a call whose result is forwarded', () => {
   const code = 'function f() {\n  return g();\n}\nfunction g() {\n  return 1;\n}\n';
-  expect(lineOfAnswer(code, { line: 2, lastReturn: 5 })).toBe(5);
-  expect(lineOfAnswer(code, { line: 5, lastReturn: 2 })).toBe(5);
-  expect(lineOfAnswer(code, {})).toBeUndefined();
+  expect(lineOfResult(code, { line: 2, lastReturn: 5 })).toBe(5);
+  expect(lineOfResult(code, { line: 5, lastReturn: 2 })).toBe(5);
+  expect(lineOfResult(code, {})).toBeUndefined();
 });

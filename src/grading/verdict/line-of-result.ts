@@ -1,21 +1,25 @@
 import type { FirstWrongCall } from '../differential/call-recorder.ts';
 
-/** The line from which a wrong answer came, or the field of it at `at`, such as `voter.votedFor`. */
-export function lineOfAnswer(
+/**
+ * Finds the 1-based line that produced a wrong result.
+ *
+ * @param at the path of the wrong field, such as `voter.votedFor`
+ */
+export function lineOfResult(
   code: string,
   { line, lastReturn = line }: Pick<FirstWrongCall, 'line' | 'lastReturn'>,
   at?: string,
 ): number | undefined {
   if (line === undefined || lastReturn === undefined) return undefined;
-  const passesOn = /\breturn [\w$]+\(|=> [\w$]+\(/.test(code.split('\n')[line - 1]!);
-  return lineOfField(code, passesOn ? lastReturn : line, at);
+  const forwardsResult = /\breturn [\w$]+\(|=> [\w$]+\(/.test(code.split('\n')[line - 1]!);
+  return lineOfField(code, forwardsResult ? lastReturn : line, at);
 }
 
 /**
- * The line on which a `return` over several lines names a field of its result. Without such a line, the `return` itself.
+ * Finds the line of a field in a multiline `return` statement. Falls back to the line of the `return`.
  *
- * @param line of the `return`, counted from 1
- * @param at the field, such as `voter.votedFor`, or `reply.log[2]`
+ * @param line the 1-based line of the `return`
+ * @param at the field's path, such as `voter.votedFor` or `reply.log[2]`
  */
 export function lineOfField(code: string, line: number, at = ''): number {
   const lines = code.split('\n');
@@ -26,7 +30,9 @@ export function lineOfField(code: string, line: number, at = ''): number {
   for (const name of at.split(/[.[]/)) {
     if (!/^[\w$]+$/.test(name)) break;
     const field = new RegExp(`^\\s*${name.replace('$', '\\$')}\\s*[:,]`);
-    const next = lines.findIndex((text, nth) => nth > found && nth <= begin + length && field.test(text));
+    const next = lines.findIndex(
+      (text, index) => index > found && index <= begin + length && field.test(text),
+    );
     if (next < 0) break;
     found = next;
   }

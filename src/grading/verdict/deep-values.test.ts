@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { isSameData } from './data.ts';
+import { isSameData } from './deep-values.ts';
 
-it('takes a field that is undefined for one that is missing, and for no other', () => {
+it('treats an undefined field as equal only to a missing one', () => {
   const none = [{}, { a: undefined }];
   for (const one of none) for (const other of none) expect(isSameData(one, other)).toBe(true);
   for (const one of none)
     expect([isSameData(one, { a: 1 }), isSameData({ a: 1 }, one)]).toEqual([false, false]);
 });
 
-it('takes an object of a class for its fields', () => {
+it('compares a class instance by its fields', () => {
   class Clock {
     constructor(readonly time: number) {}
   }

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createLanguage, type LanguageWorker } from './language.ts';
-import type { Asked } from './protocol.ts';
+import { createLanguageClient, type LanguageWorker } from './language-client.ts';
+import type { LanguageRequest } from './protocol.ts';
 
-interface Opened extends LanguageWorker {
-  readonly asked: Asked[];
+interface FakeWorker extends LanguageWorker {
+  readonly asked: LanguageRequest[];
   ended: boolean;
 }
 
-const opened: Opened[] = [];
+const opened: FakeWorker[] = [];
 const open = () => {
-  const worker: Opened = {
+  const worker: FakeWorker = {
     asked: [],
     ended: false,
     onmessage: null,
@@ -20,11 +20,11 @@ const open = () => {
   opened.push(worker);
   return worker;
 };
-const reply = (worker: Opened, index: number, text: string) =>
+const reply = (worker: FakeWorker, index: number, text: string) =>
   worker.onmessage!({
     data: { say: 'answer', id: worker.asked[index]!.id, answer: { [text]: [] } },
   });
-const about = (text: string) => ({ files: { '/a.ts': text } });
+const requestFor = (text: string) => ({ files: { '/a.ts': text } });
 const settled = () => vi.advanceTimersByTimeAsync(0);
 
 beforeEach(() => void vi.useFakeTimers());
@@ -34,27 +34,30 @@ afterEach(() => {
 });
 
 describe('the language worker of a page', () => {
-  it('is started once, by the first question', async () => {
-    const language = createLanguage(open);
+  it('is started once, by the first request', async () => {
+    const language = createLanguageClient(open);
     expect(opened).toHaveLength(0);
     language.warmUp();
-    void language.ask('diagnose', about('1'));
-    void language.ask('diagnose', about('2'));
+    void language.request('diagnose', requestFor('1'));
+    void language.request('diagnose', requestFor('2'));
     expect(opened).toHaveLength(1);
   });
 
-  it('gives each question its own answer, even if they arrive in a different order', async () => {
-    const language = createLanguage(open);
-    const [one, two] = [language.ask('diagnose', about('1')), language.ask('diagnose', about('2'))];
+  it('matches responses to requests, even out of order', async () => {
+    const language = createLanguageClient(open);
+    const [one, two] = [
+      language.request('diagnose', requestFor('1')),
+      language.request('diagnose', requestFor('2')),
+    ];
     reply(opened[0]!, 1, 'two');
     reply(opened[0]!, 0, 'one');
     expect([await one, await two]).toEqual([{ one: [] }, { two: [] }]);
   });
 
-  it('gets no question that a newer one has replaced', async () => {
-    const language = createLanguage(open);
-    const diagnose = language.inTurn('diagnose');
-    const [first, second, third] = ['1', '2', '3'].map((text) => diagnose(about(text)));
+  it('doesn’t receive a request that a newer one has replaced', async () => {
+    const language = createLanguageClient(open);
+    const diagnose = language.latestOnly('diagnose');
+    const [first, second, third] = ['1', '2', '3'].map((text) => diagnose(requestFor(text)));
     await settled();
     reply(opened[0]!, 0, 'first');
     await settled();
@@ -66,31 +69,31 @@ describe('the language worker of a page', () => {
     expect([await first, await second, await third]).toEqual([{ first: [] }, undefined, { third: [] }]);
   });
 
-  it('continues after an answer that failed', async () => {
-    const language = createLanguage(open);
-    const diagnose = language.inTurn('diagnose');
-    const first = diagnose(about('1')).catch((error: Error) => error.message);
+  it('continues after a failed request', async () => {
+    const language = createLanguageClient(open);
+    const diagnose = language.latestOnly('diagnose');
+    const first = diagnose(requestFor('1')).catch((error: Error) => error.message);
     await settled();
     opened[0]!.onmessage!({ data: { say: 'failed', id: opened[0]!.asked[0]!.id, message: 'Error: no' } });
     expect(await first).toBe('The type checker failed: Error: no');
-    void diagnose(about('2'));
+    void diagnose(requestFor('2'));
     await settled();
     expect(opened[0]!.asked).toHaveLength(2);
   });
 
-  it('reports that it cannot be loaded, and is started again by the next question', async () => {
-    const language = createLanguage(open);
-    const first = language.ask('diagnose', about('1'));
+  it('reports a load error, and is restarted by the next request', async () => {
+    const language = createLanguageClient(open);
+    const first = language.request('diagnose', requestFor('1'));
     opened[0]!.onerror!({});
     await expect(first).rejects.toThrow('The type checker couldn’t be loaded. Check your connection.');
-    const second = language.ask('diagnose', about('1'));
+    const second = language.request('diagnose', requestFor('1'));
     reply(opened[1]!, 0, 'second');
     expect(await second).toEqual({ second: [] });
   });
 
-  it('is stopped when a question gets no answer for too long, but not while it loads', async () => {
-    const language = createLanguage(open, 1_000);
-    const asked = language.ask('diagnose', about('1')).catch((error: Error) => error.message);
+  it('is terminated when a request times out, but not while it loads', async () => {
+    const language = createLanguageClient(open, 1_000);
+    const asked = language.request('diagnose', requestFor('1')).catch((error: Error) => error.message);
     await vi.advanceTimersByTimeAsync(60_000);
     expect(opened[0]!.ended).toBe(false);
     opened[0]!.onmessage!({ data: { say: 'ready' } });
@@ -102,8 +105,8 @@ describe('the language worker of a page', () => {
   });
 
   it('is not stopped while it is idle', async () => {
-    const language = createLanguage(open, 1_000);
-    void language.ask('diagnose', about('1'));
+    const language = createLanguageClient(open, 1_000);
+    void language.request('diagnose', requestFor('1'));
     opened[0]!.onmessage!({ data: { say: 'ready' } });
     reply(opened[0]!, 0, 'one');
     await vi.advanceTimersByTimeAsync(60_000);

@@ -1,7 +1,10 @@
 import { micromark } from 'micromark';
 
-/** The first comment of a stub is its task, in Markdown. The lines of a scenario's comment begin with `#`. */
-export function taskOf(stub: string): string {
+/**
+ * Renders a stub's task as HTML. The task is the first comment, in Markdown. A scenario's comment lines start
+ * with `#`.
+ */
+export function renderTask(stub: string): string {
   const [, comment = '', lines = ''] = /^((?:#.*\n)+)|\/\*\*([\s\S]*?)\*\//.exec(stub) ?? [];
   return micromark(comment.replace(/^# ?/gm, '') + lines.replace(/^ *\* ?/gm, ''));
 }
