@@ -1,8 +1,15 @@
-import type { Arrow, Box, Diagram, Layout, Point, Rect } from '../figures/diagram/diagram.ts';
-import { list, sentencesOf } from '../figures/diagram/describe.ts';
-import type { Snapshot } from '../figures/diagram/snapshot.ts';
+import type {
+  DiagramArrow,
+  DiagramBox,
+  Diagram,
+  DiagramLayout,
+  DiagramPoint,
+  Rect,
+} from '../figures/diagram/diagram.ts';
+import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
+import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import { clusterSystem } from '../systems/aeron/cluster.ts';
-import { isLeading, type MemberState } from '../systems/aeron/consensus/state.ts';
+import { isLeading, type AeronMemberState } from '../systems/aeron/consensus/state.ts';
 import type { LogEvent, Payload } from '../systems/aeron/log.ts';
 import type { ClusterMessage } from '../systems/aeron/messages.ts';
 import { auction } from '../systems/aeron/services/auction.ts';
@@ -16,19 +23,19 @@ const system = {
 const priceIn = ({ says }: Payload) => /\d+/.exec(says)![0];
 /** Null for the entries that the cluster adds by itself, such as the start of a session or a term. */
 const bidIn = (event: LogEvent) => (event.kind === 'SessionMessage' ? `bid ${priceIn(event.payload)}` : null);
-const bidsIn = ({ log }: MemberState) => log.flatMap((entry) => bidIn(entry) ?? []);
-const bestBidOf = ({ service }: MemberState) =>
+const bidsIn = ({ log }: AeronMemberState) => log.flatMap((entry) => bidIn(entry) ?? []);
+const bestBidOf = ({ service }: AeronMemberState) =>
   (service as { auction?: { bestPrice: number } } | null)?.auction?.bestPrice ?? 0;
 
 /** The top left corner of each member. On a phone, member 0 is upside down, so that the consensus modules face each other. */
-const corners: readonly Record<Layout, Point>[] = [
+const corners: readonly Record<DiagramLayout, DiagramPoint>[] = [
   { wide: [276, 112], narrow: [171, 1] },
   { wide: [1, 112], narrow: [1, 348] },
   { wide: [551, 112], narrow: [171, 348] },
 ];
 const members = corners.map((_, id) => `m${id}`);
 
-function place(id: number, rect: Rect, flippedTop = rect[1]): Record<Layout, Rect> {
+function place(id: number, rect: Rect, flippedTop = rect[1]): Record<DiagramLayout, Rect> {
   const [x, y, width, height] = rect;
   const { wide, narrow } = corners[id]!;
   return {
@@ -37,13 +44,13 @@ function place(id: number, rect: Rect, flippedTop = rect[1]): Record<Layout, Rec
   };
 }
 
-const partsOf = (id: number): readonly Box[] => [
+const partsOf = (id: number): readonly DiagramBox[] => [
   {
     id: `m${id}`,
     name: `Consensus ${id}`,
     kind: 'service',
     ...place(id, [5, 24, 158, 50], 200),
-    show: (state: MemberState) => ({
+    show: (state: AeronMemberState) => ({
       role: state.role,
       status:
         state.electionState !== 'CLOSED'
@@ -57,7 +64,7 @@ const partsOf = (id: number): readonly Box[] => [
     name: `Archive ${id}`,
     kind: 'store',
     ...place(id, [4, 154, 77, 96], 24),
-    show: (state: MemberState) => ({
+    show: (state: AeronMemberState) => ({
       sections: [{ storage: 'disk', rows: bidsIn(state).map((text) => ({ text })) }],
     }),
     write: (entry: LogEvent, key) => (key === 'log' ? bidIn(entry) : null),
@@ -68,21 +75,22 @@ const partsOf = (id: number): readonly Box[] => [
     name: `Service ${id}`,
     kind: 'part',
     ...place(id, [84, 154, 80, 96], 24),
-    show: (state: MemberState) => ({
+    show: (state: AeronMemberState) => ({
       sections: [{ storage: 'memory', label: 'Best bid', value: `€${bestBidOf(state)}` }],
     }),
     apply: bidIn,
   },
 ];
 
-const running = (now: Snapshot) => members.filter(now.isUp).map((id) => now.state<MemberState>(id));
-const leaderOf = (now: Snapshot) =>
+const running = (now: SystemSnapshot) =>
+  members.filter(now.isUp).map((id) => now.state<AeronMemberState>(id));
+const leaderOf = (now: SystemSnapshot) =>
   running(now)
     .filter(isLeading)
     .sort((a, b) => b.leadershipTermId - a.leadershipTermId)[0];
-const nameOf = ({ memberId }: MemberState) => `Member ${memberId}`;
+const nameOf = ({ memberId }: AeronMemberState) => `Member ${memberId}`;
 
-function* changesOf(old: MemberState, now: MemberState): Generator<string> {
+function* changesOf(old: AeronMemberState, now: AeronMemberState): Generator<string> {
   const [was, is] = [old, now].map(({ electionState }) => electionState === 'CLOSED');
   if (was && !is && now.electionState === 'CANVASS' && old.role !== 'candidate')
     yield 'enter(s) an **election**.';
@@ -135,7 +143,7 @@ const diagram: Diagram = {
   ],
   arrows(now) {
     const leader = leaderOf(now) && `m${leaderOf(now)!.memberId}`;
-    const inside = members.flatMap((member, id): Arrow[] => [
+    const inside = members.flatMap((member, id): DiagramArrow[] => [
       [member, `archive${id}`, 'records'],
       [member, `service${id}`, 'applies'],
     ]);
@@ -143,7 +151,7 @@ const diagram: Diagram = {
     return [
       ['client', leader],
       [leader, 'client', 'ingress / egress'],
-      ...members.filter((id) => id !== leader).map((id): Arrow => [leader, id, 'log']),
+      ...members.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, 'log']),
       ...inside,
     ];
   },
@@ -205,7 +213,7 @@ const diagram: Diagram = {
     const current = running(end).filter((each) => bestBidOf(each) === bestBidOf(leader));
     return {
       kind: 'ok',
-      text: `${nameOf(leader)} is the leader, and the client has its response. The best bid is €${bestBidOf(leader)} on ${list(current.map(nameOf))}.`,
+      text: `${nameOf(leader)} is the leader, and the client has its response. The best bid is €${bestBidOf(leader)} on ${joinPhrases(current.map(nameOf))}.`,
     };
   },
 

@@ -1,6 +1,6 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
-import { accountDiagram, ruleOf, script, withRestart } from '../figures/diagram/sourcing.ts';
-import { accountService, commandSourcing } from '../systems/sourcing.ts';
+import { accountDiagram, ruleOf, accountScript, withRestart } from '../figures/diagram/sourcing.ts';
+import { accountService, commandSourcing } from '../systems/sourced-account.ts';
 
 const system = accountService(commandSourcing);
 
@@ -24,7 +24,7 @@ const diagram: Diagram = {
     {
       name: 'Normal case',
       system,
-      script,
+      script: accountScript,
       steps: [
         {
           at: 99,

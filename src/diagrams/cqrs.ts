@@ -1,19 +1,19 @@
-import { onDisk, type Diagram, type Row } from '../figures/diagram/diagram.ts';
-import type { ClientState, Snapshot } from '../figures/diagram/snapshot.ts';
+import { onDisk, type Diagram, type SectionRow } from '../figures/diagram/diagram.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import type { Disk } from '../sim/index.ts';
 import type { Projected } from '../systems/events/projection.ts';
-import { systemOf } from '../systems/shop/build.ts';
-import { reader, type Reading } from '../systems/shop/cqrs/reader.ts';
-import { userList, type Homes } from '../systems/shop/cqrs/views.ts';
-import { writeSide, type Tables, type TablesMessage } from '../systems/shop/cqrs/write-side.ts';
+import { systemOf } from '../systems/shop/build-architecture.ts';
+import { reader, type ReaderState } from '../systems/shop/cqrs/reader.ts';
+import { userList, type UserAddresses } from '../systems/shop/cqrs/views.ts';
+import { writeSide, type WriteSideTables, type TablesMessage } from '../systems/shop/cqrs/write-side.ts';
 import { userTable, type UserRow } from '../systems/shop/domain/tables.ts';
-import type { Running } from '../systems/shop/service-runtime.ts';
+import type { ServiceNodeState } from '../systems/shop/service-runtime.ts';
 import type { ShopReply, ShopRequest } from '../systems/shop/protocol.ts';
 
 const system = systemOf({
   services: {
     users: writeSide(userTable),
-    'user-list': reader({ model: userList, of: 'users', answers: 'list-users' }),
+    'user-list': reader({ model: userList, sourceNode: 'users', serves: 'list-users' }),
   },
 });
 
@@ -29,16 +29,16 @@ interface Stored {
   readonly city: string | undefined;
   readonly version: number;
 }
-const written = (tables?: Tables<UserRow>): Stored => ({
+const written = (tables?: WriteSideTables<UserRow>): Stored => ({
   city: tables?.rows['ana']?.address,
   version: tables?.position ?? 0,
 });
-const projected = (view?: Projected<Homes>): Stored => ({
+const projected = (view?: Projected<UserAddresses>): Stored => ({
   city: view?.view['ana']?.address,
   version: view?.checkpoint ?? 0,
 });
-const inWriteDb = (disk: Disk) => written(disk['tables'] as Tables<UserRow>);
-const inReadDb = (disk: Disk) => projected(disk['view'] as Projected<Homes>);
+const inWriteDb = (disk: Disk) => written(disk['tables'] as WriteSideTables<UserRow>);
+const inReadDb = (disk: Disk) => projected(disk['view'] as Projected<UserAddresses>);
 
 const short = ({ city, version }: Stored) => `${city} v${version}`;
 const showDb = ({ city, version }: Stored) => ({
@@ -48,8 +48,10 @@ const showDb = ({ city, version }: Stored) => ({
 
 const cityIn = (reply: ShopReply) =>
   reply.kind === 'answer' ? /Berlin|Bonn/.exec(reply.lines.join())?.[0] : undefined;
-const repliesTo = (now: Snapshot) => now.client<ShopRequest, ShopReply>('ana').done.map(({ reply }) => reply);
-const heldQueries = (now: Snapshot) => now.state<Running<Reading>>('user-list').state.waiting.length;
+const repliesTo = (now: SystemSnapshot) =>
+  now.client<ShopRequest, ShopReply>('ana').done.map(({ reply }) => reply);
+const heldQueries = (now: SystemSnapshot) =>
+  now.state<ServiceNodeState<ReaderState>>('user-list').state.waiting.length;
 
 const diagram: Diagram = {
   title: 'CQRS: separate write and read models',
@@ -61,7 +63,7 @@ const diagram: Diagram = {
       kind: 'client',
       wide: [2, 104, 104, 52],
       narrow: [1, 214, 96, 52],
-      show({ done }: ClientState<ShopRequest, ShopReply>) {
+      show({ done }: ClientSnapshot<ShopRequest, ShopReply>) {
         const city = done.map(({ reply }) => cityIn(reply)).findLast(Boolean);
         return city ? { status: `sees ${city}` } : {};
       },
@@ -82,7 +84,7 @@ const diagram: Diagram = {
       wide: [578, 2, 140, 88],
       narrow: [183, 1, 140, 88],
       show: (_: unknown, disk) => showDb(inWriteDb(disk)),
-      write: (tables: Tables<UserRow>, key) => (key === 'tables' ? short(written(tables)) : null),
+      write: (tables: WriteSideTables<UserRow>, key) => (key === 'tables' ? short(written(tables)) : null),
       read: (disk) => short(inWriteDb(disk)),
     },
     {
@@ -91,9 +93,9 @@ const diagram: Diagram = {
       kind: 'service',
       wide: [260, 162, 180, 116],
       narrow: [168, 252, 170, 116],
-      show({ state: { following, waiting } }: Running<Reading<Homes>>) {
+      show({ state: { following, waiting } }: ServiceNodeState<ReaderState<UserAddresses>>) {
         const { city, version } = projected(following.sources['users']);
-        const held = waiting.map(({ atLeast }): Row => ({
+        const held = waiting.map(({ atLeast }): SectionRow => ({
           text: `query needs v${atLeast}`,
           isPending: true,
         }));
@@ -111,7 +113,7 @@ const diagram: Diagram = {
       wide: [578, 176, 140, 88],
       narrow: [183, 411, 140, 88],
       show: (_: unknown, disk) => showDb(inReadDb(disk)),
-      write: (view: Projected<Homes>) => short(projected(view)),
+      write: (view: Projected<UserAddresses>) => short(projected(view)),
       read: (disk) => short(inReadDb(disk)),
     },
   ],

@@ -1,9 +1,9 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
 import {
   boxesWith,
-  captions,
+  shopCaptions,
   paysAt,
-  setup,
+  shopSetup,
   shippedToStaleAddress,
   shopWith,
 } from '../figures/diagram/shop.ts';
@@ -13,7 +13,7 @@ const movesAt = (time: number) => `at ${time}ms client ana sends move ana to Bon
 const [paid, moved] = ['OrderPaid #7: lamp, Ana', 'UserMoved: Ana, Bonn'];
 
 const diagram: Diagram = {
-  ...captions,
+  ...shopCaptions,
   title: 'Event-carried state transfer',
   height: { wide: 326, narrow: 503 },
   boxes: boxesWith('fat'),
@@ -28,7 +28,7 @@ const diagram: Diagram = {
     {
       name: 'Normal case',
       system,
-      script: [...setup, paysAt(200), movesAt(260)],
+      script: [...shopSetup, paysAt(200), movesAt(260)],
       steps: [
         {
           at: 199,
@@ -78,7 +78,7 @@ const diagram: Diagram = {
     {
       name: 'User service down',
       system,
-      script: [...setup, 'at 190ms crash users', paysAt(200)],
+      script: [...shopSetup, 'at 190ms crash users', paysAt(200)],
       steps: [
         {
           at: 215,
@@ -102,7 +102,7 @@ const diagram: Diagram = {
     {
       name: 'Stale copy',
       system,
-      script: [...setup, movesAt(200), paysAt(240)],
+      script: [...shopSetup, movesAt(200), paysAt(240)],
       goal: {
         text: 'Make the parcel go to Ana’s old address, Berlin.',
         hint: 'Drop `UserMoved`, so that `OrderPaid` reaches shipping before the retry does.',

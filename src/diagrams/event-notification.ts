@@ -1,11 +1,11 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
-import { boxesWith, captions, paysAt, setup, shopWith } from '../figures/diagram/shop.ts';
+import { boxesWith, shopCaptions, paysAt, shopSetup, shopWith } from '../figures/diagram/shop.ts';
 
 const system = shopWith('thin');
-const script = [...setup, paysAt(200)];
+const script = [...shopSetup, paysAt(200)];
 
 const diagram: Diagram = {
-  ...captions,
+  ...shopCaptions,
   title: 'Event notification',
   height: { wide: 278, narrow: 455 },
   boxes: boxesWith('thin'),

@@ -1,6 +1,6 @@
-import type { Arrow, Box, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { list } from '../figures/diagram/describe.ts';
-import type { Snapshot } from '../figures/diagram/snapshot.ts';
+import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
+import { joinPhrases } from '../figures/diagram/describe.ts';
+import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import {
   consumerGroupSystem as system,
   partitionsIn,
@@ -18,7 +18,7 @@ const nameOf = (id: string) => `${id.startsWith('p') ? 'Partition' : 'Consumer'}
 const assignment = (own: readonly number[]) =>
   own.length === 0 ? 'no partition' : `partition${own.length > 1 ? 's' : ''} ${own.join(' and ')}`;
 
-const partition = (id: string, wide: Rect, narrow: Rect): Box => ({
+const partition = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: nameOf(id),
   kind: 'service',
@@ -36,7 +36,7 @@ const partition = (id: string, wide: Rect, narrow: Rect): Box => ({
   }),
 });
 
-const consumer = (id: string, wide: Rect, narrow: Rect): Box => ({
+const consumer = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: nameOf(id),
   kind: 'service',
@@ -48,16 +48,17 @@ const consumer = (id: string, wide: Rect, narrow: Rect): Box => ({
   }),
 });
 
-const recordsIn = (now: Snapshot, id: string) =>
+const recordsIn = (now: SystemSnapshot, id: string) =>
   now.state<PartitionState>(id).records.map(({ command }) => command);
-const assignedTo = (now: Snapshot, id: string) => partitionsIn(now.state<GroupConsumerState>(id).positions);
-const committedIn = (now: Snapshot) => now.state<CoordinatorState>('coordinator').committed;
+const assignedTo = (now: SystemSnapshot, id: string) =>
+  partitionsIn(now.state<GroupConsumerState>(id).positions);
+const committedIn = (now: SystemSnapshot) => now.state<CoordinatorState>('coordinator').committed;
 /** Every record that was processed, even if its consumer has crashed since. */
-const processedIn = ({ frames, count }: Snapshot) =>
+const processedIn = ({ frames, count }: SystemSnapshot) =>
   frames.trace.events
     .slice(0, count)
     .flatMap((event) => (event.kind === 'apply' ? [{ by: event.node, value: event.command as string }] : []));
-const repeatedIn = (now: Snapshot) =>
+const repeatedIn = (now: SystemSnapshot) =>
   processedIn(now).filter(({ value }, index, all) => all.findIndex((each) => each.value === value) < index);
 
 // With two partitions, Kafka's hash sends the key `ben` to partition 0, and `ana` to partition 1.
@@ -111,8 +112,8 @@ const diagram: Diagram = {
     ['B', 'p1', 'appends'],
     ...consumers
       .filter(now.isUp)
-      .flatMap((id): Arrow[] => [
-        ...assignedTo(now, id).map((each): Arrow => [`p${each}`, id, 'read by']),
+      .flatMap((id): DiagramArrow[] => [
+        ...assignedTo(now, id).map((each): DiagramArrow => [`p${each}`, id, 'read by']),
         [id, 'coordinator', 'commits'],
       ]),
   ],
@@ -166,13 +167,13 @@ const diagram: Diagram = {
     if (repeated.length > 0)
       return {
         kind: 'failed',
-        text: `The group processed ${list(repeated)} more than once, because it resumed from an older committed offset. This is **at-least-once delivery**.`,
+        text: `The group processed ${joinPhrases(repeated)} more than once, because it resumed from an older committed offset. This is **at-least-once delivery**.`,
       };
     const down = partitions.filter((id) => !end.isUp(id));
     if (down.length > 0)
       return {
         kind: 'stalled',
-        text: `${list(down.map(nameOf))} can’t be written or read until you restart the broker. In a real cluster, a replica on another broker would take over.`,
+        text: `${joinPhrases(down.map(nameOf))} can’t be written or read until you restart the broker. In a real cluster, a replica on another broker would take over.`,
       };
     if (!consumers.some(end.isUp))
       return {

@@ -1,13 +1,13 @@
-import type { Arrow, Box, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { list, sentencesOf } from '../figures/diagram/describe.ts';
-import type { ClientState, Snapshot } from '../figures/diagram/snapshot.ts';
+import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
+import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import { setTimer, type System } from '../sim/index.ts';
-import { quorumMember, type MemberState } from '../systems/ordering/quorum/member.ts';
+import { quorumMember, type QuorumMemberState } from '../systems/ordering/quorum/member.ts';
 import type { QuorumMessage } from '../systems/ordering/quorum/messages.ts';
-import { redirect, type Answer, type Elsewhere } from '../systems/ordering/request.ts';
+import { redirect, type Answer, type RedirectReply } from '../systems/ordering/request.ts';
 import type { StateMachine } from '../systems/voting/index.ts';
 
-type Replica = MemberState<number, string, null>;
+type Replica = QuorumMemberState<number, string, null>;
 
 /** A command is an amount with its sign, such as `−€80`. */
 const account: StateMachine<number, string, null> = {
@@ -20,7 +20,7 @@ const account: StateMachine<number, string, null> = {
 const replicas = ['n1', 'n2', 'n3'];
 const member = quorumMember(account);
 
-const system: System<Replica, QuorumMessage, string, Answer<null> | Elsewhere> = {
+const system: System<Replica, QuorumMessage, string, Answer<null> | RedirectReply> = {
   nodes: replicas,
   program: () => ({
     ...member,
@@ -47,7 +47,7 @@ function statusOf({ role, log, self }: Replica): string {
   return `Leader, ${copies.length} of 3 copies`;
 }
 
-const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
+const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: nameOf(id),
   kind: 'service',
@@ -71,12 +71,12 @@ const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
   }),
 });
 
-const running = (now: Snapshot) => replicas.filter(now.isUp).map((id) => now.state<Replica>(id));
-const leaderOf = (now: Snapshot) =>
+const running = (now: SystemSnapshot) => replicas.filter(now.isUp).map((id) => now.state<Replica>(id));
+const leaderOf = (now: SystemSnapshot) =>
   running(now)
     .filter(({ role }) => role.kind === 'leader')
     .sort((a, b) => b.term - a.term)[0];
-const isConfirmed = (now: Snapshot) => now.client('client').done.length > 0;
+const isConfirmed = (now: SystemSnapshot) => now.client('client').done.length > 0;
 
 function* changesOf(old: Replica, { role, log, commit }: Replica): Generator<string> {
   if (role.kind === 'candidate' && old.role.kind !== 'candidate')
@@ -102,7 +102,7 @@ const diagram: Diagram = {
       kind: 'client',
       wide: [2, 48, 110, 52],
       narrow: [115, 2, 110, 48],
-      show: ({ waiting, done }: ClientState) =>
+      show: ({ waiting, done }: ClientSnapshot) =>
         waiting.length > 0 ? { status: 'waiting' } : done.length > 0 ? { status: 'confirmed' } : {},
     },
     replica('n1', [260, 2, 200, 144], [90, 100, 160, 144]),
@@ -124,9 +124,12 @@ const diagram: Diagram = {
     const leader = leaderOf(now)?.self;
     if (leader === undefined) return [];
     const followers = replicas.filter((id) => id !== leader);
-    return [['client', leader, 'commands'], ...followers.map((id): Arrow => [leader, id, 'replicates'])];
+    return [
+      ['client', leader, 'commands'],
+      ...followers.map((id): DiagramArrow => [leader, id, 'replicates']),
+    ];
   },
-  label(message: string | QuorumMessage | Answer | Elsewhere) {
+  label(message: string | QuorumMessage | Answer | RedirectReply) {
     if (typeof message === 'string') return { kind: 'command', text: message };
     if (!('kind' in message)) return { kind: 'reply', text: 'elsewhere' in message ? 'not leader' : 'OK' };
     switch (message.kind) {
@@ -179,7 +182,7 @@ const diagram: Diagram = {
     return holders.includes(leader)
       ? {
           kind: 'ok',
-          text: `The withdrawal is committed and confirmed. ${list(holders.map(({ self }) => nameOf(self)))} have it, and ${nameOf(leader.self)} is the leader.`,
+          text: `The withdrawal is committed and confirmed. ${joinPhrases(holders.map(({ self }) => nameOf(self)))} have it, and ${nameOf(leader.self)} is the leader.`,
         }
       : { kind: 'failed', text: 'The withdrawal was confirmed, but the leader doesn’t have it.' };
   },

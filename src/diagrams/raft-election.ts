@@ -1,5 +1,5 @@
-import type { Arrow, Box, Content, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { list } from '../figures/diagram/describe.ts';
+import type { DiagramArrow, DiagramBox, BoxContent, Diagram, Rect } from '../figures/diagram/diagram.ts';
+import { joinPhrases } from '../figures/diagram/describe.ts';
 import {
   leaderOf,
   raftChanges,
@@ -16,7 +16,7 @@ const servers = ['n1', 'n2', 'n3'];
 const system = raftSystem({ preVote: false, ...slowTiming });
 
 /** The server's vote and the votes that it has collected, in place of its log. */
-function showVotes(state: unknown): Content {
+function showVotes(state: unknown): BoxContent {
   const server = serverOf(state);
   if (!server) return {};
   const { role, votes, votedFor } = server;
@@ -30,7 +30,7 @@ function showVotes(state: unknown): Content {
   };
 }
 
-const server = (id: string, wide: Rect, narrow: Rect): Box => ({
+const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: serverName(id),
   kind: 'service',
@@ -61,7 +61,7 @@ const diagram: Diagram = {
   arrows(now) {
     const leader = leaderOf(now)?.id;
     if (leader === undefined) return [];
-    return servers.filter((id) => id !== leader).map((id): Arrow => [leader, id, 'heartbeats']);
+    return servers.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, 'heartbeats']);
   },
   label(message: Parameters<typeof raftLabel>[0]) {
     // The logs aren't shown, so a new leader's no-op entry counts as a heartbeat.
@@ -85,7 +85,7 @@ const diagram: Diagram = {
     const followers = running.filter(({ id }) => id !== leader.id).map(({ id }) => serverName(id));
     return {
       kind: 'ok',
-      text: `${serverName(leader.id)} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${list(followers)} from starting an election.`,
+      text: `${serverName(leader.id)} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${joinPhrases(followers)} from starting an election.`,
     };
   },
 

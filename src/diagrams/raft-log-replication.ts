@@ -1,5 +1,5 @@
-import type { Arrow, Box, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { list } from '../figures/diagram/describe.ts';
+import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
+import { joinPhrases } from '../figures/diagram/describe.ts';
 import {
   leaderOf,
   raftChanges,
@@ -8,14 +8,14 @@ import {
   serverName,
   showServer,
 } from '../figures/diagram/raft.ts';
-import type { ClientState, Snapshot } from '../figures/diagram/snapshot.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import { reply } from '../sim/index.ts';
 import { raftSystem, type Cluster } from '../systems/raft/cluster.ts';
 import { slowTiming } from '../systems/raft/slow-timing.ts';
 import type { KeyValues } from '../systems/raft/key-value.ts';
 
 const servers = ['n1', 'n2', 'n3'];
-const server = (id: string, wide: Rect, narrow: Rect): Box => ({
+const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: serverName(id),
   kind: 'service',
@@ -53,9 +53,9 @@ const script = [
   'at 160ms client c1 sends set x 1 to n1',
 ];
 
-const isAcknowledged = (now: Snapshot) => now.client('c1').done.length > 0;
+const isAcknowledged = (now: SystemSnapshot) => now.client('c1').done.length > 0;
 const hasWrite = ({ machine }: { machine: unknown }) => (machine as KeyValues)['x'] === 1;
-function isWriteLost(end: Snapshot): boolean {
+function isWriteLost(end: SystemSnapshot): boolean {
   const leader = leaderOf(end);
   return isAcknowledged(end) && leader !== undefined && !hasWrite(leader);
 }
@@ -70,7 +70,7 @@ const diagram: Diagram = {
       kind: 'client',
       wide: [2, 48, 110, 52],
       narrow: [115, 2, 110, 48],
-      show: ({ waiting, done }: ClientState) =>
+      show: ({ waiting, done }: ClientSnapshot) =>
         waiting.length > 0 ? { status: 'waiting' } : done.length > 0 ? { status: 'x=1 confirmed' } : {},
     },
     server('n1', [260, 2, 200, 144], [90, 100, 160, 144]),
@@ -92,7 +92,7 @@ const diagram: Diagram = {
     const leader = leaderOf(now)?.id;
     if (leader === undefined) return [];
     const followers = servers.filter((id) => id !== leader);
-    return [['c1', leader, 'commands'], ...followers.map((id): Arrow => [leader, id, 'replicates'])];
+    return [['c1', leader, 'commands'], ...followers.map((id): DiagramArrow => [leader, id, 'replicates'])];
   },
   label: raftLabel,
   legend: {
@@ -134,7 +134,7 @@ const diagram: Diagram = {
     const applied = running.filter(hasWrite).map(({ id }) => serverName(id));
     return {
       kind: 'ok',
-      text: `${serverName(leader.id)} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${list(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
+      text: `${serverName(leader.id)} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${joinPhrases(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
     };
   },
 

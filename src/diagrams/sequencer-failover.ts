@@ -1,7 +1,7 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type { Arrow, Box, Diagram, Rect, Section } from '../figures/diagram/diagram.ts';
-import { list, sentencesOf } from '../figures/diagram/describe.ts';
-import type { ClientState, Snapshot } from '../figures/diagram/snapshot.ts';
+import type { DiagramArrow, DiagramBox, Diagram, Rect, BoxSection } from '../figures/diagram/diagram.ts';
+import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import type { Disk } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
 import {
@@ -30,13 +30,13 @@ const [ungated, gated] = [failoverSystem(account, replicas, false), failoverSyst
 const nameOf = (id: string) => `Replica ${id.slice(1)}`;
 const textOf = ({ sequence, command }: Pick<Entry, 'sequence' | 'command'>) => `#${sequence} ${command}`;
 const entriesOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
-const logOn = (disk: Disk, isHeld = (_: Entry) => false): Section => ({
+const logOn = (disk: Disk, isHeld = (_: Entry) => false): BoxSection => ({
   storage: 'disk',
   label: 'Log',
   rows: entriesOn(disk).map((entry) => ({ text: textOf(entry), isPending: isHeld(entry) })),
 });
 
-const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
+const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: nameOf(id),
   kind: 'service',
@@ -50,14 +50,14 @@ const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
   }),
 });
 
-const isPromoted = (now: Snapshot) => now.disk('standby')['promoted'] === true;
-const isReplaced = (now: Snapshot) => now.disk('sequencer')['replaced'] === true;
-const running = (now: Snapshot) =>
+const isPromoted = (now: SystemSnapshot) => now.disk('standby')['promoted'] === true;
+const isReplaced = (now: SystemSnapshot) => now.disk('sequencer')['replaced'] === true;
+const running = (now: SystemSnapshot) =>
   replicas.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
 /** The entries that a replica has received under a number that it had already used. */
 const discarded = ({ heard }: Replica) =>
   heard.filter((entry, index) => heard.findIndex(({ sequence }) => sequence === entry.sequence) < index);
-function hasDiverged(end: Snapshot): boolean {
+function hasDiverged(end: SystemSnapshot): boolean {
   const [one, other] = running(end);
   return (
     other !== undefined &&
@@ -81,7 +81,7 @@ const diagram: Diagram = {
       kind: 'client',
       wide: [2, 160, 100, 48],
       narrow: [120, 2, 100, 48],
-      show: ({ waiting }: ClientState) => (waiting.length > 0 ? { status: 'waiting' } : {}),
+      show: ({ waiting }: ClientSnapshot) => (waiting.length > 0 ? { status: 'waiting' } : {}),
     },
     {
       id: 'sequencer',
@@ -114,11 +114,11 @@ const diagram: Diagram = {
   ],
   arrows(now) {
     const active = isPromoted(now) ? 'standby' : 'sequencer';
-    const copies: Arrow[] = isPromoted(now) ? [] : [['sequencer', 'standby', 'replicates']];
+    const copies: DiagramArrow[] = isPromoted(now) ? [] : [['sequencer', 'standby', 'replicates']];
     return [
       ['client', active, 'commands'],
       ...copies,
-      ...replicas.map((id): Arrow => [active, id, 'publishes']),
+      ...replicas.map((id): DiagramArrow => [active, id, 'publishes']),
     ];
   },
   label(message: string | FailoverMessage | Answer, { from, to }) {
@@ -150,7 +150,7 @@ const diagram: Diagram = {
   changes(before, after) {
     const added = (id: string) => entriesOn(after.disk(id)).slice(entriesOn(before.disk(id)).length);
     const quoted = (entries: readonly Pick<Entry, 'sequence' | 'command'>[]) =>
-      list(entries.map((entry) => `\`${textOf(entry)}\``));
+      joinPhrases(entries.map((entry) => `\`${textOf(entry)}\``));
     return [
       ...(isPromoted(after) && !isPromoted(before)
         ? [`The standby is **promoted**. Its log ends at #${entriesOn(after.disk('standby')).length}.`]
@@ -178,7 +178,7 @@ const diagram: Diagram = {
   },
   outcome(end) {
     const all = running(end);
-    const values = list(all.map(({ name, machine }) => `${name} has €${machine}`));
+    const values = joinPhrases(all.map(({ name, machine }) => `${name} has €${machine}`));
     const active = isPromoted(end) ? 'standby' : 'sequencer';
     if (hasDiverged(end))
       return {

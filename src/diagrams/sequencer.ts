@@ -1,7 +1,7 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type { Arrow, Box, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { list, sentencesOf } from '../figures/diagram/describe.ts';
-import type { Snapshot } from '../figures/diagram/snapshot.ts';
+import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
+import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
+import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import type { Disk, System } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
 import { counter, replicas, sequencedCounter } from '../systems/ordering/sequenced/counter.ts';
@@ -39,7 +39,7 @@ const textOf = ({ sequence, command }: Replica['applied'][number]) =>
   sequence === undefined ? String(command) : `#${sequence} ${command}`;
 const logOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
 
-const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
+const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: nameOf(id),
   kind: 'service',
@@ -60,7 +60,7 @@ const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
   }),
 });
 
-const clientsAndReplicas: readonly Box[] = [
+const clientsAndReplicas: readonly DiagramBox[] = [
   { id: 'A', name: 'Client A', kind: 'client', wide: [2, 96, 96, 44], narrow: [2, 2, 96, 40] },
   { id: 'B', name: 'Client B', kind: 'client', wide: [2, 220, 96, 44], narrow: [242, 2, 96, 40] },
   replica('r1', [568, 2, 150, 114], [1, 340, 108, 114]),
@@ -68,7 +68,7 @@ const clientsAndReplicas: readonly Box[] = [
   replica('r3', [568, 244, 150, 114], [231, 340, 108, 114]),
 ];
 
-const running = (now: Snapshot) =>
+const running = (now: SystemSnapshot) =>
   replicas.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
 
 const script = [
@@ -140,14 +140,14 @@ const diagram: Diagram = {
           const hasNewGap =
             receiver && receiver.highest >= receiver.next && receiver.highest > old.receiver!.highest;
           return [
-            ...(fresh.length > 0 ? [`appl(y|ies) ${list(fresh)}.`] : []),
+            ...(fresh.length > 0 ? [`appl(y|ies) ${joinPhrases(fresh)}.`] : []),
             ...(hasNewGap ? [`find(s) a **gap** at #${receiver.next} and request(s) what is missing.`] : []),
           ].map((change) => [name, change] as const);
         }),
     ),
   outcome(end) {
     const all = running(end);
-    const values = list(all.map(({ name, machine }) => `${name} has x = ${machine}`));
+    const values = joinPhrases(all.map(({ name, machine }) => `${name} has x = ${machine}`));
     if (all.length === 0) return { kind: 'stalled', text: 'No replica is running. Restart one to continue.' };
     const agree = all.every(({ machine }) => machine === all[0]!.machine);
     if (!all[0]!.receiver)
@@ -244,7 +244,7 @@ const diagram: Diagram = {
       system: unordered,
       architecture: {
         boxes: clientsAndReplicas,
-        arrows: ['A', 'B'].flatMap((client) => replicas.map((id): Arrow => [client, id])),
+        arrows: ['A', 'B'].flatMap((client) => replicas.map((id): DiagramArrow => [client, id])),
       },
       script: [
         'latency 30ms on A -> r3',

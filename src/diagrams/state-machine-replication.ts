@@ -1,7 +1,13 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type { Architecture, Arrow, Box, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { list, sentencesOf } from '../figures/diagram/describe.ts';
-import type { ClientState, Snapshot } from '../figures/diagram/snapshot.ts';
+import type {
+  DiagramArchitecture,
+  DiagramArrow,
+  DiagramBox,
+  Diagram,
+  Rect,
+} from '../figures/diagram/diagram.ts';
+import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
 import { send, type System } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
 import type { SequencerMessage } from '../systems/ordering/sequenced/messages.ts';
@@ -57,7 +63,7 @@ function systemOf(...machines: readonly Account[]): System {
 }
 
 const nameOf = (id: string) => `Replica ${id.slice(1)}`;
-const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
+const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
   name: nameOf(id),
   kind: 'service',
@@ -69,7 +75,7 @@ const replica = (id: string, wide: Rect, narrow: Rect): Box => ({
   }),
 });
 
-const partsWith = (...replicas: readonly Box[]): Pick<Architecture, 'boxes' | 'arrows'> => ({
+const partsWith = (...replicas: readonly DiagramBox[]): Pick<DiagramArchitecture, 'boxes' | 'arrows'> => ({
   boxes: [
     {
       id: 'client',
@@ -77,7 +83,7 @@ const partsWith = (...replicas: readonly Box[]): Pick<Architecture, 'boxes' | 'a
       kind: 'client',
       wide: [300, 2, 120, 48],
       narrow: [100, 2, 120, 48],
-      show: ({ waiting, done }: ClientState<string, Answer<number>>) =>
+      show: ({ waiting, done }: ClientSnapshot<string, Answer<number>>) =>
         waiting.length > 0
           ? { status: 'waiting' }
           : done[0]
@@ -126,7 +132,7 @@ const partsWith = (...replicas: readonly Box[]): Pick<Architecture, 'boxes' | 'a
   ],
   arrows: [
     ['client', 'log', 'commands'],
-    ...replicas.flatMap(({ id }): Arrow[] =>
+    ...replicas.flatMap(({ id }): DiagramArrow[] =>
       id === 'r2'
         ? [
             ['log', id, 'same order'],
@@ -141,12 +147,13 @@ const partsWith = (...replicas: readonly Box[]): Pick<Architecture, 'boxes' | 'a
   ],
 });
 
-const running = (now: Snapshot) =>
+const running = (now: SystemSnapshot) =>
   now.frames.trace.nodes
     .filter((id) => /^r\d$/.test(id) && now.isUp(id))
     .map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
-const responseIn = (now: Snapshot) => now.client<string, Answer<number>>('client').done[0]?.reply.output;
-const entriesIn = (now: Snapshot) => now.state<SequencerState>('log').sequencer.entries;
+const responseIn = (now: SystemSnapshot) =>
+  now.client<string, Answer<number>>('client').done[0]?.reply.output;
+const entriesIn = (now: SystemSnapshot) => now.state<SequencerState>('log').sequencer.entries;
 
 const script = [
   'at 10ms client setup sends deposit 100 to log',
@@ -197,7 +204,7 @@ const diagram: Diagram = {
   ],
   outcome(end) {
     const replicas = running(end);
-    const values = list(replicas.map(({ name, machine }) => `${name} has €${machine}`));
+    const values = joinPhrases(replicas.map(({ name, machine }) => `${name} has €${machine}`));
     const agree = replicas.every(({ machine }) => machine === replicas[0]!.machine);
     const down = ['log', 'voter'].filter((id) => !end.isUp(id));
     if (down.length > 0)

@@ -1,12 +1,17 @@
-import { onDisk, type Box, type Diagram } from '../figures/diagram/diagram.ts';
-import type { Snapshot } from '../figures/diagram/snapshot.ts';
-import { emailingShop, type OutboxMessage, type ProviderState, type Tables } from '../systems/outbox.ts';
+import { onDisk, type DiagramBox, type Diagram } from '../figures/diagram/diagram.ts';
+import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import {
+  emailingShop,
+  type OutboxMessage,
+  type ProviderState,
+  type OutboxTables,
+} from '../systems/outbox.ts';
 
 const system = emailingShop({ hasOutbox: true });
 const script = ['at 60ms client ana sends order 7 to orders'];
 const email = 'email, key order-7';
 
-const boxesOf = (hasOutbox: boolean): readonly Box[] => [
+const boxesOf = (hasOutbox: boolean): readonly DiagramBox[] => [
   { id: 'ana', name: 'Client', kind: 'client', wide: [2, 180, 96, 44], narrow: [1, 8, 76, 40] },
   { id: 'orders', name: 'Order service', kind: 'service', wide: [2, 48, 148, 54], narrow: [191, 1, 148, 54] },
   {
@@ -15,7 +20,7 @@ const boxesOf = (hasOutbox: boolean): readonly Box[] => [
     kind: 'store',
     wide: [286, 2, 156, 146],
     narrow: [183, 120, 156, 146],
-    show: ({ orders, outbox }: Tables) => {
+    show: ({ orders, outbox }: OutboxTables) => {
       const rows = outbox.map(({ key, isSent }) => `${key}: ${isSent ? 'sent' : 'unsent'}`);
       const tables = [
         onDisk(
@@ -46,13 +51,13 @@ const boxesOf = (hasOutbox: boolean): readonly Box[] => [
   },
 ];
 
-function factsOf(now: Snapshot) {
-  const { orders, outbox } = now.state<Tables>('db');
+function factsOf(now: SystemSnapshot) {
+  const { orders, outbox } = now.state<OutboxTables>('db');
   const { delivered, duplicates } = now.state<ProviderState>('provider');
   return { isStored: orders.length > 0, row: outbox[0], emails: delivered.length, duplicates };
 }
 
-function isEmailLost(now: Snapshot): boolean {
+function isEmailLost(now: SystemSnapshot): boolean {
   const { isStored, row, emails } = factsOf(now);
   return isStored && emails === 0 && (!row || row.isSent);
 }

@@ -1,40 +1,40 @@
-import type { Loss, NodeId, Time, Trace, TracedMessage, TraceEvent } from '../sim/index.ts';
+import type { LossReason, NodeId, Time, Trace, TracedMessage, TraceEvent } from '../sim/index.ts';
 
-/** The state of a cluster after the first events of a run: a fold over the trace. */
-export interface ClusterState {
+/** The state of a cluster after a prefix of a trace, computed by folding `applyEvent` over it. */
+export interface TracedClusterState {
   readonly nodes: Map<NodeId, NodeState>;
-  /** Messages on their way, in the order in which they were sent. */
+  /** The messages in flight, in the order in which they were sent. */
   readonly flying: Set<Flight>;
-  /** Directions in which links are cut, as `n1 n2`, and since when. */
-  readonly cuts: Map<string, Cut>;
-  /** The open requests of clients, as `c 3`. */
-  readonly asked: Map<string, Asked>;
+  /** The cut links, one per direction, keyed by sender and receiver: `n1 n2`. */
+  readonly cuts: Map<string, CutLink>;
+  /** The pending client requests, keyed by client and request ID: `c 3`. */
+  readonly pendingRequests: Map<string, PendingRequest>;
 }
 
 export interface NodeState {
   readonly status: 'up' | 'paused' | 'down';
   /** While the node is down, its last state. Null before it has started for the first time. */
   readonly state: unknown;
-  readonly timers: readonly Timer[];
-  /** Whether it has written something that a power cut would take. */
+  readonly timers: readonly RunningTimer[];
+  /** Whether it has unsynced writes, which a power failure would lose. */
   readonly isUnsynced: boolean;
-  /** Whether it waits for its disk. */
+  /** Whether it's waiting for a disk sync. */
   readonly isSyncing: boolean;
 }
 
-export interface Timer {
+export interface RunningTimer {
   readonly name: string;
   readonly setAt: Time;
   readonly due: Time;
 }
 
-export interface Cut {
+export interface CutLink {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly since: Time;
 }
 
-export interface Asked {
+export interface PendingRequest {
   readonly client: NodeId;
   readonly request: number;
   readonly command: unknown;
@@ -42,14 +42,17 @@ export interface Asked {
   readonly since: Time;
 }
 
-/** The path of a message from the moment it is sent until it arrives or is lost. A duplicated message has two. */
+/**
+ * One transmission of a message, from when it's sent until it arrives or is lost. A duplicated message has
+ * two.
+ */
 export interface Flight extends Omit<TracedMessage, 'ends'> {
   /** Its index in the list of all flights, which identifies it. */
   readonly number: number;
   readonly copy: boolean;
-  /** Whether it had to wait for a paused node. */
+  /** Whether its delivery was delayed because the receiver was paused or syncing. */
   held: boolean;
-  /** Null until the trace says how it ended; then it does not change again. */
+  /** Null until the trace records its delivery or loss. It's set only once. */
   end: FlightEnd | null;
 }
 
@@ -57,35 +60,42 @@ export interface FlightEnd {
   readonly at: Time;
   readonly event: number;
   /** Null if it arrived. */
-  readonly lost: Loss | null;
+  readonly lost: LossReason | null;
 }
 
 /**
- * How far a message gets that is lost at once. The trace does not say where it is lost, so pictures show almost half
- * of its way.
+ * The fraction of its route at which an immediately lost message is drawn. The trace records no position for
+ * a loss.
  */
-export const lostWay = 0.42;
+export const lossProgress = 0.42;
 
-export const emptyState = ({ nodes }: Pick<Trace, 'nodes'>): ClusterState => ({
+export const emptyClusterState = ({ nodes }: Pick<Trace, 'nodes'>): TracedClusterState => ({
   nodes: new Map(nodes.map((name) => [name, { status: 'down', state: null, timers: [], ...idleDisk }])),
   flying: new Set(),
   cuts: new Map(),
-  asked: new Map(),
+  pendingRequests: new Map(),
 });
 
-export const copyOf = ({ nodes, flying, cuts, asked }: ClusterState): ClusterState => ({
+export const copyState = ({
+  nodes,
+  flying,
+  cuts,
+  pendingRequests,
+}: TracedClusterState): TracedClusterState => ({
   nodes: new Map(nodes),
   flying: new Set(flying),
   cuts: new Map(cuts),
-  asked: new Map(asked),
+  pendingRequests: new Map(pendingRequests),
 });
 
 /**
- * Applies one more event. `flight` is the message that is sent with it or ends with it. The state is changed in
- * place, because a picture needs it after any of 20,000 events, sixty times a second.
+ * Applies one event to the state, in place: a figure may need the state after any of 20,000 events, 60 times
+ * per second.
+ *
+ * @param flight the message that the event sends, delivers or loses
  */
-export function applyEvent(state: ClusterState, event: TraceEvent, flight?: Flight): void {
-  const { nodes, flying, cuts, asked } = state;
+export function applyEvent(state: TracedClusterState, event: TraceEvent, flight?: Flight): void {
+  const { nodes, flying, cuts, pendingRequests } = state;
   switch (event.kind) {
     case 'send':
     case 'duplicate':
@@ -101,15 +111,15 @@ export function applyEvent(state: ClusterState, event: TraceEvent, flight?: Flig
       return void cuts.delete(`${event.node} ${event.to}`);
     case 'invoke': {
       const { node: client, request, command, to, at: since } = event;
-      return void asked.set(`${client} ${request}`, { client, request, command, to, since });
+      return void pendingRequests.set(`${client} ${request}`, { client, request, command, to, since });
     }
     case 'retry': {
       const key = `${event.node} ${event.request}`;
-      const before = asked.get(key);
-      return void (before && asked.set(key, { ...before, to: event.to }));
+      const before = pendingRequests.get(key);
+      return void (before && pendingRequests.set(key, { ...before, to: event.to }));
     }
     case 'return':
-      return void asked.delete(`${event.node} ${event.request}`);
+      return void pendingRequests.delete(`${event.node} ${event.request}`);
   }
   const node = 'node' in event ? nodes.get(event.node) : undefined;
   if ('node' in event && node) nodes.set(event.node, nodeAfter(node, event));
@@ -155,5 +165,5 @@ function nodeAfter(node: NodeState, event: TraceEvent): NodeState {
 
 const idleDisk = { isUnsynced: false, isSyncing: false } as const;
 
-const without = (timers: readonly Timer[], name: string): readonly Timer[] =>
+const without = (timers: readonly RunningTimer[], name: string): readonly RunningTimer[] =>
   timers.filter((timer) => timer.name !== name);

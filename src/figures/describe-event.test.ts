@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { lastSentence } from './describe-event.ts';
-import { film } from './testing.ts';
+import { describeLatestStep } from './describe-event.ts';
+import { indexedRun } from './testing.ts';
 
-const story = (count: number, lines: string, options?: object): string[] => {
-  const frames = film(count, lines, options);
-  return frames.steps.map(({ end }) => lastSentence(frames, end));
+const sentencesOf = (count: number, lines: string, options?: object): string[] => {
+  const frames = indexedRun(count, lines, options);
+  return frames.steps.map(({ end }) => describeLatestStep(frames, end));
 };
 
-describe('a step in a sentence', () => {
-  const lines = story(
+describe('the description of a step', () => {
+  const lines = sentencesOf(
     3,
     `at 100ms fire election of n1
      at 200ms client c sends set x 1 to n2
@@ -37,7 +37,7 @@ describe('a step in a sentence', () => {
       'n2 receives request “set x 1” from c: it responds with “redirect to n1”.',
     ],
     [
-      'a leader that loses its place',
+      'a leader that steps down',
       'n1 receives RequestVote of term 2 from n3: it steps down, advances to term 2, and votes for n3.',
     ],
     ['a leader’s regular work every 50 ms', 'n1’s heartbeat timer fires: it sends 2 messages.'],
@@ -46,13 +46,13 @@ describe('a step in a sentence', () => {
     expect(lines).toContain(sentence);
   });
 
-  it('says that a vote is refused', () => {
-    const refused = story(3, 'at 100ms fire election of n1\nat 100ms fire election of n2\nuntil 300ms');
+  it('says that a vote is rejected', () => {
+    const refused = sentencesOf(3, 'at 100ms fire election of n1\nat 100ms fire election of n2\nuntil 300ms');
     expect(refused).toContain('n1 receives RequestVote of term 1 from n2: it rejects the request.');
   });
 
   it('says which entries a follower removes because the leader has different ones', () => {
-    const repaired = story(
+    const repaired = sentencesOf(
       3,
       `at 100ms fire election of n1
 at 150ms partition n1 | n2 n3
@@ -68,9 +68,9 @@ until 500ms`,
   });
 
   it('describes the latest event in the middle of a step', () => {
-    const frames = film(3, 'at 100ms fire election of n1\nuntil 120ms');
+    const frames = indexedRun(3, 'at 100ms fire election of n1\nuntil 120ms');
     const send = frames.trace.events.findIndex(({ kind }) => kind === 'send');
-    expect(lastSentence(frames, send + 1)).toBe('n1 sends RequestVote of term 1 to n2.');
-    expect(lastSentence(frames, 0)).toBe('');
+    expect(describeLatestStep(frames, send + 1)).toBe('n1 sends RequestVote of term 1 to n2.');
+    expect(describeLatestStep(frames, 0)).toBe('');
   });
 });

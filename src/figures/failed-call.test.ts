@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Call } from '../grading/verdict/verdict.ts';
-import { drawCall, drawFailure, type Cell } from './failed-call.ts';
+import type { SerializedCall } from '../grading/verdict/verdict.ts';
+import { drawCall, drawFailure, type CallValue } from './failed-call.ts';
 
-const words = (cells: readonly Cell[]) =>
+const format = (cells: readonly CallValue[]) =>
   cells.map(({ name, text, isWrong }) => [isWrong && '✗', name, text].filter(Boolean).join(' '));
 
-const withdrawal: Call = {
+const withdrawal: SerializedCall = {
   name: 'apply',
   given: [
     { name: 'account', value: { status: 'open', balance: 250 } },
@@ -14,21 +14,21 @@ const withdrawal: Call = {
   result: { account: { status: 'open', balance: -1 }, outcome: 'done' },
 };
 
-it('a step of a state machine is its state, what was asked, the answer, and the state after it', () => {
+it('draws a state machine’s step as state, input, output and next state', () => {
   const drawn = drawCall(withdrawal, [
     { at: 'account.balance', expected: '250', received: '-1' },
     { at: 'outcome', expected: "'insufficient-funds'", received: "'done'" },
   ]);
   expect(drawn.asked).toBe('withdraw 251');
-  expect(words(drawn.before)).toEqual(['open', '250']);
-  expect([words(drawn.yours.answer), words(drawn.yours.after)]).toEqual([['✗ done'], ['open', '✗ -1']]);
-  expect([words(drawn.right!.answer), words(drawn.right!.after)]).toEqual([
+  expect(format(drawn.before)).toEqual(['open', '250']);
+  expect([format(drawn.yours.answer), format(drawn.yours.after)]).toEqual([['✗ done'], ['open', '✗ -1']]);
+  expect([format(drawn.right!.answer), format(drawn.right!.after)]).toEqual([
     ['insufficient-funds'],
     ['open', '250'],
   ]);
 });
 
-it('of a large state, only what is wrong is drawn', () => {
+it('draws only the wrong fields of a large state', () => {
   const log = [1, 1, 2].map((term) => ({ term, command: 'add' }));
   const before = { self: 'n1', currentTerm: 5, votedFor: null, log, commitIndex: 2 };
   const call = {
@@ -40,7 +40,7 @@ it('of a large state, only what is wrong is drawn', () => {
     result: before,
   };
   const drawn = drawCall(call, [{ at: 'currentTerm', expected: '7', received: '5' }]);
-  expect([drawn.asked, words(drawn.before), words(drawn.yours.after), words(drawn.right!.after)]).toEqual([
+  expect([drawn.asked, format(drawn.before), format(drawn.yours.after), format(drawn.right!.after)]).toEqual([
     'term 7',
     ['currentTerm 5'],
     ['✗ currentTerm 5'],
@@ -48,10 +48,10 @@ it('of a large state, only what is wrong is drawn', () => {
   ]);
 });
 
-it('a function without a state turns what it is given into its result', () => {
+it('draws a stateless function as arguments and result', () => {
   const call = { name: 'isAmount', given: [{ name: 'cents', value: 0 }], result: true };
   const drawn = drawCall(call, [{ at: '', expected: 'false', received: 'true' }]);
-  expect([drawn.asked, words(drawn.before), words(drawn.yours.after), words(drawn.right!.after)]).toEqual([
+  expect([drawn.asked, format(drawn.before), format(drawn.yours.after), format(drawn.right!.after)]).toEqual([
     'isAmount',
     ['cents 0'],
     ['✗ true'],
@@ -59,18 +59,18 @@ it('a function without a state turns what it is given into its result', () => {
   ]);
 });
 
-it('a test that compares values of its own shows these', () => {
+it('draws the compared values if the test recorded no call', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: '' } as const;
   const drawn = drawFailure({
     ...failure,
     differences: [{ at: 'calls of now()', expected: '1', received: '2' }],
   });
-  expect([words(drawn!.yours.after), words(drawn!.right!.after)]).toEqual([['✗ 2'], ['1']]);
+  expect([format(drawn!.yours.after), format(drawn!.right!.after)]).toEqual([['✗ 2'], ['1']]);
   expect(drawFailure(failure)).toBeUndefined();
 });
 
-it('a call that never ends leads to nothing', () => {
+it('draws no outcome for a call that never returns', () => {
   const call = { name: 'isAmount', given: [{ name: 'cents', value: 1 }] };
   expect(drawCall(call, []).yours).toEqual({ answer: [], after: [] });
-  expect(words(drawCall({ ...call, result: null }, []).yours.after)).toEqual(['null']);
+  expect(format(drawCall({ ...call, result: null }, []).yours.after)).toEqual(['null']);
 });

@@ -1,31 +1,40 @@
-import { partsOfCall, spoiltBy, wrongIn } from '../grading/verdict/call.ts';
-import { isList, isRecord, showPlain, standIn, type Plain } from '../grading/verdict/serialize-value.ts';
-import type { Call, Difference, Failure } from '../grading/verdict/verdict.ts';
-import { shortened } from '../lib/data/diff.ts';
+import { partsOfCall, findArgumentMutation, locateDifferences } from '../grading/verdict/call-parts.ts';
+import {
+  isList,
+  isRecord,
+  formatSerialized,
+  placeholderText,
+  type SerializedValue,
+} from '../grading/verdict/serialize-value.ts';
+import type { SerializedCall, ValueDifference, Failure } from '../grading/verdict/verdict.ts';
+import { truncate } from '../lib/data/diff.ts';
 
-/** A value in a picture, with its name if that says something. */
-export interface Cell {
+/** One value in the figure of a failed call. The name is empty if it would add nothing. */
+export interface CallValue {
   readonly name: string;
   readonly text: string;
   readonly isWrong: boolean;
 }
 
-/** What came of a call: the answer, and the state after it. */
-export interface Outcome {
-  readonly answer: readonly Cell[];
-  readonly after: readonly Cell[];
+/** The result of a call: its output, and the state after it. */
+export interface DrawnOutcome {
+  readonly answer: readonly CallValue[];
+  readonly after: readonly CallValue[];
 }
 
-/** A call as a picture: a state, what was asked, and what came of it, beside what should. */
+/** The figure of a call: the state before it, its input, and the actual and expected outcomes. */
 export interface DrawnCall {
   readonly asked: string;
-  readonly before: readonly Cell[];
-  readonly yours: Outcome;
-  /** Absent if only the text of an error says what should be. */
-  readonly right?: Outcome;
+  readonly before: readonly CallValue[];
+  readonly yours: DrawnOutcome;
+  /** Absent if the expected outcome is only known from an error message. */
+  readonly right?: DrawnOutcome;
 }
 
-/** What a failed test shows: its last call or, if the test made something of several, the values that it compared. */
+/**
+ * The figure for a failed test: its last call or, if there is none, the values that it compared. Undefined if
+ * it has neither.
+ */
 export function drawFailure({ calls = [], differences = [] }: Failure): DrawnCall | undefined {
   const call = calls.at(-1);
   if (call) return drawCall(call, differences);
@@ -37,16 +46,20 @@ export function drawFailure({ calls = [], differences = [] }: Failure): DrawnCal
   return { asked: '', before: [], yours: yours!, right: right! };
 }
 
-/** So many values fit on each side of the arrow. */
-const most = 3;
+/** How many values fit on each side of the arrow. */
+const maxValues = 3;
 
-/** @param differences between the result and the right one */
-export function drawCall(call: Call, differences: readonly Difference[]): DrawnCall {
-  const { state, asked, answer } = partsOfCall(call);
-  const spoilt = spoiltBy(call, differences);
-  const words = asked.map(({ name, value }) => inWords(value, name)).filter(Boolean);
-  const places = spoilt ? [spoilt.wrong] : wrongIn(call, differences);
-  // A place in a list has the name of its field in the picture: `trail[1].cents` becomes `trail.1.cents`.
+/**
+ * Builds the figure of one call.
+ *
+ * @param differences between the actual and the expected result
+ */
+export function drawCall(call: SerializedCall, differences: readonly ValueDifference[]): DrawnCall {
+  const { state, args: asked, output: answer } = partsOfCall(call);
+  const mutated = findArgumentMutation(call, differences);
+  const args = asked.map(({ name, value }) => formatArgument(value, name)).filter(Boolean);
+  const places = mutated ? [mutated.wrong] : locateDifferences(call, differences);
+  // Use the figure's field names for list elements: `trail[1].cents` becomes `trail.1.cents`.
   const wrong = new Map(
     differences.map((each) => [
       each.at,
@@ -55,22 +68,22 @@ export function drawCall(call: Call, differences: readonly Difference[]): DrawnC
   );
   const all = [...wrong.values()];
   const threw = call.threw === undefined ? undefined : [{ name: '', text: call.threw, isWrong: true }];
-  // A call that never ends, or returns nothing, has no answer to draw.
-  const gave = answer === undefined || spoilt ? new Map<string, string>() : leavesOf(answer);
-  if (!state && !spoilt) {
+  // A call that never ends or returns nothing has no output to draw.
+  const returned = answer === undefined || mutated ? new Map<string, string>() : leavesOf(answer);
+  if (!state && !mutated) {
     return {
       asked: call.name,
-      before: words.slice(0, most).map((text) => ({ name: '', text, isWrong: false })),
-      yours: { answer: [], after: threw ?? resultOf(gave, all, 'received') },
-      ...(all.length > 0 && { right: { answer: [], after: resultOf(gave, all, 'expected') } }),
+      before: args.slice(0, maxValues).map((text) => ({ name: '', text, isWrong: false })),
+      yours: { answer: [], after: threw ?? resultOf(returned, all, 'received') },
+      ...(all.length > 0 && { right: { answer: [], after: resultOf(returned, all, 'expected') } }),
     };
   }
-  const name = spoilt?.name ?? state!.name;
-  const old = leavesOf(spoilt?.before ?? state!.before);
-  const isInState = ({ at }: Difference) => {
+  const name = mutated?.name ?? state!.name;
+  const old = leavesOf(mutated?.before ?? state!.before);
+  const isInState = ({ at }: ValueDifference) => {
     const [first = ''] = at.split(/[.[]/);
     return (
-      spoilt !== undefined ||
+      mutated !== undefined ||
       first === name ||
       (answer === undefined && !isRecord(call.result)) ||
       old.has(at)
@@ -78,17 +91,20 @@ export function drawCall(call: Call, differences: readonly Difference[]): DrawnC
   };
   const within = all.filter(isInState).map((each) => ({
     ...each,
-    at: !spoilt && each.at.startsWith(`${name}.`) ? each.at.slice(name.length + 1) : each.at,
+    at: !mutated && each.at.startsWith(`${name}.`) ? each.at.slice(name.length + 1) : each.at,
   }));
-  const said = all.filter((each) => !isInState(each));
-  const now = leavesOf(spoilt ? spoilt.before : state!.after);
+  const outputDifferences = all.filter((each) => !isInState(each));
+  const now = leavesOf(mutated ? mutated.before : state!.after);
   const names = new Set(within.map(({ at }) => at));
-  // A small state is shown whole. Of a large one, only what is wrong.
+  // A small state is shown in full. For a large one, only the wrong fields are.
   const isSmall =
-    old.size <= most &&
+    old.size <= maxValues &&
     [...old].every(([field, text]) => !text.startsWith('[') && (now.has(field) || names.has(field)));
-  const shown = isSmall ? [...new Set([...old.keys(), ...names])] : [...names].slice(0, most);
-  const stateOf = (leaves: ReadonlyMap<string, string>, side?: 'received' | 'expected'): readonly Cell[] =>
+  const shown = isSmall ? [...new Set([...old.keys(), ...names])] : [...names].slice(0, maxValues);
+  const stateOf = (
+    leaves: ReadonlyMap<string, string>,
+    side?: 'received' | 'expected',
+  ): readonly CallValue[] =>
     shown.flatMap((field) => {
       const place = side && within.find(({ at }) => at === field);
       const text = place ? place[side] : leaves.get(field);
@@ -99,62 +115,67 @@ export function drawCall(call: Call, differences: readonly Difference[]): DrawnC
         : [
             {
               name: isSmall ? '' : field,
-              text: bare(text),
+              text: unquote(text),
               isWrong: place !== undefined && side === 'received',
             },
           ];
     });
   return {
-    asked: words.length > 0 ? words.join(', ') : call.name,
+    asked: args.length > 0 ? args.join(', ') : call.name,
     before: stateOf(old),
     yours: {
-      answer: threw ?? resultOf(gave, said, 'received'),
+      answer: threw ?? resultOf(returned, outputDifferences, 'received'),
       after: threw ? [] : stateOf(now, 'received'),
     },
     ...(all.length > 0 && {
-      right: { answer: resultOf(gave, said, 'expected'), after: stateOf(now, 'expected') },
+      right: { answer: resultOf(returned, outputDifferences, 'expected'), after: stateOf(now, 'expected') },
     }),
   };
 }
 
-/** What differs. If nothing does, the whole of a small result. */
+/** The values that differ or, if none do, a result that is a single value. */
 function resultOf(
-  gave: ReadonlyMap<string, string>,
-  wrong: readonly Difference[],
+  returned: ReadonlyMap<string, string>,
+  wrong: readonly ValueDifference[],
   side: 'received' | 'expected',
-): readonly Cell[] {
-  const cells = wrong.slice(0, most).map((place): Cell => ({
-    name: gave.size > 1 || wrong.length > 1 ? place.at : '',
-    text: bare(place[side] ?? 'nothing'),
+): readonly CallValue[] {
+  const cells = wrong.slice(0, maxValues).map((place): CallValue => ({
+    name: returned.size > 1 || wrong.length > 1 ? place.at : '',
+    text: unquote(place[side] ?? 'nothing'),
     isWrong: side === 'received',
   }));
-  if (cells.length > 0 || gave.size > 1) return cells;
-  return [...gave].map(([name, text]) => ({ name: name && '', text: bare(text), isWrong: false }));
+  if (cells.length > 0 || returned.size > 1) return cells;
+  return [...returned].map(([name, text]) => ({ name: name && '', text: unquote(text), isWrong: false }));
 }
 
-/** The scalar values in a value, by their paths. A list is one value. */
-function leavesOf(value: Plain, path = ''): Map<string, string> {
-  if (!isRecord(value) || standIn(value) !== undefined) return new Map([[path, showPlain(value)]]);
+/** The leaves of a value, formatted and keyed by path. A list counts as one leaf. */
+function leavesOf(value: SerializedValue, path = ''): Map<string, string> {
+  if (!isRecord(value) || placeholderText(value) !== undefined)
+    return new Map([[path, formatSerialized(value)]]);
   return new Map(
-    Object.entries<Plain>(value).flatMap(([name, inside]) => [
+    Object.entries<SerializedValue>(value).flatMap(([name, inside]) => [
       ...leavesOf(inside, path === '' ? name : `${path}.${name}`),
     ]),
   );
 }
 
-/** `withdraw 251`, `from n2`, `term 5` */
-function inWords(value: Plain, name = ''): string {
-  if (standIn(value) !== undefined) return '';
-  if (isList(value)) return `${name} ${shortened(showPlain(value), 24)}`.trim();
-  if (!isRecord(value)) return `${name} ${bare(showPlain(value))}`.trim();
+/** Formats an argument: `withdraw 251`, `from n2`, `term 5`. */
+function formatArgument(value: SerializedValue, name = ''): string {
+  if (placeholderText(value) !== undefined) return '';
+  if (isList(value)) return `${name} ${truncate(formatSerialized(value), 24)}`.trim();
+  if (!isRecord(value)) return `${name} ${unquote(formatSerialized(value))}`.trim();
   const { kind, type = kind, ...fields } = value;
-  const simple = Object.entries<Plain>(fields).filter(([, each]) => !isList(each) && !isRecord(each));
+  const simple = Object.entries<SerializedValue>(fields).filter(
+    ([, each]) => !isList(each) && !isRecord(each),
+  );
   const one = simple.length === 1 && typeof type === 'string';
   return [
     ...(typeof type === 'string' ? [type] : []),
-    ...simple.slice(0, most).map(([field, each]) => `${one ? '' : `${field} `}${bare(showPlain(each))}`),
+    ...simple
+      .slice(0, maxValues)
+      .map(([field, each]) => `${one ? '' : `${field} `}${unquote(formatSerialized(each))}`),
   ].join(' ');
 }
 
-/** Without the quotes of code: a picture needs none. */
-const bare = (text: string): string => shortened(text.replace(/^'(.*)'$/, '$1'), 26);
+/** Removes the quotes around a string, and truncates it. */
+const unquote = (text: string): string => truncate(text.replace(/^'(.*)'$/, '$1'), 26);

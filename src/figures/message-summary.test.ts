@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allInWords, inFewWords, summarize } from './message-summary.ts';
+import { formatMessageSummary, abbreviateMessage, summarizeMessage } from './message-summary.ts';
 
 describe('a message', () => {
   it.each([
@@ -62,24 +62,24 @@ describe('a message', () => {
       'a heartbeat: after entry undefined of term undefined; committed up to undefined',
     ],
   ])('%j is %s', (message, kind, words) => {
-    const saying = summarize(message, 'message');
-    expect(saying.kind).toBe(kind);
-    expect(allInWords(saying)).toBe(words);
+    const summary = summarizeMessage(message, 'message');
+    expect(summary.kind).toBe(kind);
+    expect(formatMessageSummary(summary)).toBe(words);
   });
 
-  it('from a client is a request, and the one back to it an answer', () => {
-    expect(allInWords(summarize('set x 1', 'request'))).toBe('request “set x 1”');
-    expect(allInWords(summarize({ kind: 'done', output: 1 }, 'reply'))).toBe('response “1”');
-    expect(allInWords(summarize({ kind: 'not-leader', leader: 'n2' }, 'reply'))).toBe(
+  it('from a client is a request, and the one back to it a response', () => {
+    expect(formatMessageSummary(summarizeMessage('set x 1', 'request'))).toBe('request “set x 1”');
+    expect(formatMessageSummary(summarizeMessage({ kind: 'done', output: 1 }, 'reply'))).toBe('response “1”');
+    expect(formatMessageSummary(summarizeMessage({ kind: 'not-leader', leader: 'n2' }, 'reply'))).toBe(
       'response “redirect to n2”',
     );
-    expect(allInWords(summarize({ kind: 'not-leader', leader: null }, 'reply'))).toBe(
+    expect(formatMessageSummary(summarizeMessage({ kind: 'not-leader', leader: null }, 'reply'))).toBe(
       'response “leader unknown”',
     );
   });
 });
 
-describe('a message in few words', () => {
+describe('an abbreviated message', () => {
   it.each([
     ['ping', 'ping'],
     [7, '7'],
@@ -111,6 +111,6 @@ describe('a message in few words', () => {
     [undefined, 'undefined'],
     ['a very long message that goes on', 'a very long messa…'],
   ])('%j is “%s”', (message, words) => {
-    expect(inFewWords(message)).toBe(words);
+    expect(abbreviateMessage(message)).toBe(words);
   });
 });

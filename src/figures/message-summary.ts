@@ -1,9 +1,9 @@
 import type { Message, Reply } from '../systems/raft/types.ts';
 import { describe } from '../lib/text/describe-value.ts';
-import type { Role } from '../sim/index.ts';
+import type { MessageRole } from '../sim/index.ts';
 
-/** The kind of a message: each has its own shape. */
-export type Kind =
+/** The categories of messages that figures distinguish. */
+export type MessageCategory =
   | 'vote'
   | 'pre-vote'
   | 'append'
@@ -16,9 +16,12 @@ export type Kind =
   | 'answer'
   | 'other';
 
-/** A message in words, if its fields are known: a learner's server may send anything. */
+/**
+ * A description of a message. Any field of the message may be missing, because a learner's server can send
+ * anything.
+ */
 export interface MessageSummary {
-  readonly kind: Kind;
+  readonly kind: MessageCategory;
   /** Its name: `AppendEntries`, or `heartbeat` if it has no entries. */
   readonly name: string;
   /** Null if the message has none. */
@@ -29,25 +32,28 @@ export interface MessageSummary {
   readonly entries: number;
 }
 
-type Known = Message<unknown, unknown>;
-type Kinded<Kind extends Known['kind']> = Extract<Known, { readonly kind: Kind }>;
+type RaftMessage = Message<unknown, unknown>;
+type MessageOfKind<MessageCategory extends RaftMessage['kind']> = Extract<
+  RaftMessage,
+  { readonly kind: MessageCategory }
+>;
 
-/** Messages are immutable, so each is read only once. */
-const read = new WeakMap<object, MessageSummary>();
+/** Messages are immutable, so their summaries are cached. */
+const cache = new WeakMap<object, MessageSummary>();
 
-export function summarize(message: unknown, role: Role): MessageSummary {
-  if (typeof message !== 'object' || message === null) return readSummary(message, role);
-  let summary = read.get(message);
-  if (!summary) read.set(message, (summary = readSummary(message, role)));
+export function summarizeMessage(message: unknown, role: MessageRole): MessageSummary {
+  if (typeof message !== 'object' || message === null) return computeSummary(message, role);
+  let summary = cache.get(message);
+  if (!summary) cache.set(message, (summary = computeSummary(message, role)));
   return summary;
 }
 
-function readSummary(message: unknown, role: Role): MessageSummary {
+function computeSummary(message: unknown, role: MessageRole): MessageSummary {
   if (role === 'request')
     return { kind: 'request', name: 'request', term: null, says: `“${describe(message)}”`, entries: 0 };
   if (role === 'reply')
-    return { kind: 'answer', name: 'response', term: null, says: answerInWords(message), entries: 0 };
-  const { kind, term } = (message ?? {}) as Partial<Known>;
+    return { kind: 'answer', name: 'response', term: null, says: describeResponse(message), entries: 0 };
+  const { kind, term } = (message ?? {}) as Partial<RaftMessage>;
   const about = { name: kind ?? 'message', term: typeof term === 'number' ? term : null, entries: 0 };
   switch (kind) {
     case 'RequestVote':
@@ -55,51 +61,53 @@ function readSummary(message: unknown, role: Role): MessageSummary {
       return {
         ...about,
         kind: kind === 'PreVote' ? 'pre-vote' : 'vote',
-        says: candidacyInWords(message as Kinded<'RequestVote'>),
+        says: describeCandidateLog(message as MessageOfKind<'RequestVote'>),
       };
     case 'RequestVoteReply':
     case 'PreVoteReply': {
-      const { voteGranted } = message as Kinded<'RequestVoteReply'>;
+      const { voteGranted } = message as MessageOfKind<'RequestVoteReply'>;
       return { ...about, kind: voteGranted ? 'granted' : 'refused', says: voteGranted ? 'yes' : 'no' };
     }
     case 'AppendEntries':
-      return { ...about, ...appendInWords(message as Kinded<'AppendEntries'>) };
+      return { ...about, ...summarizeAppend(message as MessageOfKind<'AppendEntries'>) };
     case 'AppendEntriesReply':
-      return { ...about, ...appendedInWords(message as Kinded<'AppendEntriesReply'>) };
+      return { ...about, ...summarizeAppendReply(message as MessageOfKind<'AppendEntriesReply'>) };
     case 'InstallSnapshot': {
-      const { snapshot } = message as Kinded<'InstallSnapshot'>;
+      const { snapshot } = message as MessageOfKind<'InstallSnapshot'>;
       const says = `the state after entry ${snapshot?.last?.index}, of term ${snapshot?.last?.term}`;
       return { ...about, kind: 'snapshot', says };
     }
     case 'InstallSnapshotReply': {
-      const { matchIndex } = message as Kinded<'InstallSnapshotReply'>;
+      const { matchIndex } = message as MessageOfKind<'InstallSnapshotReply'>;
       return { ...about, kind: 'granted', says: `log matches up to entry ${matchIndex}` };
     }
     case 'TimeoutNow':
       return { ...about, kind: 'timeout-now', says: 'start an election immediately' };
     default:
-      return { ...about, kind: 'other', name: inFewWords(message, 30), says: '' };
+      return { ...about, kind: 'other', name: abbreviateMessage(message, 30), says: '' };
   }
 }
 
-const candidacyInWords = ({ lastLogIndex, lastLogTerm }: Kinded<'RequestVote'>): string =>
+const describeCandidateLog = ({ lastLogIndex, lastLogTerm }: MessageOfKind<'RequestVote'>): string =>
   lastLogIndex === 0
     ? 'the sender’s log is empty'
     : `the sender’s last entry is ${lastLogIndex}, of term ${lastLogTerm}`;
 
-function appendInWords(
-  message: Kinded<'AppendEntries'>,
+function summarizeAppend(
+  message: MessageOfKind<'AppendEntries'>,
 ): Pick<MessageSummary, 'kind' | 'name' | 'says' | 'entries'> {
   const { prevLogIndex, prevLogTerm, leaderCommit } = message;
   const entries = message.entries?.length ?? 0;
   const after = prevLogIndex === 0 ? 'from the start' : `after entry ${prevLogIndex} of term ${prevLogTerm}`;
   const committed = `committed up to ${leaderCommit}`;
   if (entries === 0) return { kind: 'heartbeat', name: 'heartbeat', says: `${after}; ${committed}`, entries };
-  const which = entriesInWords(prevLogIndex + 1, prevLogIndex + entries);
+  const which = formatEntryRange(prevLogIndex + 1, prevLogIndex + entries);
   return { kind: 'append', name: 'AppendEntries', says: `${which}, ${after}; ${committed}`, entries };
 }
 
-function appendedInWords(reply: Kinded<'AppendEntriesReply'>): Pick<MessageSummary, 'kind' | 'says'> {
+function summarizeAppendReply(
+  reply: MessageOfKind<'AppendEntriesReply'>,
+): Pick<MessageSummary, 'kind' | 'says'> {
   if (reply.success)
     return {
       kind: 'granted',
@@ -114,7 +122,7 @@ function appendedInWords(reply: Kinded<'AppendEntriesReply'>): Pick<MessageSumma
   return { kind: 'refused', says };
 }
 
-function answerInWords(message: unknown): string {
+function describeResponse(message: unknown): string {
   const reply = message as Partial<Reply> | null;
   if (reply?.kind === 'done') return `“${describe((reply as { output: unknown }).output)}”`;
   if (reply?.kind === 'not-leader') {
@@ -125,27 +133,27 @@ function answerInWords(message: unknown): string {
   return `“${describe(message)}”`;
 }
 
-/** `entry 4`, `entries 4 and 5`, `entries 4 to 6` */
-export const entriesInWords = (first: number, last: number): string =>
+/** Formats a range of log indexes: `entry 4`, `entries 4 and 5`, `entries 4 to 6`. */
+export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 
-/** `RequestVote of term 3` */
-export const nameInWords = ({ name, term, kind, says }: MessageSummary): string => {
+/** A message's name and term: `RequestVote of term 3`. */
+export const formatMessageName = ({ name, term, kind, says }: MessageSummary): string => {
   if (kind === 'request' || kind === 'answer') return `${name} ${says}`;
   const whole = kind === 'heartbeat' ? 'a heartbeat' : name;
   return term === null ? whole : `${whole} of term ${term}`;
 };
 
-/** `RequestVote of term 3: its last entry is 5, of term 2` */
-export const allInWords = (summary: MessageSummary): string => {
-  const name = nameInWords(summary);
+/** A message's name, term and content: `RequestVote of term 3: the sender’s last entry is 5, of term 2`. */
+export const formatMessageSummary = (summary: MessageSummary): string => {
+  const name = formatMessageName(summary);
   return summary.says === '' || summary.kind === 'request' || summary.kind === 'answer'
     ? name
     : `${name}: ${summary.says}`;
 };
 
 /** The fields that distinguish messages of one kind, most useful first. */
-const telling = [
+const identifyingFields = [
   'value',
   'text',
   'number',
@@ -167,15 +175,15 @@ const telling = [
   'correlationId',
 ];
 
-/** `entry A`, `ack 3`, `heartbeat`. */
-export function inFewWords(message: unknown, most = 18): string {
-  const words = fewWords(message);
-  return words.length <= most ? words : `${words.slice(0, most - 1).trimEnd()}…`;
+/** A short label for any message, truncated to `maxLength` characters: `entry A`, `ack 3`, `heartbeat`. */
+export function abbreviateMessage(message: unknown, maxLength = 18): string {
+  const words = shortLabel(message);
+  return words.length <= maxLength ? words : `${words.slice(0, maxLength - 1).trimEnd()}…`;
 }
 
-/** Short names for the messages of Raft, whose full names would fill the picture. */
-function raftInFewWords(message: object): string | undefined {
-  const known = message as Partial<Known>;
+/** Short labels for Raft's messages, whose full names take too much space. */
+function shortRaftLabel(message: object): string | undefined {
+  const known = message as Partial<RaftMessage>;
   switch (known.kind) {
     case 'RequestVote':
       return `vote ${known.term}?`;
@@ -197,20 +205,20 @@ function raftInFewWords(message: object): string | undefined {
   }
 }
 
-function fewWords(message: unknown): string {
+function shortLabel(message: unknown): string {
   if (message === null || typeof message !== 'object') return String(message);
-  if (Array.isArray(message)) return message.slice(0, 4).map(fewWords).join(' ');
-  const raft = raftInFewWords(message);
+  if (Array.isArray(message)) return message.slice(0, 4).map(shortLabel).join(' ');
+  const raft = shortRaftLabel(message);
   if (raft !== undefined) return raft;
   const { kind } = message as { readonly kind?: unknown };
   const { payload } = message as { readonly payload?: unknown };
-  // The meaning of the bytes is in a field beside them.
+  // An Aeron payload has a readable description next to its bytes.
   if (isObject(payload) && 'says' in payload) return String(payload.says);
-  const commands = fieldsNamed(message, ['command']).map(({ value }) => fewWords(value));
-  // The types of events say more than their positions.
+  const commands = fieldsNamed(message, ['command']).map(({ value }) => shortLabel(value));
+  // Event types are more informative than positions.
   const types = fieldsNamed(message, ['type']).map(({ value }) => String(value));
   const names = commands.length > 0 ? commands : types;
-  const [field] = names.length > 0 ? [] : fieldsNamed(message, telling);
+  const [field] = names.length > 0 ? [] : fieldsNamed(message, identifyingFields);
   const about = names.length > 0 ? names.slice(0, 3).join(' ') : field && String(field.value);
   if (typeof kind === 'string') return about === undefined ? kind : `${kind} ${about}`;
   if (about === undefined) return Object.keys(message).join(' ');
@@ -229,7 +237,7 @@ function fieldsNamed(message: object, names: readonly string[]): readonly Field[
     for (const key of names) {
       const found = level.flatMap((data) => {
         const value = (data as Readonly<Record<string, unknown>>)[key];
-        return isTelling(key, value) ? [{ key, value }] : [];
+        return isIdentifying(key, value) ? [{ key, value }] : [];
       });
       if (found.length > 0) return found;
     }
@@ -239,5 +247,5 @@ function fieldsNamed(message: object, names: readonly string[]): readonly Field[
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
-const isTelling = (key: string, value: unknown): boolean =>
+const isIdentifying = (key: string, value: unknown): boolean =>
   typeof value === 'string' || typeof value === 'number' || (key === 'command' && isObject(value));

@@ -2,30 +2,33 @@ import type { Recording, Time } from '../sim/index.ts';
 import { partitionPoint } from '../lib/data/partition-point.ts';
 import { latestStep, type IndexedTrace } from './trace-index.ts';
 
-/** A moment of a run: the number of events that have happened, and the time. Between two events, messages travel. */
-export interface Moment {
+/**
+ * A position in a run: the number of events that have happened, and the time. Time also advances between
+ * events, while messages are in flight.
+ */
+export interface Playhead {
   readonly event: number;
   readonly time: Time;
 }
 
-export const beginning: Moment = { event: 0, time: 0 };
+export const startOfRun: Playhead = { event: 0, time: 0 };
 
-/** The moment right after this many events, within the recorded part. */
-export function momentAfter({ trace: { events } }: Pick<Recording, 'trace'>, event: number): Moment {
+/** The position just after this many events, clamped to the trace. */
+export function playheadAfter({ trace: { events } }: Pick<Recording, 'trace'>, event: number): Playhead {
   const within = Math.min(Math.max(0, event), events.length);
   return { event: within, time: events[within - 1]?.at ?? 0 };
 }
 
-/** The moment at a time, after everything that happens then. */
-export function momentAt(
+/** The position at a time, after all events at that time. It's clamped to the run. */
+export function playheadAt(
   { trace: { events }, until }: Pick<Recording, 'trace' | 'until'>,
   time: Time,
-): Moment {
+): Playhead {
   const within = Math.min(Math.max(0, time), Math.max(until, events.at(-1)?.at ?? 0));
   return { event: partitionPoint(events, (event) => event.at <= within), time: within };
 }
 
-export const isOver = ({ trace, until }: IndexedTrace, { event, time }: Moment): boolean =>
+export const isAtEndOfRun = ({ trace, until }: IndexedTrace, { event, time }: Playhead): boolean =>
   event >= trace.events.length && time >= until;
 
 /** The event to describe: the first of a completed step or, within a step, the latest. Null before the first step. */
@@ -36,23 +39,28 @@ export function eventAt({ steps }: IndexedTrace, event: number): number | null {
 }
 
 /**
- * Where a lesson opens a run: at its end, or after the first step at or after a time or, if words are given, after the first one
- * with an event whose sentence contains them. A run that is paused there has not taken this step yet.
+ * The position at which a lesson opens a run. Without `time`, it's the end of the run, or the start if
+ * `isPaused`.
+ *
+ * @param find selects the first step at or after `time` with an event whose description contains this text
+ * @param describe returns the description of the event with an index
+ * @param isPaused whether to stop before that step rather than after it
  */
-export function openingAt(
+export function initialPlayhead(
   frames: IndexedTrace,
   time: Time | undefined,
   find: string | undefined,
-  tell: (event: number) => string,
+  describe: (event: number) => string,
   isPaused = false,
-): Moment {
-  if (time === undefined) return isPaused ? beginning : momentAt(frames, frames.until);
+): Playhead {
+  if (time === undefined) return isPaused ? startOfRun : playheadAt(frames, frames.until);
   const found =
     find !== undefined &&
     frames.steps.find(({ at, start, end }) => {
-      for (let event = start; at >= time && event < end; event++) if (tell(event).includes(find)) return true;
+      for (let event = start; at >= time && event < end; event++)
+        if (describe(event).includes(find)) return true;
       return false;
     });
-  if (!found) return momentAt(frames, time);
-  return isPaused ? { event: found.start, time: found.at } : momentAfter(frames, found.end);
+  if (!found) return playheadAt(frames, time);
+  return isPaused ? { event: found.start, time: found.at } : playheadAfter(frames, found.end);
 }

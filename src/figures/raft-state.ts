@@ -24,7 +24,7 @@ export function nodeRole(state: unknown): NodeRole | null {
 
 const fieldOf = (data: unknown, key: string): unknown => (isRecord(data) ? data[key] : undefined);
 
-/** The fields of a Raft server, read from its state. */
+/** The fields of a Raft server, extracted from its state. */
 export interface ServerFrame extends RaftServerView {
   readonly leader: NodeId | null;
   /** The nodes that voted for it; empty except for candidates. */
@@ -36,13 +36,14 @@ export interface ServerFrame extends RaftServerView {
   readonly members: readonly NodeId[] | null;
 }
 
-/** States are immutable, so each is read only once. */
-const read = new WeakMap<object, ServerFrame | null>();
+/** States are immutable, so the results are cached. */
+const cache = new WeakMap<object, ServerFrame | null>();
 
+/** Extracts the Raft fields from a node's state. Null if it isn't the state of a Raft server. */
 export function serverOf(state: unknown): ServerFrame | null {
   if (typeof state !== 'object' || state === null) return null;
-  let server = read.get(state);
-  if (server === undefined) read.set(state, (server = readServer(state)));
+  let server = cache.get(state);
+  if (server === undefined) cache.set(state, (server = readServer(state)));
   return server;
 }
 
@@ -52,18 +53,18 @@ export function serverOf(state: unknown): ServerFrame | null {
  */
 function readServer(state: object): ServerFrame | null {
   const observed = observe(state);
-  // A learner's log can hold anything.
+  // A learner's log can contain anything.
   if (!observed?.log.entries.every(isRecord)) return null;
   const { role, ...rest } = state as Readonly<Record<string, unknown>>;
   const all = isRecord(role) ? { ...rest, ...role } : rest;
-  const leads = observed.role === 'leader';
-  const stands = observed.role === 'candidate' || observed.role === 'pre-candidate';
+  const isLeader = observed.role === 'leader';
+  const isCandidate = observed.role === 'candidate' || observed.role === 'pre-candidate';
   return {
     ...observed,
     leader: observed.role === 'follower' && typeof all['leader'] === 'string' ? all['leader'] : null,
-    votes: stands && isNames(all['votes']) ? all['votes'] : [],
-    nextIndex: leads ? countsOf(all['nextIndex']) : null,
-    matchIndex: leads ? countsOf(all['matchIndex']) : null,
+    votes: isCandidate && isNames(all['votes']) ? all['votes'] : [],
+    nextIndex: isLeader ? countsOf(all['nextIndex']) : null,
+    matchIndex: isLeader ? countsOf(all['matchIndex']) : null,
     members: isNames(all['members']) ? all['members'] : null,
   };
 }

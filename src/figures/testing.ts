@@ -12,24 +12,27 @@ import {
 } from '../sim/index.ts';
 import { indexTrace, type IndexedTrace } from './trace-index.ts';
 
-/** Runs a cluster with this many servers. Every message takes 10 ms, unless the lines say otherwise. */
-export function run(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
+/**
+ * Runs a Raft cluster with this many servers. Every message takes 10 ms, unless the scenario lines change
+ * that.
+ */
+export function runCluster(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
   const system = raftSystem({ servers: serversOf(count), preVote: false, ...options });
   const text = `seed 1\nlatency 10ms\n${lines}`;
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 
-export const film = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
-  indexTrace(run(count, lines, options));
+export const indexedRun = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
+  indexTrace(runCluster(count, lines, options));
 
 export const serversOf = (count: number): NodeId[] => Array.from({ length: count }, (_, at) => `n${at + 1}`);
 
-/** n1 leads from 120 ms on, and gets two requests. */
-export const calm =
+/** n1 is the leader from 120 ms on, and receives two requests. */
+export const faultFreeScript =
   'at 100ms fire election of n1\nat 200ms client c sends set x 1 to n1\nat 210ms client c sends set y 2 to n1\n';
 
-/** Everything that can go wrong in a network and with nodes. */
-export const stormy = `latency 5ms to 20ms
+/** A scenario with every common network and node fault. */
+export const faultyScript = `latency 5ms to 20ms
 loss 5%
 reordering 5%
 at 100ms fire election of n1
@@ -51,7 +54,7 @@ interface State {
 }
 
 /** n1 forwards its requests to n2 and n3, which store them. */
-export const relay: System<State, string, string, string> = {
+export const relaySystem: System<State, string, string, string> = {
   nodes: ['n1', 'n2', 'n3'],
   program: (node): Program<State, string, string, string> => ({
     init: () => ({ role: node === 'n1' ? 'leader' : 'follower', taken: [] }),

@@ -1,16 +1,16 @@
 import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
-import type { Cut } from '../../figures/cluster-state.ts';
+import type { CutLink } from '../../figures/cluster-state.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { readDeed } from '../../features/cluster-lab/command.ts';
+import { parseLabCommand } from '../../features/cluster-lab/command.ts';
 import {
   machineActions,
   messageActions,
   serverActions,
   toggleLink,
 } from '../../features/cluster-lab/actions.ts';
-import { Ask, Line } from './AskAndLine.tsx';
-import type { ChosenThing } from './chosen.ts';
+import { ClientCommandForm, ScenarioCommandForm } from './CommandForms.tsx';
+import type { ResolvedSelection } from './selection.ts';
 import { Button, ButtonPair, ButtonRow, Select } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { ActionList } from '../figures/Timeline/FaultMenu.tsx';
@@ -18,16 +18,16 @@ import { useInView, useIsBelow } from '../ui/useInView.ts';
 import styles from './Lab.module.css';
 
 interface ActionsPanelProps {
-  readonly chosen: ChosenThing;
+  readonly chosen: ResolvedSelection;
   readonly act: (what: readonly Intervention[]) => void;
   readonly nodes: readonly NodeId[];
-  readonly cuts: readonly Cut[];
+  readonly cuts: readonly CutLink[];
   /** An action now starts another future. */
   readonly forks: boolean;
   readonly system: Scenario;
   /** The client that sends the reader’s next request. */
   readonly client: NodeId;
-  /** Describes the last action. */
+  /** Whether an action now would branch the run. */
   readonly done: string;
   readonly onUndo?: () => void;
   readonly lab: RefObject<Element | null>;
@@ -35,33 +35,33 @@ interface ActionsPanelProps {
   readonly onClose: () => void;
 }
 
-/** The actions that are possible at this moment, on the selected thing and on the whole cluster. */
+/** The actions available at the playhead, for the selection and for the whole cluster. */
 export function ActionsPanel(props: ActionsPanelProps) {
   const { chosen, act, nodes, cuts, forks, system, client, done, onUndo, lab, onClose } = props;
   const to = chosen?.kind === 'server' ? chosen.server.node : null;
   const place = useRef<HTMLDivElement>(null);
   const isBelow = useIsBelow(place);
   const isSheet = useInView(lab) && isBelow && chosen !== null;
-  // The sheet may cover the selected thing.
+  // The sheet may cover the selection.
   useEffect(() => {
     if (isSheet && lab.current!.getBoundingClientRect().top > 0) lab.current!.scrollIntoView();
   }, [isSheet, lab]);
   return (
-    <Panel className={styles.bench}>
+    <Panel className={styles.controls}>
       <div ref={place} className={styles.chosen}>
         {chosen === null || isSheet ? (
-          <Nothing act={act} anyCut={cuts.length > 0} />
+          <NetworkActions act={act} anyCut={cuts.length > 0} />
         ) : (
-          <ToChosen {...{ chosen, nodes, cuts, act }} />
+          <SelectionActions {...{ chosen, nodes, cuts, act }} />
         )}
       </div>
       {isSheet && (
         <Sheet onClose={onClose}>
-          <ToChosen {...{ chosen, nodes, cuts, act }} />
+          <SelectionActions {...{ chosen, nodes, cuts, act }} />
         </Sheet>
       )}
-      <Ask {...{ nodes, act, to, system, client }} />
-      <Line {...{ nodes, act, system }} />
+      <ClientCommandForm {...{ nodes, act, to, system, client }} />
+      <ScenarioCommandForm {...{ nodes, act, system }} />
       <p className={styles.last}>
         {forks ? (
           <>Acting at this earlier time starts a second run. You can compare it with the original.</>
@@ -80,10 +80,7 @@ export function ActionsPanel(props: ActionsPanelProps) {
   );
 }
 
-/**
- * The actions on the selected thing. They are at the bottom of the window while their place in the panel is further
- * down.
- */
+/** A bottom sheet for the selection's actions, used while their place in the panel is below the viewport. */
 const Sheet = ({ onClose, children }: { readonly onClose: () => void; readonly children: ReactNode }) =>
   createPortal(
     <aside className={styles.sheet} aria-label="Actions for the selection">
@@ -95,12 +92,12 @@ const Sheet = ({ onClose, children }: { readonly onClose: () => void; readonly c
     document.body,
   );
 
-function ToChosen({
+function SelectionActions({
   chosen,
   nodes,
   cuts,
   act,
-}: { readonly chosen: NonNullable<ChosenThing> } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
+}: { readonly chosen: NonNullable<ResolvedSelection> } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
   if (chosen.kind === 'message')
     return (
       <>
@@ -119,7 +116,7 @@ function ToChosen({
         <ActionList actions={serverActions(chosen.server)} onAct={act} hasKeys />
         <Links node={chosen.server.node} {...{ nodes, cuts, act }} />
         <ButtonRow>
-          <Setting label="Set disk latency" lines={disksOf(chosen.server.node)} act={act} />
+          <Setting label="Set disk latency" lines={diskLatenciesOf(chosen.server.node)} act={act} />
         </ButtonRow>
       </details>
     </>
@@ -161,10 +158,11 @@ function Links({
 }
 
 const latencies = ['latency 5ms to 15ms', 'latency 10ms', 'latency 30ms to 90ms', 'latency about 20ms'];
-const disksOf = (node: NodeId) => ['0ms', '100ms', '900ms'].map((time) => `syncs take ${time} on ${node}`);
+const diskLatenciesOf = (node: NodeId) =>
+  ['0ms', '100ms', '900ms'].map((time) => `syncs take ${time} on ${node}`);
 const losses = ['loss 0%', 'loss 10%', 'loss 30%'];
 
-function Nothing({
+function NetworkActions({
   act,
   anyCut,
 }: {
@@ -185,7 +183,7 @@ function Nothing({
   );
 }
 
-/** A menu of settings, in the words of the scenario language. */
+/** A menu whose options are commands in the scenario language. */
 function Setting({
   label,
   lines,
@@ -199,7 +197,7 @@ function Setting({
     <Select
       aria-label={label}
       value=""
-      onChange={({ currentTarget }) => act([readDeed(currentTarget.value, {})])}
+      onChange={({ currentTarget }) => act([parseLabCommand(currentTarget.value, {})])}
     >
       <option value="" disabled>
         {label}

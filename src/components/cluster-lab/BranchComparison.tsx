@@ -1,25 +1,25 @@
 import { useMemo } from 'react';
-import { findDivergence } from '../../features/cluster-lab/compare.ts';
-import type { Two } from '../../features/cluster-lab/lab.ts';
+import { findDivergence } from '../../features/cluster-lab/divergence.ts';
+import type { ForkedBranches } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { nameOf } from './LabPicture.tsx';
+import { branchNames } from './LabTimeline.tsx';
 import type { LabController } from './useLab.ts';
 import { Button, ButtonPair } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
 
-interface FuturesProps {
-  readonly futures: Two;
-  /** The frames of the future that is shown, and of the other one. */
+interface BranchComparisonProps {
+  readonly futures: ForkedBranches;
+  /** The traces of the branch that is shown, and of the other one. */
   readonly frames: IndexedTrace;
   readonly other: IndexedTrace | null;
   readonly goTo: (event: number) => void;
   readonly controller: LabController;
 }
 
-/** Shows where two futures differ, and lets the reader switch between them or keep one. */
-export function Futures({ futures, frames, other, goTo, controller }: FuturesProps) {
+/** Shows where two branches of a run diverge, and lets the reader switch between them or keep one. */
+export function BranchComparison({ futures, frames, other, goTo, controller }: BranchComparisonProps) {
   const { from, shown } = futures;
-  const parting = useMemo(() => {
+  const divergence = useMemo(() => {
     if (other === null) return null;
     const [first, second] = shown === 'first' ? [frames, other] : [other, frames];
     return findDivergence(first, second, from.event);
@@ -29,16 +29,16 @@ export function Futures({ futures, frames, other, goTo, controller }: FuturesPro
       <ButtonPair role="group" aria-label="Compared runs">
         {(['first', 'second'] as const).map((which) => (
           <Button key={which} aria-pressed={shown === which} onClick={() => controller.show(which)}>
-            {nameOf[which]}
+            {branchNames[which]}
           </Button>
         ))}
       </ButtonPair>
       <Button onClick={controller.keep}>Keep only this run</Button>
       <p>
-        {parting ? (
+        {divergence ? (
           <>
-            {parting.sentence}{' '}
-            <Button look="link" onClick={() => goTo(parting.event)}>
+            {divergence.sentence}{' '}
+            <Button look="link" onClick={() => goTo(divergence.event)}>
               Go to the first difference
             </Button>
           </>

@@ -1,18 +1,18 @@
 import { Suspense, useRef } from 'react';
 import { late } from '../ui/lazy.ts';
 import { useNearView } from '../ui/useNearView.ts';
-import { NotLoaded, Waiting } from './Waiting.tsx';
+import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
 const PresetLab = late(
   () => import(/* webpackChunkName: "lockstep-lab" */ './PresetLab.tsx').then(({ PresetLab }) => PresetLab),
-  NotLoaded,
+  LabLoadError,
 );
 
 interface ClusterLabProps {
   /** A file of src/systems/raft/scenarios that is one of the presets (src/features/cluster-lab/presets.ts). */
   readonly preset: string;
-  /** Its title, and what to watch. From src/plugins/remark-lesson-files.ts. */
+  /** JSON with the preset's `title` and what to `watch`, added by src/plugins/remark-lesson-files.ts. */
   readonly about: string;
 }
 
@@ -22,21 +22,21 @@ interface ClusterLabProps {
  */
 export function ClusterLab({ preset, about }: ClusterLabProps) {
   const { title, watch } = JSON.parse(about) as { readonly title: string; readonly watch: string };
-  const room = useRef<HTMLElement>(null);
-  const near = useNearView(room, '400px');
+  const figure = useRef<HTMLElement>(null);
+  const near = useNearView(figure, '400px');
   return (
-    <figure ref={room} className={styles.figure} data-lab={preset}>
+    <figure ref={figure} className={styles.figure} data-lab={preset}>
       <div className={styles.about}>
         <p className={styles.title}>{title}</p>
         <p>{watch}</p>
       </div>
       <div className={styles.room}>
         {near ? (
-          <Suspense fallback={<Waiting />}>
+          <Suspense fallback={<LabPlaceholder />}>
             <PresetLab preset={preset} />
           </Suspense>
         ) : (
-          <Waiting />
+          <LabPlaceholder />
         )}
       </div>
     </figure>

@@ -1,20 +1,20 @@
 import { useMemo } from 'react';
-import { frameAt, leaderOf, type Frame, type NodeFrame } from '../../figures/cluster/frame.ts';
-import { logInWords, messageInWords, roleInWords } from '../../figures/cluster/words.ts';
-import type { Moment } from '../../figures/playhead.ts';
+import { frameAt, leaderOf, type ClusterFrame, type NodeFrame } from '../../figures/cluster/frame.ts';
+import { formatLogTerms, formatFlight, formatRole } from '../../figures/cluster/format.ts';
+import type { Playhead } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import type { Selection } from '../figures/inspector/Details.tsx';
+import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './ClusterList.module.css';
 
 interface ClusterListProps {
   readonly frames: IndexedTrace;
-  readonly playhead: Moment;
-  readonly selected?: Selection | null;
-  readonly onSelect?: (selected: Selection | null) => void;
+  readonly playhead: Playhead;
+  readonly selected?: InspectorSelection | null;
+  readonly onSelect?: (selected: InspectorSelection | null) => void;
 }
 
-/** The same moment as tables, with everything that the picture shows, for readers who cannot see it or prefer text. */
+/** The cluster at the playhead as tables and lists: a complete text alternative to the diagram. */
 export function ClusterList({ frames, playhead, selected = null, onSelect }: ClusterListProps) {
   const { event, time } = playhead;
   const frame = useMemo(() => frameAt(frames, { event, time }), [frames, event, time]);
@@ -28,7 +28,7 @@ export function ClusterList({ frames, playhead, selected = null, onSelect }: Clu
   );
 }
 
-type PartProps = Pick<ClusterListProps, 'selected' | 'onSelect'> & { readonly frame: Frame };
+type PartProps = Pick<ClusterListProps, 'selected' | 'onSelect'> & { readonly frame: ClusterFrame };
 
 function Servers({ frame, selected, onSelect }: PartProps) {
   const leader = leaderOf(frame.nodes);
@@ -49,7 +49,7 @@ function Servers({ frame, selected, onSelect }: PartProps) {
           {frame.nodes.map((node) => (
             <tr key={node.name}>
               <th scope="row">
-                <Choice
+                <SelectButton
                   words={node.name}
                   isChosen={selected?.kind === 'node' && selected.name === node.name}
                   onChoose={(chosen) => onSelect?.(chosen ? { kind: 'node', name: node.name } : null)}
@@ -70,7 +70,7 @@ function Server({ node }: { readonly node: NodeFrame }) {
   if (!server)
     return (
       <>
-        <td>{roleInWords(node)}</td>
+        <td>{formatRole(node)}</td>
         <td colSpan={6} />
       </>
     );
@@ -79,13 +79,13 @@ function Server({ node }: { readonly node: NodeFrame }) {
   return (
     <>
       <td>
-        {roleInWords(node)}
+        {formatRole(node)}
         {follows}
         {votes}
       </td>
       <td>{server.currentTerm}</td>
       <td>{server.votedFor ?? 'nobody'}</td>
-      <td>{logInWords(server)}</td>
+      <td>{formatLogTerms(server)}</td>
       <td>{status === 'down' ? '' : server.commitIndex}</td>
       <td>{status === 'down' ? '' : server.lastApplied}</td>
       <td>{timers.map(({ name, left }) => `${name}, ${Math.ceil(left)} ms`).join('; ')}</td>
@@ -104,11 +104,11 @@ function Messages({ frame, selected, onSelect }: PartProps) {
     <>
       <h4>{flights.length === 0 ? 'No messages in flight' : 'Messages in flight'}</h4>
       <ul>
-        {flights.slice(0, most).map(({ flight, fate, progress }) => (
+        {flights.slice(0, maxListedMessages).map(({ flight, fate, progress }) => (
           <li key={flight.number}>
             <span>
-              <Choice
-                words={messageInWords(flight, fate)}
+              <SelectButton
+                words={formatFlight(flight, fate)}
                 isChosen={selected?.kind === 'message' && selected.number === flight.number}
                 onChoose={(chosen) => onSelect?.(chosen ? { kind: 'message', number: flight.number } : null)}
               />
@@ -119,14 +119,16 @@ function Messages({ frame, selected, onSelect }: PartProps) {
           </li>
         ))}
       </ul>
-      {flights.length > most && <p className={styles.aside}>And {flights.length - most} more.</p>}
+      {flights.length > maxListedMessages && (
+        <p className={styles.aside}>And {flights.length - maxListedMessages} more.</p>
+      )}
     </>
   );
 }
 
-const most = 60;
+const maxListedMessages = 60;
 
-function Links({ frame: { cuts } }: { readonly frame: Frame }) {
+function Links({ frame: { cuts } }: { readonly frame: ClusterFrame }) {
   if (cuts.length === 0) return null;
   return (
     <>
@@ -142,13 +144,13 @@ function Links({ frame: { cuts } }: { readonly frame: Frame }) {
   );
 }
 
-function Clients({ frame: { asked } }: { readonly frame: Frame }) {
-  if (asked.length === 0) return null;
+function Clients({ frame: { pendingRequests } }: { readonly frame: ClusterFrame }) {
+  if (pendingRequests.length === 0) return null;
   return (
     <>
       <h4>Waiting clients</h4>
       <ul>
-        {asked.map(({ client, request, command, to, since }) => (
+        {pendingRequests.map(({ client, request, command, to, since }) => (
           <li key={`${client} ${request}`}>
             {client} sent “{String(command)}” to {to} at {since} ms
           </li>
@@ -158,13 +160,13 @@ function Clients({ frame: { asked } }: { readonly frame: Frame }) {
   );
 }
 
-interface ChoiceProps {
+interface SelectButtonProps {
   readonly words: string;
   readonly isChosen: boolean;
   readonly onChoose: (chosen: boolean) => void;
 }
 
-function Choice({ words, isChosen, onChoose }: ChoiceProps) {
+function SelectButton({ words, isChosen, onChoose }: SelectButtonProps) {
   return (
     <Button look="link" aria-pressed={isChosen} onClick={() => onChoose(!isChosen)}>
       {words}

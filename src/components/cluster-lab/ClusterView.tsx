@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Cut } from '../../figures/cluster-state.ts';
+import type { CutLink } from '../../figures/cluster-state.ts';
 import {
   clusterFrame,
   clusterLayout,
@@ -8,7 +8,7 @@ import {
   type Traffic,
   type TrafficKind,
 } from '../../figures/diagram/cluster.ts';
-import { widths, type Layout, type Point } from '../../figures/diagram/diagram.ts';
+import { layoutWidths, type DiagramLayout, type DiagramPoint } from '../../figures/diagram/diagram.ts';
 import { distance } from '../../figures/diagram/geometry.ts';
 import { actionsIn } from '../../figures/diagram/run.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
@@ -16,10 +16,10 @@ import type { NodeId } from '../../sim/index.ts';
 import { electionTimer, machineActions } from '../../features/cluster-lab/actions.ts';
 import { FrameView } from '../figures/LiveDiagram/FrameView.tsx';
 import { Legend, LegendEntry } from '../figures/LiveDiagram/Legend.tsx';
-import type { Clock } from '../figures/inspector/live.ts';
+import type { PlayheadStore } from '../figures/inspector/animated-store.ts';
 import { Button, Select } from '../ui/Button.tsx';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
-import { chosenIn } from './chosen.ts';
+import { resolveSelection } from './selection.ts';
 import type { LabController } from './useLab.ts';
 import type { LabView } from './useLabView.ts';
 import styles from './ClusterView.module.css';
@@ -46,7 +46,7 @@ export function ClusterView({
   readonly view: LabView;
 }) {
   const { clock, lab } = controller;
-  const { frames } = view.story;
+  const { frames } = view.model;
   const { cuts, flights } = view.frame;
   const frame = useMemo(() => clusterFrame(frames, lab.moment, electionTimer), [frames, lab.moment]);
   return (
@@ -86,7 +86,7 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
     if (selected?.kind === 'node') pick(selected.name);
   }, [selected]);
   const name = names.find((each) => each === picked) ?? names[0]!;
-  const chosen = chosenIn(frame, { kind: 'node', name });
+  const chosen = resolveSelection(frame, { kind: 'node', name });
   const actions =
     chosen?.kind === 'server'
       ? machineActions(chosen.server).filter(({ key }) => commonFaults.includes(key))
@@ -102,7 +102,7 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
           <option key={each}>{each}</option>
         ))}
       </Select>
-      {actions.map(({ label, key, means, does }) => (
+      {actions.map(({ label, key, description: means, interventions: does }) => (
         // Restart replaces Crash, and keeps its focus.
         <Button
           key={key === 'r' ? 'c' : key}
@@ -119,9 +119,9 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
 
 interface NetworkProps {
   readonly frames: IndexedTrace;
-  readonly clock: Clock;
-  readonly cuts: readonly Cut[];
-  readonly layout: Layout;
+  readonly clock: PlayheadStore;
+  readonly cuts: readonly CutLink[];
+  readonly layout: DiagramLayout;
 }
 
 function Network({ frames, clock, cuts, layout }: NetworkProps) {
@@ -141,7 +141,7 @@ function Network({ frames, clock, cuts, layout }: NetworkProps) {
           `M${secondHalf.map((fraction) => print(places.pointOn(from, to, fraction))).join(' ')}`,
       )
       .join('');
-  const viewBox = `0 0 ${widths[layout]} ${places.height}`;
+  const viewBox = `0 0 ${layoutWidths[layout]} ${places.height}`;
   return (
     <>
       <svg className={styles.layer} viewBox={viewBox} aria-hidden>
@@ -204,10 +204,10 @@ function Messages({ frames, clock, places, viewBox }: MessagesProps) {
   );
 }
 
-const print = ([x, y]: Point) => `${Math.round(x * 4) / 4},${Math.round(y * 4) / 4}`;
+const print = ([x, y]: DiagramPoint) => `${Math.round(x * 4) / 4},${Math.round(y * 4) / 4}`;
 
 /** An arrowhead at one point that aims at another. */
-function marker(at: Point, toward: Point): string {
+function marker(at: DiagramPoint, toward: DiagramPoint): string {
   const length = distance(at, toward);
   const [dx, dy] = [(toward[0] - at[0]) / length, (toward[1] - at[1]) / length];
   const corner = (ahead: number, aside: number) =>

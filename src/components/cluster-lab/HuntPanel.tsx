@@ -4,42 +4,45 @@ import useBaseUrl from '@docusaurus/useBaseUrl';
 import { huntSystemName } from '../../systems/raft/hunts/index.ts';
 import type { Scenario, Time } from '../../sim/index.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
-import { answerOf, exerciseOf, type Hunted } from '../../features/cluster-lab/hunt.ts';
+import { toHuntSolution, exerciseOf, type ActiveHunt } from '../../features/cluster-lab/hunt.ts';
 import { useExerciseTitle } from '../progress/useMap.ts';
 import { Button, ButtonPair, ButtonRow } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
-import type { FromLab } from '../exercise/useHuntLab.ts';
+import type { LabHandoff } from '../exercise/useHuntLab.ts';
 import { SeedField } from './SeedField.tsx';
 import type { LabController } from './useLab.ts';
 import styles from './Lab.module.css';
 
 interface HuntPanelProps {
-  readonly hunted: Hunted;
+  readonly hunted: ActiveHunt;
   readonly scenario: Scenario;
   readonly controller: Pick<LabController, 'retry' | 'rewrite'>;
-  /** When the shown run broke a promise, if it did. */
+  /** When the run violated an invariant, if it did. */
   readonly brokenAt: Time | undefined;
 }
 
-/** Says which hunt this is, and turns the run into its answer. The rules are hidden, because one of them is the bug. */
+/**
+ * Shows the bug hunt's goal, and lets the reader use the run as their solution. The protocol options are
+ * hidden, because one of them is the bug.
+ */
 export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelProps) {
   const { hunt, isRepaired } = hunted;
   const exercise = exerciseOf(hunt);
   const title = useExerciseTitle(exercise);
   const path = useBaseUrl(exercisePath(exercise));
   const history = useHistory();
-  const take = () =>
+  const submitAsSolution = () =>
     history.push(path, {
-      answer: answerOf(hunt, scenario, isRepaired ? undefined : brokenAt),
-    } satisfies FromLab);
+      answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : brokenAt),
+    } satisfies LabHandoff);
   const { retry, rewrite } = controller;
   const choose = (repaired: boolean) => rewrite({ ...scenario, system: huntSystemName(hunt, repaired) });
   return (
-    <Panel className={styles.bench} role="group" aria-label="Bug hunt">
+    <Panel className={styles.controls} role="group" aria-label="Bug hunt">
       <p className={styles.title}>Bug hunt: {title}</p>
       <p className={styles.aside}>{hunt.promise} Find a run in which these servers violate this guarantee.</p>
       <ButtonRow>
-        <Button look="primary" onClick={take}>
+        <Button look="primary" onClick={submitAsSolution}>
           Use as my solution
         </Button>
         <Link to={exercisePath(exercise)}>Back to the bug hunt</Link>

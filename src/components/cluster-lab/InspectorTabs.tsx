@@ -1,12 +1,12 @@
 import { useCallback } from 'react';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { labKeys } from '../../features/cluster-lab/keys.ts';
+import { labKeys } from '../../features/cluster-lab/shortcuts.ts';
 import { ClusterList } from './ClusterList.tsx';
-import { Details } from '../figures/inspector/Details.tsx';
+import { SelectionDetails } from '../figures/inspector/SelectionDetails.tsx';
 import { EventList } from '../figures/inspector/EventList.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { Tabs } from '../ui/Tabs.tsx';
-import { MyNode } from './MyNode.tsx';
+import { OwnServerPanel } from './OwnServerPanel.tsx';
 import { ScriptPanel } from './ScriptPanel.tsx';
 import type { LabView } from './useLabView.ts';
 import type { LabController } from './useLab.ts';
@@ -26,7 +26,7 @@ export function InspectorTabs({ controller, view, frames, page }: InspectorTabsP
   const { selected, select, goTo } = view;
   const toEvent = useCallback((event: number) => goTo(event + 1), [goTo]);
   return (
-    <Panel className={styles.known}>
+    <Panel className={styles.inspector}>
       <Tabs
         label="About this run"
         panels={[
@@ -38,14 +38,14 @@ export function InspectorTabs({ controller, view, frames, page }: InspectorTabsP
           },
           {
             name: 'Selection',
-            show: () => <Details {...{ frames, selected }} playhead={moment} onEvent={toEvent} />,
+            show: () => <SelectionDetails {...{ frames, selected }} playhead={moment} onEvent={toEvent} />,
           },
           {
             name: 'State',
             show: () => <ClusterList {...{ frames, selected }} playhead={moment} onSelect={select} />,
           },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
-          { name: 'My server', show: () => <MyNode controller={controller} /> },
+          { name: 'My server', show: () => <OwnServerPanel controller={controller} /> },
           { name: 'Shortcuts', show: () => <KeysPanel /> },
         ]}
       />

@@ -1,29 +1,29 @@
 import type { Trace } from '../../sim/index.ts';
 import { formatList } from '../../lib/text/format-list.ts';
-import type { Run } from '../../features/cluster-lab/engine.ts';
-import { violationsIn, type JudgedInvariant } from '../../features/cluster-lab/invariant-monitor.ts';
+import type { EngineRun } from '../../features/cluster-lab/engine.ts';
+import { violationsIn, type InvariantStatus } from '../../features/cluster-lab/invariant-monitor.ts';
 import { Button } from '../ui/Button.tsx';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import styles from './Lab.module.css';
 
 interface InvariantsProps {
-  readonly judged: readonly JudgedInvariant[];
+  readonly judged: readonly InvariantStatus[];
   readonly trace: Trace;
   readonly goTo: (event: number) => void;
-  readonly run: Run | undefined;
+  readonly run: EngineRun | undefined;
 }
 
-const marks: Readonly<Record<JudgedInvariant['kind'], { readonly word: string; readonly path: string }>> = {
+const marks: Readonly<Record<InvariantStatus['kind'], { readonly word: string; readonly path: string }>> = {
   kept: { word: 'holds', path: 'M2 7.5l3.5 3.5L12 3.5' },
   broken: { word: 'violated', path: 'M3 3l8 8m0-8l-8 8' },
   unknown: { word: 'unknown', path: 'M4.5 5a2.5 2.5 0 1 1 3.6 2.2Q7 7.8 7 9m0 2.8v.01' },
 };
 
-/** The invariants of the cluster, and whether this run kept them. */
+/** The cluster's invariants, and whether each holds in this run. */
 export function Invariants({ judged, trace, goTo, run }: InvariantsProps) {
-  const whys = new Set(judged.flatMap((each) => (each.kind === 'unknown' ? [each.sentence] : [])));
+  const reasons = new Set(judged.flatMap((each) => (each.kind === 'unknown' ? [each.sentence] : [])));
   return (
-    <div className={styles.promises}>
+    <div className={styles.invariants}>
       <ul className={styles.kept} aria-label="Invariants">
         {judged.map(({ invariant, kind }) => (
           <li key={invariant} className={kind === 'kept' ? undefined : styles[kind]}>
@@ -51,7 +51,7 @@ export function Invariants({ judged, trace, goTo, run }: InvariantsProps) {
             </Button>
           </p>
         ))}
-        {[...whys].map((why) => (
+        {[...reasons].map((why) => (
           <p key={why}>
             Couldn’t check{' '}
             {formatList(
@@ -70,6 +70,6 @@ export function Invariants({ judged, trace, goTo, run }: InvariantsProps) {
   );
 }
 
-/** Whether the run stopped because its trace is full. A run that ended with a broken rule shows that itself. */
-const isFull = (run: Run | undefined): boolean =>
+/** Whether the run stopped at the limit on events, rather than at a violation. */
+const isFull = (run: EngineRun | undefined): boolean =>
   run?.recording.halted === true && run.recording.trace.events.at(-1)?.kind !== 'broke';

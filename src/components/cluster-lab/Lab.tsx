@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Trace } from '../../sim/index.ts';
-import type { Lab as State } from '../../features/cluster-lab/lab.ts';
-import { storedNode } from '../../features/exercise/stored.ts';
+import type { ClusterLabState as State } from '../../features/cluster-lab/lab-state.ts';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
-import { useAddress } from './useUrlState.ts';
+import { useUrlState } from './useUrlState.ts';
 import { useLab } from './useLab.ts';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
@@ -12,9 +12,12 @@ import styles from './Lab.module.css';
 
 export interface LabProps {
   readonly opening: () => State;
-  /** Whether the servers run the learner’s own node from the start. */
+  /** Whether the servers run the learner's code from the start. */
   readonly own?: boolean;
-  /** Whether the lab has its own page. It then updates the address, and its keys work wherever the focus is. */
+  /**
+   * Whether the lab has its own page. It then updates the URL, and its shortcuts also work while nothing has
+   * the focus.
+   */
   readonly page?: boolean;
   /** Whether the reader followed a link to the lab, which then takes the focus. */
   readonly focused?: boolean;
@@ -23,9 +26,9 @@ export interface LabProps {
 /** The cluster lab: a run that the reader can inspect and change at any moment. */
 export function Lab({ opening, own = false, page = false, focused = false }: LabProps) {
   const controller = useLab(opening, own);
-  const first = useFrames(controller.run?.recording.trace);
-  const second = useFrames(controller.other?.recording.trace);
-  useAddress(controller.lab, controller.own !== null, page);
+  const first = useIndexedTrace(controller.run?.recording.trace);
+  const second = useIndexedTrace(controller.other?.recording.trace);
+  useUrlState(controller.lab, controller.own !== null, page);
   const [problem, setProblem] = useState<string>();
   useEffect(() => setProblem(controller.problem), [controller.problem]);
   return (
@@ -36,7 +39,7 @@ export function Lab({ opening, own = false, page = false, focused = false }: Lab
             The last run of your server on this page didn’t finish, so the lab is running the course’s code
             instead.
           </span>
-          <Button onClick={() => controller.runAnswer(storedNode() ?? null)}>Run my server anyway</Button>
+          <Button onClick={() => controller.runAnswer(savedRaftNode() ?? null)}>Run my server anyway</Button>
         </Notice>
       )}
       {problem !== undefined && (
@@ -55,16 +58,16 @@ export function Lab({ opening, own = false, page = false, focused = false }: Lab
 }
 
 /**
- * The frames of a run are extended when it grows. The frames of both futures are kept, so that the reader can switch
- * between them.
+ * Indexes a trace incrementally as it grows. The indexes of both branches are cached, so that switching
+ * between them is fast.
  */
-function useFrames(trace: Trace | undefined): IndexedTrace | undefined {
-  const known = useRef(new WeakMap<Trace, IndexedTrace>());
+function useIndexedTrace(trace: Trace | undefined): IndexedTrace | undefined {
+  const cache = useRef(new WeakMap<Trace, IndexedTrace>());
   const last = useRef<IndexedTrace>(undefined);
   return useMemo(() => {
     if (!trace) return undefined;
-    const frames = known.current.get(trace) ?? indexTrace(trace, last.current);
-    known.current.set(trace, frames);
+    const frames = cache.current.get(trace) ?? indexTrace(trace, last.current);
+    cache.current.set(trace, frames);
     last.current = frames;
     return frames;
   }, [trace]);

@@ -1,4 +1,4 @@
-import type { Source } from './OpenLab.tsx';
+import type { LabSource } from './OpenLab.tsx';
 import presets from '@generated/lockstep-lab/default/presets.json';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
@@ -8,23 +8,23 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
 import { late } from '../ui/lazy.ts';
 import { useExerciseTitle } from '../progress/useMap.ts';
-import type { AboutRun } from './OpenLab.tsx';
-import { NotLoaded, Waiting } from './Waiting.tsx';
+import type { OpenedRunInfo } from './OpenLab.tsx';
+import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
 const OpenLab = late(
   () => import(/* webpackChunkName: "lockstep-lab" */ './OpenLab.tsx').then(({ OpenLab }) => OpenLab),
-  NotLoaded,
+  LabLoadError,
 );
 
-/** The lab on its own page, with presets and with links to a moment. The lab itself loads after the page. */
+/** The lab's own page, which opens a preset or a run from a link. The lab itself is loaded lazily. */
 export function LabPage() {
   const { hash } = useLocation();
-  const [source, setSource] = useState<Source>({ kind: 'preset', id: presets[0]!.id });
-  const [run, setRun] = useState<AboutRun>({ own: false });
+  const [source, setSource] = useState<LabSource>({ kind: 'preset', id: presets[0]!.id });
+  const [run, setRun] = useState<OpenedRunInfo>({ own: false });
   const watch = useRef<HTMLParagraphElement>(null);
-  const [here, setHere] = useState(false);
-  useEffect(() => setHere(true), []);
+  const [isMounted, setIsMounted] = useState(false);
+  useEffect(() => setIsMounted(true), []);
   useEffect(() => {
     if (!hash.startsWith(labHashPrefix)) return;
     setSource({ kind: 'link', hash });
@@ -52,19 +52,19 @@ export function LabPage() {
         </p>
       </header>
       <div className={styles.pageRoom}>
-        {here ? (
-          <Suspense fallback={<Waiting />}>
+        {isMounted ? (
+          <Suspense fallback={<LabPlaceholder />}>
             <OpenLab source={source} onOpen={setRun} />
           </Suspense>
         ) : (
-          <Waiting />
+          <LabPlaceholder />
         )}
       </div>
     </main>
   );
 }
 
-const aboutLink = ({ own }: AboutRun) =>
+const aboutLink = ({ own }: OpenedRunInfo) =>
   `${own ? 'Every server runs your code. ' : ''}You opened this run from a link, which contains its seed, its script and a point in time.`;
 
 const AboutHunt = ({ id }: { readonly id: ExerciseId }) => (

@@ -2,17 +2,17 @@ import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { freeClient } from '../../features/cluster-lab/actions.ts';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
 import { huntIn } from '../../features/cluster-lab/hunt.ts';
-import { forks } from '../../features/cluster-lab/lab.ts';
+import { wouldFork } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { chosenIn, waitingIn } from './chosen.ts';
+import { resolveSelection, waitingClients } from './selection.ts';
 import { ActionsPanel } from './ActionsPanel.tsx';
 import { ClusterView } from './ClusterView.tsx';
-import { Futures } from './BranchComparison.tsx';
+import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
 import { Invariants } from './Invariants.tsx';
 import { HuntPanel } from './HuntPanel.tsx';
 import { SetupPanel } from './SetupPanel.tsx';
-import { LabPicture } from './LabPicture.tsx';
+import { LabTimeline } from './LabTimeline.tsx';
 import { useLabView } from './useLabView.ts';
 import { useLabKeys } from './useLabKeys.ts';
 import type { LabController } from './useLab.ts';
@@ -23,31 +23,31 @@ import styles from './Lab.module.css';
 interface LabWorkspaceProps {
   readonly controller: LabController;
   readonly frames: IndexedTrace;
-  /** The frames of the other future. */
+  /** The trace of the other branch. */
   readonly other: IndexedTrace | null;
   readonly page: boolean;
   readonly focused: boolean;
 }
 
-/** Before the run begins, nothing is broken. */
-const none = createInvariantMonitor().judged();
+/** Before the run starts, no invariant is violated. */
+const initialResults = createInvariantMonitor().statuses();
 
-/** The picture of the cluster, with the actions on it and the details of its run. */
+/** The lab's layout: the timeline, the cluster diagram, the actions and the details of the run. */
 export function LabWorkspace({ controller, frames, other, page, focused }: LabWorkspaceProps) {
   const view = useLabView(controller, frames, other);
   const { element, frame, selected, select, goTo, act, done } = view;
   const { lab, run, scenario } = controller;
-  const { futures } = lab;
-  const judged = run?.judged ?? none;
+  const { branches: futures } = lab;
+  const judged = run?.judged ?? initialResults;
   const violations = useMemo(() => violationsIn(judged), [judged]);
   const first = violations[0];
   const brokenAt = first && frames.trace.events[first.after - 1]?.at;
-  const chosen = chosenIn(frame, selected);
+  const chosen = resolveSelection(frame, selected);
   const hunted = useMemo(() => huntIn(scenario), [scenario]);
   const [hasMore, setMore] = useState(false);
-  // Renders everything around the stage in a second step. In a single step, a phone would not respond to touch for too
-  // long.
-  const isAround = useDeferredValue(true, false);
+  // Renders everything except the timeline in a second pass. A single pass would block input on a phone for
+  // too long.
+  const isSecondPass = useDeferredValue(true, false);
   useEffect(() => {
     if (focused) element.current?.focus({ preventScroll: true });
   }, [focused, element]);
@@ -63,14 +63,14 @@ export function LabWorkspace({ controller, frames, other, page, focused }: LabWo
       onKeyDown={onKeyDown}
     >
       <Panel>
-        {futures.kind === 'two' && <Futures {...{ futures, controller, frames, other, goTo }} />}
+        {futures.kind === 'two' && <BranchComparison {...{ futures, controller, frames, other, goTo }} />}
         <div className={styles.views}>
-          <LabPicture {...{ controller, view, other }} />
-          {isAround && <ClusterView {...{ controller, view }} />}
+          <LabTimeline {...{ controller, view, other }} />
+          {isSecondPass && <ClusterView {...{ controller, view }} />}
         </div>
-        {isAround && <Invariants {...{ judged, goTo }} trace={frames.trace} run={run} />}
+        {isSecondPass && <Invariants {...{ judged, goTo }} trace={frames.trace} run={run} />}
       </Panel>
-      {isAround && (
+      {isSecondPass && (
         <>
           <div className={styles.side}>
             <ActionsPanel
@@ -79,9 +79,9 @@ export function LabWorkspace({ controller, frames, other, page, focused }: LabWo
               onClose={() => select(null)}
               nodes={frames.trace.nodes}
               cuts={frame.cuts}
-              forks={forks(lab)}
+              forks={wouldFork(lab)}
               system={scenario}
-              client={freeClient('c', waitingIn(frame))}
+              client={freeClient('c', waitingClients(frame))}
               onUndo={controller.canUndo ? controller.undo : undefined}
             />
             {hunted && <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />}

@@ -2,34 +2,34 @@ import presets from '@generated/lockstep-lab/default/presets.json';
 import { useEffect, useState } from 'react';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exerciseOf, huntIn } from '../../features/cluster-lab/hunt.ts';
-import { openAt, scenarioOf, type Lab as State } from '../../features/cluster-lab/lab.ts';
-import { readLink } from '../../features/cluster-lab/link.ts';
+import { openAt, scenarioOf, type ClusterLabState as State } from '../../features/cluster-lab/lab-state.ts';
+import { readLabHash } from '../../features/cluster-lab/link.ts';
 import { openLink } from '../../features/cluster-lab/from-link.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { Lab } from './Lab.tsx';
-import { storedNode } from '../../features/exercise/stored.ts';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
 import { Boundary } from '../ui/ErrorBoundary.tsx';
 import { Notice } from '../ui/Notice.tsx';
 
-export type Source =
+export type LabSource =
   | { readonly kind: 'preset'; readonly id: string }
   | { readonly kind: 'link'; readonly hash: string };
 
 export interface OpenLabProps {
-  readonly source: Source;
-  readonly onOpen: (about: AboutRun) => void;
+  readonly source: LabSource;
+  readonly onOpen: (about: OpenedRunInfo) => void;
 }
 
-/** What the page says about a run that came with a link. */
-export interface AboutRun {
-  /** Whether the servers run the learner’s own node. */
+/** What the page needs in order to introduce a run from a link. */
+export interface OpenedRunInfo {
+  /** Whether the servers run the learner's code. */
   readonly own: boolean;
-  /** The exercise whose cluster it is, if that is a hunt. */
+  /** The bug hunt that the cluster belongs to, if any. */
   readonly hunt?: ExerciseId;
 }
 
 interface Opened {
-  readonly source: Source;
+  readonly source: LabSource;
   readonly opening: () => State;
   readonly own: boolean;
   /** The reason why the lab does not show what the link describes. */
@@ -39,25 +39,25 @@ interface Opened {
 /** The lab with a preset, or with the run from a link. */
 export function OpenLab({ source, onOpen }: OpenLabProps) {
   const [opened, setOpened] = useState<Opened>();
-  const [edition, setEdition] = useState(0);
+  const [version, setVersion] = useState(0);
   useEffect(() => {
-    let left = false;
+    let isCanceled = false;
     openSource(source).then((found) => {
-      if (left) return;
+      if (isCanceled) return;
       setOpened(found);
       const hunted = huntIn(scenarioOf(found.opening()));
       onOpen({ own: found.own, ...(hunted && { hunt: exerciseOf(hunted.hunt) }) });
-      setEdition((edition) => edition + 1);
+      setVersion((version) => version + 1);
     });
-    return () => void (left = true);
+    return () => void (isCanceled = true);
   }, [source, onOpen]);
   if (!opened) return null;
   return (
     <>
       {opened.notice !== undefined && <Notice role="status">{opened.notice}</Notice>}
-      <Boundary of={edition} sentence="This run can’t be shown. Select another scenario above.">
+      <Boundary of={version} sentence="This run can’t be shown. Select another scenario above.">
         <Lab
-          key={edition}
+          key={version}
           opening={opened.opening}
           own={opened.own}
           page
@@ -68,12 +68,12 @@ export function OpenLab({ source, onOpen }: OpenLabProps) {
   );
 }
 
-async function openSource(source: Source): Promise<Opened> {
+async function openSource(source: LabSource): Promise<Opened> {
   if (source.kind === 'preset') return { source, ...preset(source.id) };
   try {
-    const link = await readLink(source.hash);
+    const link = await readLabHash(source.hash);
     const lab = openLink(link);
-    const own = link.own === true && storedNode() !== undefined;
+    const own = link.own === true && savedRaftNode() !== undefined;
     const notice = link.own === true && !own ? notStored : undefined;
     return { source, opening: () => lab, own, ...(notice !== undefined && { notice }) };
   } catch (error) {

@@ -1,5 +1,5 @@
 import presets from '@generated/lockstep-lab/default/presets.json';
-import { openAt } from '../../features/cluster-lab/lab.ts';
+import { openAt } from '../../features/cluster-lab/lab-state.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { Lab } from './Lab.tsx';
 

@@ -1,11 +1,11 @@
 import { useEffect, useId, useState } from 'react';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { printScenario, ScenarioError } from '../../sim/index.ts';
-import { packLink } from '../../features/cluster-lab/link.ts';
+import { writeLabHash } from '../../features/cluster-lab/link.ts';
 import { linkOf } from '../../features/cluster-lab/from-link.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import type { LabController } from './useLab.ts';
-import { Troubles } from '../lessons/ScenarioFigure/ScenarioPanel.tsx';
+import { ScenarioErrors } from '../lessons/ScenarioFigure/ScenarioPanel.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
 import { TextArea } from '../ui/Field.tsx';
@@ -24,7 +24,7 @@ export function ScriptPanel({
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [copied, setCopied] = useState<Copied>();
   const id = useId();
-  const address = useBaseUrl('/lab/');
+  const labUrl = useBaseUrl('/lab/');
   useEffect(() => {
     setTyped(text);
     setProblems([]);
@@ -35,10 +35,10 @@ export function ScriptPanel({
       controller.rewrite(readScenario(typed));
       setProblems([]);
     } catch (error) {
-      setProblems(sentencesOf(error));
+      setProblems(messagesOf(error));
     }
   }
-  const link = async () => address + (await packLink(linkOf(controller.lab, controller.own !== null)));
+  const link = async () => labUrl + (await writeLabHash(linkOf(controller.lab, controller.own !== null)));
   return (
     <div className={styles.script}>
       <label htmlFor={id}>
@@ -65,14 +65,14 @@ export function ScriptPanel({
           Copy link
         </Button>
       </ButtonRow>
-      {problems.length > 0 && <Troubles sentences={problems} />}
+      {problems.length > 0 && <ScenarioErrors sentences={problems} />}
       <CopiedLink copied={copied} label="Link to this moment" className={styles.aside} />
       {page && <p className={styles.aside}>This page’s URL also links to the current point in the run.</p>}
     </div>
   );
 }
 
-const sentencesOf = (error: unknown): readonly string[] =>
+const messagesOf = (error: unknown): readonly string[] =>
   error instanceof ScenarioError
     ? error.problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`)
     : [(error as Error).message];

@@ -3,7 +3,7 @@ import { SeedInput } from '../figures/inspector/SeedInput.tsx';
 import { Button } from '../ui/Button.tsx';
 import type { LabController } from './useLab.ts';
 
-/** The seed of the run, in the fields of a panel. Another one runs the same script again. */
+/** A labeled field for the seed. Changing it reruns the same script. */
 export function SeedField({ seed, retry }: { seed: number } & Pick<LabController, 'retry'>) {
   const id = useId();
   return (

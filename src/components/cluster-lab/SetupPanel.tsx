@@ -19,7 +19,7 @@ import styles from './Lab.module.css';
 interface SetupPanelProps {
   readonly scenario: Scenario;
   readonly retry: LabController['retry'];
-  /** Whether the servers run the learner’s own node, which has its own rules. */
+  /** Whether the servers run the learner's code, to which the protocol options don't apply. */
   readonly own: boolean;
 }
 
@@ -42,7 +42,7 @@ const reads: readonly (readonly [ReadMode, string])[] = [
 
 const counts = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
-/** The seed, the servers, and the rules that apply. Each change runs the same script again. */
+/** The seed, the number of servers and the protocol options. Each change reruns the same script. */
 export function SetupPanel({ scenario, retry, own }: SetupPanelProps) {
   const setup = readSystemName(scenario.system) ?? standardVariant;
   const servers = scenario.nodes.length || minServers;
@@ -53,7 +53,7 @@ export function SetupPanel({ scenario, retry, own }: SetupPanelProps) {
     retry(withVariant({ ...next, members: some }, count));
   };
   return (
-    <Panel className={styles.bench} role="group" aria-label="Cluster">
+    <Panel className={styles.controls} role="group" aria-label="Cluster">
       <p className={styles.title}>Cluster</p>
       <p className={styles.aside}>Changing a setting reruns the script up to the current time.</p>
       <div className={styles.fields}>

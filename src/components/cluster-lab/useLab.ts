@@ -1,46 +1,55 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Intervention, Scenario, Time } from '../../sim/index.ts';
-import type { NoRun, Run } from '../../features/cluster-lab/engine.ts';
-import * as labs from '../../features/cluster-lab/lab.ts';
-import type { Lab, Which } from '../../features/cluster-lab/lab.ts';
-import type { Moment } from '../../figures/playhead.ts';
-import type { Answers } from '../../features/exercise/answers.ts';
-import { createLive, useSettled, type Clock, type Live } from '../figures/inspector/live.ts';
+import type { EngineFailure, EngineRun } from '../../features/cluster-lab/engine.ts';
+import * as labs from '../../features/cluster-lab/lab-state.ts';
+import type { ClusterLabState, BranchName } from '../../features/cluster-lab/lab-state.ts';
+import type { Playhead } from '../../figures/playhead.ts';
+import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
+import {
+  createAnimatedStore,
+  useSettled,
+  type PlayheadStore,
+  type AnimatedStore,
+} from '../figures/inspector/animated-store.ts';
 import { hasUnfinishedRun } from '../../grading/sandbox/unfinished-runs.ts';
 import { engineFor } from '../../features/cluster-lab/engine-for.ts';
-import { storedNode } from '../../features/exercise/stored.ts';
-import { useRuns, type Runs } from './useRuns.ts';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { useRuns, type RunsByScenario } from './useRuns.ts';
 
 /**
- * How far a run goes if its scenario does not say so, how far ahead of the reader it stays, in which steps it grows,
- * and how much further it goes on request, in milliseconds of its own time.
+ * In milliseconds of simulated time: a run's length if its scenario gives none, how far the simulation stays
+ * ahead of the playhead, the step in which it grows, and how much “Extend run” adds.
  */
-const least = 3_000;
-const ahead = 400;
-const stride = 500;
-const further = 5_000;
+const defaultDurationMs = 3_000;
+const lookaheadMs = 400;
+const growthStepMs = 500;
+const extensionMs = 5_000;
 
-/** The state and the actions of the lab, without its appearance. */
-export function useLab(opening: () => Lab, ownFirst: boolean) {
-  const [live] = useState(() => createLive(opening()));
-  const lab = useSettled(live);
-  // Code that froze the page last time must not run again just because the address asks for it.
+/** The lab's state and actions, without any rendering. */
+export function useLab(opening: () => ClusterLabState, ownFirst: boolean) {
+  const [store] = useState(() => createAnimatedStore(opening()));
+  const lab = useSettled(store);
+  // Code that froze the page last time must not run again just because the URL requests it.
   const [isPaused, setIsPaused] = useState(
-    () => ownFirst && storedNode() !== undefined && hasUnfinishedRun(),
+    () => ownFirst && savedRaftNode() !== undefined && hasUnfinishedRun(),
   );
-  const [own, setOwn] = useState<Answers | null>(() => (ownFirst && !isPaused && storedNode()) || null);
-  const [asked, setAsked] = useState<Time>(() => labs.scenarioOf(lab).until ?? least);
-  const past = useRef<Lab[]>([]);
+  const [own, setOwn] = useState<SolutionSources | null>(
+    () => (ownFirst && !isPaused && savedRaftNode()) || null,
+  );
+  const [requestedUntil, setRequestedUntil] = useState<Time>(
+    () => labs.scenarioOf(lab).until ?? defaultDurationMs,
+  );
+  const undoStack = useRef<ClusterLabState[]>([]);
 
-  const { futures, moment, arrival } = lab;
+  const { branches: futures, moment, pendingSeek: arrival } = lab;
   const scenarios = useMemo(
     () => (futures.kind === 'two' ? [futures.first, futures.second] : [futures.first]),
     [futures],
   );
   const until = Math.max(
-    asked,
+    requestedUntil,
     ...scenarios.map((scenario) => scenario.until ?? 0),
-    Math.ceil((moment.time + ahead) / stride) * stride,
+    Math.ceil((moment.time + lookaheadMs) / growthStepMs) * growthStepMs,
   );
   const engineOf = useMemo(() => engineFor(own), [own]);
   const runs = useRuns(scenarios, until, engineOf);
@@ -49,46 +58,49 @@ export function useLab(opening: () => Lab, ownFirst: boolean) {
   useEffect(() => {
     if (arrival === null || !shown.fresh) return;
     const { recording, running } = shown.fresh;
-    if (labs.reaches(recording, arrival, moment)) live.settle(labs.arrive(live.now(), recording));
-    else if (!running) setAsked((asked) => asked + further);
-  }, [live, arrival, moment, shown.fresh]);
+    if (labs.reaches(recording, arrival, moment)) store.settle(labs.completeSeek(store.now(), recording));
+    else if (!running) setRequestedUntil((requestedUntil) => requestedUntil + extensionMs);
+  }, [store, arrival, moment, shown.fresh]);
 
   /** Changes the lab in a way that the reader can undo. */
   const change = useCallback(
-    (to: (lab: Lab) => Lab) => {
-      const lab = live.now();
-      past.current = [...past.current.slice(-49), lab];
-      live.settle(to(lab));
+    (to: (lab: ClusterLabState) => ClusterLabState) => {
+      const lab = store.now();
+      undoStack.current = [...undoStack.current.slice(-49), lab];
+      store.settle(to(lab));
     },
-    [live],
+    [store],
   );
   const recording = useRef(shown.run?.recording);
   recording.current = shown.run?.recording;
 
   const actions = useMemo(
     () => ({
-      look: (moment: Moment) => live.settle(labs.look(live.now(), moment)),
+      look: (moment: Playhead) => store.settle(labs.showMoment(store.now(), moment)),
       act(what: readonly Intervention[]) {
         const now = recording.current;
-        if (now) change((lab) => labs.act(lab, now, what));
+        if (now) change((lab) => labs.applyAction(lab, now, what));
       },
       rewrite: (scenario: Scenario) => change((lab) => labs.reopen(lab, scenario)),
-      retry: (to: Partial<Omit<Scenario, 'script'>>) => change((lab) => labs.retry(lab, to)),
-      show: (which: Which) => live.settle(labs.show(live.now(), which)),
+      retry: (to: Partial<Omit<Scenario, 'script'>>) => change((lab) => labs.rerunWith(lab, to)),
+      show: (which: BranchName) => store.settle(labs.showBranch(store.now(), which)),
       keep: () => change(labs.keepShown),
       undo() {
-        const before = past.current.pop();
-        if (before) live.settle(before);
+        const before = undoStack.current.pop();
+        if (before) store.settle(before);
       },
-      runOn: () => setAsked((asked) => Math.max(asked, recording.current?.until ?? 0) + further),
-      runAnswer(answers: Answers | null) {
+      runOn: () =>
+        setRequestedUntil(
+          (requestedUntil) => Math.max(requestedUntil, recording.current?.until ?? 0) + extensionMs,
+        ),
+      runAnswer(answers: SolutionSources | null) {
         setIsPaused(false);
         setOwn(answers);
       },
     }),
-    [live, change],
+    [store, change],
   );
-  const clock = useMemo(() => clockOf(live), [live]);
+  const clock = useMemo(() => playheadStoreOf(store), [store]);
   return {
     lab,
     clock,
@@ -99,41 +111,54 @@ export function useLab(opening: () => Lab, ownFirst: boolean) {
     run: shown.run,
     other,
     problem,
-    canUndo: past.current.length > 0,
+    canUndo: undoStack.current.length > 0,
     ...actions,
   };
 }
 
 export type LabController = ReturnType<typeof useLab>;
 
-/** After a change, the clock stops until the new run is there, so that the reader stays at the same moment. */
-function clockOf({ now, settled, glide, settle, become, subscribe }: Live<Lab>): Clock {
-  const goes = () => now().arrival === null;
+/**
+ * After a change, the playhead is frozen until the new run is ready, so that the reader keeps their position.
+ */
+function playheadStoreOf({
+  now,
+  settled,
+  animateTo,
+  settle,
+  setSilently,
+  subscribe,
+}: AnimatedStore<ClusterLabState>): PlayheadStore {
+  const canMove = () => now().pendingSeek === null;
   return {
     now: () => now().moment,
     settled: () => settled().moment,
-    glide: (to) => goes() && glide(labs.look(now(), to)),
-    settle: (to) => goes() && settle(to && labs.look(now(), to)),
-    become: (to) => become(labs.look(now(), to)),
+    animateTo: (to) => canMove() && animateTo(labs.showMoment(now(), to)),
+    settle: (to) => canMove() && settle(to && labs.showMoment(now(), to)),
+    setSilently: (to) => setSilently(labs.showMoment(now(), to)),
     subscribe,
   };
 }
 
-/** After a change, shows the previous run until the new one is there. Both are the same up to the current moment. */
-function useShown(lab: Lab, runs: Runs) {
-  const last = useRef<Run>(undefined);
+/**
+ * After a change, returns the previous run until the new one is ready. Both are the same up to the playhead.
+ */
+function useShown(lab: ClusterLabState, runs: RunsByScenario) {
+  const last = useRef<EngineRun>(undefined);
   const found = runs.get(labs.scenarioOf(lab));
   const fresh = isRun(found) ? found : undefined;
-  const isThere = fresh && (lab.arrival === null || labs.reaches(fresh.recording, lab.arrival, lab.moment));
-  if (isThere) last.current = fresh;
-  const { futures } = lab;
-  const beside =
+  const isReady =
+    fresh && (lab.pendingSeek === null || labs.reaches(fresh.recording, lab.pendingSeek, lab.moment));
+  if (isReady) last.current = fresh;
+  const { branches: futures } = lab;
+  const otherRun =
     futures.kind === 'two' ? runs.get(futures.shown === 'first' ? futures.second : futures.first) : undefined;
   return {
     shown: { run: last.current, fresh },
-    other: isRun(beside) ? beside : undefined,
+    other: isRun(otherRun) ? otherRun : undefined,
     problem: found !== undefined && !isRun(found) ? found.sentence : undefined,
   };
 }
 
-const isRun = (run: Run | NoRun | undefined): run is Run => run !== undefined && 'recording' in run;
+const isRun = (run: EngineRun | EngineFailure | undefined): run is EngineRun =>
+  run !== undefined && 'recording' in run;

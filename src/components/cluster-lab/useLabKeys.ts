@@ -1,45 +1,46 @@
 import { useEffect, useRef, type KeyboardEvent as ReactKeyboardEvent } from 'react';
 import { shortcutKey } from '../../features/course/shortcut-key.ts';
-import { keyMove } from '../../figures/timeline/keyboard-navigation.ts';
+import { playheadAfterKey } from '../../figures/timeline/keyboard-navigation.ts';
 import {
   machineActions,
   messageActions,
   serverActions,
-  type Action,
+  type LabAction,
 } from '../../features/cluster-lab/actions.ts';
-import type { Violation } from '../../features/cluster-lab/invariant-monitor.ts';
+import type { MonitoredViolation } from '../../features/cluster-lab/invariant-monitor.ts';
 import { singleKeysAreOn } from '../ui/Shortcuts/useShortcuts.ts';
-import type { ChosenThing } from './chosen.ts';
+import type { ResolvedSelection } from './selection.ts';
 import type { LabView } from './useLabView.ts';
 import type { LabController } from './useLab.ts';
 
-interface LabKeys {
+interface ShortcutContext {
   readonly controller: LabController;
   readonly view: LabView;
-  readonly chosen: ChosenThing;
-  readonly violations: readonly Violation[];
+  readonly chosen: ResolvedSelection;
+  readonly violations: readonly MonitoredViolation[];
   /** Whether keys also work when nothing has the focus. */
   readonly page: boolean;
 }
 
 /**
- * The keys of the lab (src/features/cluster-lab/keys.ts), for its own element. On the lab’s own page, they also work before
- * anything has the focus.
+ * Returns the keydown handler for the lab's shortcuts (src/features/cluster-lab/shortcuts.ts). On the lab's own
+ * page, they also work while nothing has the focus.
  */
-export function useLabKeys(lab: LabKeys): (event: ReactKeyboardEvent) => void {
+export function useLabKeys(lab: ShortcutContext): (event: ReactKeyboardEvent) => void {
   const latest = useRef(lab);
   latest.current = lab;
   const { page } = lab;
   useEffect(() => {
     if (!page) return;
-    const listen = (event: KeyboardEvent) => event.target === document.body && press(event, latest.current);
+    const listen = (event: KeyboardEvent) =>
+      event.target === document.body && handleKeyDown(event, latest.current);
     document.addEventListener('keydown', listen);
     return () => document.removeEventListener('keydown', listen);
   }, [page]);
-  return (event) => press(event.nativeEvent, latest.current);
+  return (event) => handleKeyDown(event.nativeEvent, latest.current);
 }
 
-function press(event: KeyboardEvent, lab: LabKeys): void {
+function handleKeyDown(event: KeyboardEvent, lab: ShortcutContext): void {
   const { target, ctrlKey, metaKey, altKey } = event;
   const key = shortcutKey(event);
   if (event.defaultPrevented || event.isComposing || altKey || isField(target)) return;
@@ -47,7 +48,7 @@ function press(event: KeyboardEvent, lab: LabKeys): void {
     if (key !== 'z') return;
     lab.controller.undo();
   } else if (key.length === 1 && key !== ' ' && !singleKeysAreOn()) return;
-  else if (!isFor(target, key) || !pressed(key, lab)) return;
+  else if (!mayHandleKey(target, key) || !runShortcut(key, lab)) return;
   event.preventDefault();
 }
 
@@ -56,35 +57,35 @@ const isField = (target: EventTarget | null): boolean =>
   target.closest('input:not([type="range"], [type="checkbox"]), textarea, select') !== null;
 
 /** Whether the lab may use a key. The space key presses a focused button, and the arrow keys scroll a focused panel. */
-const isFor = (target: EventTarget | null, key: string): boolean =>
+const mayHandleKey = (target: EventTarget | null, key: string): boolean =>
   !(target instanceof Element) ||
   !(
     (key === ' ' && target.closest('button, a, summary')) ||
     (key.startsWith('Arrow') && target.closest('[role="tabpanel"], [role="tablist"]'))
   );
 
-/** Carries out the action of a key. Returns false if it has none. */
-function pressed(key: string, lab: LabKeys): boolean {
+/** Runs a key's action. Returns false if it has none. */
+function runShortcut(key: string, lab: ShortcutContext): boolean {
   const { view, controller } = lab;
-  const to = keyMove(key, view.story, controller.clock.now());
+  const to = playheadAfterKey(key, view.model, controller.clock.now());
   if (to) controller.clock.settle(to);
   else if (key === ' ') view.element.current?.querySelector<HTMLButtonElement>('[data-play]')?.click();
   else if (key === 'Escape') view.select(null);
   else if (/^[1-9]$/.test(key)) return chooseServer(Number(key), lab);
-  else return pressLetter(key.toLowerCase(), lab);
+  else return runLetterShortcut(key.toLowerCase(), lab);
   return true;
 }
 
-function chooseServer(number: number, { view: { frame, select } }: LabKeys): boolean {
+function chooseServer(number: number, { view: { frame, select } }: ShortcutContext): boolean {
   const node = frame.nodes[number - 1];
   if (node) select({ kind: 'node', name: node.name });
   return node !== undefined;
 }
 
-function pressLetter(letter: string, lab: LabKeys): boolean {
+function runLetterShortcut(letter: string, lab: ShortcutContext): boolean {
   const action = actionsOn(lab.chosen).find(({ key }) => key === letter);
   if (action) {
-    lab.view.act(action.does);
+    lab.view.act(action.interventions);
     return true;
   }
   switch (letter) {
@@ -98,7 +99,7 @@ function pressLetter(letter: string, lab: LabKeys): boolean {
     case ':':
       return focus(lab, 'line');
     case 'o': {
-      const { futures } = lab.controller.lab;
+      const { branches: futures } = lab.controller.lab;
       if (futures.kind === 'two') lab.controller.show(futures.shown === 'first' ? 'second' : 'first');
       return futures.kind === 'two';
     }
@@ -110,14 +111,14 @@ function pressLetter(letter: string, lab: LabKeys): boolean {
   }
 }
 
-function actionsOn(chosen: ChosenThing): readonly Action[] {
+function actionsOn(chosen: ResolvedSelection): readonly LabAction[] {
   if (chosen === null) return [];
   return chosen.kind === 'message'
     ? messageActions(chosen.message)
     : [...machineActions(chosen.server), ...serverActions(chosen.server)];
 }
 
-function chooseMessage({ view: { frame, selected, select } }: LabKeys): boolean {
+function chooseMessage({ view: { frame, selected, select } }: ShortcutContext): boolean {
   const numbers = frame.flights.filter(({ fate }) => fate !== 'lost').map(({ flight }) => flight.number);
   const at = selected?.kind === 'message' ? numbers.indexOf(selected.number) : -1;
   const next = numbers[(at + 1) % Math.max(1, numbers.length)];
@@ -125,7 +126,7 @@ function chooseMessage({ view: { frame, selected, select } }: LabKeys): boolean 
   return next !== undefined;
 }
 
-function focus({ view: { element } }: LabKeys, field: 'command' | 'line'): boolean {
+function focus({ view: { element } }: ShortcutContext, field: 'command' | 'line'): boolean {
   const input = element.current?.querySelector<HTMLInputElement>(`[data-field="${field}"]`);
   input?.focus();
   input?.select();

@@ -1,38 +1,38 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { frameAt } from '../../figures/cluster/frame.ts';
-import { momentAfter } from '../../figures/playhead.ts';
+import { playheadAfter } from '../../figures/playhead.ts';
 import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { describeIntervention, type Intervention } from '../../sim/index.ts';
-import type { Selection } from '../figures/inspector/Details.tsx';
+import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
 import type { LabController } from './useLab.ts';
 
 /** The reader’s position in a run, their selection, and their last action. */
 export function useLabView(controller: LabController, frames: IndexedTrace, other: IndexedTrace | null) {
-  const { lab, run, look, act: carryOut } = controller;
+  const { lab, run, look, act: applyAction } = controller;
   const { moment } = lab;
   const element = useRef<HTMLDivElement>(null);
-  const [selected, select] = useState<Selection | null>(null);
+  const [selected, select] = useState<InspectorSelection | null>(null);
   const [done, setDone] = useState('');
   const frame = useMemo(() => frameAt(frames, moment), [frames, moment]);
-  const story = useMemo(
+  const model = useMemo(
     () => buildTimelineModel(frames, { behind: other ? buildTimelineModel(other) : undefined }),
     [frames, other],
   );
   const goTo = useCallback(
     (event: number) => {
-      if (run) look(momentAfter(run.recording, event));
+      if (run) look(playheadAfter(run.recording, event));
     },
     [run, look],
   );
   const act = useCallback(
     (what: readonly Intervention[]) => {
       setDone(what.map(describeIntervention).join('; '));
-      carryOut(what);
+      applyAction(what);
     },
-    [carryOut],
+    [applyAction],
   );
-  return { element, frame, story, selected, select, done, goTo, act };
+  return { element, frame, model, selected, select, done, goTo, act };
 }
 
 export type LabView = ReturnType<typeof useLabView>;

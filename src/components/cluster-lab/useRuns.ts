@@ -1,17 +1,26 @@
 import { startTransition, useEffect, useRef, useState } from 'react';
 import type { Scenario, Time } from '../../sim/index.ts';
-import type { Engine, NoRun, Run, Tell } from '../../features/cluster-lab/engine.ts';
+import type {
+  SimulationEngine,
+  EngineFailure,
+  EngineRun,
+  EngineListener,
+} from '../../features/cluster-lab/engine.ts';
 
-export type Runs = ReadonlyMap<Scenario, Run | NoRun>;
+export type RunsByScenario = ReadonlyMap<Scenario, EngineRun | EngineFailure>;
 
 /**
- * The runs of some scenarios, up to a time or further. They arrive asynchronously. A new `engineOf` means another
- * program, and starts all of them again.
+ * Simulates scenarios up to at least `until`. The results arrive asynchronously. A new `engineOf` means a
+ * different program, and restarts all of them.
  */
-export function useRuns(scenarios: readonly Scenario[], until: Time, engineOf: (tell: Tell) => Engine): Runs {
-  const [runs, setRuns] = useState<Runs>(new Map());
-  const engines = useRef(new Map<Scenario, Engine>());
-  const isBegun = useRef(false);
+export function useRuns(
+  scenarios: readonly Scenario[],
+  until: Time,
+  engineOf: (tell: EngineListener) => SimulationEngine,
+): RunsByScenario {
+  const [runs, setRuns] = useState<RunsByScenario>(new Map());
+  const engines = useRef(new Map<Scenario, SimulationEngine>());
+  const hasFirstResult = useRef(false);
 
   useEffect(() => {
     const open = engines.current;
@@ -35,23 +44,23 @@ export function useRuns(scenarios: readonly Scenario[], until: Time, engineOf: (
       if (!engine) {
         engine = engineOf((run) => {
           const tell = () => setRuns((runs) => new Map(runs).set(scenario, run));
-          // The first run renders the whole lab, and must not block the page. Later, readers wait for the result of
-          // their action.
-          if (isBegun.current) tell();
+          // The first result renders the whole lab, so it's a transition that doesn't block input. Later ones
+          // are urgent, because the reader is waiting for the effect of an action.
+          if (hasFirstResult.current) tell();
           else startTransition(tell);
-          isBegun.current = true;
+          hasFirstResult.current = true;
         });
         open.set(scenario, engine);
       }
-      engine.want(scenario, until);
+      engine.runUntil(scenario, until);
     }
   }, [scenarios, until, engineOf]);
 
   return runs;
 }
 
-const isAmong = (runs: Runs, scenarios: readonly Scenario[]): boolean =>
+const isAmong = (runs: RunsByScenario, scenarios: readonly Scenario[]): boolean =>
   [...runs.keys()].every((scenario) => scenarios.includes(scenario));
 
-const only = (runs: Runs, scenarios: readonly Scenario[]): Runs =>
+const only = (runs: RunsByScenario, scenarios: readonly Scenario[]): RunsByScenario =>
   new Map([...runs].filter(([scenario]) => scenarios.includes(scenario)));

@@ -1,26 +1,26 @@
 import { useEffect } from 'react';
-import type { Lab } from '../../features/cluster-lab/lab.ts';
-import { packLink } from '../../features/cluster-lab/link.ts';
+import type { ClusterLabState } from '../../features/cluster-lab/lab-state.ts';
+import { writeLabHash } from '../../features/cluster-lab/link.ts';
 import { linkOf } from '../../features/cluster-lab/from-link.ts';
 
-/** How long the reader must stay at a moment before the address of the page changes to it, in milliseconds. */
-const settle = 500;
+/** How long the playhead must stay still before the URL is updated. */
+const debounceMs = 500;
 
-/** Keeps the state of the lab in the address of its page, unless it is too long for an address. */
-export function useAddress(lab: Lab, own: boolean, on: boolean): void {
-  const { futures, moment, arrival } = lab;
+/** Keeps the lab's state in the page's URL, unless it's too long for one. */
+export function useUrlState(lab: ClusterLabState, own: boolean, isEnabled: boolean): void {
+  const { branches: futures, moment, pendingSeek: arrival } = lab;
   useEffect(() => {
-    if (!on || arrival !== null) return;
-    let left = false;
+    if (!isEnabled || arrival !== null) return;
+    let isCanceled = false;
     const timer = setTimeout(() => {
-      packLink(linkOf(lab, own)).then(
-        (hash) => !left && history.replaceState(history.state, '', hash),
+      writeLabHash(linkOf(lab, own)).then(
+        (hash) => !isCanceled && history.replaceState(history.state, '', hash),
         () => {},
       );
-    }, settle);
+    }, debounceMs);
     return () => {
-      left = true;
+      isCanceled = true;
       clearTimeout(timer);
     };
-  }, [futures, moment, arrival, own, on]);
+  }, [futures, moment, arrival, own, isEnabled]);
 }

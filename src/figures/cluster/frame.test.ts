@@ -1,33 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import { messagesOf, spansOf, stateOf, type Trace } from '../../sim/index.ts';
-import { beginning, momentAfter, momentAt } from '../playhead.ts';
-import { calm, film, run, stormy } from '../testing.ts';
+import { startOfRun, playheadAfter, playheadAt } from '../playhead.ts';
+import { faultFreeScript, indexedRun, runCluster, faultyScript } from '../testing.ts';
 import { buildTimelineModel } from '../timeline/view-model.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
-import { frameAt, nodeOf, type Frame } from './frame.ts';
+import { frameAt, nodeOf, type ClusterFrame } from './frame.ts';
 
-const frame = (frames: IndexedTrace, time: number): Frame => frameAt(frames, momentAt(frames, time));
-const flying = (frame: Frame, from: string, to: string) =>
+const frame = (frames: IndexedTrace, time: number): ClusterFrame => frameAt(frames, playheadAt(frames, time));
+const flying = (frame: ClusterFrame, from: string, to: string) =>
   frame.flights.filter(({ flight }) => flight.from === from && flight.to === to);
-/** The first moment at which a message between two nodes is lost. */
+/** The index of the first event that loses a message between two nodes. */
 const lossOf = (trace: Trace, from: string, to: string) =>
   trace.events.findIndex((event) => event.kind === 'lose' && event.node === from && event.to === to);
 
 describe('at any moment of a run', () => {
-  const trace = run(3, stormy);
+  const trace = runCluster(3, faultyScript);
   const frames = indexTrace(trace);
   const events = trace.events.map((_, index) => index + 1);
 
   it('every node has its last state from the trace', () => {
     for (const event of events)
-      for (const { name, status, state } of frameAt(frames, momentAfter(frames, event)).nodes)
+      for (const { name, status, state } of frameAt(frames, playheadAfter(frames, event)).nodes)
         if (status !== 'down') expect(state).toBe(stateOf(trace, name, event - 1));
   });
 
-  it('the messages on their way are those that were sent and have not ended', () => {
+  it('the messages in flight are those that were sent and have not ended', () => {
     const messages = [...messagesOf(trace).values()];
     for (const event of events) {
-      const { flights } = frameAt(frames, momentAfter(frames, event));
+      const { flights } = frameAt(frames, playheadAfter(frames, event));
       const sent = messages.filter(
         ({ sent, ends }) => sent < event && !ends.some(({ index }) => index < event),
       );
@@ -42,7 +42,7 @@ describe('at any moment of a run', () => {
   it('nodes are down or paused, and links are cut, exactly as the trace says', () => {
     const spans = spansOf(trace);
     for (const event of events) {
-      const { time, nodes, cuts } = frameAt(frames, momentAfter(frames, event));
+      const { time, nodes, cuts } = frameAt(frames, playheadAfter(frames, event));
       const isNow = ({ from, until }: { from: number; until: number | null }) =>
         from < time && (until === null || until > time);
       for (const span of spans.filter(isNow)) {
@@ -65,14 +65,16 @@ describe('at any moment of a run', () => {
     expect(last).toBeLessThanOrEqual(1);
   });
 
-  it('a run that grew in parts looks the same as one made at once', () => {
+  it('indexing a trace incrementally gives the same frames as indexing it whole', () => {
     let grown: IndexedTrace | undefined;
     for (let count = 0; count <= trace.events.length; count += 97)
       grown = indexTrace({ ...trace, events: trace.events.slice(0, count) }, grown);
     grown = indexTrace(trace, grown);
     expect(grown.steps).toEqual(frames.steps);
     for (const event of events.filter((event) => event % 50 === 0))
-      expect(frameAt(grown, momentAfter(grown, event))).toEqual(frameAt(frames, momentAfter(frames, event)));
+      expect(frameAt(grown, playheadAfter(grown, event))).toEqual(
+        frameAt(frames, playheadAfter(frames, event)),
+      );
   });
 
   it('older frames do not change when the run continues', () => {
@@ -83,7 +85,7 @@ describe('at any moment of a run', () => {
     expect(frameAt(short, { event: 9_999, time: short.until }).event).toBe(200);
   });
 
-  it('two futures of one run do not affect each other', () => {
+  it('two branches of one run do not affect each other', () => {
     const past = indexTrace({ ...trace, events: trace.events.slice(0, 200) });
     const one = indexTrace(trace, past);
     const events = [...trace.events.slice(0, 200), { at: 9_000, kind: 'crash', node: 'n1' } as never];
@@ -94,10 +96,10 @@ describe('at any moment of a run', () => {
 });
 
 describe('a server', () => {
-  const frames = film(3, `${calm}until 400ms`);
+  const frames = indexedRun(3, `${faultFreeScript}until 400ms`);
 
   it('is not started before the first event', () => {
-    expect(frameAt(frames, beginning).nodes.map(({ status, server }) => [status, server])).toEqual([
+    expect(frameAt(frames, startOfRun).nodes.map(({ status, server }) => [status, server])).toEqual([
       ['down', null],
       ['down', null],
       ['down', null],
@@ -105,12 +107,12 @@ describe('a server', () => {
   });
 
   it('that is a candidate has its votes', () => {
-    const { server, standing } = nodeOf(frame(frames, 105), 'n1')!;
-    expect(standing).toBe('candidate');
+    const { server, role } = nodeOf(frame(frames, 105), 'n1')!;
+    expect(role).toBe('candidate');
     expect(server).toMatchObject({ currentTerm: 1, votedFor: 'n1', votes: ['n1'] });
   });
 
-  it('that leads knows what it assumes about the others, which know the leader', () => {
+  it('that is the leader has matchIndex and nextIndex, and its followers have its name', () => {
     const now = frame(frames, 399);
     expect(nodeOf(now, 'n1')!.server).toMatchObject({
       role: 'leader',
@@ -123,8 +125,8 @@ describe('a server', () => {
   });
 
   it('that is down shows its last state, and has no role and no timer', () => {
-    const down = nodeOf(frame(film(3, `${calm}at 300ms crash n1\nuntil 350ms`), 320), 'n1')!;
-    expect(down).toMatchObject({ status: 'down', standing: null, timers: [] });
+    const down = nodeOf(frame(indexedRun(3, `${faultFreeScript}at 300ms crash n1\nuntil 350ms`), 320), 'n1')!;
+    expect(down).toMatchObject({ status: 'down', role: null, timers: [] });
     expect(down.server!.log.entries).toHaveLength(3);
   });
 
@@ -178,51 +180,54 @@ describe('a server', () => {
 
 describe('a message', () => {
   it('is half way when half of its time has passed', () => {
-    const frames = film(3, `${calm}until 400ms`);
+    const frames = indexedRun(3, `${faultFreeScript}until 400ms`);
     const [vote] = flying(frame(frames, 105), 'n1', 'n2');
-    expect(vote).toMatchObject({ progress: 0.5, fate: 'flies', strength: 1 });
+    expect(vote).toMatchObject({ progress: 0.5, fate: 'flies', opacity: 1 });
   });
 
   it('that is lost by chance ends on its way, and fades', () => {
-    const frames = film(3, `lose message 1 from n1 to n2\n${calm}until 400ms`);
+    const frames = indexedRun(3, `lose message 1 from n1 to n2\n${faultFreeScript}until 400ms`);
     const shown = (time: number) => flying(frame(frames, time), 'n1', 'n2')[0];
-    expect(shown(100)).toMatchObject({ progress: 0, fate: 'lost', strength: 1 });
+    expect(shown(100)).toMatchObject({ progress: 0, fate: 'lost', opacity: 1 });
     expect(shown(107)!.progress).toBeLessThan(0.5);
-    expect(shown(107)!.strength).toBeLessThan(1);
+    expect(shown(107)!.opacity).toBeLessThan(1);
     expect(shown(119)).toBeUndefined();
   });
 
   it('whose receiver is down is lost when it gets there', () => {
-    const frames = film(3, `${calm}at 95ms crash n2\nuntil 400ms`);
+    const frames = indexedRun(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
     expect(flying(frame(frames, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
     expect(flying(frame(frames, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'lost' });
   });
 
   it('stops where the link is cut', () => {
-    const frames = film(3, `${calm}at 90ms cut n1 -> n2\nuntil 400ms`);
+    const frames = indexedRun(3, `${faultFreeScript}at 90ms cut n1 -> n2\nuntil 400ms`);
     expect(flying(frame(frames, 104), 'n1', 'n2')[0]!.progress).toBeCloseTo(0.4);
     expect(flying(frame(frames, 108), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'lost' });
   });
 
   it('that has already passed the cut is lost where it is', () => {
-    const trace = run(3, `${calm}at 108ms cut n1 -> n2\nuntil 400ms`);
+    const trace = runCluster(3, `${faultFreeScript}at 108ms cut n1 -> n2\nuntil 400ms`);
     const frames = indexTrace(trace);
     expect(lossOf(trace, 'n1', 'n2')).toBeGreaterThan(0);
     expect(flying(frame(frames, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, fate: 'lost' });
   });
 
   it('waits at a paused node until it resumes', () => {
-    const frames = film(3, `${calm}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`);
+    const frames = indexedRun(3, `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`);
     expect(flying(frame(frames, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
     for (const time of [115, 150, 179])
       expect(flying(frame(frames, time), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'waits' });
     expect(frame(frames, 181).flights.filter(({ fate }) => fate === 'waits')).toEqual([]);
   });
 
-  it('waits at a node that syncs its disk, and the picture shows what follows from it later', () => {
+  it('is queued while its receiver syncs, and the timeline shows its later effects', () => {
     const slow = 'at 300ms syncs take 100ms on n1\nat 400ms client d sends set z 3 to n1\n';
-    const frames = film(3, `${calm}${slow}at 420ms client e sends set z 4 to n1\nuntil 600ms`);
-    const asked = ({ flights }: Frame) => flights.filter(({ flight }) => flight.role === 'request');
+    const frames = indexedRun(
+      3,
+      `${faultFreeScript}${slow}at 420ms client e sends set z 4 to n1\nuntil 600ms`,
+    );
+    const asked = ({ flights }: ClusterFrame) => flights.filter(({ flight }) => flight.role === 'request');
     expect(asked(frame(frames, 435))).toMatchObject([{ progress: 1, fate: 'waits', flight: { from: 'e' } }]);
     const { syncs, messages } = buildTimelineModel(frames);
     const at = (step: number) => frames.steps[step]?.at;
@@ -236,7 +241,10 @@ describe('a message', () => {
   });
 
   it('that the network duplicates is shown twice', () => {
-    const frames = film(3, `duplicate message 1 from n1 to n2 after 15ms\n${calm}until 400ms`);
+    const frames = indexedRun(
+      3,
+      `duplicate message 1 from n1 to n2 after 15ms\n${faultFreeScript}until 400ms`,
+    );
     expect(flying(frame(frames, 105), 'n1', 'n2').map(({ flight }) => flight.copy)).toEqual([false, true]);
     const [copy, ...rest] = flying(frame(frames, 115), 'n1', 'n2');
     expect(copy!.flight.copy).toBe(true);
@@ -244,7 +252,7 @@ describe('a message', () => {
   });
 
   it('never arrives if the run ends first', () => {
-    const trace = run(3, `${calm}until 104ms`);
+    const trace = runCluster(3, `${faultFreeScript}until 104ms`);
     const frames = indexTrace(trace, undefined, 150);
     const [open] = flying(frameAt(frames, { event: trace.events.length, time: 149 }), 'n1', 'n2');
     expect(open).toMatchObject({ fate: 'flies' });
@@ -253,9 +261,11 @@ describe('a message', () => {
 });
 
 describe('a client', () => {
-  it('waits from its request until its answer', () => {
-    const frames = film(3, `${calm}until 400ms`);
-    expect(frame(frames, 205).asked).toMatchObject([{ client: 'c', request: 1, to: 'n1', since: 200 }]);
-    expect(frame(frames, 399).asked).toEqual([]);
+  it('has a pending request until it receives the response', () => {
+    const frames = indexedRun(3, `${faultFreeScript}until 400ms`);
+    expect(frame(frames, 205).pendingRequests).toMatchObject([
+      { client: 'c', request: 1, to: 'n1', since: 200 },
+    ]);
+    expect(frame(frames, 399).pendingRequests).toEqual([]);
   });
 });

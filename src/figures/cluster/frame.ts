@@ -1,19 +1,26 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import type { Asked, ClusterState, Cut, Flight, NodeState, Timer } from '../cluster-state.ts';
-import type { Moment } from '../playhead.ts';
+import type {
+  PendingRequest,
+  TracedClusterState,
+  CutLink,
+  Flight,
+  NodeState,
+  RunningTimer,
+} from '../cluster-state.ts';
+import type { Playhead } from '../playhead.ts';
 import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../raft-state.ts';
 import { stateAfter, type IndexedTrace } from '../trace-index.ts';
-import { placed, type FlightFrame } from './flights.ts';
+import { placeFlights, type FlightFrame } from './flights.ts';
 
-/** Everything that the stage shows at one moment. */
-export interface Frame extends Moment {
+/** The state of a run at the playhead, as the cluster lab and the inspector show it. */
+export interface ClusterFrame extends Playhead {
   readonly nodes: readonly NodeFrame[];
-  /** Those on their way, those waiting at a paused node, and those lost a moment ago. */
+  /** Messages in flight, queued at a paused node, or recently lost. */
   readonly flights: readonly FlightFrame[];
-  readonly cuts: readonly Cut[];
-  /** The open requests of clients. */
-  readonly asked: readonly Asked[];
+  readonly cuts: readonly CutLink[];
+  /** The pending client requests. */
+  readonly pendingRequests: readonly PendingRequest[];
 }
 
 /** One node at one moment. */
@@ -21,43 +28,50 @@ export interface NodeFrame {
   readonly name: NodeId;
   readonly status: NodeState['status'];
   readonly state: unknown;
-  /** Its state as a server of Raft; null if it is not one, or has never started. While it is down, its last state. */
+  /** Its Raft state, or the last one while it's down. Null if it isn't a Raft server or has never started. */
   readonly server: ServerFrame | null;
   /** Its role in the cluster; null while it is down. */
-  readonly standing: NodeRole | 'pre-candidate' | null;
+  readonly role: NodeRole | 'pre-candidate' | null;
   readonly timers: readonly TimerFrame[];
 }
 
-export interface TimerFrame extends Timer {
-  /** The time until it fires, and the longest time for which any node set this timer. */
+export interface TimerFrame extends RunningTimer {
+  /**
+   * `left` is the milliseconds until it fires. `portion` is that as a fraction of the longest timeout that
+   * any node set for this timer.
+   */
   readonly left: Time;
   readonly portion: number;
 }
 
-export function frameAt(frames: IndexedTrace, { event, time }: Moment): Frame {
+export function frameAt(frames: IndexedTrace, { event, time }: Playhead): ClusterFrame {
   const within = Math.max(0, Math.min(event, frames.trace.events.length));
   return frameOf(frames, stateAfter(frames, within), { event: within, time });
 }
 
-/** @param state the state after the events of this moment. Until the next event, only the time changes. */
-export function frameOf(frames: IndexedTrace, state: ClusterState, { event, time }: Moment): Frame {
+/** @param state the state after the playhead's events, which can be reused until the next event */
+export function frameOf(
+  frames: IndexedTrace,
+  state: TracedClusterState,
+  { event, time }: Playhead,
+): ClusterFrame {
   const { trace, index } = frames;
-  const { messages, time: travelled } = index.travelled;
-  /** How long a message usually travels. */
-  const travel = messages === 0 ? 10 : Math.max(1, travelled / messages);
-  const flights = [...state.flying, ...lostLately(frames, event, time - travel)];
+  const { messages, time: totalLatency } = index.latencyTotals;
+  /** The mean latency of the run's messages. */
+  const typicalLatency = messages === 0 ? 10 : Math.max(1, totalLatency / messages);
+  const flights = [...state.flying, ...recentlyLost(frames, event, time - typicalLatency)];
   return {
     event,
     time,
-    nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!, time, index.longest)),
-    flights: placed(flights, state, time, travel),
+    nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!, time, index.maxTimeouts)),
+    flights: placeFlights(flights, state, time, typicalLatency),
     cuts: [...state.cuts.values()],
-    asked: [...state.asked.values()],
+    pendingRequests: [...state.pendingRequests.values()],
   };
 }
 
-/** A lost message remains visible for as long as a message usually travels. */
-function lostLately({ index: { lost } }: IndexedTrace, event: number, since: Time): readonly Flight[] {
+/** A lost message remains visible for the duration of a typical delivery. */
+function recentlyLost({ index: { lost } }: IndexedTrace, event: number, since: Time): readonly Flight[] {
   const to = partitionPoint(lost, ({ end }) => end!.event < event);
   const from = partitionPoint(lost, ({ end }) => end!.at <= since);
   return lost.slice(from, to);
@@ -75,7 +89,7 @@ function nodeFrame(
     status,
     state,
     server,
-    standing: status === 'down' ? null : (server?.role ?? nodeRole(state)),
+    role: status === 'down' ? null : (server?.role ?? nodeRole(state)),
     timers: timers.map((timer) => {
       const left = Math.max(0, timer.due - time);
       return { ...timer, left, portion: Math.min(1, left / (longest.get(timer.name) || 1)) };
@@ -83,12 +97,12 @@ function nodeFrame(
   };
 }
 
-export const nodeOf = (frame: Frame, name: NodeId): NodeFrame | undefined =>
+export const nodeOf = (frame: ClusterFrame, name: NodeId): NodeFrame | undefined =>
   frame.nodes.find((node) => node.name === name);
 
-/** If several nodes consider themselves leader, the one with the latest term is. */
+/** The leader with the highest term, or null if there is none. */
 export function leaderOf(nodes: readonly NodeFrame[]): NodeFrame | null {
-  const leaders = nodes.filter(({ standing, server }) => standing === 'leader' && server !== null);
+  const leaders = nodes.filter(({ role, server }) => role === 'leader' && server !== null);
   return leaders.reduce<NodeFrame | null>(
     (best, node) => (!best || node.server!.currentTerm > best.server!.currentTerm ? node : best),
     null,

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/cluster.ts';
 import { minServers, maxServers } from '../../systems/raft/variant.ts';
-import { momentAt } from '../playhead.ts';
+import { playheadAt } from '../playhead.ts';
 import { indexTrace } from '../trace-index.ts';
 import { clusterFrame, clusterLayout, trafficAt } from './cluster.ts';
-import { layouts, widths } from './diagram.ts';
-import { around, contains, grow, overlap } from './geometry.ts';
+import { layouts, layoutWidths } from './diagram.ts';
+import { rectAround, contains, grow, overlap } from './geometry.ts';
 import { layOut } from './layout.ts';
 
 const sizes = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
@@ -23,7 +23,7 @@ describe.each(sizes)('a cluster of %s', (size) => {
   const frames = indexTrace(runScenario(system, parseScenario(script, system)).trace);
 
   it('shows vote requests, and then the replies', () => {
-    const at = (time: number) => trafficAt(frames, momentAt(frames, time));
+    const at = (time: number) => trafficAt(frames, playheadAt(frames, time));
     const others = Array.from({ length: size - 1 }, (_, index) => index + 1);
     expect(at(5)).toEqual(others.map((to) => ({ kind: 'vote', from: 0, to, progress: 0.5 })));
     expect(at(12)).toEqual(others.map((from) => ({ kind: 'reply', from, to: 0, progress: 0.2 })));
@@ -32,16 +32,18 @@ describe.each(sizes)('a cluster of %s', (size) => {
   it.each(layouts)('fits the %s layout, and no link crosses a box', (layout) => {
     const { rects, height, pointOn } = clusterLayout(size, layout);
     rects.forEach((rect, from) => {
-      expect(contains([0, 0, widths[layout], height], rect)).toBe(true);
+      expect(contains([0, 0, layoutWidths[layout], height], rect)).toBe(true);
       for (let to = 0; to < from; to++) {
         expect(overlap(rect, rects[to]!)).toBe(false);
-        const dots = [0.1, 0.3, 0.5, 0.7, 0.9].map((fraction) => around(pointOn(from, to, fraction), 1, 1));
+        const dots = [0.1, 0.3, 0.5, 0.7, 0.9].map((fraction) =>
+          rectAround(pointOn(from, to, fraction), 1, 1),
+        );
         expect(dots.filter((dot) => rects.some((box) => overlap(dot, box)))).toEqual([]);
       }
     });
     for (const time of [5, 190])
       for (const { rect, status, timer, sections } of layOut(
-        clusterFrame(frames, momentAt(frames, time), () => 'election'),
+        clusterFrame(frames, playheadAt(frames, time), () => 'election'),
         layout,
       ).boxes) {
         expect(timer && overlap(status!.rect, timer)).toBeFalsy();

@@ -1,9 +1,16 @@
 import type { NodeId } from '../../sim/index.ts';
-import type { Moment } from '../playhead.ts';
+import type { Playhead } from '../playhead.ts';
 import { serverOf } from '../raft-state.ts';
 import type { IndexedTrace } from '../trace-index.ts';
-import { widths, type Architecture, type Content, type Layout, type Point, type Rect } from './diagram.ts';
-import { frameOf, type Frame } from './frame.ts';
+import {
+  layoutWidths,
+  type DiagramArchitecture,
+  type BoxContent,
+  type DiagramLayout,
+  type DiagramPoint,
+  type Rect,
+} from './diagram.ts';
+import { frameOf, type DiagramFrame } from './frame.ts';
 import { clamp } from './geometry.ts';
 import { snapshotAt } from './snapshot.ts';
 
@@ -12,22 +19,22 @@ import { snapshotAt } from './snapshot.ts';
 
 const boxHeight = 118;
 const spacing = 10;
-const gaps: Readonly<Record<Layout, number>> = { wide: 90, narrow: 56 };
+const gaps: Readonly<Record<DiagramLayout, number>> = { wide: 90, narrow: 56 };
 
 export interface ClusterLayout {
   readonly height: number;
   /** In the order of the nodes. */
   readonly rects: readonly Rect[];
   /** Where the links of each node begin. */
-  readonly ports: readonly Point[];
+  readonly ports: readonly DiagramPoint[];
   /** The point at a fraction of the way along the link between two nodes, which are given by their indexes. */
-  pointOn(from: number, to: number, fraction: number): Point;
+  pointOn(from: number, to: number, fraction: number): DiagramPoint;
 }
 
 /** Two rows in the wide layout and two columns in the narrow one. Consecutive servers alternate between them. */
-export function clusterLayout(count: number, layout: Layout): ClusterLayout {
+export function clusterLayout(count: number, layout: DiagramLayout): ClusterLayout {
   const isWide = layout === 'wide';
-  const [gap, room, perSide] = [gaps[layout], widths[layout] - 4, Math.ceil(count / 2)];
+  const [gap, room, perSide] = [gaps[layout], layoutWidths[layout] - 4, Math.ceil(count / 2)];
   const width = isWide ? Math.min(210, (room + spacing) / perSide - spacing) : (room - gap) / 2;
   const pitch = isWide ? Math.min(300, (room - width) / Math.max(1, perSide - 1)) : boxHeight + spacing;
   const margin = isWide ? (room - width - pitch * (perSide - 1)) / 2 : 0;
@@ -38,7 +45,7 @@ export function clusterLayout(count: number, layout: Layout): ClusterLayout {
       ? [offset, 2 + side * (boxHeight + gap), width, boxHeight]
       : [2 + side * (width + gap), offset, width, boxHeight];
   });
-  const ports = rects.map(([x, y], index): Point => {
+  const ports = rects.map(([x, y], index): DiagramPoint => {
     const isFirstSide = index % 2 === 0;
     return isWide
       ? [x + width / 2, y + (isFirstSide ? boxHeight : 0)]
@@ -68,7 +75,7 @@ const roleNames = {
   'pre-candidate': 'Pre-vote',
 } as const;
 
-function showServer(id: NodeId, state: unknown, timer: string): Content {
+function showServer(id: NodeId, state: unknown, timer: string): BoxContent {
   const server = serverOf(state);
   if (!server) return {};
   const { role, currentTerm, log, commitIndex, members } = server;
@@ -98,15 +105,15 @@ function showServer(id: NodeId, state: unknown, timer: string): Content {
  */
 export function clusterFrame(
   frames: IndexedTrace,
-  { time, event }: Moment,
+  { time, event }: Playhead,
   electionTimer: (timers: readonly string[]) => string,
-): Frame {
+): DiagramFrame {
   const { nodes } = frames.trace;
   const [wide, narrow] = [clusterLayout(nodes.length, 'wide'), clusterLayout(nodes.length, 'narrow')];
   // No box reads the disk, and replaying every write would slow the playhead down.
   const now = { ...snapshotAt(frames, time, event), disk: () => ({}) };
   const timersOf = (id: NodeId) => now.cluster.nodes.get(id)?.timers.map(({ name }) => name) ?? [];
-  const architecture: Architecture = {
+  const architecture: DiagramArchitecture = {
     height: { wide: wide.height, narrow: narrow.height },
     boxes: nodes.map((id, index) => ({
       id,
@@ -136,7 +143,7 @@ export interface Traffic {
 /** The messages that are in flight between servers at a moment. */
 export function trafficAt(
   { trace: { nodes }, index }: IndexedTrace,
-  { time, event }: Moment,
+  { time, event }: Playhead,
 ): readonly Traffic[] {
   const traffic: Traffic[] = [];
   for (const flight of index.flights) {

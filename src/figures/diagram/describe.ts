@@ -1,12 +1,12 @@
-import type { LogCell, Row, Section } from './diagram.ts';
-import type { BoxFrame, Frame, MessageFrame } from './frame.ts';
+import type { LogCell, SectionRow, BoxSection } from './diagram.ts';
+import type { BoxFrame, DiagramFrame, MessageFrame } from './frame.ts';
 import { contains } from './geometry.ts';
 
 /** "A", "A and B", "A, B and C". */
-export const list = (items: readonly string[]): string =>
+export const joinPhrases = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
-export const nameIn = ({ boxes }: Pick<Frame, 'boxes'>, id: string): string =>
+export const nameIn = ({ boxes }: Pick<DiagramFrame, 'boxes'>, id: string): string =>
   boxes.find((box) => box.id === id)?.name ?? id;
 
 /** A name inside a sentence: "Server 1" and "Client A", but "the read model". */
@@ -31,17 +31,17 @@ export function sentencesOf(changes: readonly (readonly [subject: string, predic
     const conjugated = predicate
       .replaceAll('(s)', isPlural ? '' : 's')
       .replaceAll('(y|ies)', isPlural ? 'y' : 'ies');
-    return `${isSame ? (isPlural ? 'They' : 'It') : list(names)} ${conjugated}`;
+    return `${isSame ? (isPlural ? 'They' : 'It') : joinPhrases(names)} ${conjugated}`;
   });
 }
 
-export const labelOf = ({ label, storage }: Section): string =>
+export const labelOf = ({ label, storage }: BoxSection): string =>
   label ?? (storage === 'disk' ? 'Disk' : 'Memory');
 
-export const rowText = (row: Row | LogCell): string =>
+export const rowText = (row: SectionRow | LogCell): string =>
   `${'index' in row ? `${row.index} ` : ''}${row.text}${row.isPending ? ' (pending)' : ''}`;
 
-export const itemsOf = ({ value, rows = [], cells = [] }: Section): readonly string[] => [
+export const itemsOf = ({ value, rows = [], cells = [] }: BoxSection): readonly string[] => [
   ...(value === undefined ? [] : [value]),
   ...[...rows, ...cells].map(rowText),
 ];
@@ -49,13 +49,13 @@ export const itemsOf = ({ value, rows = [], cells = [] }: Section): readonly str
 export const messageText = ({ text, isLost }: MessageFrame): string => `${text}${isLost ? ' (lost)' : ''}`;
 
 /** The text alternative of a frame: one line for each box, arrow and message. */
-export function describeFrame(frame: Frame): readonly string[] {
+export function describeFrame(frame: DiagramFrame): readonly string[] {
   const link = (from: string, to: string) => `from ${nameIn(frame, from)} to ${nameIn(frame, to)}`;
   return [
     ...frame.boxes.map(describeBox),
     ...frame.groups.map(({ name, wide }) => {
       const inside = frame.boxes.filter((box) => contains(wide, box.wide));
-      return `${name} consists of ${list(inside.map((box) => box.name))}.`;
+      return `${name} consists of ${joinPhrases(inside.map((box) => box.name))}.`;
     }),
     ...frame.arrows.map(([from, to, label]) => `Arrow ${link(from, to)}${label ? `: ${label}` : ''}.`),
     ...frame.cuts.map(([from, to]) => `The link ${link(from, to)} is cut.`),

@@ -1,21 +1,21 @@
 import type { Disk, NodeId, System, Time } from '../../sim/index.ts';
 import type { NodeRole } from '../raft-state.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { SystemSnapshot } from './snapshot.ts';
 
 /** An architecture diagram whose boxes and messages come from a simulated run. See "A live diagram" in CONTRIBUTING.md. */
-export interface Diagram extends Architecture {
+export interface Diagram extends DiagramArchitecture {
   readonly title: string;
-  readonly legend: Legend;
+  readonly legend: DiagramLegend;
   /** The first case is the normal one. Each of the others answers one "what if". */
-  readonly cases: readonly Case[];
+  readonly cases: readonly DiagramCase[];
   /**
    * What changed between two consecutive snapshots, one sentence for each change: "Server 3 becomes the leader." These
    * are the captions after the reader's own faults. Crashes, restarts and messages are described for you. Entries that
    * aren't strings are skipped, so you can write `hasChanged && 'Sentence.'`.
    */
-  changes(before: Snapshot, after: Snapshot): readonly (string | false | undefined)[];
+  changes(before: SystemSnapshot, after: SystemSnapshot): readonly (string | false | undefined)[];
   /** The result of a run that the reader has changed, once it has settled. It must be true after any faults. */
-  outcome(end: Snapshot): Outcome;
+  outcome(end: SystemSnapshot): DiagramOutcome;
   /** Offers "Run with my solution". */
   readonly solution?: SolutionSlot;
 }
@@ -31,28 +31,28 @@ export interface SolutionSlot {
 }
 
 /** Everything that is needed to draw a snapshot of a run. */
-export interface Architecture {
+export interface DiagramArchitecture {
   /** In pixels. See `widths` for the other dimension. */
-  readonly height: Readonly<Record<Layout, number>>;
-  readonly boxes: readonly Box[];
+  readonly height: Readonly<Record<DiagramLayout, number>>;
+  readonly boxes: readonly DiagramBox[];
   /** A function if the arrows depend on the state, for example on who the leader is. */
-  readonly arrows: readonly Arrow[] | ((now: Snapshot) => readonly Arrow[]);
+  readonly arrows: readonly DiagramArrow[] | ((now: SystemSnapshot) => readonly DiagramArrow[]);
   /** Labeled outlines around boxes that belong together. Leave 22 pixels at the top for the name. */
-  readonly groups?: readonly Group[];
+  readonly groups?: readonly BoxGroup[];
   /** Detours for connections whose straight line would cross a box. */
   readonly routes?: readonly Route[];
   /** Declare `message` with the system's own type. Return null to hide a message that the diagram isn't about. */
-  label(message: never, link: { readonly from: NodeId; readonly to: NodeId }): Label | null;
+  label(message: never, link: { readonly from: NodeId; readonly to: NodeId }): DiagramLabel | null;
 }
 
-export type Layout = 'wide' | 'narrow';
-export const widths: Readonly<Record<Layout, number>> = { wide: 720, narrow: 340 };
-export const layouts: readonly Layout[] = ['wide', 'narrow'];
+export type DiagramLayout = 'wide' | 'narrow';
+export const layoutWidths: Readonly<Record<DiagramLayout, number>> = { wide: 720, narrow: 340 };
+export const layouts: readonly DiagramLayout[] = ['wide', 'narrow'];
 
-export type Point = readonly [x: number, y: number];
+export type DiagramPoint = readonly [x: number, y: number];
 export type Rect = readonly [x: number, y: number, width: number, height: number];
 
-export interface Box extends Readonly<Record<Layout, Rect>> {
+export interface DiagramBox extends Readonly<Record<DiagramLayout, Rect>> {
   /** The name of the simulated node or client. A store or a part has an ID of its own. */
   readonly id: string;
   readonly name: string;
@@ -66,32 +66,32 @@ export interface Box extends Readonly<Record<Layout, Rect>> {
    * What the box shows. Declare `state` with the node's own type; a client gets a `ClientState`. While a node is down,
    * this is its last state, and its memory sections are emptied for you. A store should read only `disk`.
    */
-  show?(state: never, disk: Disk): Content;
+  show?(state: never, disk: Disk): BoxContent;
   /** For a store: the label of a write on its way, or null to hide it. Writes travel for as long as `syncs take` says. */
   write?(value: never, key: string): string | null;
   /** For a store: the label of what its service reads after a restart, or null if there is nothing to read. */
   read?(disk: Disk): string | null;
   /** For a part: the label of a log entry that its service hands over to be applied, or null to hide it. */
-  apply?(command: never, position: number): string | Label | null;
+  apply?(command: never, position: number): string | DiagramLabel | null;
   /** For a part: the box that those entries come from. The default is its service. */
   readonly source?: string;
 }
 
-export interface Group extends Readonly<Record<Layout, Rect>> {
+export interface BoxGroup extends Readonly<Record<DiagramLayout, Rect>> {
   readonly name: string;
 }
 
-export interface Content {
+export interface BoxContent {
   /** One line below the name: "Leader, term 2". */
   readonly status?: string;
   readonly role?: NodeRole;
   /** The name of a timer of the node. While it runs, a ring shows the time left. */
   readonly timer?: string;
-  readonly sections?: readonly Section[];
+  readonly sections?: readonly BoxSection[];
 }
 
 /** Data that a box holds, as a single `value`, as `rows`, or as the `cells` of a log. The last section gets the spare height. */
-export interface Section {
+export interface BoxSection {
   readonly storage: 'memory' | 'disk';
   /** "Memory" or "Disk" by default. In a store, none by default. */
   readonly label?: string;
@@ -99,20 +99,20 @@ export interface Section {
   readonly lines?: number;
   readonly value?: string;
   /** If they don't all fit, the newest are shown. The same goes for `cells`. */
-  readonly rows?: readonly Row[];
+  readonly rows?: readonly SectionRow[];
   readonly cells?: readonly LogCell[];
   /** In pixels. The default of 42 fits a term and five characters. */
   readonly cellWidth?: number;
 }
 
 /** A section on disk with one plain row for each text. */
-export const onDisk = (texts: readonly string[], label?: string): Section => ({
+export const onDisk = (texts: readonly string[], label?: string): BoxSection => ({
   storage: 'disk',
   ...(label && { label }),
   rows: texts.map((text) => ({ text })),
 });
 
-export interface Row {
+export interface SectionRow {
   readonly text: string;
   /** Drawn dashed. `Legend.pending` says what that means. */
   readonly isPending?: boolean;
@@ -121,22 +121,22 @@ export interface Row {
 }
 
 /** An entry of a log. Its text has at most five characters. It's green unless it's pending. */
-export interface LogCell extends Row {
+export interface LogCell extends SectionRow {
   readonly index: number;
   readonly term?: number;
 }
 
 /** A connection between two boxes. Messages travel along it in both directions. */
-export type Arrow = readonly [from: string, to: string, label?: string];
+export type DiagramArrow = readonly [from: string, to: string, label?: string];
 
 /** The corners of the line from the first box to the second. */
-export interface Route extends Partial<Readonly<Record<Layout, readonly Point[]>>> {
+export interface Route extends Partial<Readonly<Record<DiagramLayout, readonly DiagramPoint[]>>> {
   readonly between: readonly [string, string];
 }
 
 export type MessageKind = 'command' | 'query' | 'event' | 'message' | 'reply' | 'disk';
 
-export interface Label {
+export interface DiagramLabel {
   readonly text: string;
   readonly kind: MessageKind;
   /** Background traffic such as heartbeats. It's drawn, but never gets a step of its own. */
@@ -144,11 +144,11 @@ export interface Label {
 }
 
 /** What each message color, the dashed rows, the green log cells and the timer ring mean. Memory and disk are added for you. */
-export type Legend = Readonly<
+export type DiagramLegend = Readonly<
   Partial<Record<Exclude<MessageKind, 'disk'> | 'pending' | 'settled' | 'timer', string>>
 >;
 
-export interface Case {
+export interface DiagramCase {
   /** The label of its button: "Leader crashes". */
   readonly name: string;
   readonly system: System;
@@ -157,14 +157,14 @@ export interface Case {
    * flight, so that the line can be canceled if the reader takes over earlier.
    */
   readonly script: readonly string[];
-  readonly steps: readonly Stop[];
-  readonly goal?: Goal;
+  readonly steps: readonly DiagramStop[];
+  readonly goal?: DiagramGoal;
   /** Replaces parts of the diagram, for a case that removes or adds a component. */
-  readonly architecture?: Partial<Architecture>;
+  readonly architecture?: Partial<DiagramArchitecture>;
 }
 
 /** A moment at which the reader stops. */
-export interface Stop {
+export interface DiagramStop {
   readonly at: Time;
   /** Can contain `code` and **bold** text. */
   readonly caption: string;
@@ -175,10 +175,10 @@ export interface Stop {
    */
   readonly shows: Readonly<Record<string, string | readonly string[]>>;
   /** A question that the next step answers. */
-  readonly predict?: Prediction;
+  readonly predict?: DiagramPrediction;
 }
 
-export interface Prediction {
+export interface DiagramPrediction {
   readonly question: string;
   readonly options: readonly string[];
   /** The index of the correct option. */
@@ -186,22 +186,22 @@ export interface Prediction {
 }
 
 /** Something for the reader to achieve by crashing services and dropping messages. */
-export interface Goal {
+export interface DiagramGoal {
   readonly text: string;
   /** Shown after an attempt that fails. */
   readonly hint: string;
-  isMet(end: Snapshot): boolean;
+  isMet(end: SystemSnapshot): boolean;
   /** One way to do it, for the test: the index of a step, and the IDs of actions such as `crash n1` or `drop n1>n2`. */
   readonly solution: readonly [step: number, ...actions: string[]];
 }
 
-export interface Outcome {
+export interface DiagramOutcome {
   readonly text: string;
   /** `stalled` means that nothing is wrong with the data, but the system can't make progress. */
   readonly kind: 'ok' | 'stalled' | 'failed';
 }
 
-export const architectureOf = (diagram: Diagram, { architecture }: Case): Architecture => ({
+export const architectureOf = (diagram: Diagram, { architecture }: DiagramCase): DiagramArchitecture => ({
   ...diagram,
   ...architecture,
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { append, apply, parseScenario, runScenario, type System } from '../../sim/index.ts';
 import { indexTrace } from '../trace-index.ts';
 import { describeFrame, messageText } from './describe.ts';
-import type { Architecture, Rect } from './diagram.ts';
+import type { DiagramArchitecture, Rect } from './diagram.ts';
 import { frameOf } from './frame.ts';
 import { snapshotAt } from './snapshot.ts';
 
@@ -21,7 +21,7 @@ const system: System<number, never, string> = {
 };
 
 const at = (rect: Rect) => ({ wide: rect, narrow: rect });
-const architecture: Architecture = {
+const architecture: DiagramArchitecture = {
   height: { wide: 400, narrow: 400 },
   groups: [{ name: 'Member', ...at([0, 0, 300, 250]) }],
   boxes: [

@@ -1,30 +1,41 @@
 import type { OneMessage, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { Flight } from '../cluster-state.ts';
-import type { Architecture, Arrow, Box, Content, Group, Label, Layout, Route, Section } from './diagram.ts';
-import type { Snapshot } from './snapshot.ts';
+import type {
+  DiagramArchitecture,
+  DiagramArrow,
+  DiagramBox,
+  BoxContent,
+  BoxGroup,
+  DiagramLabel,
+  DiagramLayout,
+  Route,
+  BoxSection,
+} from './diagram.ts';
+import type { SystemSnapshot } from './snapshot.ts';
 
 /** What a diagram shows at one moment, as plain data. */
-export interface Frame {
-  readonly height: Readonly<Record<Layout, number>>;
+export interface DiagramFrame {
+  readonly height: Readonly<Record<DiagramLayout, number>>;
   readonly boxes: readonly BoxFrame[];
-  readonly groups: readonly Group[];
-  readonly arrows: readonly Arrow[];
+  readonly groups: readonly BoxGroup[];
+  readonly arrows: readonly DiagramArrow[];
   readonly routes: readonly Route[];
   /** Pairs of boxes whose link is cut. */
   readonly cuts: readonly (readonly [string, string])[];
   readonly messages: readonly MessageFrame[];
 }
 
-export interface BoxFrame extends Pick<Box, 'id' | 'name' | 'kind' | 'of' | Layout>, Omit<Content, 'timer'> {
+export interface BoxFrame
+  extends Pick<DiagramBox, 'id' | 'name' | 'kind' | 'of' | DiagramLayout>, Omit<BoxContent, 'timer'> {
   readonly isDown: boolean;
   readonly runsSolution?: boolean;
   /** The part of its timer that is left, from 0 to 1. */
   readonly timeLeft?: number;
-  readonly sections: readonly Section[];
+  readonly sections: readonly BoxSection[];
 }
 
-export interface MessageFrame extends Label {
+export interface MessageFrame extends DiagramLabel {
   /** The same in every frame of a run. */
   readonly id: string;
   readonly from: string;
@@ -39,7 +50,7 @@ export interface MessageFrame extends Label {
 /** The latency of a diagram's network in milliseconds. Whatever takes no time in the simulator stays visible this long. */
 export const hop = 10;
 
-export function frameOf(architecture: Architecture, now: Snapshot): Frame {
+export function frameOf(architecture: DiagramArchitecture, now: SystemSnapshot): DiagramFrame {
   const { height, boxes, arrows, routes = [], groups = [] } = architecture;
   const transfers = boxes.flatMap((box) => transfersOf(box, now));
   const has = (id: string) => boxes.some((box) => box.id === id);
@@ -72,13 +83,13 @@ export function frameOf(architecture: Architecture, now: Snapshot): Frame {
   };
 }
 
-function isVisible({ sent, sentAt, end }: Flight, { count, time }: Snapshot): boolean {
+function isVisible({ sent, sentAt, end }: Flight, { count, time }: SystemSnapshot): boolean {
   if (sent >= count) return false;
   if (end === null || end.event >= count) return true;
   return end.lost !== null && end.lost !== 'down' && (time === end.at || time < sentAt + hop);
 }
 
-function boxFrameOf(box: Box, now: Snapshot, isLoading: boolean): BoxFrame {
+function boxFrameOf(box: DiagramBox, now: SystemSnapshot, isLoading: boolean): BoxFrame {
   const { id, name, kind, wide, narrow, of = id } = box;
   const node = now.cluster.nodes.get(of);
   const state = kind === 'client' ? now.client(id) : node?.state;
@@ -88,7 +99,7 @@ function boxFrameOf(box: Box, now: Snapshot, isLoading: boolean): BoxFrame {
   const isDown = runs && node?.status === 'down';
   const isPaused = runs && node?.status === 'paused';
   const timer = node?.timers.find((each) => each.name === timerName);
-  const emptied = (section: Section): Section => ({
+  const emptied = (section: BoxSection): BoxSection => ({
     ...section,
     // Empty lists keep the section's height.
     ...(section.rows && { rows: [] }),
@@ -115,20 +126,20 @@ function boxFrameOf(box: Box, now: Snapshot, isLoading: boolean): BoxFrame {
 }
 
 /** What is under way within a node: reads and writes of a store, and entries for a part. */
-function transfersOf(box: Box, { frames, count, time, cluster }: Snapshot): MessageFrame[] {
+function transfersOf(box: DiagramBox, { frames, count, time, cluster }: SystemSnapshot): MessageFrame[] {
   const { id, of: node } = box;
   if (node === undefined) return [];
   let transfers: MessageFrame[] = [];
   const add = (
     index: number,
-    label: string | Label | null | undefined,
+    label: string | DiagramLabel | null | undefined,
     from: string,
     to: string,
     sentAt: Time,
   ) => {
     if (!label) return;
     const kind = box.kind === 'store' ? 'disk' : 'event';
-    const shown: Label = typeof label === 'string' ? { kind, text: label } : label;
+    const shown: DiagramLabel = typeof label === 'string' ? { kind, text: label } : label;
     transfers.push({ ...shown, id: `${id}${index}`, from, to, sentAt, isLost: false });
   };
   const { events } = frames.trace;

@@ -1,8 +1,8 @@
-import type { Point, Rect } from './diagram.ts';
+import type { DiagramPoint, Rect } from './diagram.ts';
 
-export const centerOf = ([x, y, width, height]: Rect): Point => [x + width / 2, y + height / 2];
+export const centerOf = ([x, y, width, height]: Rect): DiagramPoint => [x + width / 2, y + height / 2];
 
-export const around = ([x, y]: Point, width: number, height: number): Rect => [
+export const rectAround = ([x, y]: DiagramPoint, width: number, height: number): Rect => [
   x - width / 2,
   y - height / 2,
   width,
@@ -24,22 +24,25 @@ export const contains = (outer: Rect, [x, y, width, height]: Rect): boolean =>
 
 export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 
-export const distance = ([x1, y1]: Point, [x2, y2]: Point): number =>
+export const distance = ([x1, y1]: DiagramPoint, [x2, y2]: DiagramPoint): number =>
   Math.sqrt((x2 - x1) * (x2 - x1) + (y2 - y1) * (y2 - y1));
 
 /** The point at a fraction of a path's length, and the unit vector of the path's direction there. */
-export function along(path: readonly Point[], fraction: number): { point: Point; direction: Point } {
+export function pointAlong(
+  path: readonly DiagramPoint[],
+  fraction: number,
+): { point: DiagramPoint; direction: DiagramPoint } {
   const lengths = path.slice(1).map((point, index) => distance(path[index]!, point));
   let left = fraction * lengths.reduce((sum, length) => sum + length, 0);
   let index = 0;
   while (index < lengths.length - 1 && left > lengths[index]!) left -= lengths[index++]!;
   const [[x1, y1], [x2, y2], length] = [path[index]!, path[index + 1]!, lengths[index] || 1];
-  const direction: Point = [(x2 - x1) / length, (y2 - y1) / length];
+  const direction: DiagramPoint = [(x2 - x1) / length, (y2 - y1) / length];
   return { point: [x1 + direction[0] * left, y1 + direction[1] * left], direction };
 }
 
 /** The fraction of a path's length at which the middle of its longest segment is. */
-export function middleOf(path: readonly Point[]): number {
+export function middleOf(path: readonly DiagramPoint[]): number {
   const lengths = path.slice(1).map((point, index) => distance(path[index]!, point));
   const longest = lengths.indexOf(Math.max(...lengths));
   const sum = (some: readonly number[]) => some.reduce((total, length) => total + length, 0);
@@ -47,7 +50,11 @@ export function middleOf(path: readonly Point[]): number {
 }
 
 /** The line from the edge of one box to the edge of another, through the given corners. */
-export function pathBetween(from: Rect, to: Rect, corners: readonly Point[] = []): readonly Point[] {
+export function pathBetween(
+  from: Rect,
+  to: Rect,
+  corners: readonly DiagramPoint[] = [],
+): readonly DiagramPoint[] {
   const [a, b] = [grow(from, 3), grow(to, 3)];
   if (corners.length > 0) return [nearest(a, corners[0]!), ...corners, nearest(b, corners.at(-1)!)];
   // Boxes that face each other get a horizontal or vertical line.
@@ -55,19 +62,19 @@ export function pathBetween(from: Rect, to: Rect, corners: readonly Point[] = []
     const start = Math.max(a[axis], b[axis]);
     const end = Math.min(a[axis] + a[axis + 2]!, b[axis] + b[axis + 2]!);
     if (end - start < 0.75 * Math.min(a[axis + 2]!, b[axis + 2]!)) continue;
-    const facing = (other: Rect): Point =>
+    const facing = (other: Rect): DiagramPoint =>
       axis === 0 ? [(start + end) / 2, centerOf(other)[1]] : [centerOf(other)[0], (start + end) / 2];
     return [nearest(a, facing(b)), nearest(b, facing(a))];
   }
   return [exit(a, centerOf(b)), exit(b, centerOf(a))];
 }
 
-const nearest = ([x, y, width, height]: Rect, point: Point): Point => [
+const nearest = ([x, y, width, height]: Rect, point: DiagramPoint): DiagramPoint => [
   clamp(point[0], x, x + width),
   clamp(point[1], y, y + height),
 ];
 
-function exit(rect: Rect, toward: Point): Point {
+function exit(rect: Rect, toward: DiagramPoint): DiagramPoint {
   const [x, y] = centerOf(rect);
   const [dx, dy] = [toward[0] - x, toward[1] - y];
   const part = Math.min(rect[2] / 2 / Math.abs(dx), rect[3] / 2 / Math.abs(dy));

@@ -1,17 +1,17 @@
 import {
-  widths,
-  type Layout,
+  layoutWidths,
+  type DiagramLayout,
   type LogCell,
-  type Point,
+  type DiagramPoint,
   type Rect,
-  type Row,
-  type Section,
+  type SectionRow,
+  type BoxSection,
 } from './diagram.ts';
 import { labelOf, rowText } from './describe.ts';
-import type { BoxFrame, Frame, MessageFrame } from './frame.ts';
+import type { BoxFrame, DiagramFrame, MessageFrame } from './frame.ts';
 import {
-  along,
-  around,
+  pointAlong,
+  rectAround,
   centerOf,
   clamp,
   distance,
@@ -22,11 +22,11 @@ import {
 } from './geometry.ts';
 
 /** A frame with the position of everything in it, in pixels. The server has no fonts to measure, so text widths are estimates. */
-export interface Drawing {
+export interface DiagramDrawing {
   readonly width: number;
   readonly height: number;
   readonly boxes: readonly DrawnBox[];
-  readonly groups: readonly { readonly rect: Rect; readonly name: Text }[];
+  readonly groups: readonly { readonly rect: Rect; readonly name: DrawnText }[];
   readonly links: readonly DrawnLink[];
   readonly messages: readonly DrawnMessage[];
 }
@@ -34,8 +34,8 @@ export interface Drawing {
 export interface DrawnBox {
   readonly box: BoxFrame;
   readonly rect: Rect;
-  readonly name: Text;
-  readonly status?: Text;
+  readonly name: DrawnText;
+  readonly status?: DrawnText;
   /** Where the crash button and the timer ring go. */
   readonly power?: Rect;
   readonly timer?: Rect;
@@ -43,41 +43,41 @@ export interface DrawnBox {
 }
 
 export interface DrawnSection {
-  readonly storage: Section['storage'];
+  readonly storage: BoxSection['storage'];
   readonly rect: Rect;
-  readonly label?: Text;
+  readonly label?: DrawnText;
   /** Text without a background: a value, log indexes, or the number of hidden rows. */
-  readonly notes: readonly Text[];
+  readonly notes: readonly DrawnText[];
   readonly items: readonly DrawnItem[];
 }
 
 export interface DrawnItem {
   /** Changes whenever the item does. */
   readonly key: string;
-  readonly row: Row | LogCell;
+  readonly row: SectionRow | LogCell;
   readonly rect: Rect;
-  readonly texts: readonly Text[];
+  readonly texts: readonly DrawnText[];
 }
 
 export interface DrawnLink {
   readonly from: string;
   readonly to: string;
-  readonly path: readonly Point[];
+  readonly path: readonly DiagramPoint[];
   /** `transient` is a link without an arrow that a message is using. */
   readonly kind: 'arrow' | 'transient' | 'cut';
   /** Absent while a message needs its place. */
-  readonly label?: Text;
+  readonly label?: DrawnText;
 }
 
 export interface DrawnMessage {
   readonly message: MessageFrame;
   readonly rect: Rect;
-  readonly text: Text;
-  readonly path: readonly Point[];
-  readonly direction: Point;
+  readonly text: DrawnText;
+  readonly path: readonly DiagramPoint[];
+  readonly direction: DiagramPoint;
 }
 
-export interface Text {
+export interface DrawnText {
   readonly text: string;
   readonly font: Font;
   readonly rect: Rect;
@@ -105,14 +105,14 @@ function textWidth(text: string, font: Font): number {
 }
 
 /** @param y the vertical center of the line */
-function textAt(text: string, font: Font, x: number, y: number, align: Align = 'start'): Text {
+function textAt(text: string, font: Font, x: number, y: number, align: Align = 'start'): DrawnText {
   const [width, height] = [textWidth(text, font), fontSizes[font]];
   const left = x - { start: 0, middle: width / 2, end: width }[align];
   return { text, font, align, rect: [left, y - height / 2, width, height] };
 }
 
-export function layOut(frame: Frame, layout: Layout): Drawing {
-  const [width, height] = [widths[layout], frame.height[layout]];
+export function layOut(frame: DiagramFrame, layout: DiagramLayout): DiagramDrawing {
+  const [width, height] = [layoutWidths[layout], frame.height[layout]];
   const boxes = frame.boxes.map((box) => layOutBox(box, box[layout]));
   const rectOf = (id: string) => boxes.find(({ box }) => box.id === id)!.rect;
   const pathOf = (from: string, to: string) => {
@@ -128,30 +128,34 @@ export function layOut(frame: Frame, layout: Layout): Drawing {
   const taken = [...boxes, ...groups.map(({ name }) => name)].map(({ rect }) => grow(rect, 2));
   const lines = frame.arrows.map(([from, to]) => {
     const path = pathOf(from, to);
-    return { from, to, dots: fractions.map((fraction) => around(along(path, fraction).point, 4, 4)) };
+    return {
+      from,
+      to,
+      dots: fractions.map((fraction) => rectAround(pointAlong(path, fraction).point, 4, 4)),
+    };
   });
   /**
    * The best free place between two boxes: near the middle of their path, on it if possible or else at one of the
    * offsets, and away from other arrows, so that it's clear which one it belongs to.
    */
-  function place(from: string, to: string, size: Point, offsets: readonly Point[] = []) {
+  function place(from: string, to: string, size: DiagramPoint, offsets: readonly DiagramPoint[] = []) {
     const path = pathOf(from, to);
     const others = lines.filter((line) => !joins(from, to)(line));
     const preferred = middleOf(path);
-    const spotAt = (fraction: number, [dx, dy]: Point) => {
-      const { point, direction } = along(path, fraction);
-      const center: Point = [
+    const spotAt = (fraction: number, [dx, dy]: DiagramPoint) => {
+      const { point, direction } = pointAlong(path, fraction);
+      const center: DiagramPoint = [
         clamp(point[0] + dx, size[0] / 2 + 1, width - size[0] / 2 - 1),
         clamp(point[1] + dy, size[1] / 2 + 1, height - size[1] / 2 - 1),
       ];
-      const rect = around(center, ...size);
+      const rect = rectAround(center, ...size);
       const covered = others.filter(({ dots }) => dots.some((dot) => overlap(dot, rect))).length;
       const cost = 2 * distance(center, point) + 60 * Math.abs(fraction - preferred) + 22 * covered;
       return { rect, direction, cost };
     };
     const isFree = ({ rect }: { rect: Rect }) => !taken.some((other) => overlap(rect, other));
     const middle = spotAt(preferred, [0, 0]);
-    const bestOf = (shifts: readonly Point[]) =>
+    const bestOf = (shifts: readonly DiagramPoint[]) =>
       [middle, ...shifts.flatMap((shift) => fractions.map((fraction) => spotAt(fraction, shift)))]
         .filter(isFree)
         .sort((a, b) => a.cost - b.cost)[0];
@@ -164,7 +168,7 @@ export function layOut(frame: Frame, layout: Layout): Drawing {
     .toSorted((a, b) => Number(a.isIdle ?? false) - Number(b.isIdle ?? false))
     .flatMap((message): DrawnMessage[] => {
       const path = pathOf(message.from, message.to);
-      const size: Point = [textWidth(message.text, 'code') + 30, 22];
+      const size: DiagramPoint = [textWidth(message.text, 'code') + 30, 22];
       const { rect, direction, isFree } = place(message.from, message.to, size, offPath);
       if (!isFree && message.isIdle) return [];
       const text = textAt(message.text, 'code', rect[0] + 21, centerOf(rect)[1]);
@@ -193,11 +197,11 @@ const joins = (from: string, to: string) => (link: { from: string; to: string })
 
 const fractions = Array.from({ length: 19 }, (_, index) => (index + 1) / 20);
 const offPath = [0, -45, 45, -100, 100].flatMap((dx) =>
-  [0, -13, 13, -26, 26, -50, 50].map((dy): Point => [dx, dy]),
+  [0, -13, 13, -26, 26, -50, 50].map((dy): DiagramPoint => [dx, dy]),
 );
 
 /** The height of a cylinder's lid. */
-export const lid = 14;
+export const cylinderCapHeight = 14;
 const [padding, headHeight, rowHeight] = [6, 22, 20];
 
 function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
@@ -205,7 +209,8 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
   const isService = box.kind === 'service' || box.kind === 'part';
   const headerHeight = box.status === undefined ? 28 : 44;
   const isBare = box.sections.length === 0;
-  const top = box.kind === 'store' ? y + lid - 2 : isBare ? y + (height - headerHeight - 2) / 2 : y;
+  const top =
+    box.kind === 'store' ? y + cylinderCapHeight - 2 : isBare ? y + (height - headerHeight - 2) / 2 : y;
   const [textX, align] = isService ? ([x + 10, 'start'] as const) : ([x + width / 2, 'middle'] as const);
   const bottom = y + height - padding - (box.kind === 'store' ? 4 : 0);
 
@@ -225,16 +230,16 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
     sections,
     name: textAt(box.name, 'name', textX, top + 16, align),
     ...(box.status !== undefined && { status: textAt(box.status, 'label', textX, top + 33, align) }),
-    ...(box.kind === 'service' && { power: around([x + width - 15, top + 15], 16, 16) }),
-    ...(box.timeLeft !== undefined && { timer: around([x + width - 15, top + 34], 16, 16) }),
+    ...(box.kind === 'service' && { power: rectAround([x + width - 15, top + 15], 16, 16) }),
+    ...(box.timeLeft !== undefined && { timer: rectAround([x + width - 15, top + 34], 16, 16) }),
   };
 }
 
-function layOutSection(section: Section, rect: Rect, hasLabel: boolean): DrawnSection {
+function layOutSection(section: BoxSection, rect: Rect, hasLabel: boolean): DrawnSection {
   const { storage, value, rows = [], cells = [], cellWidth = 42 } = section;
   const [x, y, width, height] = rect;
   const top = hasLabel ? y + headHeight : y;
-  const notes: Text[] = [];
+  const notes: DrawnText[] = [];
   const items: DrawnItem[] = [];
   if (value !== undefined)
     notes.push(

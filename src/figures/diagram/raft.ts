@@ -4,9 +4,9 @@ import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts
 import { formatEntry } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
 import { serverOf, type ServerFrame } from '../raft-state.ts';
-import type { Content, Label } from './diagram.ts';
+import type { BoxContent, DiagramLabel } from './diagram.ts';
 import { sentencesOf } from './describe.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { SystemSnapshot } from './snapshot.ts';
 
 /** The parts that all diagrams of a Raft cluster share. They work for a learner's servers, too. */
 
@@ -15,7 +15,7 @@ export const serverName = (id: NodeId): string => id.replace(/^n(?=\d+$)/, 'Serv
 const roleNames = { leader: 'Leader', follower: 'Follower', candidate: 'Candidate' } as const;
 
 /** Role, term, election timer, state machine and log. It needs a box of at least 152 by 144 pixels. */
-export function showServer(state: unknown): Content {
+export function showServer(state: unknown): BoxContent {
   const server = serverOf(state);
   if (!server) return {};
   const { currentTerm, log, commitIndex, machine } = server;
@@ -46,7 +46,9 @@ export function showServer(state: unknown): Content {
 
 const range = (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`);
 
-export function raftLabel(message: Message<KeyValues, KeyValueCommand> | Reply | KeyValueCommand): Label {
+export function raftLabel(
+  message: Message<KeyValues, KeyValueCommand> | Reply | KeyValueCommand,
+): DiagramLabel {
   if (typeof message === 'string') return { kind: 'command', text: abbreviateCommand(message) };
   switch (message.kind) {
     case 'AppendEntries': {
@@ -75,20 +77,20 @@ export function raftLabel(message: Message<KeyValues, KeyValueCommand> | Reply |
 
 export type RunningServer = ServerFrame & { readonly id: NodeId };
 
-export const runningServers = (now: Snapshot): readonly RunningServer[] =>
+export const runningServers = (now: SystemSnapshot): readonly RunningServer[] =>
   now.frames.trace.nodes.flatMap((id) => {
     const server = now.isUp(id) && serverOf(now.state(id));
     return server ? [{ ...server, id }] : [];
   });
 
 /** The running leader with the highest term. */
-export const leaderOf = (now: Snapshot): RunningServer | undefined =>
+export const leaderOf = (now: SystemSnapshot): RunningServer | undefined =>
   runningServers(now)
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm)[0];
 
 /** Elections, changes to the logs, and commits. */
-export const raftChanges = (before: Snapshot, after: Snapshot): readonly string[] =>
+export const raftChanges = (before: SystemSnapshot, after: SystemSnapshot): readonly string[] =>
   sentencesOf(
     runningServers(after).flatMap((server) => {
       const old = before.isUp(server.id) && serverOf(before.state(server.id));

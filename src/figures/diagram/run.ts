@@ -7,12 +7,12 @@ import {
   type Time,
   type Trace,
 } from '../../sim/index.ts';
-import type { Case } from './diagram.ts';
+import type { DiagramCase } from './diagram.ts';
 import { nameIn } from './describe.ts';
-import { hop, type Frame } from './frame.ts';
+import { hop, type DiagramFrame } from './frame.ts';
 
 /** Something that the reader can do in a frame. */
-export interface Action {
+export interface DiagramAction {
   /** `crash n1`, `restart n1` or `drop n1>n2`. */
   readonly id: string;
   readonly kind: 'crash' | 'restart' | 'drop';
@@ -24,15 +24,15 @@ export interface Action {
 }
 
 /** An action that the reader has taken. It happens before all other events of its time. */
-export interface Fault extends Action {
+export interface InjectedFault extends DiagramAction {
   readonly at: Time;
 }
 
-export function actionsIn(frame: Frame): readonly Action[] {
+export function actionsIn(frame: DiagramFrame): readonly DiagramAction[] {
   const lose = (packet: OneMessage): Intervention => ({ kind: 'lose', ...packet });
   const onBoxes = frame.boxes
     .filter(({ kind }) => kind === 'service')
-    .map(({ id: node, name, isDown }): Action => {
+    .map(({ id: node, name, isDown }): DiagramAction => {
       const kind = isDown ? 'restart' : 'crash';
       // A message that was shown as lost must stay lost when its receiver comes back.
       const lost = frame.messages.flatMap(({ to, isLost, packet }) =>
@@ -41,7 +41,7 @@ export function actionsIn(frame: Frame): readonly Action[] {
       const label = `${isDown ? 'Restart' : 'Crash'} ${name}`;
       return { id: `${kind} ${node}`, kind, target: node, label, interventions: [...lost, { kind, node }] };
     });
-  const onMessages = frame.messages.flatMap(({ id, text, from, to, isLost, packet }): Action[] => {
+  const onMessages = frame.messages.flatMap(({ id, text, from, to, isLost, packet }): DiagramAction[] => {
     if (isLost || !packet) return [];
     const label = `Drop ${text} from ${nameIn(frame, from)} to ${nameIn(frame, to)}`;
     return [{ id: `drop ${from}>${to}`, kind: 'drop', target: id, label, interventions: [lose(packet)] }];
@@ -52,18 +52,21 @@ export function actionsIn(frame: Frame): readonly Action[] {
 /** How long a run continues after the last fault or request, in milliseconds: enough for timeouts, elections and retries. */
 const settlingTime = 2_000;
 
-const scripted = ({ script, system }: Case): Scenario =>
+const scripted = ({ script, system }: DiagramCase): Scenario =>
   parseScenario(['seed 1', `latency ${hop}ms`, ...script].join('\n'), system);
 
 /** Clients and operators carry on after the reader has taken over. Everything else in a script is a fault. */
 const carriesOn = ({ kind }: Intervention) => ['request', 'fire', 'network', 'disk', 'clock'].includes(kind);
 
 /** Whether the reader's first fault cancels faults of the script. */
-export const cancelsScript = (of: Case, first: Fault): boolean =>
+export const cancelsScript = (of: DiagramCase, first: InjectedFault): boolean =>
   scripted(of).script.some((line) => line.at >= first.at && !carriesOn(line.do));
 
 /** The scenario of a case with the reader's faults, as plain data that a sandbox can run, too. */
-export function scenarioOf(of: Case, faults: readonly Fault[]): Scenario & { readonly until: Time } {
+export function scenarioOf(
+  of: DiagramCase,
+  faults: readonly InjectedFault[],
+): Scenario & { readonly until: Time } {
   const scenario = scripted(of);
   const takeover = faults[0]?.at ?? Infinity;
   const script = [
@@ -74,7 +77,7 @@ export function scenarioOf(of: Case, faults: readonly Fault[]): Scenario & { rea
 }
 
 /** Runs a case with the course's own code. Invariants are off, because some cases exist to show one being violated. */
-export function traceOf(of: Case, faults: readonly Fault[]): Trace {
+export function traceOf(of: DiagramCase, faults: readonly InjectedFault[]): Trace {
   const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
   return runScenario(system, scenarioOf(of, faults)).trace;
 }

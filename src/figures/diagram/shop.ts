@@ -1,33 +1,33 @@
 import type { Disk, System } from '../../sim/index.ts';
 import { bus, type BusState } from '../../systems/events/bus/bus.ts';
 import type { BusMessage } from '../../systems/events/bus/messages.ts';
-import { systemOf } from '../../systems/shop/build.ts';
+import { systemOf } from '../../systems/shop/build-architecture.ts';
 import type { Parcel } from '../../systems/shop/domain/external-effects.ts';
-import type { Row as ShopRow } from '../../systems/shop/domain/rows.ts';
+import type { ShopRow } from '../../systems/shop/domain/rows.ts';
 import { orderTable, userTable, type OrderRow, type UserRow } from '../../systems/shop/domain/tables.ts';
-import { ship } from '../../systems/shop/on-a-bus.ts';
+import { ship } from '../../systems/shop/bus-architecture.ts';
 import {
-  member,
+  busService,
   topics,
-  type Detail,
-  type Member,
-  type ShopEvent,
-} from '../../systems/shop/on-a-bus/member.ts';
-import type { Answer, Question } from '../../systems/shop/service-runtime.ts';
+  type EventDetail,
+  type BusServiceState,
+  type BusShopEvent,
+} from '../../systems/shop/bus-service.ts';
+import type { RowResponse, RowQuery } from '../../systems/shop/service-runtime.ts';
 import type { ShopRequest } from '../../systems/shop/protocol.ts';
-import { list } from './describe.ts';
-import { onDisk, type Box, type Diagram, type Section } from './diagram.ts';
-import type { Snapshot } from './snapshot.ts';
+import { joinPhrases } from './describe.ts';
+import { onDisk, type DiagramBox, type Diagram, type BoxSection } from './diagram.ts';
+import type { SystemSnapshot } from './snapshot.ts';
 
 // What the diagrams of event notification and event-carried state transfer share, so that they differ only where the patterns do.
 
 /** The shop without invoicing. */
-export const shopWith = (events: Detail): System =>
+export const shopWith = (events: EventDetail): System =>
   systemOf({
     services: {
-      users: member('users', events, { table: userTable }),
-      orders: member('orders', events, { table: orderTable(2) }),
-      shipping: member('shipping', events, { work: ship, tells: 'OrderShipped' }),
+      users: busService('users', events, { table: userTable }),
+      orders: busService('orders', events, { table: orderTable(2) }),
+      shipping: busService('shipping', events, { work: ship, publishes: 'OrderShipped' }),
     },
     others: {
       bus: bus({
@@ -44,13 +44,13 @@ export const shopWith = (events: Detail): System =>
   });
 
 /** Ana lives in Berlin and has placed order 7 by 199 ms. */
-export const setup = [
+export const shopSetup = [
   'at 10ms client setup sends create ana in Berlin, DE to users',
   'at 80ms client setup sends order 7: lamp for 40.00 by ana to orders',
 ];
 export const paysAt = (time: number): string => `at ${time}ms client ana sends pay 7 to orders`;
 
-const tablesOn = (disk: Disk) => disk['tables'] as Member['kept'] | undefined;
+const tablesOn = (disk: Disk) => disk['tables'] as BusServiceState['kept'] | undefined;
 const orderOn = (disk: Disk) => tablesOn(disk)?.rows['7'] as OrderRow | undefined;
 const addressOn = (disk: Disk) => (tablesOn(disk)?.rows['ana'] as UserRow | undefined)?.address;
 const copiedAddressOn = (disk: Disk) =>
@@ -65,13 +65,13 @@ const rowText = (row: ShopRow | null): string =>
       ? `${row.item} for Ana`
       : 'not found';
 
-function eventText({ type, data: { about, copy } }: ShopEvent): string {
+function eventText({ type, data: { about, copy } }: BusShopEvent): string {
   const id = about.startsWith('order ') ? ` #${about.slice('order '.length)}` : '';
   if (!copy) return `${type}${id}`;
   return `${type}${id}: ${'address' in copy.row ? `Ana, ${copy.row.address}` : rowText(copy.row).replace(' for', ',')}`;
 }
 
-const parcels = (disk: Disk): Section => ({
+const parcels = (disk: Disk): BoxSection => ({
   storage: 'disk',
   label: 'Parcels',
   rows: [
@@ -80,7 +80,7 @@ const parcels = (disk: Disk): Section => ({
   ],
 });
 
-export function boxesWith(events: Detail): readonly Box[] {
+export function boxesWith(events: EventDetail): readonly DiagramBox[] {
   const isThin = events === 'thin';
   return [
     {
@@ -117,7 +117,7 @@ export function boxesWith(events: Detail): readonly Box[] {
           status: 'routes events to subscribers',
           sections: [
             onDisk(
-              queued.map(({ event }) => eventText(event as ShopEvent)),
+              queued.map(({ event }) => eventText(event as BusShopEvent)),
               'Events to deliver',
             ),
           ],
@@ -148,7 +148,7 @@ const names = {
   shipping: 'the shipping service',
 };
 
-const factsOf = (now: Snapshot) => ({
+const factsOf = (now: SystemSnapshot) => ({
   status: orderOn(now.disk('orders'))?.status,
   address: addressOn(now.disk('users')),
   copy: copiedAddressOn(now.disk('shipping')),
@@ -157,14 +157,14 @@ const factsOf = (now: Snapshot) => ({
 });
 
 /** Whether the parcel went to an address that Ana had already changed when she paid. */
-export function shippedToStaleAddress(now: Snapshot): boolean {
+export function shippedToStaleAddress(now: SystemSnapshot): boolean {
   const { parcel, address } = factsOf(now);
   const first = now.client<ShopRequest, unknown>('ana').done[0]?.command;
   return first?.kind === 'move-user' && parcel !== undefined && parcel.address !== address;
 }
 
-export const captions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
-  label(message: BusMessage<ShopEvent> | Question | Answer) {
+export const shopCaptions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
+  label(message: BusMessage<BusShopEvent> | RowQuery | RowResponse) {
     switch (message.kind) {
       case 'publish':
       case 'event':
@@ -190,7 +190,7 @@ export const captions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
   },
   outcome(end) {
     const { status, parcel, address, copy } = factsOf(end);
-    const down = list(Object.entries(names).flatMap(([id, name]) => (end.isUp(id) ? [] : [name])));
+    const down = joinPhrases(Object.entries(names).flatMap(([id, name]) => (end.isUp(id) ? [] : [name])));
     if (shippedToStaleAddress(end))
       return {
         kind: 'failed',

@@ -1,24 +1,24 @@
 import type { Disk, NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import type { ClusterState } from '../cluster-state.ts';
+import type { TracedClusterState } from '../cluster-state.ts';
 import { stateAfter, type IndexedTrace } from '../trace-index.ts';
 
 /** A run at one moment. */
-export interface Snapshot {
+export interface SystemSnapshot {
   readonly frames: IndexedTrace;
   readonly time: Time;
   /** How many events of the trace have happened. */
   readonly count: number;
-  readonly cluster: ClusterState;
+  readonly cluster: TracedClusterState;
   /** The node's state, or its last state while it's down. The caller knows the type. */
   state<State>(node: NodeId): State;
   isUp(node: NodeId): boolean;
   /** What would survive a crash of the node. */
   disk(node: NodeId): Disk;
-  client<Command, Reply>(name: NodeId): ClientState<Command, Reply>;
+  client<Command, Reply>(name: NodeId): ClientSnapshot<Command, Reply>;
 }
 
-export interface ClientState<Command = unknown, Reply = unknown> {
+export interface ClientSnapshot<Command = unknown, Reply = unknown> {
   /** The requests that have no reply yet. */
   readonly waiting: readonly Command[];
   /** The completed requests, in the order of their replies. */
@@ -30,7 +30,7 @@ export function snapshotAt(
   frames: IndexedTrace,
   time: Time,
   count = partitionPoint(frames.trace.events, ({ at }) => at <= time),
-): Snapshot {
+): SystemSnapshot {
   const cluster = stateAfter(frames, count);
   const eventsOf = (node: NodeId) => {
     const { events, indexes } = historyOf(frames, node);
@@ -47,7 +47,7 @@ export function snapshotAt(
     state: <State>(node: NodeId) => cluster.nodes.get(node)?.state as State,
     isUp: (node) => cluster.nodes.get(node)?.status !== 'down',
     disk: (node) => diskAfter(eventsOf(node)),
-    client: <Command, Reply>(name: NodeId) => clientAfter(eventsOf(name)) as ClientState<Command, Reply>,
+    client: <Command, Reply>(name: NodeId) => clientAfter(eventsOf(name)) as ClientSnapshot<Command, Reply>,
   };
 }
 
@@ -91,7 +91,7 @@ function diskAfter(events: readonly TraceEvent[]): Disk {
   return synced;
 }
 
-function clientAfter(events: readonly TraceEvent[]): ClientState {
+function clientAfter(events: readonly TraceEvent[]): ClientSnapshot {
   const open = new Map<number, unknown>();
   const done = [];
   for (const event of events) {

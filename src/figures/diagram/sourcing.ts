@@ -4,30 +4,30 @@ import {
   type AccountCommand,
   type AccountReply,
   type AccountState,
-  type LogEntry,
+  type AccountLogEntry,
   type Sourcing,
-} from '../../systems/sourcing.ts';
+} from '../../systems/sourced-account.ts';
 import { onDisk, type Diagram } from './diagram.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { SystemSnapshot } from './snapshot.ts';
 
 // What the diagrams of event sourcing and command sourcing share. They appear side by side, with one story and one layout.
 
 /** The balance is 100 at 99 ms. The first withdrawal is complete at 140 ms, and the second is rejected by 190 ms. */
-export const script = [
+export const accountScript = [
   'syncs take 10ms',
   'at 20ms client ana sends Deposit 100 to account',
   'at 100ms client ana sends Withdraw 30 to account',
   'at 150ms client ana sends Withdraw 100 to account',
 ];
-export const withRestart = [...script, 'at 210ms crash account', 'at 230ms restart account'];
+export const withRestart = [...accountScript, 'at 210ms crash account', 'at 230ms restart account'];
 
 export const ruleOf = ({ rules }: AccountState): string => `rule: balance ≥ ${minimumBalance[rules]}`;
 
 const commandText = ({ kind, amount }: AccountCommand) => `${kind} ${amount}`;
-const entryText = (entry: LogEntry) =>
+const entryText = (entry: AccountLogEntry) =>
   'event' in entry ? `${entry.event.type} ${entry.event.data.amount}` : commandText(entry.command);
-const logOn = (disk: Disk) => (disk['log'] ?? []) as readonly LogEntry[];
-const stateOf = (now: Snapshot) => now.state<AccountState>('account');
+const logOn = (disk: Disk) => (disk['log'] ?? []) as readonly AccountLogEntry[];
+const stateOf = (now: SystemSnapshot) => now.state<AccountState>('account');
 
 interface Variant {
   readonly sourcing: Sourcing<object>;
@@ -82,7 +82,10 @@ export const accountDiagram = ({
         status: stateStatus(state),
         sections: [{ storage: 'memory', rows: [{ text: `balance: ${state.balance}` }] }],
       }),
-      apply: (entry: LogEntry) => ({ kind: 'event' in entry ? 'event' : 'command', text: entryText(entry) }),
+      apply: (entry: AccountLogEntry) => ({
+        kind: 'event' in entry ? 'event' : 'command',
+        text: entryText(entry),
+      }),
     },
   ],
   label: (message: AccountCommand | AccountReply) =>

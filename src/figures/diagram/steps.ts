@@ -1,32 +1,38 @@
 import type { Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
-import { architectureOf, type Case, type Diagram, type Outcome, type Prediction } from './diagram.ts';
-import { list, nameIn, nounOf } from './describe.ts';
-import { frameOf, type Frame, type MessageFrame } from './frame.ts';
-import { cancelsScript, scenarioOf, traceOf, type Action, type Fault } from './run.ts';
-import { snapshotAt, type Snapshot } from './snapshot.ts';
+import {
+  architectureOf,
+  type DiagramCase,
+  type Diagram,
+  type DiagramOutcome,
+  type DiagramPrediction,
+} from './diagram.ts';
+import { joinPhrases, nameIn, nounOf } from './describe.ts';
+import { frameOf, type DiagramFrame, type MessageFrame } from './frame.ts';
+import { cancelsScript, scenarioOf, traceOf, type DiagramAction, type InjectedFault } from './run.ts';
+import { snapshotAt, type SystemSnapshot } from './snapshot.ts';
 
 /** A frame with its caption. */
 export interface DiagramStep {
-  readonly frame: Frame;
+  readonly frame: DiagramFrame;
   readonly caption: string;
-  readonly predict?: Prediction;
+  readonly predict?: DiagramPrediction;
   /** Only on the last step of a run with generated captions. */
-  readonly outcome?: Outcome;
+  readonly outcome?: DiagramOutcome;
   /** Set together with `outcome` if the case has a goal. */
   readonly isGoalMet?: boolean;
   /** The reader's faults up to this step. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly InjectedFault[];
   /** When an action that is taken in this step happens. */
   readonly actsAt: Time;
 }
 
 /** The reader's faults after an action. Those of later steps are discarded. */
-export const withAction = ({ faults, actsAt }: DiagramStep, action: Action): readonly Fault[] => [
-  ...faults,
-  { ...action, at: actsAt },
-];
+export const withAction = (
+  { faults, actsAt }: DiagramStep,
+  action: DiagramAction,
+): readonly InjectedFault[] => [...faults, { ...action, at: actsAt }];
 
 /**
  * The steps of a case: the written ones up to the reader's first fault, then generated ones that end with the outcome.
@@ -36,8 +42,8 @@ export const withAction = ({ faults, actsAt }: DiagramStep, action: Action): rea
  */
 export function stepsOf(
   diagram: Diagram,
-  of: Case,
-  faults: readonly Fault[] = [],
+  of: DiagramCase,
+  faults: readonly InjectedFault[] = [],
   ownTrace?: Trace,
 ): readonly DiagramStep[] {
   const architecture = architectureOf(diagram, of);
@@ -61,9 +67,9 @@ export function stepsOf(
 /** @param shown the messages of the steps up to `start` */
 function generatedSteps(
   diagram: Diagram,
-  of: Case,
-  faults: readonly Fault[],
-  start: Snapshot,
+  of: DiagramCase,
+  faults: readonly InjectedFault[],
+  start: SystemSnapshot,
   shown: readonly MessageFrame[],
 ) {
   const { frames } = start;
@@ -81,7 +87,7 @@ function generatedSteps(
   const keyOf = ({ from, text, kind }: MessageFrame) => `${from} ${kind} ${text}`;
   const seen = new Set(shown.map(keyOf));
 
-  function visit(now: Snapshot, fault?: Fault): void {
+  function visit(now: SystemSnapshot, fault?: InjectedFault): void {
     const frame = frameOf(architecture, now);
     if (fault) sent.clear();
     if (fault) unreachable.delete(fault.target);
@@ -104,7 +110,9 @@ function generatedSteps(
       ...(fault?.kind === 'drop' ? [dropped(frameBefore, fault)] : []),
       ...changes,
       ...(changes.length === 0 ? sendings(frame, news, isRetry) : []),
-      ...(down.length > 0 ? [`Messages to ${list(down.map(({ name }) => nounOf(name)))} are lost.`] : []),
+      ...(down.length > 0
+        ? [`Messages to ${joinPhrases(down.map(({ name }) => nounOf(name)))} are lost.`]
+        : []),
       ...(fault && fault === faults[0] && cancelsScript(of, fault)
         ? ['From here on, the only faults are the ones that you inject.']
         : []),
@@ -134,7 +142,7 @@ function generatedSteps(
   const { until } = scenarioOf(of, faults);
   const end = snapshotAt(frames, until);
   const broke = events.find((event) => event.kind === 'broke');
-  const outcome: Outcome = broke ? { kind: 'failed', text: broke.sentence } : diagram.outcome(end);
+  const outcome: DiagramOutcome = broke ? { kind: 'failed', text: broke.sentence } : diagram.outcome(end);
   const last: DiagramStep = {
     // Only heartbeats and retries are still in flight.
     frame: { ...frameOf(architecture, end), messages: [] },
@@ -159,7 +167,7 @@ const effects: readonly TraceEvent['kind'][] = [
 ];
 
 /** How many events have happened once a fault has taken effect. Time stands still, so the reader can add another. */
-function countAfter({ trace: { events } }: IndexedTrace, from: number, { kind, at }: Fault): number {
+function countAfter({ trace: { events } }: IndexedTrace, from: number, { kind, at }: InjectedFault): number {
   const wanted = ({ crash: 'crash', restart: 'start', drop: 'lose' } as const)[kind];
   let count =
     events.findIndex((event, index) => index >= from && event.at === at && event.kind === wanted) + 1;
@@ -168,7 +176,7 @@ function countAfter({ trace: { events } }: IndexedTrace, from: number, { kind, a
   return count;
 }
 
-const statusChanges = (before: Frame, after: Frame): string[] =>
+const statusChanges = (before: DiagramFrame, after: DiagramFrame): string[] =>
   after.boxes.flatMap(({ id, name, kind, isDown, sections }, index) => {
     if (kind !== 'service' || isDown === before.boxes[index]!.isDown) return [];
     const stores = after.boxes.some((box) => box.kind === 'store' && box.of === id);
@@ -182,7 +190,7 @@ const statusChanges = (before: Frame, after: Frame): string[] =>
     return [`${nounOf(name)} crashes and loses its memory.${hasDisk ? disk : ''}`];
   });
 
-function dropped(frame: Frame, { target }: Fault): string {
+function dropped(frame: DiagramFrame, { target }: InjectedFault): string {
   const message = frame.messages.find(({ id }) => id === target);
   return message
     ? `The network drops \`${message.text}\` on its way to ${nounOf(nameIn(frame, message.to))}.`
@@ -190,12 +198,16 @@ function dropped(frame: Frame, { target }: Fault): string {
 }
 
 /** One sentence for each text, however many boxes send or receive it. */
-function sendings(frame: Frame, messages: readonly MessageFrame[], isRetry: (each: MessageFrame) => boolean) {
+function sendings(
+  frame: DiagramFrame,
+  messages: readonly MessageFrame[],
+  isRetry: (each: MessageFrame) => boolean,
+) {
   return [...new Set(messages.map(({ text }) => text))].map((text) => {
     const same = messages.filter((each) => each.text === text);
     const names = (end: 'from' | 'to') => [...new Set(same.map((each) => nounOf(nameIn(frame, each[end]))))];
     const verb = `${same[0]!.kind === 'disk' ? 'write' : 'send'}${names('from').length > 1 ? '' : 's'}`;
     const again = same[0]!.kind !== 'disk' && same.every(isRetry) ? ' again,' : '';
-    return `${list(names('from'))} ${verb} \`${text}\`${again} to ${list(names('to'))}.`;
+    return `${joinPhrases(names('from'))} ${verb} \`${text}\`${again} to ${joinPhrases(names('to'))}.`;
   });
 }

@@ -1,38 +1,37 @@
 import type { Time } from '../../sim/index.ts';
-import { widthOf, wrap } from '../timeline/text-metrics.ts';
-import { isDownAt, labelOf, saidAt, type Band, type Lanes } from './lanes.ts';
+import { textWidth, wrapText } from '../timeline/text-metrics.ts';
+import { isDownAt, bandLabel, statusAt, type Band, type Lanes } from './lanes.ts';
+import type { Box, Point } from '../geometry.ts';
 import {
   arrowsOf,
-  between,
-  boxOf,
+  interpolate,
+  bandBox,
   cutLinesOf,
-  type Arrow,
-  type Box,
+  type LaneArrow,
   type CutLine,
-  type Places,
-  type Point,
+  type LanesLayout,
 } from './layout.ts';
 
 /** One line of text, in a box that no other label overlaps. */
-export interface Label extends Box {
+export interface LaneLabel extends Box {
   readonly words: string;
   readonly size: number;
   readonly kind: 'name' | 'status' | 'fault' | 'cut' | 'band' | 'note';
-  /** The band that it's written on. */
+  /** The band that it's drawn on. */
   readonly band?: Band;
   /** A point of the band that it names, if it doesn't fit on the band. */
   readonly pointsTo?: Point;
 }
 
 /** A label that had no room in the figure, to be listed under it. */
-export interface Footnote {
+export interface LaneFootnote {
   readonly of: string;
   readonly at: Time;
   readonly words: string;
 }
 
 const size = 12;
-const line = 14;
+const lineHeight = 14;
 
 /**
  * Places all text of a figure, horizontally and without overlaps. A label that doesn't fit on its band goes beside it. One that fits nowhere
@@ -41,47 +40,47 @@ const line = 14;
  * @param picture what has happened until `now` (see `until`)
  * @param marker the center of the handle's marker, which labels avoid
  */
-export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Point) {
-  const { lanes } = picture;
-  const labels: Label[] = [];
-  const footnotes: Footnote[] = [];
-  const arrows = arrowsOf(picture, places, now);
-  const cuts = cutLinesOf(lanes, places);
-  const bands = lanes.flatMap((lane, nth) =>
-    lane.holds.map((band) => ({ lane, nth, band, box: boxOf(places, nth, band) })),
+export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marker?: Point) {
+  const { lanes } = figure;
+  const labels: LaneLabel[] = [];
+  const footnotes: LaneFootnote[] = [];
+  const arrows = arrowsOf(figure, layout, now);
+  const cuts = cutLinesOf(lanes, layout);
+  const bands = lanes.flatMap((lane, index) =>
+    lane.bands.map((band) => ({ lane, nth: index, band, box: bandBox(layout, index, band) })),
   );
-  const shapes = [...bands.map(({ box }) => box), ...places.lanes.filter((_, nth) => lanes[nth]!.level)];
+  const shapes = [...bands.map(({ box }) => box), ...layout.lanes.filter((_, index) => lanes[index]!.level)];
   const marks = [
     ...(marker ? [marker] : []),
     ...arrows.flatMap(({ isLost, end }) => (isLost ? [end] : [])),
   ].map(({ x, y }): Box => ({ x: x - 6, y: y - 6, width: 12, height: 12 }));
   /** The line that marks `now` while the run is paused or playing. */
-  const cursor = { x: places.along(now) - 1, y: 0, width: now < places.time[1] ? 2 : 0, height: places.axis };
-  const [left, right] = [places.isNarrow ? 2 : places.lanes[0]!.x - 8, places.width - 2];
+  const cursor = { x: layout.along(now) - 1, y: 0, width: now < layout.time[1] ? 2 : 0, height: layout.axis };
+  const [left, right] = [layout.isNarrow ? 2 : layout.lanes[0]!.x - 8, layout.width - 2];
   const isFree = (box: Box, obstacles: readonly Box[]) =>
     box.x >= left &&
     box.x + box.width <= right + 0.1 &&
     box.y >= 0 &&
-    box.y + box.height <= places.axis &&
-    ![labels, obstacles].some((boxes) => boxes.some((other) => meet(box, other)));
+    box.y + box.height <= layout.axis &&
+    ![labels, obstacles].some((boxes) => boxes.some((other) => overlaps(box, other)));
 
   /** Uses the first free place, and prefers one that no line crosses among the first `near`. */
-  function put(
-    label: Omit<Label, keyof Box | 'size'>,
+  function place(
+    label: Omit<LaneLabel, keyof Box | 'size'>,
     centers: (width: number) => readonly Point[],
     near = 0,
   ) {
-    const width = widthOf(label.words, size) + 4;
+    const width = textWidth(label.words, size) + 4;
     const boxes = centers(width).map(({ x, y }): Box => ({
       x: Math.max(left, Math.min(right - width, x - width / 2)),
-      y: y - line / 2,
+      y: y - lineHeight / 2,
       width,
-      height: line,
+      height: lineHeight,
     }));
     const fits = (box: Box) => isFree(box, [...shapes, ...marks, cursor]);
     const isOnCut = (box: Box) =>
       label.kind !== 'cut' &&
-      cuts.some(({ from, to, y }) => meet(box, { x: from, y, width: to - from, height: 1 }));
+      cuts.some(({ from, to, y }) => overlaps(box, { x: from, y, width: to - from, height: 1 }));
     const box =
       boxes
         .slice(0, near)
@@ -91,35 +90,40 @@ export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Poi
     if (box) labels.push({ ...label, ...box, size });
     return box !== undefined;
   }
-  const footnote = (note: Footnote) => {
+  const footnote = (note: LaneFootnote) => {
     if (![...labels, ...footnotes].some(({ words }) => words === note.words)) footnotes.push(note);
   };
 
-  lanes.forEach((lane, nth) => labels.push(...headOf(lane, places.lanes[nth]!, places.isNarrow, now)));
+  lanes.forEach((lane, index) =>
+    labels.push(...headerLabels(lane, layout.lanes[index]!, layout.isNarrow, now)),
+  );
 
   const crowded = bands.filter(({ band, box }) => {
-    const words = labelOf(band);
+    const words = bandLabel(band);
     if (words === '') return false;
     const others = bands.flatMap((each) => (each.band === band ? [] : [each.box]));
     const inset =
-      marker && meet(box, { x: marker.x - 1, y: marker.y - 1, width: 2, height: 2 }) && marker.x < box.x + 8
+      marker &&
+      overlaps(box, { x: marker.x - 1, y: marker.y - 1, width: 2, height: 2 }) &&
+      marker.x < box.x + 8
         ? 10
         : 5;
     const room = box.width - inset;
     // On the band, then wrapped or in smaller type, then running over its end into empty space.
     const layouts = [size, 11].flatMap((size) => {
-      const lines = wrap(words, room, size);
+      const lines = wrapText(words, room, size);
       const fits =
-        lines.length * line <= box.height + 1 && lines.every((each) => widthOf(each, size) <= room);
+        lines.length * lineHeight <= box.height + 1 && lines.every((each) => textWidth(each, size) <= room);
       return fits ? [{ lines, size }] : [];
     });
     for (const { lines, size: chosen } of [...layouts, { lines: [words], size }]) {
-      const top = box.y + (box.height - lines.length * line) / 2;
-      const isCut = layouts.length === 0 && meet(cursor, { ...box, width: inset + widthOf(words, size) });
+      const top = box.y + (box.height - lines.length * lineHeight) / 2;
+      const isCut =
+        layouts.length === 0 && overlaps(cursor, { ...box, width: inset + textWidth(words, size) });
       const x = isCut ? cursor.x + 5 : box.x + inset;
-      const placed = lines.map((words, nth): Label => ({
+      const placed = lines.map((words, index): LaneLabel => ({
         ...{ words, size: chosen, kind: isCut ? 'note' : 'band', band },
-        ...{ x, y: top + nth * line, width: widthOf(words, chosen), height: line },
+        ...{ x, y: top + index * lineHeight, width: textWidth(words, chosen), height: lineHeight },
       }));
       if (isCut && band.to < now) break;
       if (placed.every((label) => isFree(label, layouts.length > 0 ? [] : others))) {
@@ -131,19 +135,19 @@ export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Poi
   });
 
   const labeled = new Set(labels.map(({ band }) => band));
-  for (const { lane, nth, band, box } of crowded) {
-    const words = labelOf(band);
+  for (const { lane, nth: index, band, box } of crowded) {
+    const words = bandLabel(band);
     // A lane that repeats a label, such as "waits", needs it only once.
     const isRepeat = bands.some(
       (each) =>
         each.lane === lane &&
         labeled.has(each.band) &&
-        labelOf(each.band) === words &&
+        bandLabel(each.band) === words &&
         each.band.hue === band.hue,
     );
     if (isRepeat) continue;
     labeled.add(band);
-    const { y, height } = places.lanes[nth]!;
+    const { y, height } = layout.lanes[index]!;
     const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     const rows = middle.y > y + height / 2 ? [y + height + 11, y - 11] : [y - 11, y + height + 11];
     const centers = (width: number) => [
@@ -155,22 +159,25 @@ export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Poi
         [y - 25, y + height + 25].map((y) => ({ x: middle.x + by * width, y })),
       ),
     ];
-    if (!put({ words, kind: 'note', pointsTo: middle }, centers, 11))
+    if (!place({ words, kind: 'note', pointsTo: middle }, centers, 11))
       footnote({ of: lane.title ?? lane.name, at: band.from, words });
   }
 
   const labelCut = ({ from, to, y, words }: CutLine) => {
     const centers = (width: number) => [
-      ...[0.5, 0.25, 0.75, 0, 1].map((share) => ({ x: from + width / 2 + share * (to - from - width), y })),
+      ...[0.5, 0.25, 0.75, 0, 1].map((fraction) => ({
+        x: from + width / 2 + fraction * (to - from - width),
+        y,
+      })),
       { x: from - width / 2 - 4, y },
       { x: to + width / 2 + 4, y },
     ];
-    return put({ words, kind: 'cut' }, centers, 7);
+    return place({ words, kind: 'cut' }, centers, 7);
   };
   // Without its label, such a line would seem to separate the two lanes next to it.
   for (const cut of cuts)
     if (!cut.isAdjacent && !labelCut(cut))
-      footnote({ of: 'Network', at: Math.round(places.timeAt(cut.from)), words: cut.words });
+      footnote({ of: 'Network', at: Math.round(layout.timeAt(cut.from)), words: cut.words });
 
   for (const { message, start, end } of arrows) {
     const { words, from, to, at } = message;
@@ -178,16 +185,16 @@ export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Poi
     // The middle of the gap next to the sender comes first, then the one next to the receiver.
     const first = Math.min(0.5, 18 / Math.abs(end.y - start.y));
     const points = [first, 1 - first, first * 0.5, first * 1.5, 1 - first * 0.5, 1 - first * 1.5, 0.5].map(
-      (share) => between(start, end, share),
+      (fraction) => interpolate(start, end, fraction),
     );
     const side = end.x - start.x > 4 * Math.abs(end.y - start.y) ? [0] : [1, -1];
     const centers = (width: number) =>
       [4, 12, -width / 4, -width / 2].flatMap((away) =>
         points.flatMap(({ x, y }) =>
-          side.flatMap((way) =>
-            way === 0
+          side.flatMap((direction) =>
+            direction === 0
               ? [-11, 11, 0].map((by) => ({ x, y: y + by }))
-              : [{ x: x + way * (width / 2 + away), y }],
+              : [{ x: x + direction * (width / 2 + away), y }],
           ),
         ),
       );
@@ -196,7 +203,7 @@ export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Poi
       [0, 24, -24].flatMap((dx) =>
         [-7, 7, 0].flatMap((dy) => centers(width).map(({ x, y }) => ({ x: x + dx, y: y + dy }))),
       );
-    if (!put({ words, kind: 'note' }, centers, 28) && !put({ words, kind: 'note' }, shifted))
+    if (!place({ words, kind: 'note' }, centers, 28) && !place({ words, kind: 'note' }, shifted))
       footnote({ of: `${from} → ${to}`, at: at[0], words });
   }
 
@@ -206,50 +213,58 @@ export function labelsOf(picture: Lanes, places: Places, now: Time, marker?: Poi
 }
 
 /** The name of a lane and its current status: in one line above the lane on a narrow page, otherwise wrapped beside it. */
-function headOf(lane: Lanes['lanes'][number], box: Box, isNarrow: boolean, now: Time): readonly Label[] {
-  const said = saidAt(lane, now);
+function headerLabels(
+  lane: Lanes['lanes'][number],
+  box: Box,
+  isNarrow: boolean,
+  now: Time,
+): readonly LaneLabel[] {
+  const status = statusAt(lane, now);
   const parts = [
     { words: lane.title ?? lane.name, size: 13.5, kind: 'name' },
-    { words: said, size, kind: isDownAt(lane, now) ? 'fault' : 'status' },
+    { words: status, size, kind: isDownAt(lane, now) ? 'fault' : 'status' },
   ] as const;
   const lines = parts
     .filter(({ words }) => words !== '')
     .flatMap((part) =>
-      isNarrow ? [part] : wrap(part.words, box.x - 22, part.size).map((words) => ({ ...part, words })),
+      isNarrow ? [part] : wrapText(part.words, box.x - 22, part.size).map((words) => ({ ...part, words })),
     )
-    .map((part) => ({ ...part, width: widthOf(part.words, part.size), height: 16 }));
-  return lines.map((part, nth) => ({
+    .map((part) => ({ ...part, width: textWidth(part.words, part.size), height: 16 }));
+  return lines.map((part, index) => ({
     ...part,
-    x: isNarrow ? box.x + nth * (lines[0]!.width + 8) : 12,
-    y: isNarrow ? box.y - 19 : box.y + box.height / 2 + (nth - lines.length / 2) * 16,
+    x: isNarrow ? box.x + index * (lines[0]!.width + 8) : 12,
+    y: isNarrow ? box.y - 19 : box.y + box.height / 2 + (index - lines.length / 2) * 16,
   }));
 }
 
-/** Boxes that only touch don't meet. */
-export const meet = (one: Box, other: Box): boolean =>
+/** Boxes that only touch don't overlap. */
+export const overlaps = (one: Box, other: Box): boolean =>
   Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x) > 0.1 &&
   Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y) > 0.1;
 
-function crosses({ start, end }: Arrow, box: Box): boolean {
+function crosses({ start, end }: LaneArrow, box: Box): boolean {
   const [one, other] = [box.y, box.y + box.height].map((y) =>
     Math.min(1, Math.max(0, (y - start.y) / (end.y - start.y))),
   ) as [number, number];
-  const xs = [one, other].map((share) => between(start, end, share).x);
+  const xs = [one, other].map((fraction) => interpolate(start, end, fraction).x);
   return one !== other && Math.min(...xs) < box.x + box.width && box.x < Math.max(...xs);
 }
 
 /** Round times for the axis, with their labels. A label that would touch the one before it is left out. */
-export function ticksOf({ time: [from, to], along, width }: Places, timeOf: (at: Time) => string) {
-  const least = (to - from) / 6;
-  const ten = Number(`1e${least.toExponential().split('e')[1]}`);
+export function axisTicks({ time: [from, to], along, width }: LanesLayout, formatTime: (at: Time) => string) {
+  const minStep = (to - from) / 6;
+  const powerOfTen = Number(`1e${minStep.toExponential().split('e')[1]}`);
   // Some demos count days or requests, which have no fractions.
-  const step = Math.max(to - from > 1 ? 1 : 0, ten * [1, 2, 5, 10].find((many) => many * ten >= least)!);
+  const step = Math.max(
+    to - from > 1 ? 1 : 0,
+    powerOfTen * [1, 2, 5, 10].find((multiple) => multiple * powerOfTen >= minStep)!,
+  );
   const ticks: { readonly x: number; readonly center: number; readonly words: string }[] = [];
   let taken = 0;
-  for (let nth = Math.ceil(from / step); nth * step <= to; nth++) {
-    const at = Number((nth * step).toPrecision(12));
-    const words = timeOf(at);
-    const half = widthOf(words, size) / 2;
+  for (let index = Math.ceil(from / step); index * step <= to; index++) {
+    const at = Number((index * step).toPrecision(12));
+    const words = formatTime(at);
+    const half = textWidth(words, size) / 2;
     const center = Math.max(half + 4, Math.min(along(at), width - 4 - half));
     if (center - half < taken) continue;
     taken = center + half + 6;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/index.ts';
-import { differing, logsAt, tellLane, timeIn, until, type Band } from './lanes.ts';
-import { labelsOf } from './labels.ts';
-import { lanesOf } from './of-trace.ts';
-import { cutLinesOf, placesOf, zoomedTo } from './layout.ts';
+import { differingBands, logsAt, describeLane, timeFormatter, truncateLanes, type Band } from './lanes.ts';
+import { placeLabels } from './labels.ts';
+import { lanesOf } from './from-trace.ts';
+import { cutLinesOf, layOutLanes, zoomedTo } from './layout.ts';
 
 const system = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const { trace } = runScenario(
@@ -22,47 +22,47 @@ const { trace } = runScenario(
 const { lanes, messages } = lanesOf(trace, {
   names: { ana: 'Ana’s phone', n1: 'n1', n3: 'n3' },
   time: [40, 200],
-  shows: () => 'done',
+  cellOfReply: () => 'done',
 });
 const [ana, n1, n3] = lanes;
 
 describe('the lanes of a run', () => {
-  it('can have a number of each node as a height instead', () => {
+  it('can plot a number from each node’s state instead of bands', () => {
     const level = {
       name: 'term',
       of: (state: unknown) => (state as { currentTerm: number }).currentTerm,
-      most: 4,
+      max: 4,
     };
     const [lane] = lanesOf(trace, { names: { n1: 'n1' }, time: [0, 200], level }).lanes;
-    expect(lane!.holds).toEqual([]);
+    expect(lane!.bands).toEqual([]);
     expect(lane!.level!.at.at(-1)).toEqual([200, 0.25]);
-    expect(lane!.says!.at(-1)).toMatchObject({ words: 'leader, term 1', leaderTerm: 1 });
+    expect(lane!.statuses!.at(-1)).toMatchObject({ words: 'leader, term 1', leaderTerm: 1 });
   });
 
-  it('have what a node holds as layers, and say when it can no longer be lost', () => {
-    const payment = n1!.holds.filter(({ words }) => words === 'x=1');
-    expect(payment.map(({ from, isUnsure, isSafeNow, layer }) => [from, isUnsure, isSafeNow, layer])).toEqual(
-      [
-        [60, true, false, { nth: 1, of: 2 }],
-        [80, false, true, { nth: 1, of: 2 }],
-      ],
-    );
+  it('show log entries as layers, and mark when they’re committed', () => {
+    const payment = n1!.bands.filter(({ words }) => words === 'x=1');
+    expect(
+      payment.map(({ from, isUnsure, isNewlyDurable, layer }) => [from, isUnsure, isNewlyDurable, layer]),
+    ).toEqual([
+      [60, true, false, { nth: 1, of: 2 }],
+      [80, false, true, { nth: 1, of: 2 }],
+    ]);
   });
 
-  it('have a client that waits for its answer', () => {
-    expect(ana!.holds.map(({ from, to, words }) => [from, to, words])).toEqual([
+  it('show a client waiting for its response', () => {
+    expect(ana!.bands.map(({ from, to, words }) => [from, to, words])).toEqual([
       [50, 90, 'waits'],
       [90, 200, 'done'],
     ]);
   });
 
-  it('keep what a node that is down has on its disk', () => {
-    expect(n3!.off).toEqual([[120, 200]]);
-    expect(n3!.says!.at(-1)).toEqual({ at: 120, words: 'down' });
-    expect(n3!.holds.some(({ words, to }) => words === 'x=1' && to === 200)).toBe(true);
+  it('keep showing the log of a node that is down', () => {
+    expect(n3!.downtime).toEqual([[120, 200]]);
+    expect(n3!.statuses!.at(-1)).toEqual({ at: 120, words: 'down' });
+    expect(n3!.bands.some(({ words, to }) => words === 'x=1' && to === 200)).toBe(true);
   });
 
-  it('have the messages that ask, answer or change something, between these lanes only', () => {
+  it('show only requests, replies and state-changing messages between these lanes', () => {
     expect(messages.map(({ from, to, at }) => [from, to, ...at])).toEqual([
       ['Ana’s phone', 'n1', 50, 60],
       ['n1', 'n3', 60, 70],
@@ -85,38 +85,42 @@ describe('the lanes of a run', () => {
   });
 
   it('hide what happens after a given time', () => {
-    const [client, , server] = until({ lanes, messages }, 70).lanes;
-    expect(client!.holds.map(({ from, to }) => [from, to])).toEqual([[50, 70]]);
-    expect(server!.off).toEqual([]);
+    const [client, , server] = truncateLanes({ lanes, messages }, 70).lanes;
+    expect(client!.bands.map(({ from, to }) => [from, to])).toEqual([[50, 70]]);
+    expect(server!.downtime).toEqual([]);
   });
 
   it('use the colors of outcomes where a demo asks for them', () => {
-    const shows = () => ({ words: 'rejected', hue: 'wrong' });
-    const [client] = lanesOf(trace, { names: { ana: 'Ana' }, time: [40, 200], shows }).lanes;
-    expect(client!.holds.at(-1)).toMatchObject({ words: 'rejected', hue: 'wrong' });
+    const cellOfReply = () => ({ words: 'rejected', hue: 'wrong' });
+    const [client] = lanesOf(trace, { names: { ana: 'Ana' }, time: [40, 200], cellOfReply }).lanes;
+    expect(client!.bands.at(-1)).toMatchObject({ words: 'rejected', hue: 'wrong' });
   });
 
-  it('can be read aloud', () => {
-    expect(tellLane(ana!, timeIn([40, 200]))).toBe('Ana’s phone: waits from 50 ms; done from 90 ms.');
+  it('have a text alternative', () => {
+    expect(describeLane(ana!, timeFormatter([40, 200]))).toBe(
+      'Ana’s phone: waits from 50 ms; done from 90 ms.',
+    );
   });
 });
 
-it('of another future, only the times count in which a lane holds something else', () => {
+it('finds only the periods in which another run’s bands differ', () => {
   const band = (from: number, to: number, words: string): Band => ({ from, to, words });
   const own = [band(0, 40, 'Berlin'), band(40, 100, 'Bonn')];
-  expect(differing(own, own)).toEqual([]);
-  expect(differing(own, [band(0, 70, 'Berlin'), band(70, 100, 'Bonn')])).toEqual([band(40, 70, 'Berlin')]);
+  expect(differingBands(own, own)).toEqual([]);
+  expect(differingBands(own, [band(0, 70, 'Berlin'), band(70, 100, 'Bonn')])).toEqual([
+    band(40, 70, 'Berlin'),
+  ]);
 });
 
 it('draws one line for a partition, and names a cut link between lanes that are not adjacent', () => {
   const linesOf = (fault: string) => {
     const { trace } = runScenario(system, parseScenario(`seed 1\nat 50ms ${fault}\nuntil 400ms`, system));
-    const picture = lanesOf(trace, { names: { n1: 'n1', n2: 'n2', n3: 'n3' }, time: [0, 100] });
-    const places = placesOf(picture, [0, 100], 756);
-    return cutLinesOf(picture.lanes, places).map(({ words, from, y }) => [
+    const figure = lanesOf(trace, { names: { n1: 'n1', n2: 'n2', n3: 'n3' }, time: [0, 100] });
+    const layout = layOutLanes(figure, [0, 100], 756);
+    return cutLinesOf(figure.lanes, layout).map(({ words, from, y }) => [
       words,
-      places.timeAt(from),
-      places.lanes.findIndex((lane) => lane.y > y),
+      layout.timeAt(from),
+      layout.lanes.findIndex((lane) => lane.y > y),
     ]);
   };
   expect(linesOf('partition n1 n2 | n3')).toEqual([['partition', 50, 2]]);
@@ -129,12 +133,12 @@ it('zooms so that what has happened fills 80% of the axis', () => {
 });
 
 it('puts a label that is too long for its band beside it, or else in a footnote', () => {
-  const holds = Array.from({ length: 30 }, (_, nth) => ({ from: nth, to: nth + 1, words: `payment ${nth}` }));
-  const picture = { lanes: [{ name: 'bank', holds }], messages: [] };
-  const { labels, footnotes } = labelsOf(picture, placesOf(picture, [0, 30], 356), 30);
+  const bands = Array.from({ length: 30 }, (_, nth) => ({ from: nth, to: nth + 1, words: `payment ${nth}` }));
+  const figure = { lanes: [{ name: 'bank', bands }], messages: [] };
+  const { labels, footnotes } = placeLabels(figure, layOutLanes(figure, [0, 30], 356), 30);
   const beside = labels.filter(({ pointsTo }) => pointsTo);
   expect(beside).not.toEqual([]);
   expect([...beside, ...footnotes].map(({ words }) => words).toSorted()).toEqual(
-    holds.map(({ words }) => words).toSorted(),
+    bands.map(({ words }) => words).toSorted(),
   );
 });

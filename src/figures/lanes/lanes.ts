@@ -1,16 +1,19 @@
 import type { Time } from '../../sim/index.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 
-/** What a few actors hold over time. It can be drawn, printed and read aloud. */
+/**
+ * The data of a swimlane figure: the state of a few actors over time, and the messages between them. It can
+ * be rendered as SVG or as text.
+ */
 export interface Lanes {
   readonly lanes: readonly Lane[];
-  readonly messages: readonly Message[];
-  readonly evenings?: Branches;
+  readonly messages: readonly LaneMessage[];
+  readonly branches?: Branches;
 }
 
 /** Two scenarios, each with half of the lanes. The last lane of each half belongs to the node that can't tell them apart. */
 export interface Branches {
-  readonly alikeUntil: Time;
+  readonly indistinguishableUntil: Time;
   readonly both: readonly [Branch, Branch];
 }
 
@@ -23,24 +26,27 @@ export interface Branch {
 }
 
 export interface Lane {
-  /** No other lane has it. */
+  /** Unique within the figure. */
   readonly name: string;
   /** The visible label, if it differs from the name because both scenarios have this node. */
   readonly title?: string;
-  readonly holds: readonly Band[];
-  /** A quantity that rises and falls, such as a queue: its share of the lane from each time on, from 0 to 1. */
+  readonly bands: readonly Band[];
+  /**
+   * A quantity that rises and falls, such as a queue's length. Each point has a time and a fraction of the
+   * lane's height, from 0 to 1.
+   */
   readonly level?: {
     /** What the legend calls it: "time left on the election timer". */
     readonly name?: string;
     readonly hue: Hue;
     readonly at: readonly (readonly [at: Time, share: number])[];
   };
-  /** What the actor is or does, from each time on: `leader, term 2`. */
-  readonly says?: readonly Said[];
-  /** When it was down, or stood still. */
-  readonly off?: readonly Span[];
+  /** The actor's status text from each time on: `leader, term 2`. */
+  readonly statuses?: readonly LaneStatus[];
+  /** The periods in which it was down or paused. */
+  readonly downtime?: readonly TimeRange[];
   /** When its link to another lane was cut, in either direction. One of the two lanes lists it. */
-  readonly cuts?: readonly { readonly to: string; readonly during: Span }[];
+  readonly cuts?: readonly { readonly to: string; readonly during: TimeRange }[];
   /** Its log from each time on. The lanes that have one are also shown as a log grid. */
   readonly log?: readonly (Omit<LogRow, 'name'> & { readonly at: Time })[];
 }
@@ -62,16 +68,16 @@ export interface LogRow {
   readonly labels?: readonly string[];
 }
 
-export type Span = readonly [from: Time, to: Time];
+export type TimeRange = readonly [from: Time, to: Time];
 
-interface Said {
+interface LaneStatus {
   readonly at: Time;
   readonly words: string;
   /** The actor's term, if it's the leader from this time on. */
   readonly leaderTerm?: number;
 }
 
-/** Something that an actor holds for a time: a value, a row or an entry of its log. */
+/** A piece of an actor's state during a period: a value, a row or a log entry. */
 export interface Band {
   readonly from: Time;
   readonly to: Time;
@@ -79,52 +85,52 @@ export interface Band {
   readonly hue?: Hue;
   /** Its place in a log or table, from the bottom, if the lane has several. */
   readonly layer?: { readonly nth: number; readonly of: number };
-  /** Whether it can still be lost, or has not come yet. */
+  /** Whether it's still pending: not yet committed, durable or received. */
   readonly isUnsure?: boolean;
-  /** Whether it was there before, and from now on cannot be lost any more. */
-  readonly isSafeNow?: boolean;
+  /** Whether it continues a pending band and has just become committed or durable. */
+  readonly isNewlyDurable?: boolean;
 }
 
 /** A neutral color from 1 to 6 (`data-hue`), gray, or an outcome: `good` is green and `wrong` is red. */
 export type Hue = number | 'good' | 'wrong' | 'soft';
 
-export interface Message {
+export interface LaneMessage {
   /** The names of two lanes. */
   readonly from: string;
   readonly to: string;
-  readonly at: Span;
+  readonly at: TimeRange;
   readonly words?: string;
   readonly hue?: Hue;
   readonly isLost?: boolean;
 }
 
 /** Whether this lane belongs to the node that can't tell two scenarios apart. */
-export const isAlike = (nth: number, { length }: readonly Lane[]): boolean =>
-  nth === length / 2 - 1 || nth === length - 1;
+export const isObserverLane = (index: number, { length }: readonly Lane[]): boolean =>
+  index === length / 2 - 1 || index === length - 1;
 
-export const isDownAt = ({ off = [] }: Lane, at: Time): boolean =>
-  off.some(([from, to]) => from <= at && at <= to);
+export const isDownAt = ({ downtime = [] }: Lane, at: Time): boolean =>
+  downtime.some(([from, to]) => from <= at && at <= to);
 
-export const saidAt = ({ says = [] }: Lane, at: Time): string =>
-  says.findLast((said) => said.at <= at)?.words ?? '';
+export const statusAt = ({ statuses = [] }: Lane, at: Time): string =>
+  statuses.findLast((status) => status.at <= at)?.words ?? '';
 
-/** `125 ms`, or `1.5 s` in a picture of many seconds. */
-export const timeIn =
-  ([from, to]: Span) =>
+/** Returns a formatter for times on an axis: `125 ms`, or `1.5 s` if the axis spans more than two seconds. */
+export const timeFormatter =
+  ([from, to]: TimeRange) =>
   (at: Time): string =>
     to - from > 2_000 ? `${at / 1_000} s` : `${at} ms`;
 
-/** An entry that is committed has been named before. */
-export const labelOf = ({ words, isSafeNow }: Band): string => (isSafeNow ? '✓' : words);
+/** A band that has just been committed shows a check mark, because the band before it has the label. */
+export const bandLabel = ({ words, isNewlyDurable }: Band): string => (isNewlyDurable ? '✓' : words);
 
-/** The parts of another future in which a lane holds something else than in this one. */
-export function differing(own: readonly Band[], other: readonly Band[]): readonly Band[] {
-  const isAlike = (one: Band, two: Band) =>
+/** The parts of the bands in `other` that have no matching band in `own`. */
+export function differingBands(own: readonly Band[], other: readonly Band[]): readonly Band[] {
+  const isSameBand = (one: Band, two: Band) =>
     one.words === two.words && one.isUnsure === two.isUnsure && one.layer?.nth === two.layer?.nth;
   return other.flatMap((band) => {
-    let rest: readonly Span[] = [[band.from, band.to]];
-    for (const { from, to } of own.filter((each) => isAlike(each, band)))
-      rest = rest.flatMap(([start, end]): Span[] =>
+    let rest: readonly TimeRange[] = [[band.from, band.to]];
+    for (const { from, to } of own.filter((each) => isSameBand(each, band)))
+      rest = rest.flatMap(([start, end]): TimeRange[] =>
         (
           [
             [start, Math.min(end, from)],
@@ -136,55 +142,66 @@ export function differing(own: readonly Band[], other: readonly Band[]): readonl
   });
 }
 
-/** What a lane shows, in a sentence: “Ana’s page: Berlin from 145 ms.” */
-export function tellLane(lane: Lane, timeOf: (at: Time) => string, now = Infinity): string {
-  const { name, holds, says = [], off = [], cuts = [] } = lane;
-  const times = [...new Set(holds.map(({ from }) => from))].toSorted((one, other) => one - other);
-  const held = times.map((at) => {
-    const words = holds.flatMap((band) =>
-      band.from <= at && at < band.to ? [band.isSafeNow ? `${band.words} ✓` : band.words] : [],
+/** The text alternative of a lane: “Ana’s page: Berlin from 145 ms.” */
+export function describeLane(lane: Lane, formatTime: (at: Time) => string, now = Infinity): string {
+  const { name, bands, statuses = [], downtime = [], cuts = [] } = lane;
+  const times = [...new Set(bands.map(({ from }) => from))].toSorted((one, other) => one - other);
+  const bandPhrases = times.map((at) => {
+    const words = bands.flatMap((band) =>
+      band.from <= at && at < band.to ? [band.isNewlyDurable ? `${band.words} ✓` : band.words] : [],
     );
-    return `${formatList([...new Set(words)])} from ${timeOf(at)}`;
+    return `${formatList([...new Set(words)])} from ${formatTime(at)}`;
   });
-  const said = says.flatMap(({ at, words }) => (words && at <= now ? [`${words} from ${timeOf(at)}`] : []));
-  const cut = cuts.map(
-    ({ to, during }) => `link to ${to} cut from ${timeOf(during[0])} to ${timeOf(during[1])}`,
+  const status = statuses.flatMap(({ at, words }) =>
+    words && at <= now ? [`${words} from ${formatTime(at)}`] : [],
   );
-  const stood = off.map(([from, to]) => `down or paused from ${timeOf(from)} to ${timeOf(to)}`);
-  return `${name}: ${[...held, ...said, ...stood, ...cut].join('; ') || 'nothing'}.`;
+  const cut = cuts.map(
+    ({ to, during }) => `link to ${to} cut from ${formatTime(during[0])} to ${formatTime(during[1])}`,
+  );
+  const downtimePhrases = downtime.map(
+    ([from, to]) => `down or paused from ${formatTime(from)} to ${formatTime(to)}`,
+  );
+  return `${name}: ${[...bandPhrases, ...status, ...downtimePhrases, ...cut].join('; ') || 'nothing'}.`;
 }
 
 /** What has happened up to `now`. Messages are left whole, because an arrow in flight needs its direction. */
-export function until(picture: Lanes, now: Time): Lanes {
-  const cut = ([from, to]: Span): Span[] => (from < now ? [[from, Math.min(to, now)]] : []);
-  const lanes = picture.lanes.map(({ level, ...lane }): Lane => {
+export function truncateLanes(figure: Lanes, now: Time): Lanes {
+  const cut = ([from, to]: TimeRange): TimeRange[] => (from < now ? [[from, Math.min(to, now)]] : []);
+  const lanes = figure.lanes.map(({ level, ...lane }): Lane => {
     const points = level?.at.filter(([at]) => at <= now) ?? [];
     const [last, next] = [points.at(-1), level?.at[points.length]];
     if (last && next)
       points.push([now, last[1] + ((next[1] - last[1]) * (now - last[0])) / (next[0] - last[0])]);
     return {
       ...lane,
-      holds: lane.holds.flatMap((band) => cut([band.from, band.to]).map(([, to]) => ({ ...band, to }))),
-      off: (lane.off ?? []).flatMap(cut),
+      bands: lane.bands.flatMap((band) => cut([band.from, band.to]).map(([, to]) => ({ ...band, to }))),
+      downtime: (lane.downtime ?? []).flatMap(cut),
       cuts: (lane.cuts ?? []).flatMap(({ to, during }) => cut(during).map((during) => ({ to, during }))),
       ...(level && { level: { ...level, at: points } }),
     };
   });
-  return { ...picture, lanes };
+  return { ...figure, lanes };
 }
 
 /** The rows of the log grid at `now`, for the lanes that have a log. */
 export const logsAt = ({ lanes }: Lanes, now: Time): readonly LogRow[] =>
   lanes.flatMap((lane) =>
     lane.log?.length
-      ? [{ name: lane.name, note: saidAt(lane, now), terms: [], ...lane.log.findLast(({ at }) => at <= now) }]
+      ? [
+          {
+            name: lane.name,
+            note: statusAt(lane, now),
+            terms: [],
+            ...lane.log.findLast(({ at }) => at <= now),
+          },
+        ]
       : [],
   );
 
-/** The two scenarios of a fork as separate pictures, or else the picture itself. */
-export function partsOf({ lanes, messages, evenings }: Lanes): readonly Lanes[] {
+/** The two scenarios of a comparison as separate figures, or else the figure itself. */
+export function splitBranches({ lanes, messages, branches }: Lanes): readonly Lanes[] {
   const half = lanes.length / 2;
-  return (evenings ? [lanes.slice(0, half), lanes.slice(half)] : [lanes]).map((lanes) => ({
+  return (branches ? [lanes.slice(0, half), lanes.slice(half)] : [lanes]).map((lanes) => ({
     lanes,
     messages,
   }));

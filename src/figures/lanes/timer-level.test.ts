@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { leadsIn, sandOf } from './timer-level.ts';
+import { leaderBands, timerLevel } from './timer-level.ts';
 
-it('sand runs until the timer is set again, and is gone after a crash', () => {
+it('the level falls until the timer is reset, and is zero after a crash', () => {
   const events: TraceEvent[] = [
     { kind: 'set-timer', node: 'n1', at: 0, timer: 'election', due: 200 },
     { kind: 'set-timer', node: 'n2', at: 50, timer: 'election', due: 90 },
     { kind: 'set-timer', node: 'n1', at: 100, timer: 'election', due: 300 },
     { kind: 'crash', node: 'n1', at: 150, effects: null, lost: [] },
   ];
-  expect(sandOf(events, { node: 'n1', timer: 'election', most: 200 }, [50, 180])).toEqual([
+  expect(timerLevel(events, { node: 'n1', timer: 'election', maxMs: 200 }, [50, 180])).toEqual([
     ...[
       [50, 0.75],
       [100, 0.5],
@@ -25,12 +25,12 @@ it('sand runs until the timer is set again, and is gone after a crash', () => {
   ]);
 });
 
-it('a server leads until it says something else', () => {
-  const says = [
+it('a leader band lasts until the server’s next status', () => {
+  const statuses = [
     { at: 10, words: 'in charge', leaderTerm: 2 },
     { at: 40, words: '' },
   ];
-  expect(leadsIn({ name: 'n1', holds: [], says }, [20, 90])).toEqual([
+  expect(leaderBands({ name: 'n1', bands: [], statuses }, [20, 90])).toEqual([
     { from: 20, to: 40, words: 'in charge', hue: 2 },
   ]);
 });

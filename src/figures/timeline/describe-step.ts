@@ -1,30 +1,34 @@
 import type { NodeId, TraceEvent } from '../../sim/index.ts';
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
-import { sentenceOf } from '../describe-event.ts';
+import { describeEvent } from '../describe-event.ts';
 import { serverOf, type ServerFrame } from '../raft-state.ts';
 import { stateAfter } from '../trace-index.ts';
-import { headOf, type Read } from './node-summaries.ts';
+import { summarizeNode, type DigestedSummary } from './node-summaries.ts';
 import { messageLabel } from './message-labels.ts';
 import type { TimelineModel } from './segments.ts';
 
-const numbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+const numberWords = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
-/** A step in plain words, for a reader who does not know the protocol. */
-export function tellStep(story: TimelineModel, nth: number): string {
-  const step = story.frames.steps[nth];
-  const waits = step && story.frames.trace.events.slice(step.start, step.end).find(isSyncing);
-  const wait = waits ? ` ${waits.node} waits for its disk, which takes ${waits.until - waits.at} ms.` : '';
-  return `${tellInput(story, nth)}${wait}`;
+/**
+ * Describes a step in plain English, for a reader who doesn't know the protocol.
+ *
+ * @param stepIndex an index into the steps of the trace, or -1 before the first step
+ */
+export function describeStep(model: TimelineModel, stepIndex: number): string {
+  const step = model.frames.steps[stepIndex];
+  const sync = step && model.frames.trace.events.slice(step.start, step.end).find(isSyncing);
+  const wait = sync ? ` ${sync.node} waits for its disk, which takes ${sync.until - sync.at} ms.` : '';
+  return `${describeInput(model, stepIndex)}${wait}`;
 }
 
 const isSyncing = (event: TraceEvent) => event.kind === 'syncing';
 
-function tellInput(story: TimelineModel, nth: number): string {
-  const { frames } = story;
-  const step = frames.steps[nth];
+function describeInput(model: TimelineModel, stepIndex: number): string {
+  const { frames } = model;
+  const step = frames.steps[stepIndex];
   if (!step) return 'Nothing has happened yet.';
   const input = frames.trace.events[step.start]!;
-  if (!('node' in input)) return sentenceOf(frames, step.start, step.end);
+  if (!('node' in input)) return describeEvent(frames, step.start, step.end);
   const { node, kind } = input;
   const [before, after] = [step.start, step.end].map((event) =>
     serverOf(stateAfter(frames, event).nodes.get(node)?.state),
@@ -37,22 +41,27 @@ function tellInput(story: TimelineModel, nth: number): string {
   }
   if (kind === 'retry') return `${node} has no response yet, so it retries with ${input.to}.`;
   const from = kind === 'deliver' ? input.from : '';
-  const told =
-    before && after && kind !== 'start' ? tellServer(story, { node, from, before, after }) : undefined;
-  return told ?? tellMessage(story, nth) ?? sentenceOf(frames, step.start, step.end);
+  const description =
+    before && after && kind !== 'start'
+      ? describeServerChange(model, { node, from, before, after })
+      : undefined;
+  return description ?? describeDelivery(model, stepIndex) ?? describeEvent(frames, step.start, step.end);
 }
 
-interface Change {
+interface ServerChange {
   readonly node: NodeId;
-  /** The sender of the message; empty if there was none. */
+  /** The sender of the message that caused the change, or an empty string. */
   readonly from: NodeId;
   readonly before: ServerFrame;
   readonly after: ServerFrame;
 }
 
-function tellServer({ frames }: TimelineModel, { node, from, before, after }: Change): string | undefined {
+function describeServerChange(
+  { frames }: TimelineModel,
+  { node, from, before, after }: ServerChange,
+): string | undefined {
   const all = after.members?.length ?? frames.trace.nodes.length;
-  const votes = (many: number) => `${numbers[many] ?? many} of ${numbers[all] ?? all}`;
+  const votes = (count: number) => `${numberWords[count] ?? count} of ${numberWords[all] ?? all}`;
   const { currentTerm: term, log } = after;
   const isNewTerm = term > before.currentTerm;
   if (after.role === 'leader' && before.role !== 'leader')
@@ -69,19 +78,19 @@ function tellServer({ frames }: TimelineModel, { node, from, before, after }: Ch
     return `${node} votes for ${after.votedFor} in term ${term}.`;
   if (before.role === 'leader' && after.role !== 'leader')
     return `${node} sees the higher term ${term} and steps down.`;
-  return tellLog(node, from, before, after, (index) => entryIn(log, index));
+  return describeLogChange(node, from, before, after, (index) => formatEntryAt(log, index));
 }
 
-function tellLog(
+function describeLogChange(
   node: NodeId,
   from: NodeId,
   before: ServerFrame,
   after: ServerFrame,
   entry: (index: number) => string,
 ): string | undefined {
-  const ends = ({ log }: ServerFrame) => log.after.index + log.entries.length;
+  const lastIndexOf = ({ log }: ServerFrame) => log.after.index + log.entries.length;
   const termAt = ({ log }: ServerFrame, index: number) => log.entries[index - 1 - log.after.index]?.term;
-  const [old, length] = [ends(before), ends(after)];
+  const [old, length] = [lastIndexOf(before), lastIndexOf(after)];
   if (after.log.after.index > old)
     return `${node} installs ${from}’s snapshot, which covers the log up to entry ${after.log.after.index}.`;
   for (
@@ -101,15 +110,18 @@ function tellLog(
   return isCommitted ? `${node} learns that ${entry(after.commitIndex)} is committed.` : undefined;
 }
 
-function entryIn(log: ServerFrame['log'], index: number): string {
+function formatEntryAt(log: ServerFrame['log'], index: number): string {
   const entry = log.entries[index - 1 - log.after.index];
   if (entry === undefined) return `entry ${index}`;
   return entry.kind === 'no-op' ? `the no-op entry of term ${entry.term}` : `“${abbreviateCommand(entry)}”`;
 }
 
-/** For any system: what arrived, and what the node holds since. */
-function tellMessage({ frames, messages, requests }: TimelineModel, nth: number): string | undefined {
-  const { start, end } = frames.steps[nth]!;
+/** The fallback for any system: describes the message that arrived and how the receiver's summary changed. */
+function describeDelivery(
+  { frames, messages, requests }: TimelineModel,
+  stepIndex: number,
+): string | undefined {
+  const { start, end } = frames.steps[stepIndex]!;
   const input = frames.trace.events[start]!;
   if (input.kind === 'invoke') return `${input.node} requests “${abbreviateCommand(input.command)}”.`;
   const flight = frames.index.flights.find(({ end }) => end?.event === start);
@@ -118,23 +130,24 @@ function tellMessage({ frames, messages, requests }: TimelineModel, nth: number)
   const { words } = messages.find((message) => message.flight === flight) ?? messageLabel(flight);
   if (arrival?.lost != null) return `“${words}” from ${from} to ${to} is lost.`;
   if (flight.role === 'reply') {
-    const asked = requests.find(({ client, request }) => client === to && request === flight.request);
-    return asked?.answered === nth
-      ? `${to} receives the response: “${asked.words}” is ${asked.end === 'done' ? 'done' : 'rejected'}.`
+    const original = requests.find(({ client, request }) => client === to && request === flight.request);
+    return original?.responseStep === stepIndex
+      ? `${to} receives the response: “${original.words}” is ${original.end === 'done' ? 'done' : 'rejected'}.`
       : `${from} replies to ${to}: “${words}”.`;
   }
   const [before, after] = [start, end].map((event) =>
-    headOf(stateAfter(frames, event).nodes.get(to)?.state),
-  ) as [Read, Read];
-  return `${to} receives “${words}” from ${from}${since(before, after)}.`;
+    summarizeNode(stateAfter(frames, event).nodes.get(to)?.state),
+  ) as [DigestedSummary, DigestedSummary];
+  return `${to} receives “${words}” from ${from}${describeSummaryChange(before, after)}.`;
 }
 
-function since(before: Read, after: Read): string {
-  const held = ({ rows }: Read) =>
+function describeSummaryChange(before: DigestedSummary, after: DigestedSummary): string {
+  const formatRows = ({ rows }: DigestedSummary) =>
     rows
       .map(({ cells }) => cells.map(({ words }) => words).join(', '))
       .filter(Boolean)
       .join(' and ');
-  if (held(after) !== held(before) && held(after) !== '') return `, and now holds ${held(after)}`;
+  if (formatRows(after) !== formatRows(before) && formatRows(after) !== '')
+    return `, and now holds ${formatRows(after)}`;
   return after.says !== before.says && after.says ? ` (now: ${after.says})` : '';
 }

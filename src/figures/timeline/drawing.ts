@@ -1,200 +1,216 @@
+/** Turns a timeline's model and layout into lines, boxes and labels with pixel coordinates. */
 import type { NodeId } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { NodeSummary } from '../../sim/trace/node-summary.ts';
-import { lostWay } from '../cluster-state.ts';
-import type { Request, StatusInterval, FaultMark } from './node-activity.ts';
-import { widthOf, wrap } from './text-metrics.ts';
-import { along, type PlacedScene, type Layout } from './layout.ts';
-import { createLabelPlacer, isIn, type Box, type Point, type LabelPlacer } from './label-placement.ts';
+import { lossProgress } from '../cluster-state.ts';
+import type { RequestInterval, StatusInterval, FaultMark } from './node-activity.ts';
+import { textWidth, wrapText } from './text-metrics.ts';
+import { axisPosition, type PlacedSegment, type TimelineLayout } from './layout.ts';
+import type { Box, Point } from '../geometry.ts';
+import { createLabelPlacer, containsPoint, type LabelPlacer } from './label-placement.ts';
 import { timerAreas, type TimerArea } from './timer-areas.ts';
-import type { Arrow, TimelineModel } from './segments.ts';
+import type { TimelineMessage, TimelineModel } from './segments.ts';
 
-/** Everything in the picture that does not depend on the moment, with its place in pixels. */
-export interface Drawing {
-  readonly sands: readonly TimerArea[];
-  readonly bars: readonly Bar[];
-  /** Where a node waits for its disk. */
-  readonly syncs: readonly Line[];
-  readonly waits: readonly Wait[];
+/** The parts of a timeline that don't depend on the playhead, in pixels. */
+export interface TimelineDrawing {
+  readonly timers: readonly TimerArea[];
+  readonly bars: readonly StatusBar[];
+  /** Periods in which a node waits for a disk sync. */
+  readonly syncs: readonly LineSegment[];
+  readonly waits: readonly RequestLine[];
   readonly arrows: readonly DrawnArrow[];
-  readonly marks: readonly Mark[];
-  /** Where a node has written or lost something, and there is no room to say what. */
-  readonly ticks: readonly Tick[];
-  /** All words. */
-  readonly room: LabelPlacer;
+  readonly marks: readonly DrawnFault[];
+  /** Markers for entries that a node wrote or discarded, where there is no room for a label. */
+  readonly ticks: readonly EntryMarker[];
+  /** Holds all placed labels. */
+  readonly placer: LabelPlacer;
 }
 
-export interface Line {
+export interface LineSegment {
   readonly from: Point;
   readonly to: Point;
 }
 
-/** A spell of a node on its row. */
-export interface Bar extends Line {
-  readonly spell: StatusInterval;
-  /** Around the words for what the node is; undefined if there are none. */
+/** A node's status interval, drawn on its row. */
+export interface StatusBar extends LineSegment {
+  readonly interval: StatusInterval;
+  /** The box around the status label. Undefined if the status has no label. */
   readonly box: Box | undefined;
 }
 
-/** A client’s question, until its answer. */
-export interface Wait extends Line {
-  readonly request: Request;
+/** A client's request, from invocation to response. */
+export interface RequestLine extends LineSegment {
+  readonly request: RequestInterval;
 }
 
-export interface DrawnArrow extends Line {
-  readonly arrow: Arrow;
-  /** Whether its scene has room for words. */
+export interface DrawnArrow extends LineSegment {
+  readonly arrow: TimelineMessage;
+  /** Whether its segment is wide enough for labels. */
   readonly isOpen: boolean;
-  /** Whether it belongs to the scene that the reader looks at. */
-  readonly isNear: boolean;
+  /** Whether it belongs to the focused segment. */
+  readonly isFocused: boolean;
 }
 
-export interface Mark extends Point {
-  readonly turn: FaultMark;
+export interface DrawnFault extends Point {
+  readonly fault: FaultMark;
 }
 
-interface Tick extends Box {
+interface EntryMarker extends Box {
   readonly hue: string | undefined;
-  readonly isGone: boolean;
+  readonly isDiscarded: boolean;
 }
 
-/** Nothing can be seen in a scene that is narrower than this. In a long run, most are. */
-const narrowest = 12;
+/**
+ * In pixels. Narrower segments are illegible, so their contents are skipped. In a long run, that's most of
+ * them.
+ */
+const minSegmentSize = 12;
 
-export function drawingOf(story: TimelineModel, plan: Layout): Drawing {
-  const { isDown, lanes } = plan;
+/** Computes the shapes of a timeline and places its labels without overlaps. */
+export function drawTimeline(model: TimelineModel, layout: TimelineLayout): TimelineDrawing {
+  const { isVertical, lanes } = layout;
   const point = (along: number, across: number): Point =>
-    isDown ? { x: across, y: along } : { x: along, y: across };
-  const placeOf = (step: number): number => {
-    if (step === Infinity) return plan.length;
-    const { at, start } = story.frames.steps[step] ?? { at: 0, start: -1 };
-    return along(plan, story, { event: start + 1, time: at });
+    isVertical ? { x: across, y: along } : { x: along, y: across };
+  const positionOfStep = (step: number): number => {
+    if (step === Infinity) return layout.length;
+    const { at, start } = model.frames.steps[step] ?? { at: 0, start: -1 };
+    return axisPosition(layout, model, { event: start + 1, time: at });
   };
-  const lineOf = (name: NodeId, from: number, until: number): readonly Line[] => {
+  const lineOf = (name: NodeId, from: number, until: number): readonly LineSegment[] => {
     const across = lanes.get(name)?.at;
-    const [start, end] = [placeOf(from), placeOf(until)];
+    const [start, end] = [positionOfStep(from), positionOfStep(until)];
     return across === undefined || end - start < 0.2
       ? []
       : [{ from: point(start, across), to: point(end, across) }];
   };
-  const [width, height] = isDown ? [plan.breadth, plan.length] : [plan.length, plan.breadth - plan.below + 4];
-  const room = createLabelPlacer({ x: 0, y: 0, width, height });
+  const [width, height] = isVertical
+    ? [layout.breadth, layout.length]
+    : [layout.length, layout.breadth - layout.below + 4];
+  const placer = createLabelPlacer({ x: 0, y: 0, width, height });
 
-  // Whatever comes first has the better place.
-  if (plan.above > 20) putTitles(plan, room);
-  const waits = story.requests.flatMap((request) =>
-    lineOf(request.client, request.step, request.answered).map((line): Wait => ({ request, ...line })),
+  // Labels are placed greedily, so the most important ones come first.
+  if (layout.above > 20) placeTitles(layout, placer);
+  const waits = model.requests.flatMap((request) =>
+    lineOf(request.client, request.step, request.responseStep).map((line): RequestLine => ({
+      request,
+      ...line,
+    })),
   );
-  const chips = isDown ? [] : waits.flatMap((wait) => putQuestion(room, wait) ?? []);
-  const marks = story.turns.map((turn): Mark => {
-    const at = point(placeOf(turn.step), turn.node === null ? 0 : (lanes.get(turn.node)?.at ?? 0));
-    if (turn.node !== null) room.take({ x: at.x - 7, y: at.y - 7, width: 14, height: 14 });
-    return { turn, ...at };
+  const requestBoxes = isVertical ? [] : waits.flatMap((wait) => placeRequestLabel(placer, wait) ?? []);
+  const marks = model.faults.map((fault): DrawnFault => {
+    const at = point(positionOfStep(fault.step), fault.node === null ? 0 : (lanes.get(fault.node)?.at ?? 0));
+    if (fault.node !== null) placer.take({ x: at.x - 7, y: at.y - 7, width: 14, height: 14 });
+    return { fault, ...at };
   });
-  const bars = story.spells.flatMap((spell) =>
-    lineOf(spell.node, spell.from, spell.until).map((line): Bar => {
-      const box = spell.status === 'up' && spell.head.says ? barOf(line, isDown) : undefined;
-      if (box && !isDown) putRole(room, spell.head, box);
-      return { spell, box, ...line };
+  const bars = model.statusIntervals.flatMap((interval) =>
+    lineOf(interval.node, interval.from, interval.until).map((line): StatusBar => {
+      const box = interval.status === 'up' && interval.head.says ? barOf(line, isVertical) : undefined;
+      if (box && !isVertical) placeRoleLabel(placer, interval.head, box);
+      return { interval, box, ...line };
     }),
   );
-  for (const { turn, x, y } of marks)
-    if (turn.node === null)
-      room.put({
-        words: turn.words,
+  for (const { fault, x, y } of marks)
+    if (fault.node === null)
+      placer.put({
+        words: fault.words,
         kind: 'links',
-        tone: turn.isBad ? 'no' : 'yes',
-        at: isDown
+        tone: fault.isFailure ? 'no' : 'yes',
+        at: isVertical
           ? [{ x: width, y: y - 8 }]
-          : [1, -1].map((side) => ({ x: x + side * (6 + widthOf(turn.words, 11.5) / 2), y: plan.above + 3 })),
+          : [1, -1].map((side) => ({
+              x: x + side * (6 + textWidth(fault.words, 11.5) / 2),
+              y: layout.above + 3,
+            })),
       });
-  const solid = [...chips, ...bars.flatMap(({ box }) => box ?? [])];
-  const arrows = story.messages.flatMap((arrow): DrawnArrow[] => {
+  const obstacles = [...requestBoxes, ...bars.flatMap(({ box }) => box ?? [])];
+  const arrows = model.messages.flatMap((arrow): DrawnArrow[] => {
     const [one, other] = [arrow.flight.from, arrow.flight.to].map((name) => lanes.get(name)?.at);
     if (one === undefined || other === undefined) return [];
-    const [start, end] = [plan.beats[arrow.from]!, plan.beats[arrow.to]!];
-    const isAtOnce = arrow.isLost && end - start < 8;
-    const scene = sceneOf(plan, arrow.from);
-    if (!scene || scene.size < narrowest) return [];
-    const line: Line = {
+    const [start, end] = [layout.timePoints[arrow.from]!, layout.timePoints[arrow.to]!];
+    const isLostImmediately = arrow.isLost && end - start < 8;
+    const segment = segmentOf(layout, arrow.from);
+    if (!segment || segment.size < minSegmentSize) return [];
+    const line: LineSegment = {
       from: point(start, one),
-      to: isAtOnce ? point(start + 16, one + (other - one) * lostWay) : point(end, other),
+      to: isLostImmediately ? point(start + 16, one + (other - one) * lossProgress) : point(end, other),
     };
-    const isNear = isDown || scene === plan.scenes[plan.open];
-    return [{ arrow, isOpen: scene.isOpen, isNear, ...betweenBoxes(line, solid) }];
+    const isFocused = isVertical || segment === layout.segments[layout.open];
+    return [{ arrow, isOpen: segment.isOpen, isFocused, ...trimToBoxes(line, obstacles) }];
   });
-  putWords(arrows, room, plan);
-  const ticks = notesOf(story, plan, placeOf, room);
-  const syncs = story.syncs.flatMap(({ node, from, until }) => lineOf(node, from, until));
-  if (!isDown)
+  placeMessageLabels(arrows, placer, layout);
+  const ticks = placeEntryLabels(model, layout, positionOfStep, placer);
+  const syncs = model.syncs.flatMap(({ node, from, until }) => lineOf(node, from, until));
+  if (!isVertical)
     for (const { from, to } of syncs)
-      if (to.x - from.x > widthOf(disk))
-        room.put({ words: disk, kind: 'quiet', at: [{ x: (from.x + to.x) / 2, y: from.y - 16 }] });
-  putQuiet(plan, room);
-  return { sands: timerAreas(story, plan), bars, syncs, waits, arrows, marks, ticks, room };
+      if (to.x - from.x > textWidth(syncLabel))
+        placer.put({ words: syncLabel, kind: 'quiet', at: [{ x: (from.x + to.x) / 2, y: from.y - 16 }] });
+  placeGapLabels(layout, placer);
+  return { timers: timerAreas(model, layout), bars, syncs, waits, arrows, marks, ticks, placer };
 }
 
-/** No reader reads more words at once, and no page could hold those of every run. */
-const mostWords = 1_000;
+/** Limits the number of text elements in the page, which is otherwise unbounded for long runs. */
+const maxLabels = 1_000;
 
-/** What lies between two heights, in a picture whose time runs down. */
-export function partOf(drawing: Drawing, from: number, until: number): Drawing {
-  const isThere = (one: number, other: number) =>
+/** The part of a vertical timeline between two y coordinates, for windowed rendering. */
+export function clipDrawing(drawing: TimelineDrawing, from: number, until: number): TimelineDrawing {
+  const isInRange = (one: number, other: number) =>
     Math.min(one, other) <= until && Math.max(one, other) >= from;
-  const lines = <Each extends Line>(all: readonly Each[]) =>
-    all.filter((line) => isThere(line.from.y, line.to.y));
+  const lines = <Each extends LineSegment>(all: readonly Each[]) =>
+    all.filter((line) => isInRange(line.from.y, line.to.y));
   const boxes = <Each extends Box>(all: readonly Each[]) =>
-    all.filter(({ y, height }) => isThere(y, y + height));
-  const { sands, bars, syncs, waits, arrows, marks, ticks, room } = drawing;
+    all.filter(({ y, height }) => isInRange(y, y + height));
+  const { timers, bars, syncs, waits, arrows, marks, ticks, placer } = drawing;
   return {
-    sands: sands.filter(({ foot: [one, other] }) => isThere(one.y, other.y)),
+    timers: timers.filter(({ foot: [one, other] }) => isInRange(one.y, other.y)),
     bars: lines(bars),
     syncs: lines(syncs),
     waits: lines(waits),
     arrows: lines(arrows),
-    marks: marks.filter(({ y }) => isThere(y, y)),
+    marks: marks.filter(({ y }) => isInRange(y, y)),
     ticks: boxes(ticks),
-    room: { ...room, labels: boxes(room.labels).slice(0, mostWords) },
+    placer: { ...placer, labels: boxes(placer.labels).slice(0, maxLabels) },
   };
 }
 
-/** What a node waits for, in the picture. */
-const disk = 'writes to disk';
+const syncLabel = 'writes to disk';
 
-const sceneOf = ({ scenes }: Layout, beat: number): PlacedScene | undefined =>
-  scenes[partitionPoint(scenes, ({ from }) => from <= beat) - 1];
+const segmentOf = ({ segments }: TimelineLayout, pointIndex: number): PlacedSegment | undefined =>
+  segments[partitionPoint(segments, ({ from }) => from <= pointIndex) - 1];
 
-/** How a run goes on: on the open scene in full, on the others in short. */
-function putTitles({ scenes, open, isDown, breadth }: Layout, room: LabelPlacer): void {
-  const order = scenes.toSorted(
-    (one, other) => Number(other === scenes[open]) - Number(one === scenes[open]),
+/** Gives the focused segment its full title, and the others a short one if the full one doesn't fit. */
+function placeTitles({ segments, open, isVertical, breadth }: TimelineLayout, placer: LabelPlacer): void {
+  const order = segments.toSorted(
+    (one, other) => Number(other === segments[open]) - Number(one === segments[open]),
   );
-  for (const scene of order) {
-    const { start, size, title, short } = scene;
-    const isOpen = scene === scenes[open];
-    if (isDown) {
-      const words = wrap(title, breadth - 16, 13);
-      room.put({ words, kind: 'title', at: [{ x: 0, y: start + 5 + 7.5 * words.length }] });
+  for (const segment of order) {
+    const { start, size, title, short } = segment;
+    const isOpen = segment === segments[open];
+    if (isVertical) {
+      const words = wrapText(title, breadth - 16, 13);
+      placer.put({ words, kind: 'title', at: [{ x: 0, y: start + 5 + 7.5 * words.length }] });
       continue;
     }
-    const tries = [
-      wrap(title, Math.max(size - 8, isOpen ? 180 : 0), isOpen ? 13 : 11),
+    const candidates = [
+      wrapText(title, Math.max(size - 8, isOpen ? 180 : 0), isOpen ? 13 : 11),
       short.length > 3 ? [short[0]!, '…', short.at(-1)!] : short,
     ];
-    for (const words of tries)
+    for (const words of candidates)
       if (
         words.length <= 3 &&
-        (isOpen || Math.max(...words.map((line) => widthOf(line, 11))) <= size + 2) &&
-        room.put({ words, kind: isOpen ? 'title' : 'closed', at: [{ x: start + size / 2, y: 22 }] })
+        (isOpen || Math.max(...words.map((line) => textWidth(line, 11))) <= size + 2) &&
+        placer.put({ words, kind: isOpen ? 'title' : 'closed', at: [{ x: start + size / 2, y: 22 }] })
       )
         break;
   }
 }
 
-/** A question stands where it is asked. Its arrow begins at the edge of its frame. */
-function putQuestion(room: LabelPlacer, { request: { words }, from: { x, y } }: Wait): Box | undefined {
-  const half = widthOf(words) / 2;
-  return room.put({
+/** Places a request's label at its invocation, and returns the box at whose edge the arrow starts. */
+function placeRequestLabel(
+  placer: LabelPlacer,
+  { request: { words }, from: { x, y } }: RequestLine,
+): Box | undefined {
+  const half = textWidth(words) / 2;
+  return placer.put({
     words,
     kind: 'asks',
     hue: words,
@@ -205,22 +221,22 @@ function putQuestion(room: LabelPlacer, { request: { words }, from: { x, y } }: 
   });
 }
 
-const barOf = ({ from, to }: Line, isDown: boolean): Box =>
-  isDown
+const barOf = ({ from, to }: LineSegment, isVertical: boolean): Box =>
+  isVertical
     ? { x: from.x - 8, y: from.y, width: 16, height: to.y - from.y }
     : { x: from.x, y: from.y - 9, width: to.x - from.x, height: 18 };
 
-function putRole(room: LabelPlacer, { says, role, term }: NodeSummary, { x, y, width }: Box): void {
-  const wanted = widthOf(says!) + 8;
+function placeRoleLabel(placer: LabelPlacer, { says, role, term }: NodeSummary, { x, y, width }: Box): void {
+  const wanted = textWidth(says!) + 8;
   const kind = role === 'leads' ? role : 'is';
   if (width > wanted)
-    room.put({ words: says!, kind, hue: `term ${term}`, at: [{ x: x + wanted / 2, y: y + 9 }] });
+    placer.put({ words: says!, kind, hue: `term ${term}`, at: [{ x: x + wanted / 2, y: y + 9 }] });
 }
 
-/** A line that begins or ends in a box is drawn from its edge. */
-function betweenBoxes({ from, to }: Line, boxes: readonly Box[]): Line {
+/** Shortens a line that starts or ends inside a box, so that it stops at the box's edge. */
+function trimToBoxes({ from, to }: LineSegment, boxes: readonly Box[]): LineSegment {
   const edge = (one: Point, other: Point): Point => {
-    const box = boxes.find((each) => isIn(each, one));
+    const box = boxes.find((each) => containsPoint(each, one));
     if (!box) return one;
     const [x, y] = [other.x - one.x, other.y - one.y];
     const out = Math.min(
@@ -232,84 +248,94 @@ function betweenBoxes({ from, to }: Line, boxes: readonly Box[]): Line {
   return { from: edge(from, to), to: edge(to, from) };
 }
 
-/** Where the words of a message can stand on its arrow. */
-const shares = [0.5, 0.35, 0.65, 0.25, 0.78];
+/** Candidate positions for a message's label, as fractions of its arrow, best first. */
+const labelFractions = [0.5, 0.35, 0.65, 0.25, 0.78];
 
-/** One text for messages that say the same at the same time, on the arrow that has most room for it. */
-function putWords(arrows: readonly DrawnArrow[], room: LabelPlacer, plan: Layout): void {
+/** Places one label per broadcast, preferring the longest arrow that isn't lost. */
+function placeMessageLabels(
+  arrows: readonly DrawnArrow[],
+  placer: LabelPlacer,
+  layout: TimelineLayout,
+): void {
   const named = new Set<string>();
-  const fans = new Map<string, DrawnArrow[]>();
-  for (const drawn of arrows) fans.set(drawn.arrow.fan, [...(fans.get(drawn.arrow.fan) ?? []), drawn]);
+  const groups = new Map<string, DrawnArrow[]>();
+  for (const drawn of arrows)
+    groups.set(drawn.arrow.labelGroup, [...(groups.get(drawn.arrow.labelGroup) ?? []), drawn]);
   for (const drawn of arrows) {
     const { arrow, isOpen } = drawn;
-    const { fan, tone, words, hue } = arrow;
-    const name = tone === 'yes' ? `${fan} ${arrow.flight.to}` : fan;
+    const { labelGroup, tone, words, hue } = arrow;
+    const name = tone === 'yes' ? `${labelGroup} ${arrow.flight.to}` : labelGroup;
     if (!isOpen || named.has(name)) continue;
-    const tries = (tone === 'yes' ? [drawn] : fans.get(fan)!).toSorted(
+    const candidates = (tone === 'yes' ? [drawn] : groups.get(labelGroup)!).toSorted(
       (one, other) =>
-        Number(one.arrow.isLost) - Number(other.arrow.isLost) || lengthOf(other) - lengthOf(one),
+        Number(one.arrow.isLost) - Number(other.arrow.isLost) || squaredLength(other) - squaredLength(one),
     );
-    const at = tries
-      .flatMap((each) => shares.map((share) => pointOn(each, share)))
-      .filter((at) => !isOnRow(plan, at));
-    if (room.put({ words, kind: 'says', tone, hue, at })) named.add(name);
+    const at = candidates
+      .flatMap((each) => labelFractions.map((fraction) => pointOn(each, fraction)))
+      .filter((at) => !isOnRow(layout, at));
+    if (placer.put({ words, kind: 'says', tone, hue, at })) named.add(name);
   }
 }
 
-/** Squared, which is enough to compare. */
-const lengthOf = ({ from, to }: Line): number => (to.x - from.x) ** 2 + (to.y - from.y) ** 2;
-export const pointOn = ({ from, to }: Line, share: number): Point => ({
-  x: from.x + (to.x - from.x) * share,
-  y: from.y + (to.y - from.y) * share,
+/** The squared length is enough for comparisons. */
+const squaredLength = ({ from, to }: LineSegment): number => (to.x - from.x) ** 2 + (to.y - from.y) ** 2;
+/** The point at a fraction (0 to 1) of a line. */
+export const pointOn = ({ from, to }: LineSegment, fraction: number): Point => ({
+  x: from.x + (to.x - from.x) * fraction,
+  y: from.y + (to.y - from.y) * fraction,
 });
 
-const isOnRow = ({ isDown, lanes }: Layout, { y }: Point): boolean =>
-  !isDown && [...lanes.values()].some(({ at, size }) => size > 30 && Math.abs(at - y) < 15);
+const isOnRow = ({ isVertical, lanes }: TimelineLayout, { y }: Point): boolean =>
+  !isVertical && [...lanes.values()].some(({ at, size }) => size > 30 && Math.abs(at - y) < 15);
 
-/** What the nodes have written and lost, in frames below their rows. @returns what has no room */
-function notesOf(
-  story: TimelineModel,
-  plan: Layout,
-  placeOf: (step: number) => number,
-  room: LabelPlacer,
-): readonly Tick[] {
-  const { isDown, lanes, scenes } = plan;
-  return story.notes.flatMap(({ node, step, cells, isGone }) => {
+/**
+ * Labels the entries that nodes wrote or discarded, below their rows.
+ *
+ * @returns markers for the entries whose labels didn't fit
+ */
+function placeEntryLabels(
+  model: TimelineModel,
+  layout: TimelineLayout,
+  positionOfStep: (step: number) => number,
+  placer: LabelPlacer,
+): readonly EntryMarker[] {
+  const { isVertical, lanes, segments } = layout;
+  return model.entryChanges.flatMap(({ node, step, cells, isDiscarded }) => {
     const lane = lanes.get(node);
     if (!lane) return [];
-    const start = placeOf(step);
-    const scene = scenes[partitionPoint(scenes, (each) => each.start <= start) - 1];
-    if (scene && scene.size < narrowest) return [];
+    const start = positionOfStep(step);
+    const segment = segments[partitionPoint(segments, (each) => each.start <= start) - 1];
+    if (segment && segment.size < minSegmentSize) return [];
     let offset = 3;
-    return cells.flatMap(({ words, hue }): Tick[] => {
-      const half = widthOf(words, 11) / 2 + 5;
-      const at = isDown
+    return cells.flatMap(({ words, hue }): EntryMarker[] => {
+      const half = textWidth(words, 11) / 2 + 5;
+      const at = isVertical
         ? [{ x: lane.at, y: start }]
         : [start + offset + half, start - half - 3].map((x) => ({ x, y: lane.at + 18 }));
-      const tone = isGone ? 'gone' : undefined;
-      const box = scene?.isOpen ? room.put({ words, kind: 'wrote', hue, tone, at }) : undefined;
+      const tone = isDiscarded ? 'gone' : undefined;
+      const box = segment?.isOpen ? placer.put({ words, kind: 'wrote', hue, tone, at }) : undefined;
       offset += box ? box.width + 2 : 0;
       if (box) return [];
-      const tick = isDown
+      const tick = isVertical
         ? { x: lane.at - 5, y: start - 2, width: 10, height: 4 }
         : { x: start - 1.5, y: lane.at + 10, width: 3.5, height: 9 };
-      return [{ ...tick, hue, isGone }];
+      return [{ ...tick, hue, isDiscarded }];
     });
   });
 }
 
-function putQuiet({ folds, isDown }: Layout, room: LabelPlacer): void {
-  for (const { start, size, ms, isSilent } of folds) {
+function placeGapLabels({ collapsedGaps, isVertical }: TimelineLayout, placer: LabelPlacer): void {
+  for (const { start, size, ms, isSilent } of collapsedGaps) {
     const words = isSilent ? 'silence' : 'idle';
-    if (isDown && size > 8)
-      room.put({ words: `${words}, ${ms} ms`, kind: 'quiet', at: [{ x: 0, y: start + 14 }] });
+    if (isVertical && size > 8)
+      placer.put({ words: `${words}, ${ms} ms`, kind: 'quiet', at: [{ x: 0, y: start + 14 }] });
     else if (size >= 40)
-      room.put({ words: [words, `${ms} ms`], kind: 'quiet', at: [{ x: start + size / 2, y: 28 }] });
+      placer.put({ words: [words, `${ms} ms`], kind: 'quiet', at: [{ x: start + size / 2, y: 28 }] });
   }
 }
 
-/** The part of the picture that the rows take. */
-export const rowsOf = ({ isDown, length, breadth, above, below }: Layout): Box =>
-  isDown
+/** The area of the rows, without the titles above them and the time label below them. */
+export const rowsArea = ({ isVertical, length, breadth, above, below }: TimelineLayout): Box =>
+  isVertical
     ? { x: 0, y: 0, width: breadth, height: length }
     : { x: 0, y: above - 4, width: length, height: breadth - above - below + 8 };

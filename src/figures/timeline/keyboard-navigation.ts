@@ -1,16 +1,23 @@
-import { momentAfter, momentAt, type Moment } from '../playhead.ts';
+import { playheadAfter, playheadAt, type Playhead } from '../playhead.ts';
 import { stepOf } from '../trace-index.ts';
 import type { TimelineModel } from './segments.ts';
 
-/** Where a key leads, from one step that matters to the next; undefined for all other keys. */
-export function keyMove(key: string, { frames, steps }: TimelineModel, now: Moment): Moment | undefined {
+/**
+ * The playhead position after a navigation key. Arrow keys move between relevant steps, and Home and End go
+ * to the ends of the run. Undefined for any other key.
+ */
+export function playheadAfterKey(
+  key: string,
+  { frames, steps }: TimelineModel,
+  now: Playhead,
+): Playhead | undefined {
   const after = (step: number | undefined) =>
-    momentAfter(frames, step === undefined ? 0 : frames.steps[step]!.end);
+    playheadAfter(frames, step === undefined ? 0 : frames.steps[step]!.end);
   switch (key) {
     case 'ArrowRight':
     case 'ArrowDown': {
       const next = steps.find((step) => frames.steps[step]!.end > now.event);
-      return next === undefined ? momentAt(frames, frames.until) : after(next);
+      return next === undefined ? playheadAt(frames, frames.until) : after(next);
     }
     case 'ArrowLeft':
     case 'ArrowUp':
@@ -18,23 +25,23 @@ export function keyMove(key: string, { frames, steps }: TimelineModel, now: Mome
     case 'Home':
       return after(undefined);
     case 'End':
-      return momentAt(frames, frames.until);
+      return playheadAt(frames, frames.until);
     default:
       return undefined;
   }
 }
 
-/** The moments at which something fails: a node, a link, a message or a promise. */
-export function faultsIn({ frames, turns, messages }: TimelineModel): readonly Moment[] {
+/** The positions just after each failure: of a node, a link, a message or an invariant. In order of time. */
+export function faultsIn({ frames, faults, messages }: TimelineModel): readonly Playhead[] {
   const steps = [
-    ...turns.flatMap(({ step, isBad }) => (isBad ? [step] : [])),
+    ...faults.flatMap(({ step, isFailure }) => (isFailure ? [step] : [])),
     ...messages.flatMap(({ isLost, flight }) => (isLost ? [stepOf(frames.steps, flight.end!.event)] : [])),
   ];
   return [...new Set(steps)]
     .toSorted((one, other) => one - other)
-    .map((step) => momentAfter(frames, frames.steps[step]!.end));
+    .map((step) => playheadAfter(frames, frames.steps[step]!.end));
 }
 
 /** The next fault or, after the last one, the first. Undefined in a run without faults. */
-export const nextFault = (faults: readonly Moment[], now: Moment): Moment | undefined =>
+export const nextFault = (faults: readonly Playhead[], now: Playhead): Playhead | undefined =>
   faults.find(({ event }) => event > now.event) ?? faults[0];

@@ -1,79 +1,76 @@
-import { widthOf } from './text-metrics.ts';
+import type { Box, Point } from '../geometry.ts';
+import { textWidth } from './text-metrics.ts';
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** The size of the letters of each kind of words, in pixels. */
-const sizes = {
-  /** The titles of the scene that the reader looks at, and of the others. */
+/** The font size of each kind of label, in pixels. */
+const fontSizes = {
+  /** The titles of the focused segment and of the other segments. */
   title: 13,
   closed: 11,
-  /** How long nothing happened. */
+  /** The duration of a collapsed gap. */
   quiet: 11,
-  /** What a client asks, and what a node has written, in a frame. */
+  /** A client's request and a node's new entry. Both have a border. */
   asks: 12,
   wrote: 11,
-  /** What a node is, on its row. */
+  /** A node's status on its row, for a leader and for any other node. */
   leads: 12,
   is: 12,
-  /** What a message says. */
+  /** A message, and a change to the network's links. */
   says: 11.5,
   links: 11.5,
-  /** What another run has in this place. */
+  /** Something from the run that is overlaid for comparison. */
   other: 10.5,
 } as const;
 
-/** Words in the picture, in a box that belongs to them alone. */
+/** A line of text, in a box that no other label overlaps. */
 interface Label extends Box {
   readonly words: string;
-  readonly kind: keyof typeof sizes;
+  readonly kind: keyof typeof fontSizes;
   readonly size: number;
   readonly hue?: string | undefined;
-  /** `yes`, `no`, `gone`: what the words mean, if that gives them a colour. */
+  /** Selects a color: `yes` (success), `no` (failure) or `gone` (discarded). */
   readonly tone?: string | undefined;
 }
 
 export const isFramed = ({ kind }: Pick<Label, 'kind'>): boolean => kind === 'asks' || kind === 'wrote';
 
-interface Wish extends Pick<Label, 'kind' | 'hue' | 'tone'> {
-  /** Several lines stay together. */
+interface LabelRequest extends Pick<Label, 'kind' | 'hue' | 'tone'> {
+  /** An array is placed as one block of lines. */
   readonly words: string | readonly string[];
-  /** The middles of the places where they can stand, the best one first. */
+  /** Candidate positions for the label's center, best first. */
   readonly at: readonly Point[];
 }
 
-/** The one list of what is taken in a picture. What comes later stands elsewhere, or is left out. */
+/**
+ * Greedy label placement within an area: each label takes its first candidate position that is still free, or
+ * is omitted.
+ */
 export function createLabelPlacer(area: Box) {
-  // In bands, because a long run has thousands of words.
+  // A spatial index of horizontal bands, because a long run has thousands of labels.
   const bands = new Map<number, Box[]>();
   const bandsOf = ({ y, height }: Box) =>
-    Array.from({ length: Math.floor((y + height) / band) - Math.floor(y / band) + 1 }, (_, nth) => {
-      const at = Math.floor(y / band) + nth;
-      if (!bands.has(at)) bands.set(at, []);
-      return bands.get(at)!;
-    });
+    Array.from(
+      { length: Math.floor((y + height) / bandHeight) - Math.floor(y / bandHeight) + 1 },
+      (_, index) => {
+        const at = Math.floor(y / bandHeight) + index;
+        if (!bands.has(at)) bands.set(at, []);
+        return bands.get(at)!;
+      },
+    );
   const take = (box: Box) => bandsOf(box).forEach((taken) => taken.push(box));
-  const isFree = (box: Box) => !bandsOf(box).some((taken) => taken.some((other) => meet(other, box)));
+  const isFree = (box: Box) => !bandsOf(box).some((taken) => taken.some((other) => overlaps(other, box)));
   const labels: Label[] = [];
   return {
     labels,
     take,
-    /** @returns where the words stand; undefined if there is no room for them */
-    put({ words, at, ...look }: Wish): Box | undefined {
+    /** @returns the label's box, or undefined if no candidate position is free */
+    put({ words, at, ...style }: LabelRequest): Box | undefined {
       const lines = typeof words === 'string' ? [words] : words;
-      const size = sizes[look.kind];
-      const height = isFramed(look) ? size + 5 : size + 2;
-      const width = Math.max(0, ...lines.map((line) => widthOf(line, size))) + (isFramed(look) ? 10 : 4);
+      const size = fontSizes[style.kind];
+      const height = isFramed(style) ? size + 5 : size + 2;
+      const width = Math.max(0, ...lines.map((line) => textWidth(line, size))) + (isFramed(style) ? 10 : 4);
       const box = at
         .map(({ x, y }): Box => ({
-          // Beside the edge of the picture, words move inside.
+          // Shift labels that would cross the left or right edge.
           x: Math.max(area.x, Math.min(area.x + area.width - width, x - width / 2)),
           y: y - (height * lines.length) / 2,
           width,
@@ -82,8 +79,8 @@ export function createLabelPlacer(area: Box) {
         .find((box) => box.y >= area.y && width <= area.width && isFree(box));
       if (!box) return undefined;
       take(box);
-      lines.forEach((words, nth) =>
-        labels.push({ ...look, ...box, y: box.y + nth * height, height, words, size }),
+      lines.forEach((words, index) =>
+        labels.push({ ...style, ...box, y: box.y + index * height, height, words, size }),
       );
       return box;
     },
@@ -91,15 +88,15 @@ export function createLabelPlacer(area: Box) {
 }
 
 /** In pixels. */
-const band = 40;
+const bandHeight = 40;
 
 export type LabelPlacer = ReturnType<typeof createLabelPlacer>;
 
-const meet = (one: Box, other: Box): boolean =>
+const overlaps = (one: Box, other: Box): boolean =>
   one.x < other.x + other.width &&
   other.x < one.x + one.width &&
   one.y < other.y + other.height &&
   other.y < one.y + one.height;
 
-export const isIn = ({ x, y, width, height }: Box, at: Point): boolean =>
+export const containsPoint = ({ x, y, width, height }: Box, at: Point): boolean =>
   at.x >= x && at.x <= x + width && at.y >= y && at.y <= y + height;

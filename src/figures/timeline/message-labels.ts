@@ -1,6 +1,6 @@
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import type { Flight } from '../cluster-state.ts';
-import { inFewWords } from '../message-summary.ts';
+import { abbreviateMessage } from '../message-summary.ts';
 
 /** The label of a message on a timeline. */
 export interface MessageLabel {
@@ -18,36 +18,37 @@ export interface MessageLabel {
     | 'staleTerm'
     | 'redirect';
   readonly tone: 'asks' | 'yes' | 'no' | 'tells';
-  /** The term or the command that gives it its colour. */
+  /** The term or command that determines its color. */
   readonly hue?: string;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Messages are immutable, so each is read only once. */
-const read = new WeakMap<object, MessageLabel>();
+/** Messages are immutable, so their labels are cached. */
+const cache = new WeakMap<object, MessageLabel>();
 
+/** The label of any message. It accepts malformed messages, because they may come from a learner's code. */
 export function messageLabel({ message, role }: Pick<Flight, 'message' | 'role'>): MessageLabel {
-  if (typeof message !== 'object' || message === null) return readSaid(message, role);
-  let said = read.get(message);
-  if (!said) read.set(message, (said = readSaid(message, role)));
-  return said;
+  if (typeof message !== 'object' || message === null) return computeLabel(message, role);
+  let label = cache.get(message);
+  if (!label) cache.set(message, (label = computeLabel(message, role)));
+  return label;
 }
 
-function readSaid(message: unknown, role: Flight['role']): MessageLabel {
+function computeLabel(message: unknown, role: Flight['role']): MessageLabel {
   if (role === 'request')
     return { words: abbreviateCommand(message), tone: 'asks', hue: abbreviateCommand(message) };
   const fields = (typeof message === 'object' && message !== null ? message : {}) as Fields;
-  if (role === 'reply') return answered(message, fields);
+  if (role === 'reply') return responseLabel(message, fields);
   try {
-    return raftSaid(fields) ?? aeronSaid(fields) ?? otherSaid(message, fields);
+    return raftLabel(fields) ?? aeronLabel(fields) ?? genericLabel(message, fields);
   } catch {
-    // A learner's message can have the name of one of the course's, and say something else.
-    return otherSaid(message, {});
+    // A learner's message can have the same `kind` as one of the course's, but different fields.
+    return genericLabel(message, {});
   }
 }
 
-function answered(message: unknown, { kind, leader, output }: Fields): MessageLabel {
+function responseLabel(message: unknown, { kind, leader, output }: Fields): MessageLabel {
   if (kind === 'not-leader')
     return {
       words: typeof leader === 'string' ? `redirect to ${leader}` : 'leader unknown',
@@ -55,9 +56,9 @@ function answered(message: unknown, { kind, leader, output }: Fields): MessageLa
       tone: 'no',
     };
   if (kind === 'refused') return { words: 'rejected', tone: 'no' };
-  if (kind !== 'done') return { words: inFewWords(message, 14), tone: 'yes' };
+  if (kind !== 'done') return { words: abbreviateMessage(message, 14), tone: 'yes' };
   return {
-    words: output === undefined || typeof output === 'object' ? 'done' : inFewWords(output, 10),
+    words: output === undefined || typeof output === 'object' ? 'done' : abbreviateMessage(output, 10),
     tone: 'yes',
   };
 }
@@ -67,7 +68,7 @@ const voteReply = (isGranted: unknown): MessageLabel =>
     ? { words: 'granted', type: 'voteGranted', tone: 'yes' }
     : { words: 'denied', type: 'voteDenied', tone: 'no' };
 
-function raftSaid(fields: Fields): MessageLabel | undefined {
+function raftLabel(fields: Fields): MessageLabel | undefined {
   const { kind, term, voteGranted, success, entries } = fields;
   switch (kind) {
     case 'PreVote':
@@ -82,7 +83,10 @@ function raftSaid(fields: Fields): MessageLabel | undefined {
         ? { words: 'ack', type: 'ack', tone: 'yes' }
         : { words: 'rejected', type: 'nack', tone: 'no' };
     case 'AppendEntries':
-      return { ...storing(Array.isArray(entries) ? (entries as Fields[]) : [], term), tone: 'tells' };
+      return {
+        ...appendEntriesLabel(Array.isArray(entries) ? (entries as Fields[]) : [], term),
+        tone: 'tells',
+      };
     case 'InstallSnapshot':
       return { words: 'InstallSnapshot', tone: 'tells', hue: `term ${String(term)}` };
     case 'TimeoutNow':
@@ -92,8 +96,8 @@ function raftSaid(fields: Fields): MessageLabel | undefined {
   }
 }
 
-/** Aeron's messages do the same as Raft's, under other names. */
-function aeronSaid(fields: Fields): MessageLabel | undefined {
+/** Labels Aeron's messages like their Raft counterparts. */
+function aeronLabel(fields: Fields): MessageLabel | undefined {
   const { kind, code, vote, leadershipTermId, entries } = fields;
   const hue = `term ${String(leadershipTermId)}`;
   switch (kind) {
@@ -119,17 +123,17 @@ function aeronSaid(fields: Fields): MessageLabel | undefined {
     case 'CommitPosition':
       return { words: 'committed', tone: 'tells', hue };
     case 'Log': {
-      const says = (entries as Fields[]).flatMap(({ payload }) =>
+      const commands = (entries as Fields[]).flatMap(({ payload }) =>
         payload ? [abbreviateCommand((payload as Fields)['says'])] : [],
       );
-      return { words: `append ${says[0] ?? 'entry'}`, type: 'entries', tone: 'tells', hue };
+      return { words: `append ${commands[0] ?? 'entry'}`, type: 'entries', tone: 'tells', hue };
     }
     default:
       return undefined;
   }
 }
 
-function storing(entries: readonly Fields[], term: unknown): Omit<MessageLabel, 'tone'> {
+function appendEntriesLabel(entries: readonly Fields[], term: unknown): Omit<MessageLabel, 'tone'> {
   const commands = entries.filter(({ kind }) => kind !== 'no-op').map((entry) => abbreviateCommand(entry));
   const last = entries.at(-1)?.['term'] ?? term;
   const words =
@@ -141,21 +145,21 @@ function storing(entries: readonly Fields[], term: unknown): Omit<MessageLabel, 
   return { words, type: commands.length > 0 ? 'entries' : 'heartbeat', hue: `term ${String(last)}` };
 }
 
-/** A refusal names its reason: `no: not enough replicas`. */
-function otherSaid(message: unknown, { error }: Fields): MessageLabel {
+/** The fallback for other systems. An error shows its reason: `no: not enough replicas`. */
+function genericLabel(message: unknown, { error }: Fields): MessageLabel {
   if (typeof error === 'string')
     return { words: `no: ${error.toLowerCase().replaceAll('_', ' ')}`, tone: 'no' };
-  const words = inFewWords(message, 20);
+  const words = abbreviateMessage(message, 20);
   const command = /(?:^| )([A-Z])(?:$| )/.exec(words)?.[1];
   return { words, tone: 'tells', ...(command !== undefined && { hue: command }) };
 }
 
-/** Whether an answer says that the term of the message is over. */
-export function isOutdated({ message }: Flight, answer: Flight): boolean {
-  const [old, now] = [message, answer.message].map((each) => (each as Fields | null)?.['term']);
-  return isRefusal(answer) && Number(old) < Number(now);
+/** Whether a reply rejects a message because its term is stale. */
+export function isStaleTermRejection({ message }: Flight, reply: Flight): boolean {
+  const [old, now] = [message, reply.message].map((each) => (each as Fields | null)?.['term']);
+  return isRejection(reply) && Number(old) < Number(now);
 }
 
-export const isRefusal = (flight: Flight): boolean => messageLabel(flight).tone === 'no';
-export const isVote = ({ message }: Flight): boolean =>
+export const isRejection = (flight: Flight): boolean => messageLabel(flight).tone === 'no';
+export const isVoteReply = ({ message }: Flight): boolean =>
   /^(PreVoteReply|RequestVoteReply|Vote)$/.test(String((message as Fields | null)?.['kind']));

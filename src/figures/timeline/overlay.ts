@@ -1,73 +1,85 @@
-import { momentAt } from '../playhead.ts';
-import { drawingOf, pointOn, type Drawing, type DrawnArrow, type Line } from './drawing.ts';
-import { along, type Layout } from './layout.ts';
-import type { Box, Point, LabelPlacer } from './label-placement.ts';
-import type { Arrow, TimelineModel } from './segments.ts';
+import { playheadAt } from '../playhead.ts';
+import { drawTimeline, pointOn, type TimelineDrawing, type DrawnArrow, type LineSegment } from './drawing.ts';
+import { axisPosition, type TimelineLayout } from './layout.ts';
+import type { Box, Point } from '../geometry.ts';
+import type { LabelPlacer } from './label-placement.ts';
+import type { TimelineMessage, TimelineModel } from './segments.ts';
 
-/** Another run, and its name in a word: `before`. */
-export interface Other {
+/** A run to compare with, and a one-word name for it, such as `before`. */
+export interface OverlaidRun {
   readonly name: string;
-  readonly story: TimelineModel;
+  readonly model: TimelineModel;
 }
 
-/** What happens in another run, and not in this one: dots behind the picture, from where the two differ. */
+/**
+ * The messages and statuses that only the other run has. They're drawn as dotted lines behind the timeline.
+ */
 export interface Overlay {
-  readonly arrows: readonly Line[];
+  readonly arrows: readonly LineSegment[];
   readonly bars: readonly Box[];
 }
 
-interface Pair {
-  readonly drawing: Drawing;
+interface DrawingWithOverlay {
+  readonly drawing: TimelineDrawing;
   readonly behind: Overlay | undefined;
 }
 
-/** The two share one room, so that their words do not touch. */
-export function drawWithOverlay(story: TimelineModel, plan: Layout, other?: Other): Pair {
-  const drawing = drawingOf(story, plan);
-  return { drawing, behind: other && behindOf(story, plan, other, drawing.room) };
+/**
+ * Draws a run and the overlay of another. They share one label placer, so that their labels don't overlap.
+ */
+export function drawWithOverlay(
+  model: TimelineModel,
+  layout: TimelineLayout,
+  other?: OverlaidRun,
+): DrawingWithOverlay {
+  const drawing = drawTimeline(model, layout);
+  return { drawing, behind: other && overlayOf(model, layout, other, drawing.placer) };
 }
 
-function behindOf(
-  story: TimelineModel,
-  plan: Layout,
-  { name, story: other }: Other,
-  room: LabelPlacer,
+function overlayOf(
+  model: TimelineModel,
+  layout: TimelineLayout,
+  { name, model: other }: OverlaidRun,
+  placer: LabelPlacer,
 ): Overlay {
-  const same = new Set(story.messages.map(keyOf));
-  // Its times, on the axis of this run.
-  const beats = other.beats.map(({ at }) => along(plan, story, momentAt(story.frames, at)));
-  const { arrows, bars } = drawingOf(other, { ...plan, beats });
+  const same = new Set(model.messages.map(keyOf));
+  // Map the other run's time points onto this run's axis.
+  const timePoints = other.timePoints.map(({ at }) =>
+    axisPosition(layout, model, playheadAt(model.frames, at)),
+  );
+  const { arrows, bars } = drawTimeline(other, { ...layout, timePoints });
   const others = arrows.filter(({ arrow }) => !same.has(keyOf(arrow)));
-  // An answer that should be another one has the same way, so the right one stands beside it, with its words.
-  const ways = new Set(story.messages.map(wayOf));
-  const isInstead = ({ arrow }: DrawnArrow) => !plan.isDown && ways.has(wayOf(arrow));
+  // A different message with the same route and send time would be hidden behind this run's, so it's offset
+  // and labeled.
+  const routes = new Set(model.messages.map(routeOf));
+  const isReplaced = ({ arrow }: DrawnArrow) => !layout.isVertical && routes.has(routeOf(arrow));
   const shown = others.map((drawn) => {
-    const by = isInstead(drawn) ? beside : 0;
+    const by = isReplaced(drawn) ? overlayOffset : 0;
     const [from, to] = [drawn.from, drawn.to].map(({ x, y }) => ({ x: x + by, y }));
     return { from: from!, to: to! };
   });
-  const first = others.findIndex((drawn) => isInstead(drawn) && drawn.arrow.words);
+  const first = others.findIndex((drawn) => isReplaced(drawn) && drawn.arrow.words);
   const put = (words: string, at: readonly Point[]) =>
-    room.put({ words: `${name}: ${words}`, kind: 'other', at });
+    placer.put({ words: `${name}: ${words}`, kind: 'other', at });
   if (first >= 0)
     put(
       others[first]!.arrow.words,
-      [0.45, 0.6, 0.3, 0.75, 0.15].map((share) => pointOn(shown[first]!, share)),
+      [0.45, 0.6, 0.3, 0.75, 0.15].map((fraction) => pointOn(shown[first]!, fraction)),
     );
-  const boxes = bars.flatMap(({ spell: { node, status, head, from: begins }, from, to }): Box[] => {
+  const boxes = bars.flatMap(({ interval: { node, status, head, from: begins }, from, to }): Box[] => {
     const words = status === 'up' ? head.says : status === 'down' ? 'down' : 'paused';
-    const isHere = story.spells.some(
+    const isHere = model.statusIntervals.some(
       (mine) =>
         mine.node === node &&
         mine.status === status &&
         mine.head.says === head.says &&
-        timeOf(story, mine.from) === timeOf(other, begins),
+        timeOf(model, mine.from) === timeOf(other, begins),
     );
-    if (!words || isHere || plan.isDown) return [];
+    if (!words || isHere || layout.isVertical) return [];
     const box = { x: from.x, y: from.y - 25, width: to.x - from.x, height: 13 };
     put(
       words,
-      [0.5, 0.2, 0.8, 0.35, 0.65].map((share) => ({ x: box.x + box.width * share, y: box.y + 6.5 })),
+      [0.5, 0.2, 0.8, 0.35, 0.65].map((fraction) => ({ x: box.x + box.width * fraction, y: box.y + 6.5 })),
     );
     return [box];
   });
@@ -75,11 +87,11 @@ function behindOf(
 }
 
 /** In pixels. */
-const beside = 14;
+const overlayOffset = 14;
 
-const wayOf = ({ flight }: Arrow): string => [flight.from, flight.to, flight.sentAt].join(' ');
+const routeOf = ({ flight }: TimelineMessage): string => [flight.from, flight.to, flight.sentAt].join(' ');
 
-const keyOf = ({ flight, words, isLost }: Arrow): string =>
+const keyOf = ({ flight, words, isLost }: TimelineMessage): string =>
   [flight.from, flight.to, words, flight.sentAt, flight.end?.at, isLost].join(' ');
 
 const timeOf = ({ frames }: TimelineModel, step: number) => frames.steps[step]?.at;

@@ -1,10 +1,14 @@
 import type { IndexedTrace } from '../trace-index.ts';
 import { stepOf } from '../trace-index.ts';
 import type { Flight } from '../cluster-state.ts';
-import { isOutdated, isRefusal, isVote, messageLabel } from './message-labels.ts';
+import { isStaleTermRejection, isRejection, isVoteReply, messageLabel } from './message-labels.ts';
 
-/** Which messages a reader must see to understand the run. The others are folded. */
-export function messagesThatMatter(
+/**
+ * Selects the messages that explain a run. The timeline hides the rest, such as routine heartbeats.
+ *
+ * @param changes the indexes of the steps that changed a node's summary
+ */
+export function relevantMessages(
   { index, steps, trace }: IndexedTrace,
   changes: ReadonlySet<number>,
 ): ReadonlySet<Flight> {
@@ -14,63 +18,69 @@ export function messagesThatMatter(
     const step = stepOf(steps, flight.sent);
     causedBy.set(step, [...(causedBy.get(step) ?? []), flight]);
   }
-  /** The steps in which a message was handled: several, if one waited for the disk. */
+  /** The steps that handled a message. There are several if the receiver waited for a disk sync. */
   const handledIn = ({ end }: Flight): readonly number[] => {
     const handled: number[] = [];
     let step = end && end.lost === null ? stepOf(steps, end.event) : undefined;
-    for (; step !== undefined; step = index.goesOn.get(step)) handled.push(step);
+    for (; step !== undefined; step = index.continuations.get(step)) handled.push(step);
     return handled;
   };
-  const answersTo = (flight: Flight): readonly Flight[] =>
+  const messagesCausedBy = (flight: Flight): readonly Flight[] =>
     handledIn(flight).flatMap((step) => causedBy.get(step) ?? []);
 
-  // A message matters if something visible comes of it: at its receiver, or by a message that it causes.
-  const found = new Set<Flight>();
+  // A message is relevant if it has a visible effect, either on its receiver or through a message that it
+  // causes.
+  const relevant = new Set<Flight>();
   for (const flight of flights.toReversed()) {
     const hasEffect = handledIn(flight).some((step) => changes.has(step));
-    if (flight.role !== 'message' || hasEffect || answersTo(flight).some((next) => found.has(next)))
-      found.add(flight);
+    if (flight.role !== 'message' || hasEffect || messagesCausedBy(flight).some((next) => relevant.has(next)))
+      relevant.add(flight);
   }
-  // Readers also ask what a request set off, and what those said who refused or came too late.
+  // Add the messages that a request triggered, and rejections and votes, even those that arrived too late to
+  // matter.
   for (const flight of flights) {
-    if (!found.has(flight) || flight.role === 'reply') continue;
-    for (const next of answersTo(flight))
-      if (flight.role === 'request' || (next.to === flight.from && (isRefusal(next) || isVote(next))))
-        found.add(next);
+    if (!relevant.has(flight) || flight.role === 'reply') continue;
+    for (const next of messagesCausedBy(flight))
+      if (flight.role === 'request' || (next.to === flight.from && (isRejection(next) || isVoteReply(next))))
+        relevant.add(next);
   }
-  // Two led at once: the old leader may have stepped down before it hears that its term is over.
+  // Add stale-term rejections, which show two leaders at once. They may have no effect if the old leader has
+  // already stepped down.
   for (const flight of flights)
-    for (const next of answersTo(flight))
-      if (next.to === flight.from && isOutdated(flight, next)) found.add(flight).add(next);
-  for (const flight of lostOnes(index, found, steps)) found.add(flight);
-  // Whatever the scenario or the reader took away belongs to the story.
-  const taken = new Set(trace.script.flatMap(({ do: what }) => (what.kind === 'lose' ? [linkOf(what)] : [])));
-  for (const flight of index.lost) if (taken.has(linkOf(flight))) found.add(flight);
-  return found;
+    for (const next of messagesCausedBy(flight))
+      if (next.to === flight.from && isStaleTermRejection(flight, next)) relevant.add(flight).add(next);
+  for (const flight of relevantLostMessages(index, relevant, steps)) relevant.add(flight);
+  // Always show the messages that the scenario or the reader dropped.
+  const dropped = new Set(
+    trace.script.flatMap(({ do: what }) => (what.kind === 'lose' ? [linkOf(what)] : [])),
+  );
+  for (const flight of index.lost) if (dropped.has(linkOf(flight))) relevant.add(flight);
+  return relevant;
 }
 
 const linkOf = ({ from, to, nth }: Pick<Flight, 'from' | 'to' | 'nth'>): string => `${from} ${to} ${nth}`;
 
 /**
- * Lost messages whose like mattered elsewhere: what did not happen can be the point. They are those that were sent together with one that matters,
- * and once for each receiver those that say the same.
+ * Lost messages that resemble relevant ones, because the loss may be the point of the run: those from the
+ * same broadcast as a relevant message, and one per receiver and label with the same type as a relevant
+ * message.
  */
-function lostOnes(
+function relevantLostMessages(
   { lost }: IndexedTrace['index'],
-  found: ReadonlySet<Flight>,
+  relevant: ReadonlySet<Flight>,
   steps: IndexedTrace['steps'],
 ): readonly Flight[] {
-  const together = ({ from, sent, message, role }: Flight) =>
+  const broadcastKey = ({ from, sent, message, role }: Flight) =>
     `${from} ${stepOf(steps, sent)} ${messageLabel({ message, role }).words}`;
-  const sent = new Set([...found].map(together));
-  const said = new Set(
-    [...found].flatMap((flight) =>
+  const sent = new Set([...relevant].map(broadcastKey));
+  const relevantTypes = new Set(
+    [...relevant].flatMap((flight) =>
       flight.role === 'message' ? [messageLabel(flight).words.split(' ')[0]] : [],
     ),
   );
   const seen = new Set<string>();
   return lost.filter((flight) => {
-    if (sent.has(together(flight))) return true;
+    if (sent.has(broadcastKey(flight))) return true;
     const { words, tone } = messageLabel(flight);
     const key = `${flight.to} ${words}`;
     if (
@@ -78,7 +88,7 @@ function lostOnes(
       tone === 'yes' ||
       tone === 'no' ||
       seen.has(key) ||
-      !said.has(words.split(' ')[0])
+      !relevantTypes.has(words.split(' ')[0])
     )
       return false;
     seen.add(key);

@@ -1,221 +1,253 @@
 import type { Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { formatList } from '../../lib/text/format-list.ts';
-import { beatOf, type Beat, type Caption } from './time-points.ts';
+import { timePointIndex, type TimePoint, type SegmentCaption } from './time-points.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import type { NodeActivity } from './node-activity.ts';
 import type { MessageLabel } from './message-labels.ts';
 
-/** A run as its picture tells it: who took part, which messages matter, and the scenes that they form. */
+/**
+ * The view model of a timeline: the participants of a run, its relevant messages, and the segments that they
+ * form. It has no pixel coordinates.
+ */
 export interface TimelineModel extends NodeActivity {
   readonly frames: IndexedTrace;
-  readonly lanes: readonly Lane[];
-  readonly messages: readonly Arrow[];
-  /** The numbers of the steps that matter. */
+  readonly lanes: readonly TimelineLane[];
+  readonly messages: readonly TimelineMessage[];
+  /** The indexes of the relevant steps. */
   readonly steps: readonly number[];
-  readonly beats: readonly Beat[];
-  readonly scenes: readonly Segment[];
-  /** All commands. Each has a colour (hues.ts). */
+  readonly timePoints: readonly TimePoint[];
+  readonly segments: readonly TimelineSegment[];
+  /** The distinct commands, in the order that determines their colors (see colors.ts). */
   readonly commands: readonly string[];
-  /** Whether it tells every step, and not only what matters. */
-  readonly isWhole: boolean;
+  /** Whether it includes every step and message, rather than only the relevant ones. */
+  readonly showsAll: boolean;
 }
 
-export interface Lane {
+export interface TimelineLane {
   readonly name: NodeId;
   readonly kind: 'client' | 'node';
-  /** How many logs or tables its head shows at most. */
+  /** The maximum number of logs or tables in its header. */
   readonly rows: number;
-  /** How many cells it shows at most, in all rows. */
+  /** The maximum number of cells in its header, over all rows. */
   readonly cells: number;
-  /** False if it takes part in nothing that matters. */
-  readonly isBusy: boolean;
+  /** Whether it's involved in a relevant message or a fault. */
+  readonly isActive: boolean;
 }
 
-export interface Arrow extends MessageLabel {
+export interface TimelineMessage extends MessageLabel {
   readonly flight: Flight;
-  /** The beats in which it is sent and ends. */
+  /** The indexes of the time points at which it's sent and at which it arrives or is lost. */
   readonly from: number;
   readonly to: number;
   readonly isLost: boolean;
-  /** Equal for messages that say the same at the same time: one label is enough for them. */
-  readonly fan: string;
+  /** Equal for the messages of one broadcast, which share a label. */
+  readonly labelGroup: string;
 }
 
-/** A part of the run in which something that matters is on its way. What lies between two scenes is folded. */
-export interface Segment {
-  /** Its first and its last beat. */
+/** A period in which relevant messages are in flight. The gaps between segments are collapsed. */
+export interface TimelineSegment {
+  /** The indexes of its first and last time points. */
   readonly from: number;
   readonly to: number;
   readonly title: string;
-  /** The same in a few lines of a few letters, for a scene that is closed: `n1 ✗`, `x=1 ✓`. */
+  /** A title of a few short lines, for when the segment is collapsed: `n1 ✗`, `x=1 ✓`. */
   readonly short: readonly string[];
 }
 
-/** Beats as close as this belong to one scene, even if nothing is on its way between them, in milliseconds. */
-const closeBy: Time = 6;
+/**
+ * Time points at most this many milliseconds apart are in the same segment, even if no message is in flight
+ * between them.
+ */
+const mergeWithinMs: Time = 6;
 
-/** Scenes longer than this are divided, into parts of at least this length. */
-const longest = 13;
-const shortest = 5.5;
+/**
+ * Segments longer than the first limit are split into parts longer than the second. In the units of
+ * `spacingBetween`.
+ */
+const splitAboveLength = 13;
+const minPartLength = 5.5;
 
-export function scenesOf(
-  story: Omit<TimelineModel, 'scenes'>,
-  captions: readonly Caption[],
-): readonly Segment[] {
-  const turns = captions.length > 0 ? captionTurns(story, captions) : turningBeats(story);
-  const isTurn = (from: number, beat: number) =>
-    turns.has(beat) && (captions.length > 0 || lengthOf(story, from, beat - 1) > shortest);
-  const spans = busyTimes(story).flatMap(([from, to]) => {
+/**
+ * Divides a run into titled segments. If the scenario has captions, they supply the split points and titles.
+ */
+export function segmentsOf(
+  model: Omit<TimelineModel, 'segments'>,
+  captions: readonly SegmentCaption[],
+): readonly TimelineSegment[] {
+  const faults = captions.length > 0 ? captionSplitPoints(model, captions) : splitPoints(model);
+  const isSplitPoint = (from: number, pointIndex: number) =>
+    faults.has(pointIndex) &&
+    (captions.length > 0 || lengthBetween(model, from, pointIndex - 1) > minPartLength);
+  const spans = busyRanges(model).flatMap(([from, to]) => {
     const starts = [from];
-    if (captions.length > 0 || lengthOf(story, from, to) > longest)
-      for (let beat = from + 1; beat <= to; beat++) if (isTurn(starts.at(-1)!, beat)) starts.push(beat);
-    return starts.map((start, nth) => [start, (starts[nth + 1] ?? to + 1) - 1] as const);
+    if (captions.length > 0 || lengthBetween(model, from, to) > splitAboveLength)
+      for (let pointIndex = from + 1; pointIndex <= to; pointIndex++)
+        if (isSplitPoint(starts.at(-1)!, pointIndex)) starts.push(pointIndex);
+    return starts.map((start, index) => [start, (starts[index + 1] ?? to + 1) - 1] as const);
   });
-  const parts = partsOf(story, spans);
-  return spans.map(([from, to], nth): Segment => ({
+  const parts = splitModel(model, spans);
+  return spans.map(([from, to], index): TimelineSegment => ({
     from,
     to,
-    ...titlesOf(parts[nth]!, from, to, captions),
+    ...titlesOf(parts[index]!, from, to, captions),
   }));
 }
 
-/** The story of each scene. A run can have thousands of scenes, and none of them may read the whole story. */
-function partsOf(
-  story: Omit<TimelineModel, 'scenes'>,
+/**
+ * Splits the model by segment. A run can have thousands of segments, so scanning the whole model for each
+ * would be too slow.
+ */
+function splitModel(
+  model: Omit<TimelineModel, 'segments'>,
   spans: readonly (readonly [number, number])[],
-): readonly Omit<TimelineModel, 'scenes'>[] {
-  const { beats, frames } = story;
-  const sceneAt = (step: number) =>
-    partitionPoint(spans, ([from]) => beats[from]!.start <= (frames.steps[step]?.start ?? Infinity)) - 1;
-  const divide = <Item>(items: readonly Item[], ...scenesOf: readonly ((item: Item) => number)[]) => {
+): readonly Omit<TimelineModel, 'segments'>[] {
+  const { timePoints, frames } = model;
+  const segmentOfStep = (step: number) =>
+    partitionPoint(spans, ([from]) => timePoints[from]!.start <= (frames.steps[step]?.start ?? Infinity)) - 1;
+  const divide = <Item>(items: readonly Item[], ...segmentsOf: readonly ((item: Item) => number)[]) => {
     const parts = spans.map((): Item[] => []);
     for (const item of items)
-      for (const scene of new Set(scenesOf.map((sceneOf) => sceneOf(item)))) parts[scene]?.push(item);
+      for (const segment of new Set(segmentsOf.map((segmentOf) => segmentOf(item))))
+        parts[segment]?.push(item);
     return parts;
   };
-  const turns = divide(story.turns, ({ step }) => sceneAt(step));
-  const spells = divide(story.spells, ({ from }) => sceneAt(from));
+  const faults = divide(model.faults, ({ step }) => segmentOfStep(step));
+  const statusIntervals = divide(model.statusIntervals, ({ from }) => segmentOfStep(from));
   const requests = divide(
-    story.requests,
-    ({ step }) => sceneAt(step),
-    ({ answered }) => sceneAt(answered),
+    model.requests,
+    ({ step }) => segmentOfStep(step),
+    ({ responseStep }) => segmentOfStep(responseStep),
   );
   const messages = divide(
-    story.messages,
+    model.messages,
     ({ from }) => partitionPoint(spans, ([first]) => first <= from) - 1,
   );
-  return spans.map((_, nth) => ({
-    ...story,
-    turns: turns[nth]!,
-    spells: spells[nth]!,
-    requests: requests[nth]!,
-    messages: messages[nth]!,
+  return spans.map((_, index) => ({
+    ...model,
+    faults: faults[index]!,
+    statusIntervals: statusIntervals[index]!,
+    requests: requests[index]!,
+    messages: messages[index]!,
   }));
 }
 
-/** From beat to beat: while something that matters is on its way. */
-function busyTimes({
-  beats,
+/** The ranges of time points during which a relevant message is in flight. */
+function busyRanges({
+  timePoints,
   messages,
-}: Omit<TimelineModel, 'scenes'>): readonly (readonly [number, number])[] {
+}: Omit<TimelineModel, 'segments'>): readonly (readonly [number, number])[] {
   const times: (readonly [number, number])[] = [];
-  const reach = beats.map((_, beat) => beat);
+  const reach = timePoints.map((_, pointIndex) => pointIndex);
   for (const { from, to } of messages) reach[from] = Math.max(reach[from]!, to);
   let [first, until] = [0, 0];
-  beats.forEach(({ at }, beat) => {
-    until = Math.max(until, reach[beat]!);
-    const next = beats[beat + 1];
-    if (next !== undefined && (until > beat || next.at - at <= closeBy)) return;
-    times.push([first, beat]);
-    first = beat + 1;
+  timePoints.forEach(({ at }, pointIndex) => {
+    until = Math.max(until, reach[pointIndex]!);
+    const next = timePoints[pointIndex + 1];
+    if (next !== undefined && (until > pointIndex || next.at - at <= mergeWithinMs)) return;
+    times.push([first, pointIndex]);
+    first = pointIndex + 1;
   });
   return times;
 }
 
-/** Where a long scene is divided: at crashes, returns, candidacies and requests. */
-function turningBeats({
-  beats,
+/** The time points at which a long segment may be split: faults, recoveries, new candidates and requests. */
+function splitPoints({
+  timePoints,
   frames,
-  turns,
+  faults,
   requests,
-  spells,
-}: Omit<TimelineModel, 'scenes'>): ReadonlySet<number> {
+  statusIntervals,
+}: Omit<TimelineModel, 'segments'>): ReadonlySet<number> {
   const steps = [
-    ...[...turns, ...requests].map(({ step }) => step),
-    ...spells.flatMap(({ head, from }) => (head.votes === 1 ? [from] : [])),
+    ...[...faults, ...requests].map(({ step }) => step),
+    ...statusIntervals.flatMap(({ head, from }) => (head.votes === 1 ? [from] : [])),
   ];
-  return new Set(steps.flatMap((step) => (step < 0 ? [] : [beatOf(beats, frames.steps[step]!)])));
+  return new Set(
+    steps.flatMap((step) => (step < 0 ? [] : [timePointIndex(timePoints, frames.steps[step]!)])),
+  );
 }
 
-const captionTurns = (
-  { beats }: Omit<TimelineModel, 'scenes'>,
-  captions: readonly Caption[],
-): ReadonlySet<number> => new Set(captions.map(({ at }) => beats.findIndex((beat) => beat.at >= at)));
+const captionSplitPoints = (
+  { timePoints }: Omit<TimelineModel, 'segments'>,
+  captions: readonly SegmentCaption[],
+): ReadonlySet<number> =>
+  new Set(captions.map(({ at }) => timePoints.findIndex((pointIndex) => pointIndex.at >= at)));
 
-/** How much room the way between two beats needs: a long wait is short, and what happens at once is apart. */
-export const wayBetween = (one: Time, next: Time): number =>
+/**
+ * The distance between two time points on the axis, in units of 10 ms. Long waits are capped, and
+ * simultaneous events are spread out.
+ */
+export const spacingBetween = (one: Time, next: Time): number =>
   next === one ? 0.9 : Math.min(14, Math.max(3, next - one)) / 10;
 
-export function lengthOf({ beats }: Pick<TimelineModel, 'beats'>, from: number, to: number): number {
+/** The distance between the time points at two indexes, in the units of `spacingBetween`. */
+export function lengthBetween(
+  { timePoints }: Pick<TimelineModel, 'timePoints'>,
+  from: number,
+  to: number,
+): number {
   let length = 0;
-  for (let beat = from + 1; beat <= to; beat++) length += wayBetween(beats[beat - 1]!.at, beats[beat]!.at);
+  for (let pointIndex = from + 1; pointIndex <= to; pointIndex++)
+    length += spacingBetween(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at);
   return length;
 }
 
-const mostNamed = 3;
+const maxTitleEvents = 3;
 
-interface Happening {
+interface NotableEvent {
   readonly step: number;
-  /** Of many things, the title names those with the highest. */
+  /** A title mentions only the events with the highest weights. */
   readonly weight: number;
-  /** `x=1` `is done` */
-  readonly who: string;
-  readonly does: string;
+  /** The subject and predicate of a phrase: `x=1` and `is done`. */
+  readonly subject: string;
+  readonly predicate: string;
   readonly short: string;
 }
 
 function titlesOf(
-  story: Omit<TimelineModel, 'scenes'>,
+  model: Omit<TimelineModel, 'segments'>,
   from: number,
   to: number,
-  captions: readonly Caption[],
-): Pick<Segment, 'title' | 'short'> {
-  const { beats, frames, spells } = story;
-  const caption = captions.findLast(({ at }) => at <= beats[to]!.at);
-  if (caption && (from === 0 || caption.at > beats[from - 1]!.at))
+  captions: readonly SegmentCaption[],
+): Pick<TimelineSegment, 'title' | 'short'> {
+  const { timePoints, frames, statusIntervals } = model;
+  const caption = captions.findLast(({ at }) => at <= timePoints[to]!.at);
+  if (caption && (from === 0 || caption.at > timePoints[from - 1]!.at))
     return { title: caption.words, short: [/^\(\w\)/.exec(caption.words)?.[0] ?? caption.words] };
-  const [first, end] = [beats[from]!.start, beats[to + 1]?.start ?? Infinity];
+  const [first, end] = [timePoints[from]!.start, timePoints[to + 1]?.start ?? Infinity];
   const isIn = (step: number) => {
     const start = frames.steps[step]?.start ?? Infinity;
     return start >= first && start < end;
   };
-  const happened = happeningsOf(story, isIn)
+  const notable = notableEventsOf(model, isIn)
     .toSorted((one, other) => other.weight - one.weight)
-    .slice(0, mostNamed)
+    .slice(0, maxTitleEvents)
     .toSorted((one, other) => one.step - other.step);
-  const stand = [
-    ...new Set(spells.flatMap(({ node, head, from }) => (isIn(from) && head.votes ? [node] : []))),
+  const candidates = [
+    ...new Set(statusIntervals.flatMap(({ node, head, from }) => (isIn(from) && head.votes ? [node] : []))),
   ];
-  if (happened.length === 0 && stand.length > 0)
+  if (notable.length === 0 && candidates.length > 0)
     return {
-      title: `${stand.join(' and ')} ${stand.length > 1 ? 'request' : 'requests'} votes, but there is no winner`,
+      title: `${candidates.join(' and ')} ${candidates.length > 1 ? 'request' : 'requests'} votes, but there is no winner`,
       short: ['no', 'winner'],
     };
-  // With all messages, most scenes are a heartbeat, and its arrows say so.
-  if (happened.length === 0) return { title: story.isWhole ? '' : saidIn(story, from, to), short: [] };
+  // When all messages are shown, most segments are just a heartbeat, which the arrows' labels already say.
+  if (notable.length === 0)
+    return { title: model.showsAll ? '' : titleFromMessages(model, from, to), short: [] };
   return {
-    title: inOneLine(happened),
-    short: [...new Set(happened.map(({ short }) => short))],
+    title: formatTitle(notable),
+    short: [...new Set(notable.map(({ short }) => short))],
   };
 }
 
 /** `x=1 and x=2 are done, n1 crashes` */
-function inOneLine(happened: readonly Happening[]): string {
+function formatTitle(notable: readonly NotableEvent[]): string {
   const told = new Map<string, Set<string>>();
-  for (const { who, does } of happened) told.set(does, (told.get(does) ?? new Set()).add(who));
+  for (const { subject: who, predicate: does } of notable)
+    told.set(does, (told.get(does) ?? new Set()).add(who));
   return [...told]
     .map(([does, all]) => `${formatList([...all])} ${all.size > 1 ? plural(does) : does}`.trim())
     .join(', ');
@@ -228,56 +260,57 @@ const plural = (does: string): string =>
     .replace(/^crashes\b/, 'crash')
     .replace(/^(\w+)s\b/, '$1');
 
-/** Where nothing changes, something is said: what was lost, or else the first words. */
-function saidIn({ messages }: Omit<TimelineModel, 'scenes'>, from: number, to: number): string {
-  const said = messages.filter((message) => message.from >= from && message.from <= to);
-  const told = said.find(({ isLost }) => isLost) ?? said[0];
+/** The title of a segment without notable events: its first lost message, or else its first message. */
+function titleFromMessages({ messages }: Omit<TimelineModel, 'segments'>, from: number, to: number): string {
+  const sent = messages.filter((message) => message.from >= from && message.from <= to);
+  const told = sent.find(({ isLost }) => isLost) ?? sent[0];
   if (!told) return '';
   return told.isLost ? `“${told.words}” is lost` : `${told.flight.from}: “${told.words}”`;
 }
 
-function happeningsOf(
-  { turns, spells, requests }: Omit<TimelineModel, 'scenes'>,
+function notableEventsOf(
+  { faults, statusIntervals, requests }: Omit<TimelineModel, 'segments'>,
   isIn: (step: number) => boolean,
-): Happening[] {
-  const found: Happening[] = [];
-  for (const { node, step, words, isBad } of turns)
+): NotableEvent[] {
+  const found: NotableEvent[] = [];
+  for (const { node, step, words, isFailure } of faults)
     if (isIn(step))
       found.push(
         node === null
           ? {
               step,
               weight: 0,
-              who: isBad ? 'links are cut' : words,
-              does: '',
-              short: isBad ? 'cut' : 'healed',
+              subject: isFailure ? 'links are cut' : words,
+              predicate: '',
+              short: isFailure ? 'cut' : 'healed',
             }
           : {
               step,
-              weight: isBad ? 3 : 2,
-              who: node,
-              does: words,
-              short: `${node} ${isBad ? '✗' : 'back'}`,
+              weight: isFailure ? 3 : 2,
+              subject: node,
+              predicate: words,
+              short: `${node} ${isFailure ? '✗' : 'back'}`,
             },
       );
-  for (const { node, from: step, head, status } of spells)
+  for (const { node, from: step, head, status } of statusIntervals)
     if (isIn(step) && step > 0 && status === 'up' && head.role === 'leads' && head.says)
       found.push({
         step,
         weight: 4,
-        who: node,
-        does: `becomes leader${head.term === undefined ? '' : ` of term ${head.term}`}`,
+        subject: node,
+        predicate: `becomes leader${head.term === undefined ? '' : ` of term ${head.term}`}`,
         short: `${node} is leader`,
       });
-  for (const { step, answered, words, end } of requests)
-    if (isIn(answered))
+  for (const { step, responseStep, words, end } of requests)
+    if (isIn(responseStep))
       found.push({
-        step: answered,
+        step: responseStep,
         weight: 2,
-        who: words,
-        does: end === 'done' ? 'is done' : 'is rejected',
+        subject: words,
+        predicate: end === 'done' ? 'is done' : 'is rejected',
         short: `${words} ${end === 'done' ? '✓' : '✗'}`,
       });
-    else if (isIn(step)) found.push({ step, weight: 1, who: words, does: 'is requested', short: words });
+    else if (isIn(step))
+      found.push({ step, weight: 1, subject: words, predicate: 'is requested', short: words });
   return found;
 }

@@ -1,28 +1,32 @@
 import type { Overlay } from './overlay.ts';
-import { pointOn, rowsOf, type Drawing, type Line } from './drawing.ts';
+import { pointOn, rowsArea, type TimelineDrawing, type LineSegment } from './drawing.ts';
 import { hueOf } from './colors.ts';
-import type { Layout } from './layout.ts';
-import { isFramed, type Box, type Point } from './label-placement.ts';
+import type { TimelineLayout } from './layout.ts';
+import type { Box, Point } from '../geometry.ts';
+import { isFramed } from './label-placement.ts';
 import type { TimelineModel } from './segments.ts';
 
-/** One path of the picture. What looks the same is one path, so that thousands of messages are few elements. */
-export interface Stroke {
-  /** Its rule in rows.module.css. */
+/**
+ * One SVG path. Shapes with the same style are merged into one path, so that thousands of messages need only
+ * a few elements.
+ */
+export interface StyledPath {
+  /** Its class in rows.module.css. */
   readonly look: string;
   readonly tone: string | undefined;
   readonly hue: number | undefined;
-  /** For the attribute `d`. */
+  /** The value of the `d` attribute. */
   readonly path: string;
 }
 
-/** Everything in the picture that has no words, in the order in which it is painted. */
-export function strokesOf(
+/** Converts all shapes of a drawing, except text, into SVG paths in painting order. */
+export function timelinePaths(
   { commands }: Pick<TimelineModel, 'commands'>,
-  plan: Layout,
-  { sands, bars, syncs, waits, arrows, ticks, marks, room }: Drawing,
+  layout: TimelineLayout,
+  { timers, bars, syncs, waits, arrows, ticks, marks, placer }: TimelineDrawing,
   behind?: Overlay,
-): readonly Stroke[] {
-  const found = new Map<string, Omit<Stroke, 'path'> & { readonly paths: string[] }>();
+): readonly StyledPath[] {
+  const found = new Map<string, Omit<StyledPath, 'path'> & { readonly paths: string[] }>();
   const draw = (look: string, path: string, name?: string, tone?: string) => {
     const hue = hueOf(commands, name);
     const key = [look, tone, hue].join(' ');
@@ -31,84 +35,85 @@ export function strokesOf(
     else found.set(key, { look, tone, hue, paths: [path] });
   };
 
-  const rows = rowsOf(plan);
-  const { isDown, scenes, folds, open } = plan;
+  const rows = rowsArea(layout);
+  const { isVertical, segments, collapsedGaps, open } = layout;
   const span = ({ start, size }: { readonly start: number; readonly size: number }): Box =>
-    isDown ? { ...rows, y: start, height: size } : { ...rows, x: start, width: size };
-  if (!isDown && scenes.length > 1)
-    draw('scene', boxOf({ ...span(scenes[open]!), y: 0, height: rows.y + rows.height }));
-  for (const fold of folds) if (fold.isSilent && fold.size >= 8) draw('silence', boxOf(span(fold)));
-  for (const line of behind?.arrows ?? []) draw('behind', lineOf(line));
-  for (const box of behind?.bars ?? []) draw('behind', boxOf(box));
-  for (const { top, foot, hue } of sands) {
-    draw('sand', `${through([foot[0], ...top, foot[1]])}Z`, hue);
-    draw('edge', through(top), hue);
+    isVertical ? { ...rows, y: start, height: size } : { ...rows, x: start, width: size };
+  if (!isVertical && segments.length > 1)
+    draw('scene', boxPath({ ...span(segments[open]!), y: 0, height: rows.y + rows.height }));
+  for (const fold of collapsedGaps) if (fold.isSilent && fold.size >= 8) draw('silence', boxPath(span(fold)));
+  for (const line of behind?.arrows ?? []) draw('behind', linePath(line));
+  for (const box of behind?.bars ?? []) draw('behind', boxPath(box));
+  for (const { top, foot, hue } of timers) {
+    draw('timer', `${polyline([foot[0], ...top, foot[1]])}Z`, hue);
+    draw('edge', polyline(top), hue);
   }
-  for (const { spell, box, ...line } of bars) {
-    const { role, term } = spell.head;
+  for (const { interval, box, ...line } of bars) {
+    const { role, term } = interval.head;
     const look = role === 'leads' || role === 'stands' ? role : 'is';
     draw(
-      box ? look : spell.status,
-      box ? boxOf(box) : lineOf(line),
+      box ? look : interval.status,
+      box ? boxPath(box) : linePath(line),
       term === undefined ? undefined : `term ${term}`,
     );
   }
-  for (const line of syncs) draw('sync', lineOf(line));
+  for (const line of syncs) draw('sync', linePath(line));
   for (const { request, ...line } of waits)
-    draw(request.answered === Infinity ? 'never' : 'waits', lineOf(line));
-  for (const { arrow, isOpen, isNear, ...line } of arrows) {
+    draw(request.responseStep === Infinity ? 'never' : 'waits', linePath(line));
+  for (const { arrow, isOpen, isFocused, ...line } of arrows) {
     const { tone, hue, isLost } = arrow;
-    const look = isNear ? 'near' : 'far';
-    if (isLost) draw(`${look}Lost`, lineOf(line));
-    else draw(look, lineOf(line), hue, tone);
-    if (isOpen || isNear)
-      if (isLost) draw('cross', crossOf(line.to, 5));
-      else draw('tip', tipOf(line), hue, tone);
+    const look = isFocused ? 'near' : 'far';
+    if (isLost) draw(`${look}Lost`, linePath(line));
+    else draw(look, linePath(line), hue, tone);
+    if (isOpen || isFocused)
+      if (isLost) draw('cross', crossPath(line.to, 5));
+      else draw('tip', arrowheadPath(line), hue, tone);
   }
-  for (const { hue, isGone, ...box } of ticks) draw('tick', boxOf(box), hue, isGone ? 'no' : undefined);
-  for (const { turn, ...at } of marks)
-    if (turn.node === null)
+  for (const { hue, isDiscarded, ...box } of ticks)
+    draw('tick', boxPath(box), hue, isDiscarded ? 'no' : undefined);
+  for (const { fault, ...at } of marks)
+    if (fault.node === null)
       draw(
         'links',
-        isDown ? `M0 ${whole(at.y)}h${whole(rows.width)}` : `M${whole(at.x)} ${rows.y}v${rows.height}`,
+        isVertical ? `M0 ${round(at.y)}h${round(rows.width)}` : `M${round(at.x)} ${rows.y}v${rows.height}`,
         undefined,
-        turn.isBad ? 'no' : 'yes',
+        fault.isFailure ? 'no' : 'yes',
       );
-    else if (turn.isBad) draw('fails', crossOf(at, 8));
-    else draw('returns', `M${whole(at.x)} ${whole(at.y)}h0`);
-  for (const label of room.labels)
+    else if (fault.isFailure) draw('fails', crossPath(at, 8));
+    else draw('returns', `M${round(at.x)} ${round(at.y)}h0`);
+  for (const label of placer.labels)
     if (isFramed(label))
-      draw('frame', (label.kind === 'asks' ? pillOf : boxOf)(label), label.hue, label.tone);
+      draw('frame', (label.kind === 'asks' ? pillPath : boxPath)(label), label.hue, label.tone);
   return [...found.values()].map(({ paths, ...stroke }) => ({ ...stroke, path: paths.join('') }));
 }
 
-/** Half a pixel cannot be seen, and would double the length of a lesson’s page. */
-const whole = Math.round;
+/** Fractions of a pixel are invisible, and would double the size of a lesson's HTML. */
+const round = Math.round;
 
-const through = (points: readonly Point[]): string =>
-  `M${points.map(({ x, y }) => `${whole(x)} ${whole(y)}`).join('L')}`;
+const polyline = (points: readonly Point[]): string =>
+  `M${points.map(({ x, y }) => `${round(x)} ${round(y)}`).join('L')}`;
 
-export const lineOf = ({ from, to }: Line): string => through([from, to]);
+export const linePath = ({ from, to }: LineSegment): string => polyline([from, to]);
 
-const boxOf = ({ x, y, width, height }: Box): string =>
-  `M${whole(x)} ${whole(y)}h${whole(width)}v${whole(height)}h${-whole(width)}z`;
+const boxPath = ({ x, y, width, height }: Box): string =>
+  `M${round(x)} ${round(y)}h${round(width)}v${round(height)}h${-round(width)}z`;
 
 /** A box with round ends. */
-function pillOf({ x, y, width, height }: Box): string {
-  const [half, straight] = [whole(height / 2), whole(width - height)];
+function pillPath({ x, y, width, height }: Box): string {
+  const [half, straight] = [round(height / 2), round(width - height)];
   const end = (down: number) => `a${half} ${half} 0 0 1 0 ${down}`;
-  return `M${whole(x) + half} ${whole(y)}h${straight}${end(2 * half)}h${-straight}${end(-2 * half)}z`;
+  return `M${round(x) + half} ${round(y)}h${straight}${end(2 * half)}h${-straight}${end(-2 * half)}z`;
 }
 
-const crossOf = ({ x, y }: Point, half: number): string =>
-  `M${whole(x - half)} ${whole(y - half)}l${2 * half} ${2 * half}m0 ${-2 * half}l${-2 * half} ${2 * half}`;
+const crossPath = ({ x, y }: Point, half: number): string =>
+  `M${round(x - half)} ${round(y - half)}l${2 * half} ${2 * half}m0 ${-2 * half}l${-2 * half} ${2 * half}`;
 
-/** The head of an arrow. */
-function tipOf(line: Line): string {
+/** An arrowhead at the end of the line. */
+function arrowheadPath(line: LineSegment): string {
   const { from, to } = line;
   const [x, y] = [to.x - from.x, to.y - from.y];
-  const long = Math.sqrt(x * x + y * y) || 1;
-  const back = pointOn(line, 1 - Math.min(1, 9 / long));
-  const side = { x: (-y / long) * 4.2, y: (x / long) * 4.2 };
-  return `${through([to, { x: back.x + side.x, y: back.y + side.y }, { x: back.x - side.x, y: back.y - side.y }])}Z`;
+  const length = Math.sqrt(x * x + y * y) || 1;
+  const back = pointOn(line, 1 - Math.min(1, 9 / length));
+  const side = { x: (-y / length) * 4.2, y: (x / length) * 4.2 };
+  return `${polyline([to, { x: back.x + side.x, y: back.y + side.y }, { x: back.x - side.x, y: back.y - side.y }])}Z`;
 }

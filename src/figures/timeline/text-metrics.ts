@@ -1,4 +1,7 @@
-/** The widths of the letters of the picture’s font, in parts of its size. All others are as wide as an `n`. */
+/**
+ * Approximate character widths in the figures' font, as fractions of the font size. Other characters are as
+ * wide as `n`.
+ */
 const widths: readonly (readonly [letters: RegExp, width: number])[] = [
   [/ /, 0.26],
   [/[Iijl’!',.:;·]/, 0.32],
@@ -15,20 +18,23 @@ const letters = new Map<string, number>();
 function widthOfLetter(letter: string): number {
   let width = letters.get(letter);
   if (width === undefined)
-    letters.set(letter, (width = widths.find(([like]) => like.test(letter))?.[1] ?? 0.61));
+    letters.set(letter, (width = widths.find(([pattern]) => pattern.test(letter))?.[1] ?? 0.61));
   return width;
 }
 
-/** The width of a text in the picture’s font, which the server does not have. */
-export const widthOf = (words: string, size = 12): number =>
-  Array.from(words, widthOfLetter).reduce((sum, width) => sum + width, 0) * size;
+/**
+ * Estimates the width of a text in pixels. It can't be measured, because figures are also rendered on the
+ * server.
+ */
+export const textWidth = (text: string, size = 12): number =>
+  Array.from(text, widthOfLetter).reduce((sum, width) => sum + width, 0) * size;
 
-/** The words in lines of at most this width, in pixels. A longer word has a line of its own. */
-export function wrap(words: string, width: number, size: number): readonly string[] {
+/** Wraps text into lines of at most `width` pixels. A longer word gets its own line. */
+export function wrapText(text: string, width: number, size: number): readonly string[] {
   const lines: string[] = [];
-  for (const word of words.split(' ')) {
+  for (const word of text.split(' ')) {
     const longer = `${lines.at(-1) ?? ''} ${word}`.trim();
-    if (lines.length > 0 && widthOf(longer, size) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;

@@ -1,52 +1,58 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { momentAt } from '../playhead.ts';
-import type { IndexedTrace, Step } from '../trace-index.ts';
+import { playheadAt } from '../playhead.ts';
+import type { IndexedTrace, TraceStep } from '../trace-index.ts';
 
 /**
- * A place on the axis of time. Steps in the same millisecond share one, unless a node acts in it twice: what comes later must also be drawn
- * later.
+ * A position on the time axis. Steps in the same millisecond share one, unless a node takes part in two of
+ * them: a later step of the same node must be drawn later.
  */
-export interface Beat {
+export interface TimePoint {
   readonly at: Time;
   /** The index of its first event. */
   readonly start: number;
 }
 
-/** What the author of a scenario says about the run from a time on. It divides the run into scenes. */
-export interface Caption {
+/** A scenario author's title for the part of the run that starts at a given time. */
+export interface SegmentCaption {
   readonly at: Time;
   readonly words: string;
 }
 
-/** The beats of these steps. */
-export function beatsOf({ steps }: IndexedTrace, told: readonly number[]): readonly Beat[] {
-  const beats: Beat[] = [];
+/** The time points of the steps with these indexes, which must be in ascending order. */
+export function timePointsOf({ steps }: IndexedTrace, stepIndexes: readonly number[]): readonly TimePoint[] {
+  const timePoints: TimePoint[] = [];
   let acted = new Set<NodeId>();
-  for (const step of told) {
+  for (const step of stepIndexes) {
     const { at, start, nodes } = steps[step]!;
-    const last = beats.at(-1);
+    const last = timePoints.at(-1);
     if (!last || at > last.at || nodes.some((node) => acted.has(node))) {
-      beats.push({ at, start });
+      timePoints.push({ at, start });
       acted = new Set();
     }
     for (const node of nodes) acted.add(node);
   }
-  return beats;
+  return timePoints;
 }
 
-/** The times of another run get beats of their own, after everything that happens then in this one. */
-export function withOthers(
-  beats: readonly Beat[],
-  others: readonly Beat[],
+/** Adds time points for another run's times, each after all events that this run has at that time. */
+export function mergeTimePoints(
+  timePoints: readonly TimePoint[],
+  others: readonly TimePoint[],
   frames: IndexedTrace,
-): readonly Beat[] {
-  const known = new Set(beats.map(({ at }) => at));
+): readonly TimePoint[] {
+  const known = new Set(timePoints.map(({ at }) => at));
   const more = new Set(others.flatMap(({ at }) => (known.has(at) || at > frames.until ? [] : [at])));
-  const added = [...more].map((at): Beat => ({ at, start: momentAt(frames, at).event }));
-  return [...beats, ...added].toSorted((one, other) => one.at - other.at || one.start - other.start);
+  const added = [...more].map((at): TimePoint => ({ at, start: playheadAt(frames, at).event }));
+  return [...timePoints, ...added].toSorted((one, other) => one.at - other.at || one.start - other.start);
 }
 
-/** The beat of a step, or the last one before it. */
-export const beatOf = (beats: readonly Beat[], { at, start }: Pick<Step, 'at' | 'start'>): number =>
-  Math.max(0, partitionPoint(beats, (beat) => beat.at < at || (beat.at === at && beat.start <= start)) - 1);
+/** The index of a step's time point, or of the last one before it. */
+export const timePointIndex = (
+  timePoints: readonly TimePoint[],
+  { at, start }: Pick<TraceStep, 'at' | 'start'>,
+): number =>
+  Math.max(
+    0,
+    partitionPoint(timePoints, (point) => point.at < at || (point.at === at && point.start <= start)) - 1,
+  );

@@ -1,82 +1,100 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { TimerInterval } from './node-activity.ts';
-import { along, type Layout } from './layout.ts';
-import type { Point } from './label-placement.ts';
+import { axisPosition, type TimelineLayout } from './layout.ts';
+import type { Point } from '../geometry.ts';
 import type { TimelineModel } from './segments.ts';
 
-/** The patience of a node, as sand on its row: it runs to the right, or down on a narrow page. */
+/** The time left on a node's election timer, as an area chart on its row. */
 export interface TimerArea {
   readonly hue: string | undefined;
-  /** Its upper edge. */
+  /** The points of its upper edge. */
   readonly top: readonly Point[];
-  /** Where it begins and ends on the row. */
+  /** Where it starts and ends on the row's line. */
   readonly foot: readonly [Point, Point];
 }
 
-/** How much patience is left at a place on the axis of time. */
-interface Level {
+/** The milliseconds left on a timer at a position on the time axis. */
+interface TimerSample {
   readonly at: number;
   readonly left: Time;
 }
 
-/** In pixels. Where an hourglass is turned more often than this, one hill has room for all, and its edge goes from turn to turn. */
-const narrow = 12;
+/**
+ * In pixels. Consecutive timer intervals narrower than this are merged into one area, whose edge connects the
+ * resets.
+ */
+const minAreaWidth = 12;
 
-/** Sand runs at the same pace everywhere. Where time is folded, it is steep. */
-export function timerAreas(story: TimelineModel, plan: Layout): readonly TimerArea[] {
-  const most = Math.max(...story.sands.map(({ due, from }) => due - from.time));
-  const hills: { node: NodeId; hue: string | undefined; levels: Level[]; isNarrow: boolean }[] = [];
-  const latest = new Map<NodeId, (typeof hills)[number]>();
-  for (const sand of story.sands) {
-    const { node, hue } = sand;
-    if (!plan.lanes.has(node)) continue;
-    const levels = levelsOf(sand, story, plan);
-    const [start, end] = [levels[0]!, levels.at(-1)!];
-    const isNarrow = end.at - start.at < narrow;
+/**
+ * The areas of all election timers, on a common scale. The edge is steeper where the time axis is collapsed.
+ */
+export function timerAreas(model: TimelineModel, layout: TimelineLayout): readonly TimerArea[] {
+  const maxTimeoutMs = Math.max(...model.timerIntervals.map(({ due, from }) => due - from.time));
+  const areas: { node: NodeId; hue: string | undefined; levels: TimerSample[]; isNarrow: boolean }[] = [];
+  const latest = new Map<NodeId, (typeof areas)[number]>();
+  for (const timer of model.timerIntervals) {
+    const { node, hue } = timer;
+    if (!layout.lanes.has(node)) continue;
+    const samples = samplesOf(timer, model, layout);
+    const [start, end] = [samples[0]!, samples.at(-1)!];
+    const isNarrow = end.at - start.at < minAreaWidth;
     const before = latest.get(node);
     if (isNarrow && before?.isNarrow && before.hue === hue && start.at - before.levels.at(-1)!.at < 1)
-      before.levels.splice(-1, 1, ...(start.at - before.levels.at(-2)!.at < narrow / 3 ? [] : [start]), end);
+      before.levels.splice(
+        -1,
+        1,
+        ...(start.at - before.levels.at(-2)!.at < minAreaWidth / 3 ? [] : [start]),
+        end,
+      );
     else {
-      const hill = { node, hue, levels, isNarrow };
-      hills.push(hill);
-      latest.set(node, hill);
+      const area = { node, hue, levels: samples, isNarrow };
+      areas.push(area);
+      latest.set(node, area);
     }
   }
-  return hills.map(({ node, hue, levels }) => {
-    const { at: row, sand } = plan.lanes.get(node)!;
-    const point = ({ at, left }: Level): Point => {
-      const high = (left / most) * sand;
-      return plan.isDown ? { x: row + high, y: at } : { x: at, y: row - high };
+  return areas.map(({ node, hue, levels: samples }) => {
+    const { at: row, timerHeight } = layout.lanes.get(node)!;
+    const point = ({ at, left }: TimerSample): Point => {
+      const height = (left / maxTimeoutMs) * timerHeight;
+      return layout.isVertical ? { x: row + height, y: at } : { x: at, y: row - height };
     };
-    const top = withoutStraight(levels.map(point));
-    return { hue, top, foot: [point({ ...levels[0]!, left: 0 }), point({ ...levels.at(-1)!, left: 0 })] };
+    const top = simplify(samples.map(point));
+    return { hue, top, foot: [point({ ...samples[0]!, left: 0 }), point({ ...samples.at(-1)!, left: 0 })] };
   });
 }
 
-function levelsOf({ from, until, due }: TimerInterval, story: TimelineModel, plan: Layout): Level[] {
-  const [start, end] = [along(plan, story, from), along(plan, story, until)];
-  const levels: Level[] = [{ at: start, left: due - from.time }];
-  for (let beat = partitionPoint(plan.beats, (at) => at <= start); plan.beats[beat]! < end; beat++)
-    levels.push({ at: plan.beats[beat]!, left: due - story.beats[beat]!.at });
-  // A server that is frozen does nothing when its sand has run out.
-  if (due < until.time) levels.push({ at: along(plan, story, { ...until, time: due }), left: 0 });
-  levels.push({ at: end, left: due - until.time });
-  return levels.flatMap(({ at, left }) => (left < 0 && at < end ? [] : [{ at, left: Math.max(0, left) }]));
+function samplesOf(
+  { from, until, due }: TimerInterval,
+  model: TimelineModel,
+  layout: TimelineLayout,
+): TimerSample[] {
+  const [start, end] = [axisPosition(layout, model, from), axisPosition(layout, model, until)];
+  const samples: TimerSample[] = [{ at: start, left: due - from.time }];
+  for (
+    let pointIndex = partitionPoint(layout.timePoints, (at) => at <= start);
+    layout.timePoints[pointIndex]! < end;
+    pointIndex++
+  )
+    samples.push({ at: layout.timePoints[pointIndex]!, left: due - model.timePoints[pointIndex]!.at });
+  // A paused server's timer can expire without firing.
+  if (due < until.time) samples.push({ at: axisPosition(layout, model, { ...until, time: due }), left: 0 });
+  samples.push({ at: end, left: due - until.time });
+  return samples.flatMap(({ at, left }) => (left < 0 && at < end ? [] : [{ at, left: Math.max(0, left) }]));
 }
 
 /** In pixels. */
-const visible = 0.7;
+const tolerance = 0.7;
 
-/** Most beats lie on a straight edge. */
-function withoutStraight(points: readonly Point[]): readonly Point[] {
+/** Simplifies a polyline by dropping the points that are almost collinear with their neighbors. */
+function simplify(points: readonly Point[]): readonly Point[] {
   const kept: Point[] = [];
-  points.forEach((point, nth) => {
-    const [before, next] = [kept.at(-1), points[nth + 1]];
+  points.forEach((point, index) => {
+    const [before, next] = [kept.at(-1), points[index + 1]];
     if (before && next) {
       const [x, y] = [next.x - before.x, next.y - before.y];
       const off = (point.x - before.x) * y - (point.y - before.y) * x;
-      if (off * off <= visible * visible * (x * x + y * y)) return;
+      if (off * off <= tolerance * tolerance * (x * x + y * y)) return;
     }
     kept.push(point);
   });

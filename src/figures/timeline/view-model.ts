@@ -1,94 +1,104 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { Flight } from '../cluster-state.ts';
 import { flightAt, stepOf, type IndexedTrace } from '../trace-index.ts';
-import { beatOf, beatsOf, withOthers } from './time-points.ts';
-import { headOf } from './node-summaries.ts';
+import { timePointIndex, timePointsOf, mergeTimePoints } from './time-points.ts';
+import { summarizeNode } from './node-summaries.ts';
 import { commandsIn } from './colors.ts';
-import { livesOf } from './node-activity.ts';
-import { messagesThatMatter } from './relevant-messages.ts';
-import { isOutdated, messageLabel, type MessageLabel } from './message-labels.ts';
-import { scenesOf, type Arrow, type Lane, type TimelineModel } from './segments.ts';
+import { nodeActivityOf } from './node-activity.ts';
+import { relevantMessages } from './relevant-messages.ts';
+import { isStaleTermRejection, messageLabel, type MessageLabel } from './message-labels.ts';
+import { segmentsOf, type TimelineMessage, type TimelineLane, type TimelineModel } from './segments.ts';
 
-/** In a learner’s scenario, this comment stands before the lines to write: it says nothing about the run. */
-const task = /^(?:To do|BEGIN SOLUTION)\b/;
+/** In an exercise's scenario, these comments mark where the learner writes. They aren't captions. */
+const exerciseMarker = /^(?:To do|BEGIN SOLUTION)\b/;
 
-interface Telling {
-  /** Another run, which is drawn pale behind this one. What matters in it needs room, too. */
+interface TimelineOptions {
+  /** A run that is overlaid for comparison. Its time points need space on the axis, too. */
   readonly behind?: TimelineModel | undefined;
-  /** Nodes and clients without a row. */
+  /** Nodes and clients that get no row. */
   readonly hidden?: readonly NodeId[];
-  /** Whether to tell every step, also those that change nothing. */
-  readonly isWhole?: boolean;
+  /** Whether to include every step and message, even those that change nothing. */
+  readonly showsAll?: boolean;
 }
 
+/** Selects the relevant steps and messages of a trace, and groups them into lanes and segments. */
 export function buildTimelineModel(
   frames: IndexedTrace,
-  { behind, hidden = [], isWhole = false }: Telling = {},
+  { behind, hidden = [], showsAll = false }: TimelineOptions = {},
 ): TimelineModel {
   const { steps, index, trace } = frames;
   const captions = trace.script.flatMap(({ at, says }) =>
-    says === undefined || task.test(says) ? [] : [{ at, words: says }],
+    says === undefined || exerciseMarker.test(says) ? [] : [{ at, words: says }],
   );
-  const lives = livesOf(frames);
-  const strong = isWhole ? new Set(index.flights) : messagesThatMatter(frames, lives.changes);
-  const flights = index.flights.filter((flight) => strong.has(flight));
-  const ends = ({ end }: Flight) => (end ? stepOf(steps, end.event) : steps.length - 1);
+  const activity = nodeActivityOf(frames);
+  const relevant = showsAll ? new Set(index.flights) : relevantMessages(frames, activity.changes);
+  const flights = index.flights.filter((flight) => relevant.has(flight));
+  const endStepOf = ({ end }: Flight) => (end ? stepOf(steps, end.event) : steps.length - 1);
   const all = [
-    ...flights.flatMap((flight) => [stepOf(steps, flight.sent), ends(flight)]),
-    ...[...lives.turns, ...lives.requests].map(({ step }) => step),
-    ...lives.syncs.flatMap(({ from, until }) => [from, ...(until === Infinity ? [] : [until])]),
+    ...flights.flatMap((flight) => [stepOf(steps, flight.sent), endStepOf(flight)]),
+    ...[...activity.faults, ...activity.requests].map(({ step }) => step),
+    ...activity.syncs.flatMap(({ from, until }) => [from, ...(until === Infinity ? [] : [until])]),
   ];
-  const told = isWhole
+  const shownSteps = showsAll
     ? steps.map((_, step) => step)
     : [...new Set(all)].filter((step) => step >= 0).toSorted((one, other) => one - other);
-  const beats = withOthers(beatsOf(frames, told), behind?.beats ?? [], frames);
-  const messages = flights.map((flight): Arrow => {
-    const said = saidIn(frames, flight);
+  const timePoints = mergeTimePoints(timePointsOf(frames, shownSteps), behind?.timePoints ?? [], frames);
+  const messages = flights.map((flight): TimelineMessage => {
+    const label = labelInContext(frames, flight);
     return {
-      ...said,
+      ...label,
       flight,
-      from: beatOf(beats, steps[stepOf(steps, flight.sent)]!),
-      to: beatOf(beats, steps[ends(flight)]!),
+      from: timePointIndex(timePoints, steps[stepOf(steps, flight.sent)]!),
+      to: timePointIndex(timePoints, steps[endStepOf(flight)]!),
       isLost: flight.end !== null && flight.end.lost !== null,
-      fan: `${flight.from} ${stepOf(steps, flight.sent)} ${said.words}`,
+      labelGroup: `${flight.from} ${stepOf(steps, flight.sent)} ${label.words}`,
     };
   });
   const busy = new Set([
     ...flights.flatMap(({ from, to }) => [from, to]),
-    ...lives.turns.map(({ node }) => node),
+    ...activity.faults.map(({ node }) => node),
   ]);
   const lanes = [
-    ...trace.clients.map((name): Lane => ({ name, kind: 'client', rows: 0, cells: 0, isBusy: true })),
-    ...trace.nodes.map((name): Lane => ({
+    ...trace.clients.map((name): TimelineLane => ({
+      name,
+      kind: 'client',
+      rows: 0,
+      cells: 0,
+      isActive: true,
+    })),
+    ...trace.nodes.map((name): TimelineLane => ({
       name,
       kind: 'node',
-      ...fullest(frames, name),
-      isBusy: busy.has(name),
+      ...maxHeaderSize(frames, name),
+      isActive: busy.has(name),
     })),
   ].filter(({ name }) => !hidden.includes(name));
-  const commands = commandsIn(lives);
-  const story = { ...lives, frames, lanes, messages, steps: told, beats, commands, isWhole };
-  return { ...story, scenes: scenesOf(story, captions) };
+  const commands = commandsIn(activity);
+  const model = { ...activity, frames, lanes, messages, steps: shownSteps, timePoints, commands, showsAll };
+  return { ...model, segments: segmentsOf(model, captions) };
 }
 
-/** A refusal of a message whose term is over says so: the old leader must learn it. */
-function saidIn(frames: IndexedTrace, flight: Flight): MessageLabel {
-  const said = messageLabel(flight);
-  if (said.tone !== 'no') return said;
-  const asked = flightAt(frames, frames.steps[stepOf(frames.steps, flight.sent)]!.start);
-  if (!asked || !isOutdated(asked, flight)) return said;
+/**
+ * The label of a message. A stale-term rejection also shows the newer term, because that's what makes the old
+ * leader step down.
+ */
+function labelInContext(frames: IndexedTrace, flight: Flight): MessageLabel {
+  const label = messageLabel(flight);
+  if (label.tone !== 'no') return label;
+  const original = flightAt(frames, frames.steps[stepOf(frames.steps, flight.sent)]!.start);
+  if (!original || !isStaleTermRejection(original, flight)) return label;
   return {
-    ...said,
+    ...label,
     type: 'staleTerm',
     words: `rejected: term ${(flight.message as { readonly term: number }).term}`,
   };
 }
 
-function fullest({ trace }: IndexedTrace, node: NodeId): Pick<Lane, 'rows' | 'cells'> {
+function maxHeaderSize({ trace }: IndexedTrace, node: NodeId): Pick<TimelineLane, 'rows' | 'cells'> {
   let [rows, cells] = [0, 0];
   for (const event of trace.events) {
     if (!('state' in event) || event.node !== node || event.state === undefined) continue;
-    const head = headOf(event.state);
+    const head = summarizeNode(event.state);
     rows = Math.max(rows, head.rows.length);
     cells = Math.max(
       cells,

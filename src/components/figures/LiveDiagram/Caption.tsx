@@ -1,13 +1,13 @@
-import type { Goal, Prediction } from '../../../figures/diagram/diagram.ts';
+import type { DiagramGoal, DiagramPrediction } from '../../../figures/diagram/diagram.ts';
 import type { DiagramStep } from '../../../figures/diagram/steps.ts';
 import { WithCode } from '../../ui/WithCode.tsx';
 import styles from './DiagramView.module.css';
 
 interface CaptionProps {
   readonly step: DiagramStep;
-  readonly goal: Goal | undefined;
+  readonly goal: DiagramGoal | undefined;
   /** The question of the step before, and the option that the reader chose, if any. */
-  readonly asked: Prediction | undefined;
+  readonly asked: DiagramPrediction | undefined;
   readonly choice: number | undefined;
 }
 

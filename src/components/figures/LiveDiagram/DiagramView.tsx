@@ -1,7 +1,7 @@
 import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { Diagram } from '../../../figures/diagram/diagram.ts';
-import type { Frame } from '../../../figures/diagram/frame.ts';
-import { actionsIn, type Action, type Fault } from '../../../figures/diagram/run.ts';
+import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
+import { actionsIn, type DiagramAction, type InjectedFault } from '../../../figures/diagram/run.ts';
 import { stepsOf, withAction } from '../../../figures/diagram/steps.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useNextFocus } from '../../ui/useNextFocus.ts';
@@ -29,15 +29,15 @@ export const Diagrams = ({
 
 interface Position {
   readonly caseIndex: number;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly InjectedFault[];
   readonly index: number;
   /** The frame that the reader has just moved forward from. */
-  readonly previous?: Frame | undefined;
+  readonly previous?: DiagramFrame | undefined;
   /** The option that the reader chose in the step before. */
   readonly choice?: number | undefined;
 }
 
-const noFaults: readonly Fault[] = [];
+const noFaults: readonly InjectedFault[] = [];
 const startOf = (caseIndex: number): Position => ({ caseIndex, faults: noFaults, index: 0 });
 
 function DiagramView({
@@ -77,7 +77,7 @@ function DiagramView({
         choice,
       });
   }
-  function act(action: Action) {
+  function act(action: DiagramAction) {
     if (!ready) return;
     // The outcome isn't part of the run, so the new fault takes its place.
     const next = step.outcome ? index : index + 1;

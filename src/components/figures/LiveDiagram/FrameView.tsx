@@ -1,32 +1,37 @@
 import clsx from 'clsx';
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { describeFrame } from '../../../figures/diagram/describe.ts';
-import { layouts, type Layout, type Point, type Rect } from '../../../figures/diagram/diagram.ts';
-import type { Frame } from '../../../figures/diagram/frame.ts';
-import { along, centerOf } from '../../../figures/diagram/geometry.ts';
+import {
+  layouts,
+  type DiagramLayout,
+  type DiagramPoint,
+  type Rect,
+} from '../../../figures/diagram/diagram.ts';
+import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
+import { pointAlong, centerOf } from '../../../figures/diagram/geometry.ts';
 import {
   fontSizes,
   layOut,
-  lid,
+  cylinderCapHeight,
   type DrawnBox,
   type DrawnLink,
   type DrawnMessage,
-  type Text,
+  type DrawnText,
 } from '../../../figures/diagram/layout.ts';
-import type { Action } from '../../../figures/diagram/run.ts';
+import type { DiagramAction } from '../../../figures/diagram/run.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { PowerIcon, StorageIcon, TimerRing } from './icons.tsx';
 import styles from './FrameView.module.css';
 
 interface FrameViewProps {
-  readonly frame: Frame;
+  readonly frame: DiagramFrame;
   /** The frame that the reader comes from. Messages travel from where they were, and what has changed is highlighted. */
-  readonly previous?: Frame | undefined;
+  readonly previous?: DiagramFrame | undefined;
   /** Each action gets a button on its box or message. */
-  readonly actions?: readonly Action[];
-  readonly onAction?: (action: Action) => void;
-  /** Further content for each layout, which is positioned relative to its picture. */
-  readonly overlay?: (layout: Layout) => ReactNode;
+  readonly actions?: readonly DiagramAction[];
+  readonly onAction?: (action: DiagramAction) => void;
+  /** Additional content for each layout, positioned relative to its drawing. */
+  readonly overlay?: (layout: DiagramLayout) => ReactNode;
 }
 
 /**
@@ -37,19 +42,19 @@ export const FrameView = (props: FrameViewProps) => (
   <div className={styles.frame}>
     <VisuallyHidden>{describeFrame(props.frame).join(' ')}</VisuallyHidden>
     {layouts.map((layout) => (
-      <Picture key={layout} layout={layout} {...props} />
+      <FrameDrawing key={layout} layout={layout} {...props} />
     ))}
   </div>
 );
 
-function Picture({
+function FrameDrawing({
   frame,
   previous,
   layout,
   actions = [],
   onAction,
   overlay,
-}: FrameViewProps & { readonly layout: Layout }) {
+}: FrameViewProps & { readonly layout: DiagramLayout }) {
   const { width, height, boxes, groups, links, messages } = useMemo(
     () => layOut(frame, layout),
     [frame, layout],
@@ -57,7 +62,7 @@ function Picture({
   const before = useMemo(() => previous && layOut(previous, layout), [previous, layout]);
   const isIn = (all: readonly DrawnMessage[], { message }: DrawnMessage) =>
     all.some((each) => each.message.id === message.id);
-  const gone = before?.messages.filter((each) => !isIn(messages, each)) ?? [];
+  const arrived = before?.messages.filter((each) => !isIn(messages, each)) ?? [];
   const percent = ([x, y, w, h]: Rect): CSSProperties => ({
     left: `${((x + w / 2) / width) * 100}%`,
     top: `${((y + h / 2) / height) * 100}%`,
@@ -65,12 +70,12 @@ function Picture({
     height: `${(h / height) * 100}%`,
   });
   return (
-    <div className={styles.picture} data-layout={layout} data-arrivals={gone.length > 0 || undefined}>
+    <div className={styles.picture} data-layout={layout} data-arrivals={arrived.length > 0 || undefined}>
       <svg viewBox={`0 0 ${width} ${height}`} width={width} height={height} aria-hidden>
         {groups.map(({ rect, name }) => (
           <g key={name.text}>
             <rect className={styles.group} {...rectOf(rect)} rx={12} />
-            <Words {...name} />
+            <SvgText {...name} />
           </g>
         ))}
         {links.map((link) => (
@@ -79,7 +84,7 @@ function Picture({
         {boxes.map((box, index) => (
           <Box key={box.box.id} drawn={box} before={before?.boxes[index]} canCrash={onAction !== undefined} />
         ))}
-        {gone.map((each) => (
+        {arrived.map((each) => (
           <Message key={`gone ${each.message.id}`} drawn={each} motion="arrives" />
         ))}
         {messages.map((each) => (
@@ -119,10 +124,16 @@ const round = (value: number) => Math.round(value * 10) / 10;
 const rectOf = ([x, y, width, height]: Rect) => ({ x: round(x), y: round(y), width: round(width), height });
 
 /** Moves a shape that points to the right to a point, and turns it in a direction. */
-const pointing = ([x, y]: Point, [dx, dy]: Point) =>
+const pointing = ([x, y]: DiagramPoint, [dx, dy]: DiagramPoint) =>
   `matrix(${[dx, dy, -dy, dx, x, y].map((value) => value.toFixed(2)).join(' ')})`;
 
-function Words({ text, font, rect, align, className }: Text & { readonly className?: string | undefined }) {
+function SvgText({
+  text,
+  font,
+  rect,
+  align,
+  className,
+}: DrawnText & { readonly className?: string | undefined }) {
   const x = rect[0] + { start: 0, middle: rect[2] / 2, end: rect[2] }[align];
   // `dominant-baseline` differs between browsers and fonts.
   const y = centerOf(rect)[1] + 0.35 * fontSizes[font];
@@ -140,18 +151,18 @@ function Words({ text, font, rect, align, className }: Text & { readonly classNa
 }
 
 function Link({ path, kind, label }: DrawnLink) {
-  const { point, direction } = along(path, 1);
+  const { point, direction } = pointAlong(path, 1);
   return (
     <g className={styles.link} data-kind={kind}>
       <polyline points={path.map((each) => each.map(round).join()).join(' ')} />
       {kind === 'arrow' && <path d="M1 0 -8 4.5 -8 -4.5Z" transform={pointing(point, direction)} />}
       {kind === 'cut' && (
-        <path d="M-5 -5 5 5M-5 5 5 -5" transform={pointing(along(path, 0.5).point, [1, 0])} />
+        <path d="M-5 -5 5 5M-5 5 5 -5" transform={pointing(pointAlong(path, 0.5).point, [1, 0])} />
       )}
       {label && (
         <>
           <rect {...rectOf([label.rect[0] - 2, label.rect[1] - 2, label.rect[2] + 4, 16])} />
-          <Words {...label} />
+          <SvgText {...label} />
         </>
       )}
     </g>
@@ -166,13 +177,13 @@ interface BoxProps {
 
 function Box({ drawn: { box, rect, name, status, power, timer, sections }, before, canCrash }: BoxProps) {
   const [x, y, width, height] = rect;
-  const arc = (sweep: 0 | 1, dx: number) => `a${width / 2} ${lid / 2} 0 0 ${sweep} ${dx} 0`;
+  const arc = (sweep: 0 | 1, dx: number) => `a${width / 2} ${cylinderCapHeight / 2} 0 0 ${sweep} ${dx} 0`;
   return (
     <g className={styles.box} data-kind={box.kind} data-role={box.role} data-down={box.isDown || undefined}>
       {box.kind === 'store' ? (
         <path
           className={styles.shape}
-          d={`M${x} ${y + lid / 2}${arc(1, width)}v${height - lid}${arc(1, -width)}Zm${width} 0${arc(1, -width)}`}
+          d={`M${x} ${y + cylinderCapHeight / 2}${arc(1, width)}v${height - cylinderCapHeight}${arc(1, -width)}Zm${width} 0${arc(1, -width)}`}
         />
       ) : (
         <rect
@@ -181,8 +192,8 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
           rx={box.kind === 'client' ? Math.min(26, height / 2) : 8}
         />
       )}
-      <Words {...name} />
-      {status && <Words {...status} className={styles.status} />}
+      <SvgText {...name} />
+      {status && <SvgText {...status} className={styles.status} />}
       {box.runsSolution && (
         <g className={styles.solution}>
           <rect x={x + 8} y={y - 7} width={66} height={14} rx={7} />
@@ -199,11 +210,11 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
             <>
               <rect className={styles.area} {...rectOf(area)} rx={5} />
               <StorageIcon storage={storage} at={[area[0] + 11, centerOf(label.rect)[1]]} />
-              <Words {...label} />
+              <SvgText {...label} />
             </>
           )}
           {notes.map((note, nth) => (
-            <Words key={nth} {...note} />
+            <SvgText key={nth} {...note} />
           ))}
           {items.map(({ key, row, rect: place, texts }) => (
             <g
@@ -218,7 +229,7 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
             >
               <rect {...rectOf(place)} rx={3} />
               {texts.map((text, nth) => (
-                <Words key={nth} {...text} />
+                <SvgText key={nth} {...text} />
               ))}
             </g>
           ))}
@@ -250,7 +261,7 @@ function Message({ drawn: { message, rect, text, path, direction }, motion }: Me
         d={message.isLost ? 'M-3.5 -3.5 3.5 3.5M-3.5 3.5 3.5 -3.5' : 'M-4.5 0H4M0.5 -3.5 4 0 0.5 3.5'}
         transform={pointing([rect[0] + 12, y], message.isLost ? [1, 0] : direction)}
       />
-      <Words {...text} />
+      <SvgText {...text} />
     </g>
   );
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Legend as Meanings } from '../../../figures/diagram/diagram.ts';
-import type { Frame } from '../../../figures/diagram/frame.ts';
+import type { DiagramLegend as Meanings } from '../../../figures/diagram/diagram.ts';
+import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import { StorageIcon, TimerRing } from './icons.tsx';
 import styles from './FrameView.module.css';
 
@@ -19,7 +19,7 @@ export const LegendEntry = ({ text, children }: { readonly text: string; readonl
 
 interface LegendProps {
   readonly meanings: Meanings;
-  readonly frame: Frame;
+  readonly frame: DiagramFrame;
   /** Further entries. */
   readonly children?: ReactNode;
 }

@@ -1,9 +1,9 @@
-import type { Point, Section } from '../../../figures/diagram/diagram.ts';
+import type { DiagramPoint, BoxSection } from '../../../figures/diagram/diagram.ts';
 import styles from './FrameView.module.css';
 
 /** SVG symbols of about 14 pixels, centered on a point. The legend shows them, too. */
 
-const to = ([x, y]: Point) => `translate(${x} ${y})`;
+const to = ([x, y]: DiagramPoint) => `translate(${x} ${y})`;
 
 const storagePaths = {
   disk: 'M-5 -3.5a5 2 0 0 1 10 0v7a5 2 0 0 1 -10 0ZM-5 -3.5a5 2 0 0 0 10 0',
@@ -15,16 +15,16 @@ export const StorageIcon = ({
   storage,
   at,
 }: {
-  readonly storage: Section['storage'];
-  readonly at: Point;
+  readonly storage: BoxSection['storage'];
+  readonly at: DiagramPoint;
 }) => <path className={styles.icon} d={storagePaths[storage]} transform={to(at)} />;
 
-export const PowerIcon = ({ at }: { readonly at: Point }) => (
+export const PowerIcon = ({ at }: { readonly at: DiagramPoint }) => (
   <path className={styles.power} d="M0 -6v5.5M-3.4 -3.8a5.2 5.2 0 1 0 6.8 0" transform={to(at)} />
 );
 
 /** @param left from 0 to 1 */
-export const TimerRing = ({ at, left }: { readonly at: Point; readonly left: number }) => (
+export const TimerRing = ({ at, left }: { readonly at: DiagramPoint; readonly left: number }) => (
   <g className={styles.timer} transform={`${to(at)} rotate(-90)`}>
     <circle r={5.5} />
     <circle r={5.5} pathLength={100} strokeDasharray={`${Math.round(left * 100)} 100`} />

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type ComponentType } from 'react';
-import type { Case, Diagram } from '../../../figures/diagram/diagram.ts';
-import type { Fault } from '../../../figures/diagram/run.ts';
-import type * as Runner from '../../../features/exercise/diagram-saved.ts';
-import type { SolutionResult, SolutionRun } from '../../../features/exercise/diagram.ts';
+import type { DiagramCase, Diagram } from '../../../figures/diagram/diagram.ts';
+import type { InjectedFault } from '../../../figures/diagram/run.ts';
+import type * as Runner from '../../../features/exercise/run-saved-in-diagram.ts';
+import type { SolutionResult, SolutionRun } from '../../../features/exercise/run-in-diagram.ts';
 
 /** What a diagram needs from Docusaurus and the sandbox. It's passed in, so that a diagram also renders without them. */
 export interface SiteServices {
@@ -19,14 +19,14 @@ const notLoaded = 'The code that runs your solution didn’t load. Check your co
  */
 export function useSolution(
   diagram: Diagram,
-  of: Case,
-  faults: readonly Fault[],
+  of: DiagramCase,
+  faults: readonly InjectedFault[],
   site: SiteServices | undefined,
   restart: () => void,
 ) {
   const [isWanted, setWanted] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const [last, setLast] = useState<{ of: Case; faults: readonly Fault[]; run: SolutionRun }>();
+  const [last, setLast] = useState<{ of: DiagramCase; faults: readonly InjectedFault[]; run: SolutionRun }>();
   const isAvailable = of.system === diagram.solution?.system;
   const isOn = isWanted && isAvailable;
   const latestRestart = useRef(restart);

@@ -1,24 +1,34 @@
 import { useCallback, useState } from 'react';
-import { eventAt, momentAfter } from '../../../figures/playhead.ts';
+import { eventAt, playheadAfter } from '../../../figures/playhead.ts';
 import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
-import { Details } from '../inspector/Details.tsx';
+import { SelectionDetails } from '../inspector/SelectionDetails.tsx';
 import { EventList } from '../inspector/EventList.tsx';
-import { useSettled, type Clock } from '../inspector/live.ts';
+import { useSettled, type PlayheadStore } from '../inspector/animated-store.ts';
 import { Tabs } from '../../ui/Tabs.tsx';
 
-/** Below a picture that shows every message: each event in a sentence, and what it changed. */
-export function AllEvents({ frames, clock }: { readonly frames: IndexedTrace; readonly clock: Clock }) {
+/**
+ * The panel below a timeline that shows every message: a list of all events, and the details of the selected
+ * one.
+ */
+export function AllEvents({
+  frames,
+  clock,
+}: {
+  readonly frames: IndexedTrace;
+  readonly clock: PlayheadStore;
+}) {
   const now = useSettled(clock);
   const { steps } = frames;
-  const [chosen, setChosen] = useState<number>();
+  const [clicked, setClicked] = useState<number>();
   const latest = eventAt(frames, now.event);
-  // An event within the latest step, until the reader moves.
-  const isWithin = chosen !== undefined && latest !== null && stepOf(steps, chosen) === stepOf(steps, latest);
-  const selected = isWithin ? chosen : latest;
+  // The selected event stays selected until the playhead leaves its step.
+  const isWithin =
+    clicked !== undefined && latest !== null && stepOf(steps, clicked) === stepOf(steps, latest);
+  const selected = isWithin ? clicked : latest;
   const select = useCallback(
     (event: number) => {
-      setChosen(event);
-      clock.settle(momentAfter(frames, frames.steps[stepOf(frames.steps, event)]!.end));
+      setClicked(event);
+      clock.settle(playheadAfter(frames, frames.steps[stepOf(frames.steps, event)]!.end));
     },
     [clock, frames],
   );
@@ -33,7 +43,7 @@ export function AllEvents({ frames, clock }: { readonly frames: IndexedTrace; re
         {
           name: 'Event',
           show: () => (
-            <Details
+            <SelectionDetails
               {...{ frames }}
               playhead={now}
               selected={selected === null ? null : { kind: 'event', event: selected }}

@@ -1,34 +1,34 @@
-import type { Chosen } from '../../../features/cluster-lab/actions.ts';
+import type { SelectedServer } from '../../../features/cluster-lab/actions.ts';
 import {
   electionTimer,
   machineActions,
   messageActions,
-  type Action,
+  type LabAction,
 } from '../../../features/cluster-lab/actions.ts';
-import { headOf } from '../../../figures/timeline/node-summaries.ts';
+import { summarizeNode } from '../../../figures/timeline/node-summaries.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { stateAfter } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './FaultMenu.module.css';
 
-/** What the reader has touched: a node by its name, or a message by the number of its flight. */
-export type Touched = { readonly node: NodeId } | { readonly flight: number };
+/** What the reader has selected in a timeline: a node by its name, or a message by its flight number. */
+export type FaultTarget = { readonly node: NodeId } | { readonly flight: number };
 
-interface DeedsProps {
-  readonly story: TimelineModel;
+interface FaultMenuProps {
+  readonly model: TimelineModel;
   readonly event: number;
-  readonly touched: Touched;
+  readonly target: FaultTarget;
   readonly onAct: (what: readonly Intervention[]) => void;
   readonly onClose: () => void;
 }
 
-/** What can be done to the thing that the reader has touched, each with a sentence that says how it differs. */
-export function Deeds({ story, event, touched, onAct, onClose }: DeedsProps) {
+/** The faults that can be injected into the selected node or message, each with a short explanation. */
+export function FaultMenu({ model, event, target, onAct, onClose }: FaultMenuProps) {
   const { title, actions } =
-    'node' in touched ? ofNode(story, event, touched.node) : ofMessage(story, touched.flight);
+    'node' in target ? nodeMenu(model, event, target.node) : messageMenu(model, target.flight);
   return (
-    <div className={styles.deeds} role="group" aria-label={title}>
+    <div className={styles.menu} role="group" aria-label={title}>
       <p>
         <b>{title}</b>
       </p>
@@ -40,15 +40,15 @@ export function Deeds({ story, event, touched, onAct, onClose }: DeedsProps) {
   );
 }
 
-interface ActionListProps extends Pick<DeedsProps, 'onAct'> {
-  readonly actions: readonly Action[];
-  /** Whether the keys of the actions work here. */
+interface ActionListProps extends Pick<FaultMenuProps, 'onAct'> {
+  readonly actions: readonly LabAction[];
+  /** Whether the actions' keyboard shortcuts work here. */
   readonly hasKeys?: boolean;
 }
 
 export const ActionList = ({ actions, onAct, hasKeys = false }: ActionListProps) => (
   <ul className={styles.actions}>
-    {actions.map(({ label, key, means, does }) => (
+    {actions.map(({ label, key, description: means, interventions: does }) => (
       <li key={label}>
         <Button aria-keyshortcuts={hasKeys ? key : undefined} onClick={() => onAct(does)}>
           {label}
@@ -59,15 +59,15 @@ export const ActionList = ({ actions, onAct, hasKeys = false }: ActionListProps)
   </ul>
 );
 
-function ofNode(
+function nodeMenu(
   { frames }: TimelineModel,
   event: number,
   node: NodeId,
-): { title: string; actions: readonly Action[] } {
+): { title: string; actions: readonly LabAction[] } {
   const { nodes, cuts } = stateAfter(frames, event);
   const { status, timers, state } = nodes.get(node)!;
   const others = frames.trace.nodes.filter((other) => other !== node);
-  const chosen: Chosen = {
+  const chosen: SelectedServer = {
     node,
     nodes: frames.trace.nodes,
     status,
@@ -77,17 +77,17 @@ function ofNode(
     administrator: 'admin',
     timer: electionTimer(timers.map(({ name }) => name)),
   };
-  const votes = headOf(state).role !== undefined;
+  const hasElections = summarizeNode(state).role !== undefined;
   return {
     title: node,
-    actions: machineActions(chosen).filter(({ key }) => votes || key !== 't'),
+    actions: machineActions(chosen).filter(({ key }) => hasElections || key !== 't'),
   };
 }
 
-function ofMessage(
+function messageMenu(
   { messages }: TimelineModel,
   number: number,
-): { title: string; actions: readonly Action[] } {
+): { title: string; actions: readonly LabAction[] } {
   const found = messages.find(({ flight }) => flight.number === number)!;
   const { from, to } = found.flight;
   return { title: `“${found.words}” from ${from} to ${to}`, actions: messageActions(found.flight) };

@@ -1,22 +1,22 @@
 import clsx from 'clsx';
 import { memo, type CSSProperties } from 'react';
 import type { NodeState } from '../../../figures/cluster-state.ts';
-import { headOf, type Read } from '../../../figures/timeline/node-summaries.ts';
+import { summarizeNode, type DigestedSummary } from '../../../figures/timeline/node-summaries.ts';
 import { hueOf } from '../../../figures/timeline/colors.ts';
-import { widthOf, wrap } from '../../../figures/timeline/text-metrics.ts';
-import type { Layout } from '../../../figures/timeline/layout.ts';
-import type { Lane, TimelineModel } from '../../../figures/timeline/segments.ts';
+import { textWidth, wrapText } from '../../../figures/timeline/text-metrics.ts';
+import type { TimelineLayout } from '../../../figures/timeline/layout.ts';
+import type { TimelineLane, TimelineModel } from '../../../figures/timeline/segments.ts';
 import { latestStep, stateAfter } from '../../../figures/trace-index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { formatList } from '../../../lib/text/format-list.ts';
-import type { HeadRow } from '../../../sim/trace/node-summary.ts';
+import type { SummaryRow } from '../../../sim/trace/node-summary.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import styles from './RowHeaders.module.css';
 
-interface HeadsProps {
-  readonly story: TimelineModel;
-  readonly plan: Layout;
-  /** The room beside the rows, in pixels. */
+interface RowHeadersProps {
+  readonly model: TimelineModel;
+  readonly layout: TimelineLayout;
+  /** In pixels. */
   readonly width: number;
   /** The number of events that have happened. */
   readonly event: number;
@@ -24,61 +24,72 @@ interface HeadsProps {
   readonly onChoose?: ((node: NodeId) => void) | undefined;
 }
 
-/** What each node is and holds at the moment: the heads of the rows, or of the columns on a narrow page. */
-export const Heads = memo(function Heads({ story, plan, width, event, chosen, onChoose }: HeadsProps) {
-  const { nodes } = stateAfter(story.frames, event);
-  const columns = columnsOf([...nodes.values()].map(({ state }) => headOf(state)));
-  const { isDown } = plan;
+/**
+ * Each node's status and contents at the playhead: the row headers, or the column headers on a narrow page.
+ */
+export const RowHeaders = memo(function RowHeaders({
+  model,
+  layout,
+  width,
+  event,
+  chosen,
+  onChoose,
+}: RowHeadersProps) {
+  const { nodes } = stateAfter(model.frames, event);
+  const columns = columnsOf([...nodes.values()].map(({ state }) => summarizeNode(state)));
+  const { isVertical } = layout;
   return (
     <div
-      className={clsx(styles.heads, isDown && styles.down)}
-      style={isDown ? standing(story, plan) : { width }}
+      className={clsx(styles.heads, isVertical && styles.down)}
+      style={isVertical ? columnHeaderStyle(model, layout) : { width }}
     >
-      {story.lanes.map((lane) => {
-        const place = plan.lanes.get(lane.name);
+      {model.lanes.map((lane) => {
+        const place = layout.lanes.get(lane.name);
         if (!place) return null;
         const { start, size } = place;
-        const style = isDown ? { width: size } : { top: start, height: size };
-        const space = isDown ? column(size) : besides(lane.name, width);
+        const style = isVertical ? { width: size } : { top: start, height: size };
+        const space = isVertical ? columnSpace(size) : rowSpace(lane.name, width);
         if (lane.kind === 'client')
-          return <Client key={lane.name} {...{ story, lane, event, style, space }} />;
+          return <Client key={lane.name} {...{ model, lane, event, style, space }} />;
         const node = nodes.get(lane.name)!;
-        const head = headOf(node.state);
+        const summary = summarizeNode(node.state);
         const Tag = onChoose ? 'button' : 'div';
         return (
           <Tag
             key={lane.name}
             className={styles.head}
             style={style}
-            data-hue={hueOf(story.commands, head.term === undefined ? undefined : `term ${head.term}`)}
+            data-hue={hueOf(model.commands, summary.term === undefined ? undefined : `term ${summary.term}`)}
             data-node={lane.name}
             data-status={isNew(node) ? 'new' : node.status}
-            data-idle={!lane.isBusy || undefined}
-            data-role={head.role}
+            data-idle={!lane.isActive || undefined}
+            data-role={summary.role}
             {...(onChoose && {
               type: 'button',
               'aria-pressed': chosen === lane.name,
               onClick: () => onChoose(lane.name),
             })}
           >
-            <VisuallyHidden>{headInWords(lane.name, node, head)}</VisuallyHidden>
+            <VisuallyHidden>{describeHeader(lane.name, node, summary)}</VisuallyHidden>
             <Name name={lane.name} space={space} aria-hidden />
-            {/* What it shows now takes the place of what it showed. It does not move there. */}
-            <span key={node.status + head.digest} className={styles.state} aria-hidden>
+            {/* The key replaces the element when its content changes, which avoids a layout shift. */}
+            <span key={node.status + summary.digest} className={styles.state} aria-hidden>
               <span className={styles.says}>
                 {firstThatFits(
-                  space.isColumn ? shorter(node, head) : [statusInWords(node, head), ...shorter(node, head)],
+                  space.isColumn
+                    ? shortStatuses(node, summary)
+                    : [formatStatus(node, summary), ...shortStatuses(node, summary)],
                   space,
                 )}
-                {head.votes !== undefined &&
+                {summary.votes !== undefined &&
                   node.status === 'up' &&
                   (space.isColumn || space.width > 110) && (
-                    <Votes of={story.frames.trace.nodes.length} got={head.votes} />
+                    <Votes of={model.frames.trace.nodes.length} got={summary.votes} />
                   )}
               </span>
-              {lane.isBusy &&
-                head.rows.map((row, nth) => (
-                  <Cells key={nth} {...{ row, columns, space }} commands={story.commands} />
+              {lane.isActive &&
+                summary.rows.map((row, index) => (
+                  <Cells key={index} {...{ row, columns, space }} commands={model.commands} />
                 ))}
             </span>
           </Tag>
@@ -88,46 +99,49 @@ export const Heads = memo(function Heads({ story, plan, width, event, chosen, on
   );
 });
 
-/** The room for the words of a head: beside its name or, on a narrow page, below it in a column. */
+/** The space for a header's text: beside the name or, on a narrow page, below it. */
 interface Space {
   readonly isColumn: boolean;
   readonly width: number;
-  /** The size of the letters. */
+  /** The font size. */
   readonly size: number;
 }
 
-const column = (width: number): Space => ({ isColumn: true, width: width - 4, size: 11 });
+const columnSpace = (width: number): Space => ({ isColumn: true, width: width - 4, size: 11 });
 
-const besides = (name: NodeId, width: number): Space => ({
+const rowSpace = (name: NodeId, width: number): Space => ({
   isColumn: false,
-  width: width - Math.max(38, widthOf(name, 14)) - 26,
+  width: width - Math.max(38, textWidth(name, 14)) - 26,
   size: 13,
 });
 
-const fits = (words: string, { width, size }: Space): boolean => widthOf(words, size) <= width;
+const fits = (words: string, { width, size }: Space): boolean => textWidth(words, size) <= width;
 
-/** In a column, words can have two lines. */
+/** In a column, the text can wrap to two lines. */
 const firstThatFits = (texts: readonly string[], space: Space): string | undefined =>
   texts.find((text) => {
-    const lines = space.isColumn ? wrap(text, space.width, space.size) : [text];
+    const lines = space.isColumn ? wrapText(text, space.width, space.size) : [text];
     return lines.length <= 2 && lines.every((line) => fits(line, space));
   });
 
-/** The heads of columns are as high as the fullest one will be: one that grew would move what is below it. */
-function standing({ lanes }: TimelineModel, plan: Layout): CSSProperties {
+/**
+ * Column headers have the height of the tallest one in the whole run, so that the timeline below them never
+ * shifts.
+ */
+function columnHeaderStyle({ lanes }: TimelineModel, layout: TimelineLayout): CSSProperties {
   const names = lanes.flatMap(({ name }) => {
-    const place = plan.lanes.get(name);
-    return place && isTurned(name, column(place.size)) ? [widthOf(name, 11) + 6] : [];
+    const place = layout.lanes.get(name);
+    return place && isRotated(name, columnSpace(place.size)) ? [textWidth(name, 11) + 6] : [];
   });
   const name = Math.max(34, ...names);
-  const held = lanes.map(({ rows, cells }) => (rows > 1 ? rows : 0) + Math.min(mostCells, cells));
-  return { height: 50 + name + 15 * Math.max(1, ...held), '--name': `${name}px` } as CSSProperties;
+  const heights = lanes.map(({ rows, cells }) => (rows > 1 ? rows : 0) + Math.min(maxCells, cells));
+  return { height: 50 + name + 15 * Math.max(1, ...heights), '--name': `${name}px` } as CSSProperties;
 }
 
 const isLong = (name: string): boolean => name.length > 3;
 
-/** A long name without room in its column runs down. */
-const isTurned = (name: string, space: Space): boolean =>
+/** A long name that doesn't fit in its column is rotated. */
+const isRotated = (name: string, space: Space): boolean =>
   space.isColumn && isLong(name) && !fits(name, space);
 
 interface NameProps {
@@ -136,62 +150,62 @@ interface NameProps {
   readonly 'aria-hidden'?: boolean;
 }
 
-/** A short name stands in a disc, a long one as it is. */
+/** A short name is drawn in a circle, and a long one as plain text. */
 const Name = ({ name, space, ...rest }: NameProps) => (
   <span
     className={styles.name}
     data-long={isLong(name) || undefined}
-    data-turned={isTurned(name, space) || undefined}
+    data-turned={isRotated(name, space) || undefined}
     {...rest}
   >
     {name}
   </span>
 );
 
-/** Before it has started for the first time, nothing is broken. */
+/** A node that hasn't started yet isn't shown as down. */
 const isNew = ({ status, state }: NodeState): boolean => status === 'down' && state === null;
 
-function statusInWords(node: NodeState, { says, role, leader }: Read): string {
+function formatStatus(node: NodeState, { says, role, leader }: DigestedSummary): string {
   const { status, isUnsynced, isSyncing } = node;
   if (isNew(node)) return '–';
   if (status !== 'up') return status === 'down' ? 'down' : 'paused';
   const follows = leader === undefined ? 'follower' : `follower of ${leader}`;
-  const does = says ?? (role === 'follows' ? follows : '');
-  // A power cut would take what it has written last.
-  return [does, isSyncing ? 'syncing' : isUnsynced && 'unsynced'].filter(Boolean).join(', ');
+  const activity = says ?? (role === 'follows' ? follows : '');
+  // A power failure would lose its latest writes.
+  return [activity, isSyncing ? 'syncing' : isUnsynced && 'unsynced'].filter(Boolean).join(', ');
 }
 
 const roleNames = { leads: 'leader', stands: 'candidate', follows: 'follower' };
 
-/** For where there is little room. */
-const shorter = (node: NodeState, head: Read): readonly string[] =>
+/** Shorter status texts, for when the full one doesn't fit. */
+const shortStatuses = (node: NodeState, summary: DigestedSummary): readonly string[] =>
   node.status === 'up'
-    ? [head.says, head.role && roleNames[head.role]].filter((words) => words !== undefined)
-    : [statusInWords(node, head)];
+    ? [summary.says, summary.role && roleNames[summary.role]].filter((words) => words !== undefined)
+    : [formatStatus(node, summary)];
 
 const Votes = ({ of, got }: { readonly of: number; readonly got: number }) => (
   <span className={styles.votes}>
-    {Array.from({ length: of }, (_, nth) => (
-      <i key={nth} data-got={nth < got || undefined} />
+    {Array.from({ length: of }, (_, index) => (
+      <i key={index} data-got={index < got || undefined} />
     ))}
   </span>
 );
 
 interface CellsProps {
-  readonly row: HeadRow;
+  readonly row: SummaryRow;
   readonly commands: readonly string[];
   readonly columns: readonly number[];
   readonly space: Space;
 }
 
-/** How many cells a screen reader reads, and a column shows: the newest ones. */
-const mostCells = 5;
+/** How many of the newest cells a column shows and a screen reader reads. */
+const maxCells = 5;
 
-/** The first cell of the newest ones that there is room for, beside each other. */
-function firstBeside(widths: readonly number[], { width }: Space): number {
+/** The index of the oldest cell that still fits in a row, counting back from the newest. */
+function firstVisibleCell(widths: readonly number[], { width }: Space): number {
   let first = widths.length;
   for (let used = 0; first > 0; first--) {
-    // In pixels: a letter, and the border with its padding and the gap.
+    // 6 pixels per character, plus the border, padding and gap.
     used += widths[first - 1]! * 6 + 12;
     if (used > width - 14) break;
   }
@@ -202,19 +216,19 @@ function Cells({ row: { name, cells }, commands, columns, space }: CellsProps) {
   const widths = Array.from({ length: Math.max(columns.length, cells.length) }, (_, at) =>
     Math.max(columns[at] ?? 2, cells[at]?.words.length ?? 0),
   );
-  const first = space.isColumn ? Math.max(0, cells.length - mostCells) : firstBeside(widths, space);
+  const first = space.isColumn ? Math.max(0, cells.length - maxCells) : firstVisibleCell(widths, space);
   const inside = { ...space, width: space.width - 6 };
   return (
     <span className={styles.cells}>
       {name !== undefined && fits(name, space) && <b>{name}</b>}
       {first > 0 && cells.length > 0 && <b>…</b>}
       {cells.length === 0 && fits('empty', space) && <b>empty</b>}
-      {cells.slice(first).map((cell, nth) => (
+      {cells.slice(first).map((cell, index) => (
         <i
-          key={first + nth}
+          key={first + index}
           data-unsure={cell.isUnsure || undefined}
           data-hue={hueOf(commands, cell.hue)}
-          style={{ minWidth: `${0.86 * (columns[first + nth] ?? 2)}ch` }}
+          style={{ minWidth: `${0.86 * (columns[first + index] ?? 2)}ch` }}
         >
           {fits(cell.words, inside) && cell.words}
         </i>
@@ -223,42 +237,44 @@ function Cells({ row: { name, cells }, commands, columns, space }: CellsProps) {
   );
 }
 
-/** The same index has the same place in all logs, so that they can be compared. */
-function columnsOf(heads: readonly Read[]): readonly number[] {
-  const logs = heads.flatMap(({ term, rows }) => (term === undefined ? [] : rows.map(({ cells }) => cells)));
-  const most = Math.max(0, ...logs.map((cells) => cells.length));
-  return Array.from({ length: most }, (_, at) =>
+/** The width of each log index, in characters, so that the entries of all logs line up. */
+function columnsOf(summaries: readonly DigestedSummary[]): readonly number[] {
+  const logs = summaries.flatMap(({ term, rows }) =>
+    term === undefined ? [] : rows.map(({ cells }) => cells),
+  );
+  const maxLength = Math.max(0, ...logs.map((cells) => cells.length));
+  return Array.from({ length: maxLength }, (_, at) =>
     Math.max(2, ...logs.map((cells) => cells[at]?.words.length ?? 0)),
   );
 }
 
 /** For a screen reader: a node's role, term and log, and which entries it could still lose. */
-function headInWords(name: NodeId, node: NodeState, head: Read): string {
-  const says = statusInWords(node, head);
+function describeHeader(name: NodeId, node: NodeState, summary: DigestedSummary): string {
+  const says = formatStatus(node, summary);
   const words = (isUnsure: boolean) =>
-    head.rows.flatMap(({ cells }) =>
+    summary.rows.flatMap(({ cells }) =>
       cells.flatMap((cell) => (Boolean(cell.isUnsure) === isUnsure ? [cell.words] : [])),
     );
-  const [sure, unsure] = [words(false), words(true)];
-  const held = [
-    ...(sure.length > 0 ? [`log: ${formatList(sure.slice(-mostCells))}`] : []),
-    ...(unsure.length > 0 ? [`not yet committed or durable: ${formatList(unsure.slice(-mostCells))}`] : []),
+  const [durable, pending] = [words(false), words(true)];
+  const heights = [
+    ...(durable.length > 0 ? [`log: ${formatList(durable.slice(-maxCells))}`] : []),
+    ...(pending.length > 0 ? [`not yet committed or durable: ${formatList(pending.slice(-maxCells))}`] : []),
   ];
-  return [[name, says].filter(Boolean).join(' '), ...held].join(', ');
+  return [[name, says].filter(Boolean).join(' '), ...heights].join(', ');
 }
 
 interface ClientProps {
-  readonly story: TimelineModel;
-  readonly lane: Lane;
+  readonly model: TimelineModel;
+  readonly lane: TimelineLane;
   readonly event: number;
   readonly style: CSSProperties;
   readonly space: Space;
 }
 
-function Client({ story: { requests, frames }, lane: { name }, event, style, space }: ClientProps) {
+function Client({ model: { requests, frames }, lane: { name }, event, style, space }: ClientProps) {
   const step = latestStep(frames.steps, event);
   const last = requests.findLast((request) => request.client === name && request.step <= step);
-  const isDone = last !== undefined && last.answered <= step;
+  const isDone = last !== undefined && last.responseStep <= step;
   return (
     <div className={styles.client} style={style}>
       <Name {...{ name, space }} />{' '}

@@ -7,56 +7,59 @@ import {
   type Time,
   type Trace,
 } from '../../../sim/index.ts';
-import { tellJudgement, type CheckResult } from '../../../sim/check-result.ts';
-import { Run, type RunPanel } from './Timeline.tsx';
+import { formatCheckResult, type CheckResult } from '../../../sim/check-result.ts';
+import { Timeline, type TimelinePanel } from './Timeline.tsx';
 import styles from './Timeline.module.css';
 
-export interface RunPictureProps {
+export interface ScenarioRunProps {
   readonly title: string;
   readonly alt: string;
-  /** The scenario, and how to run another one in its place. */
+  /** The scenario's text, and a callback that replaces it. */
   readonly text: string;
   readonly onText: (text: string) => void;
-  /** The scenario of the run that is shown. While the text has a mistake, it is the last one without. */
+  /** The scenario of the run that is shown. While the text has an error, it's the last valid one. */
   readonly scenario: Scenario;
   readonly system: string;
   readonly trace: Trace;
   readonly hidden: readonly NodeId[];
   readonly at: Time | undefined;
   readonly find: string | undefined;
-  /** Whether a prediction asks what happens then. */
+  /** Whether the run stops before a step that the reader is asked to predict. */
   readonly isPaused: boolean;
   readonly judgement: CheckResult;
-  readonly panels: readonly RunPanel[];
+  readonly panels: readonly TimelinePanel[];
 }
 
-/** What the reader did to a run: the text before, its run, and the text that came of it. */
-interface Deed {
+/** An entry on the undo stack: the text and the trace before an injected fault, and the text after it. */
+interface Edit {
   readonly text: string;
   readonly trace: Trace;
-  readonly made: string;
+  readonly newText: string;
 }
 
-/** The run of a scenario, which the reader changes by touching it. Each deed is a line of the scenario, and can be undone. */
-export function ScenarioRun(props: RunPictureProps) {
+/**
+ * The timeline of a scenario, in which the reader can inject faults. Each fault adds a line to the scenario,
+ * and can be undone.
+ */
+export function ScenarioRun(props: ScenarioRunProps) {
   const { text, scenario, trace, title, alt, hidden, at, find, isPaused, judgement, panels, onText } = props;
-  const [deeds, setDeeds] = useState<readonly Deed[]>([]);
-  const last = deeds.at(-1)?.made === text ? deeds.at(-1) : undefined;
+  const [edits, setEdits] = useState<readonly Edit[]>([]);
+  const last = edits.at(-1)?.newText === text ? edits.at(-1) : undefined;
 
   const act = (what: readonly Intervention[], at: Time) => {
     const lines = what.map((each) => ({ at, do: each }));
     const script = [...scenario.script, ...lines].toSorted((one, other) => one.at - other.at);
-    const made = printScenario({ ...scenario, script });
-    setDeeds([...(last ? deeds : []), { text, trace, made }]);
-    onText(made);
+    const newText = printScenario({ ...scenario, script });
+    setEdits([...(last ? edits : []), { text, trace, newText }]);
+    onText(newText);
   };
   const undo = () => {
-    setDeeds(deeds.slice(0, -1));
+    setEdits(edits.slice(0, -1));
     onText(last!.text);
   };
   return (
     <>
-      <Run
+      <Timeline
         {...{ trace, title, alt, at, find, isPaused, hidden }}
         until={scenario.until ?? 0}
         behind={last && { name: 'before', trace: last.trace }}
@@ -66,7 +69,7 @@ export function ScenarioRun(props: RunPictureProps) {
       />
       {judgement.kind === 'broken' && (
         <p className={styles.broken} role="status">
-          {tellJudgement(judgement)}
+          {formatCheckResult(judgement)}
         </p>
       )}
     </>

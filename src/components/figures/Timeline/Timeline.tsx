@@ -1,65 +1,80 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { eventAt, isOver, momentAfter, momentAt, openingAt, type Moment } from '../../../figures/playhead.ts';
+import {
+  eventAt,
+  isAtEndOfRun,
+  playheadAfter,
+  playheadAt,
+  initialPlayhead,
+  type Playhead,
+} from '../../../figures/playhead.ts';
 import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
-import { sentenceOf } from '../../../figures/describe-event.ts';
+import { describeEvent } from '../../../figures/describe-event.ts';
 import { indexTrace } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId, Time, Trace } from '../../../sim/index.ts';
 import { late } from '../../ui/lazy.ts';
-import { createLive, useSettled } from '../inspector/live.ts';
+import { createAnimatedStore, useSettled } from '../inspector/animated-store.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { Deeds, type Touched } from './FaultMenu.tsx';
-import { lastTold, Picture } from './Picture.tsx';
-import { WhatHappened } from './WhatHappened.tsx';
+import { FaultMenu, type FaultTarget } from './FaultMenu.tsx';
+import { latestRelevantStep, TimelineView } from './TimelineView.tsx';
+import { StepList } from './StepList.tsx';
 import styles from './Timeline.module.css';
 
 const AllEvents = late(() =>
   import(/* webpackChunkName: "lockstep-events" */ './AllEvents.tsx').then(({ AllEvents }) => AllEvents),
 );
-const everything = 'Everything';
+const allEventsPanel = 'Everything';
 
-/** What else can be known about a run. A button opens it below the picture. */
-export interface RunPanel {
+/** A panel with more about a run. A button opens it below the timeline. */
+export interface TimelinePanel {
   readonly name: string;
   /** Whether it is open from the start. */
   readonly isOpen?: boolean;
-  /** @param event the one that the picture describes, by its place in the trace */
+  /** @param event the index in the trace of the event that the timeline describes */
   readonly show: (event: number) => ReactNode;
 }
 
-export interface RunProps {
+export interface TimelineProps {
   readonly trace: Trace;
   readonly title: string;
-  /** Describes the picture for readers who cannot see it. */
+  /** The text alternative. */
   readonly alt?: string;
   /** The run is recorded up to this time. */
   readonly until?: Time;
-  /** Where it opens: after the first step at this time or later, and with `find` after the first whose sentence contains these words. */
+  /**
+   * The initial playhead: at this time or, with `find`, after the first step from then on whose description
+   * contains that text.
+   */
   readonly at?: Time | undefined;
   readonly find?: string | undefined;
-  /** Whether it stands still before this step, with its future hidden. */
+  /** Whether it stops before that step, and hides the rest of the run. */
   readonly isPaused?: boolean;
   readonly isQuiet?: boolean;
-  /** Whether there is little height for it. */
-  readonly isLow?: boolean;
+  /** Whether to save height. */
+  readonly isCompact?: boolean;
   readonly hasWindow?: boolean;
-  /** Nodes and clients without a row. */
+  /** Nodes and clients that get no row. */
   readonly hidden?: readonly NodeId[];
-  /** Another run, which stands pale behind this one from where they differ, and its name in a word. */
+  /**
+   * A run to compare with, and a one-word name for it. What differs in it is drawn faintly behind this one.
+   */
   readonly behind?: { readonly name: string; readonly trace: Trace } | undefined;
-  /** Changes the run from a time on. Without it, the reader can only look. */
+  /** Injects faults at a time. Without it, the timeline is read-only. */
   readonly onAct?: (what: readonly Intervention[], at: Time) => void;
   readonly onUndo?: (() => void) | undefined;
-  readonly panels?: readonly RunPanel[];
-  /** Called when the reader has chosen another moment. */
+  readonly panels?: readonly TimelinePanel[];
+  /** Called when the playhead moves. */
   readonly onTime?: (time: Time) => void;
 }
 
 const none: readonly never[] = [];
 
-/** The picture of a run, and what can be known about it. It is its own slider: a drag moves time, a press opens a scene. */
-export function Run(props: RunProps) {
+/**
+ * An interactive space-time diagram of a trace, with panels below it. Dragging moves the playhead, and a
+ * click expands a segment.
+ */
+export function Timeline(props: TimelineProps) {
   const {
     trace,
     title,
@@ -69,14 +84,14 @@ export function Run(props: RunProps) {
     find,
     isPaused = false,
     isQuiet = false,
-    isLow = false,
+    isCompact = false,
     behind,
     onAct,
     onUndo,
     onTime,
     hidden = none,
     panels = none,
-    // What is open below the picture is read together with it.
+    // A panel that is open from the start must stay in view together with the timeline.
     hasWindow = panels.some(({ isOpen }) => isOpen),
   } = props;
   const otherTrace = behind?.trace;
@@ -86,53 +101,56 @@ export function Run(props: RunProps) {
   );
   const frames = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
   const [panel, setPanel] = useState(panels.find(({ isOpen }) => isOpen)?.name);
-  const isWhole = panel === everything;
-  const story = useMemo(
-    () => buildTimelineModel(frames, { behind: other, hidden, isWhole }),
-    [frames, other, hidden, isWhole],
+  const showsAll = panel === allEventsPanel;
+  const model = useMemo(
+    () => buildTimelineModel(frames, { behind: other, hidden, showsAll }),
+    [frames, other, hidden, showsAll],
   );
   const [clock] = useState(() =>
-    createLive(openingAt(frames, at, find, (event) => sentenceOf(frames, event), isPaused)),
+    createAnimatedStore(initialPlayhead(frames, at, find, (event) => describeEvent(frames, event), isPaused)),
   );
   const [shown, setShown] = useState(frames);
-  const done = useRef<Time>(0);
-  // In another run, other events have happened by this time. What the reader has done must be among them.
+  const lastFaultAt = useRef<Time>(0);
+  // The trace has changed, so recompute the playhead from its time. It must not be before the fault that was
+  // just injected.
   if (shown !== frames) {
     setShown(frames);
-    const isAtEnd = isOver(shown, clock.now());
-    clock.become(momentAt(frames, isAtEnd ? frames.until : Math.max(clock.now().time, done.current)));
-    done.current = 0;
+    const isAtEnd = isAtEndOfRun(shown, clock.now());
+    clock.setSilently(
+      playheadAt(frames, isAtEnd ? frames.until : Math.max(clock.now().time, lastFaultAt.current)),
+    );
+    lastFaultAt.current = 0;
   }
   const now = useSettled(clock);
   useEffect(() => onTime?.(now.time), [onTime, now.time]);
-  const [touched, setTouched] = useState<Touched | null>(null);
+  const [target, setTarget] = useState<FaultTarget | null>(null);
   const act = (what: readonly Intervention[], at: Time) => {
-    setTouched(null);
-    done.current = at;
+    setTarget(null);
+    lastFaultAt.current = at;
     onAct!(what, at);
   };
 
   return (
     <section className={styles.run} aria-label={`Run: ${title}`}>
-      <Picture
-        {...{ story, clock, alt, touched }}
+      <TimelineView
+        {...{ model, clock, alt, target }}
         hasWindow={hasWindow}
-        {...{ isPaused, isQuiet, isLow }}
-        behind={other && { name: behind!.name, story: other }}
-        {...(onAct && { onAct: act, onTouch: setTouched })}
+        {...{ isPaused, isQuiet, isCompact }}
+        behind={other && { name: behind!.name, model: other }}
+        {...(onAct && { onAct: act, onSelect: setTarget })}
       >
         {onUndo && (
           <Button look="link" onClick={onUndo}>
             Undo
           </Button>
         )}
-      </Picture>
-      {touched && onAct && (
-        <Deeds
-          {...{ story, touched }}
+      </TimelineView>
+      {target && onAct && (
+        <FaultMenu
+          {...{ model, target }}
           event={now.event}
-          onAct={(what) => act(what, timeOf(story, touched, now))}
-          onClose={() => setTouched(null)}
+          onAct={(what) => act(what, faultTime(model, target, now))}
+          onClose={() => setTarget(null)}
         />
       )}
       <Panels
@@ -143,15 +161,15 @@ export function Run(props: RunProps) {
           {
             name: 'What happened',
             show: () => (
-              <WhatHappened
-                story={story}
-                said={lastTold(story, now)}
-                onStep={(step) => clock.settle(momentAfter(frames, frames.steps[step]!.end))}
+              <StepList
+                model={model}
+                currentStep={latestRelevantStep(model, now)}
+                onStep={(step) => clock.settle(playheadAfter(frames, frames.steps[step]!.end))}
               />
             ),
           },
           {
-            name: everything,
+            name: allEventsPanel,
             show: () => (
               <Suspense fallback={<p>Loading events…</p>}>
                 <AllEvents {...{ frames, clock }} />
@@ -165,14 +183,14 @@ export function Run(props: RunProps) {
   );
 }
 
-/** A message is changed when it is sent, and a node after everything that has happened so far. */
-const timeOf = ({ frames }: TimelineModel, touched: Touched, { time }: Moment): Time =>
-  'flight' in touched ? frames.index.flights[touched.flight]!.sentAt : Math.floor(time) + 1;
+/** A fault in a message applies when it's sent, and a fault in a node just after the playhead. */
+const faultTime = ({ frames }: TimelineModel, target: FaultTarget, { time }: Playhead): Time =>
+  'flight' in target ? frames.index.flights[target.flight]!.sentAt : Math.floor(time) + 1;
 
 interface PanelsProps {
-  readonly panels: readonly RunPanel[];
+  readonly panels: readonly TimelinePanel[];
   readonly event: number;
-  /** The name of the open one. */
+  /** The name of the open panel. */
   readonly open: string | undefined;
   readonly onOpen: (name: string | undefined) => void;
 }
@@ -183,7 +201,7 @@ function Panels({ panels, event, open, onOpen }: PanelsProps) {
   const press = (button: Element, name: string) => {
     const { top } = button.getBoundingClientRect();
     flushSync(() => onOpen(name === open ? undefined : name));
-    // The picture may have another height now. The button stays under the finger.
+    // The timeline's height may have changed. Keep the button under the pointer.
     scrollBy({ top: button.getBoundingClientRect().top - top, behavior: 'instant' });
   };
   return (

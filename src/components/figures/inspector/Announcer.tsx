@@ -2,14 +2,14 @@ import { useEffect, useState } from 'react';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 
 /**
- * Announces where the reader is, once they stop moving: with a key held down, a screen reader would get a sentence at
- * every step.
+ * A debounced live region. Without the delay, holding down a key would make a screen reader announce every
+ * step.
  */
 export function Announcer({ sentence }: { readonly sentence: string }) {
-  const [said, setSaid] = useState('');
+  const [announced, setAnnounced] = useState('');
   useEffect(() => {
-    const timer = setTimeout(() => setSaid(sentence), 350);
+    const timer = setTimeout(() => setAnnounced(sentence), 350);
     return () => clearTimeout(timer);
   }, [sentence]);
-  return <VisuallyHidden role="status">{said}</VisuallyHidden>;
+  return <VisuallyHidden role="status">{announced}</VisuallyHidden>;
 }

@@ -1,8 +1,8 @@
 import { memo, useLayoutEffect, useRef, useState } from 'react';
-import { sentenceOf } from '../../../figures/describe-event.ts';
-import { latestStep, type IndexedTrace, type Step } from '../../../figures/trace-index.ts';
+import { describeEvent } from '../../../figures/describe-event.ts';
+import { latestStep, type IndexedTrace, type TraceStep } from '../../../figures/trace-index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import styles from './panels.module.css';
+import styles from './EventList.module.css';
 
 interface EventListProps {
   readonly frames: IndexedTrace;
@@ -13,24 +13,24 @@ interface EventListProps {
   readonly onSelect: (event: number) => void;
 }
 
-const page = 30;
+const pageSize = 30;
 
 /**
- * Every event of a run in a sentence, step by step and a page at a time. It shows the page of the latest step until
- * the reader turns to another. It is memoised because a playing run renders more often than events happen.
+ * A paginated list of a run's steps and their events. It follows the playhead until the reader selects
+ * another page. It's memoized, because playback renders more often than events happen.
  */
 export const EventList = memo(function EventList({ frames, event, selected, onSelect }: EventListProps) {
   const { steps, trace } = frames;
   const latest = latestStep(steps, event);
-  const home = Math.floor(Math.max(0, latest) / page);
-  const [turned, setTurned] = useState<{ readonly from: number; readonly to: number }>();
-  const shown = turned?.from === home ? turned.to : home;
-  const last = Math.max(0, Math.ceil(steps.length / page) - 1);
-  const turn = (to: number) => setTurned({ from: home, to });
-  const first = shown * page;
-  const shownSteps = steps.slice(first, first + page);
+  const playheadPage = Math.floor(Math.max(0, latest) / pageSize);
+  const [selectedPage, setSelectedPage] = useState<{ readonly from: number; readonly to: number }>();
+  const shown = selectedPage?.from === playheadPage ? selectedPage.to : playheadPage;
+  const last = Math.max(0, Math.ceil(steps.length / pageSize) - 1);
+  const goToPage = (to: number) => setSelectedPage({ from: playheadPage, to });
+  const first = shown * pageSize;
+  const shownSteps = steps.slice(first, first + pageSize);
   const current = useRef<HTMLLIElement>(null);
-  useLayoutEffect(() => keepInSight(current.current), [latest, shown]);
+  useLayoutEffect(() => scrollIntoPanel(current.current), [latest, shown]);
   return (
     <div className={styles.words}>
       <p className={styles.range} role="status">
@@ -43,7 +43,7 @@ export const EventList = memo(function EventList({ frames, event, selected, onSe
             ref={first + index === latest ? current : undefined}
             aria-current={first + index === latest ? 'step' : undefined}
           >
-            <StepInWords
+            <StepEvents
               {...{ frames, step, onSelect }}
               selected={selected !== null && step.start <= selected && selected < step.end ? selected : null}
             />
@@ -54,10 +54,10 @@ export const EventList = memo(function EventList({ frames, event, selected, onSe
         <p>And {trace.omitted} more events, which were not recorded.</p>
       )}
       <ButtonRow className={styles.turn}>
-        <Button aria-disabled={shown === 0} onClick={() => shown > 0 && turn(shown - 1)}>
+        <Button aria-disabled={shown === 0} onClick={() => shown > 0 && goToPage(shown - 1)}>
           Earlier
         </Button>
-        <Button aria-disabled={shown === last} onClick={() => shown < last && turn(shown + 1)}>
+        <Button aria-disabled={shown === last} onClick={() => shown < last && goToPage(shown + 1)}>
           Later
         </Button>
       </ButtonRow>
@@ -65,32 +65,32 @@ export const EventList = memo(function EventList({ frames, event, selected, onSe
   );
 });
 
-type StepProps = Pick<EventListProps, 'frames' | 'selected' | 'onSelect'> & { readonly step: Step };
+type StepProps = Pick<EventListProps, 'frames' | 'selected' | 'onSelect'> & { readonly step: TraceStep };
 
-/** How many events of a step are told. A program can send thousands of messages at once. */
-const most = 50;
+/** A program can send thousands of messages in one step. */
+const maxEventsPerStep = 50;
 
-/** Memoised, because the sentences take most of the time. */
-const StepInWords = memo(function StepInWords({ frames, step, selected, onSelect }: StepProps) {
+/** Memoized, because describing the events takes most of the rendering time. */
+const StepEvents = memo(function StepEvents({ frames, step, selected, onSelect }: StepProps) {
   const { at, start, end } = step;
-  const told = Math.min(most, end - start);
+  const shownCount = Math.min(maxEventsPerStep, end - start);
   return (
     <>
       <span className={styles.time}>{at} ms</span>
       <span>
-        {Array.from({ length: told }, (_, nth) => start + nth).map((event) => (
+        {Array.from({ length: shownCount }, (_, nth) => start + nth).map((event) => (
           <button key={event} type="button" aria-pressed={event === selected} onClick={() => onSelect(event)}>
-            {sentenceOf(frames, event)}
+            {describeEvent(frames, event)}
           </button>
         ))}
-        {told < end - start && `And ${end - start - told} more events at the same time.`}
+        {shownCount < end - start && `And ${end - start - shownCount} more events at the same time.`}
       </span>
     </>
   );
 });
 
-/** Scrolls only the list's own panel, not the page. */
-export function keepInSight(item: Element | null): void {
+/** Scrolls an item into view within its panel, without scrolling the page. */
+export function scrollIntoPanel(item: Element | null): void {
   const panel = item?.closest('[tabindex="0"]');
   if (!item || !panel) return;
   const [inner, outer] = [item.getBoundingClientRect(), panel.getBoundingClientRect()];

@@ -1,22 +1,22 @@
 import { useEffect, useState } from 'react';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import styles from './stage.module.css';
+import styles from './figure-panel.module.css';
 
-interface Scene {
+interface StepperOptions {
   readonly step: () => void;
   readonly restart: () => void;
   readonly isOver: boolean;
-  /** The time between two steps while it plays. */
-  readonly beatMs: number;
+  /** The time between two steps during playback. */
+  readonly stepMs: number;
 }
 
-/** Plays a scene step by step. It stops by itself at the end. */
-export function usePlay({ step, restart, isOver, beatMs }: Scene) {
+/** Calls `step` at regular intervals during playback, until `isOver`. */
+export function useStepper({ step, restart, isOver, stepMs }: StepperOptions) {
   const [wanted, setWanted] = useState(false);
   const playing = wanted && !isOver;
   useEffect(() => {
     if (!playing) return;
-    const timer = setTimeout(step, beatMs);
+    const timer = setTimeout(step, stepMs);
     return () => clearTimeout(timer);
   });
   const paused = (act: () => void) => () => {
@@ -35,7 +35,7 @@ export function usePlay({ step, restart, isOver, beatMs }: Scene) {
   };
 }
 
-export const PlayButtons = ({ playing, isOver, step, restart, toggle }: ReturnType<typeof usePlay>) => (
+export const PlayButtons = ({ playing, isOver, step, restart, toggle }: ReturnType<typeof useStepper>) => (
   <ButtonRow className={styles.controls}>
     <Button onClick={step} aria-disabled={isOver}>
       Step

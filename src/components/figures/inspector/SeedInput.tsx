@@ -1,6 +1,6 @@
 import { useEffect, useId, useState, type ReactNode } from 'react';
 import { Field } from '../../ui/Field.tsx';
-import stage from './stage.module.css';
+import stage from './figure-panel.module.css';
 
 interface SeedInputProps {
   readonly id: string;
@@ -10,12 +10,12 @@ interface SeedInputProps {
   readonly children: ReactNode;
 }
 
-/** The text may not be a valid seed yet; the run keeps the last valid one. */
+/** A field for a run's seed. It only calls `onSeed` with valid seeds, so the run keeps the last valid one. */
 export function SeedInput({ id, seed, onSeed, children }: SeedInputProps) {
   const [typed, setTyped] = useState(String(seed));
   const problem = useId();
-  const isSeed = seedIn(typed) !== undefined;
-  useEffect(() => setTyped((typed) => (seedIn(typed) === seed ? typed : String(seed))), [seed]);
+  const isSeed = parseSeed(typed) !== undefined;
+  useEffect(() => setTyped((typed) => (parseSeed(typed) === seed ? typed : String(seed))), [seed]);
   return (
     <>
       <Field
@@ -28,7 +28,7 @@ export function SeedInput({ id, seed, onSeed, children }: SeedInputProps) {
         aria-describedby={isSeed ? undefined : problem}
         onChange={({ currentTarget: { value } }) => {
           setTyped(value);
-          const next = seedIn(value);
+          const next = parseSeed(value);
           if (next !== undefined) onSeed(next);
         }}
       />{' '}
@@ -42,7 +42,7 @@ export function SeedInput({ id, seed, onSeed, children }: SeedInputProps) {
   );
 }
 
-const seedIn = (text: string): number | undefined => {
+const parseSeed = (text: string): number | undefined => {
   const seed = /^\d+$/.test(text) ? Number(text) : NaN;
   return Number.isSafeInteger(seed) ? seed : undefined;
 };

@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { TimeRange } from '../../../figures/lanes/lanes.ts';
 import type { Time } from '../../../sim/index.ts';
+import { useAnimationFrames } from '../../ui/useAnimationFrames.ts';
 
 /** How long a whole run takes to play, in milliseconds. */
 const durationMs = 6_000;
@@ -9,18 +10,9 @@ const durationMs = 6_000;
 export function usePlayback([from, to]: TimeRange) {
   const [now, setNow] = useState<Time>(to);
   const isPlaying = now < to;
-  useEffect(() => {
-    if (!isPlaying) return;
-    let before: number | undefined;
-    let frame = requestAnimationFrame(function next(time) {
-      // Cap the step, so that a slow frame doesn't skip part of the run.
-      const elapsed = Math.min(100, time - (before ?? time));
-      before = time;
-      setNow((now) => Math.min(to, now + (elapsed / durationMs) * (to - from)));
-      frame = requestAnimationFrame(next);
-    });
-    return () => cancelAnimationFrame(frame);
-  }, [isPlaying, from, to]);
+  useAnimationFrames(isPlaying, (elapsedMs) =>
+    setNow((now) => Math.min(to, now + (elapsedMs / durationMs) * (to - from))),
+  );
   return {
     now,
     isPlaying,

@@ -1,22 +1,22 @@
 import Link from '@docusaurus/Link';
 import { useEffect, useState } from 'react';
 import { sameFiles } from '../../features/progress/same-files.ts';
-import { reading } from '../../features/progress/read-progress.ts';
-import { nodeExercise, storedNode } from '../../features/exercise/stored.ts';
+import { progressReader } from '../../features/progress/read-progress.ts';
+import { raftNodeExercise, savedRaftNode } from '../../features/exercise/saved-solutions.ts';
 import type { LabController } from './useLab.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
 
 /** Lets the reader choose whether the servers run the course’s program or their own. */
-export function MyNode({ controller }: { readonly controller: LabController }) {
-  const [stored, setStored] = useState(storedNode);
-  useEffect(() => reading().subscribe(() => setStored(storedNode())), []);
+export function OwnServerPanel({ controller }: { readonly controller: LabController }) {
+  const [stored, setStored] = useState(savedRaftNode);
+  useEffect(() => progressReader().subscribe(() => setStored(savedRaftNode())), []);
   const { own, runAnswer } = controller;
   if (stored === undefined && own === null)
     return (
       <p className={styles.aside}>
-        These servers run the course’s code. Once you’ve started the exercise <code>{nodeExercise}</code> in
-        this browser, you can run your own code here, with the same timeline and invariant checks.{' '}
+        These servers run the course’s code. Once you’ve started the exercise <code>{raftNodeExercise}</code>{' '}
+        in this browser, you can run your own code here, with the same timeline and invariant checks.{' '}
         <Link to="/progress/">Go to the exercises</Link>
       </p>
     );

@@ -1,18 +1,22 @@
+/**
+ * A fuzz test: a learner's program can print a malformed trace, and the timeline must either draw it or
+ * reject it with a clear error.
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runAnswer, systems, usualOf } from '../systems/harness/index.ts';
+import { runAnswer, systems, defaultScenarioOf } from '../systems/harness/index.ts';
 import { readTrace } from '../sim/trace/read.ts';
 import type { Trace } from '../sim/trace/trace.ts';
-import { momentAfter } from './playhead.ts';
-import { drawingOf } from './timeline/drawing.ts';
-import { along, computeLayout } from './timeline/layout.ts';
+import { playheadAfter } from './playhead.ts';
+import { drawTimeline } from './timeline/drawing.ts';
+import { axisPosition, computeLayout } from './timeline/layout.ts';
 import { buildTimelineModel } from './timeline/view-model.ts';
-import { tellStep } from './timeline/describe-step.ts';
-import { sentenceOf } from './describe-event.ts';
+import { describeStep } from './timeline/describe-step.ts';
+import { describeEvent } from './describe-event.ts';
 import { indexTrace } from './trace-index.ts';
 
-/** What a program could put into a trace in place of what belongs there. */
-const wrong: readonly unknown[] = [
+/** Invalid values to substitute into a trace. */
+const invalidValues: readonly unknown[] = [
   null, true, 0, -1, 1.5, NaN, 1e300, '', 'constructor', '__proto__', 'n1', 'leader', {}, [], [null], { toString: 1 }, { log: null },
   { kind: 'AppendEntries' }, { kind: 'Log' }, { role: 'leader' }, { role: 'leader', log: [null], currentTerm: 1, commitIndex: 0, votedFor: null },
 ]; // oxfmt-ignore
@@ -24,22 +28,22 @@ const pathsIn = (value: unknown, path: Path = []): readonly Path[] =>
     : [path, ...Object.entries(value).flatMap(([name, inside]) => pathsIn(inside, [...path, name]))];
 
 const runs = systems.map((system) => {
-  const { trace } = runAnswer(system.exercise, {}, usualOf(system));
+  const { trace } = runAnswer(system.exercise, {}, defaultScenarioOf(system));
   const run = structuredClone({ ...trace, events: trace.events.slice(0, 100) });
   return { run, paths: pathsIn(run) };
 });
 
-/** A change at one place of a run, or an event that is missing, moved or said twice. */
+/** Mutations of a trace: replace a value, delete it, or duplicate some events. */
 const changes = fc.array(
   fc.record({
     how: fc.constantFrom('replace', 'replace', 'replace', 'delete', 'again'),
     place: fc.nat(),
-    value: fc.constantFrom(...wrong),
+    value: fc.constantFrom(...invalidValues),
   }),
   { minLength: 1, maxLength: 3 },
 );
 
-it('draws every trace that it reads, and refuses the others in a sentence', () => {
+it('draws every trace that it accepts, and rejects the others with a clear error', () => {
   let drawn = 0;
   fc.assert(
     fc.property(fc.nat(), changes, (which, changes) => {
@@ -53,7 +57,7 @@ it('draws every trace that it reads, and refuses the others in a sentence', () =
         if (!fields || name === undefined) continue;
         if (how === 'replace') fields[name] = value;
         else if (how === 'delete') delete fields[name];
-        else if (Array.isArray(fields[name])) fields[name] = twice(fields[name], place);
+        else if (Array.isArray(fields[name])) fields[name] = withDuplicates(fields[name], place);
       }
       let trace: Trace;
       try {
@@ -74,20 +78,20 @@ it('draws every trace that it reads, and refuses the others in a sentence', () =
 const fieldsOf = (value: unknown) =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : undefined;
 
-const twice = (events: readonly unknown[], place: number) => {
+const withDuplicates = (events: readonly unknown[], place: number) => {
   const at = place % (events.length + 1);
   return [...events.slice(0, at), ...events.slice(Math.max(0, at - 2))];
 };
 
-/** All that a picture calculates. */
+/** Runs every computation that a timeline needs. */
 function draw(trace: Trace): void {
   const frames = indexTrace(trace);
-  const story = buildTimelineModel(frames);
-  for (const isDown of [false, true]) {
-    const plan = computeLayout(story, { width: 500, isDown, open: 0 });
-    drawingOf(story, plan);
-    along(plan, story, momentAfter(frames, 7));
+  const model = buildTimelineModel(frames);
+  for (const isVertical of [false, true]) {
+    const layout = computeLayout(model, { width: 500, isVertical, open: 0 });
+    drawTimeline(model, layout);
+    axisPosition(layout, model, playheadAfter(frames, 7));
   }
-  frames.steps.forEach((_, step) => tellStep(story, step));
-  trace.events.forEach((_, event) => sentenceOf(frames, event));
+  frames.steps.forEach((_, step) => describeStep(model, step));
+  trace.events.forEach((_, event) => describeEvent(frames, event));
 }

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import {
-  change,
+  changeSettings,
   faultKinds,
   isOver,
   log,
-  opening,
-  step,
+  initialState,
+  deliverNext,
   toggleKind,
-  view,
-  type Scene,
-  type Settings,
+  viewOf,
+  type VotingState,
+  type VotingSettings,
 } from './model.ts';
 
-const scene = (settings: Partial<Settings>, delivered = log.length): Scene => ({
+const voting = (settings: Partial<VotingSettings>, delivered = log.length): VotingState => ({
   settings: { replicas: 3, faulty: 0, kinds: [], commonBug: false, ...settings },
   delivered,
 });
-const standings = (scene: Scene) => view(scene).lanes.map(({ standing }) => standing);
+const opinions = (voting: VotingState) => viewOf(voting).lanes.map(({ opinion }) => opinion);
 
-describe('the initial scene', () => {
+describe('the initial state', () => {
   it('shows a suspect before the learner changes anything', () => {
-    expect(standings(opening)).toEqual(['agrees', 'agrees', 'suspect']);
-    expect(view(opening).sentence).toBe(
+    expect(opinions(initialState)).toEqual(['agrees', 'agrees', 'suspect']);
+    expect(viewOf(initialState).sentence).toBe(
       'Agreed. After entry 5, 2 of 3 replicas report 95. Replica 3 is suspected to be faulty.',
     );
   });
@@ -30,31 +30,31 @@ describe('the initial scene', () => {
 describe('the voter', () => {
   it('agrees with correct replicas at every entry', () => {
     for (let delivered = 0; delivered <= log.length; delivered++) {
-      expect(standings(scene({}, delivered))).toEqual(['agrees', 'agrees', 'agrees']);
+      expect(opinions(voting({}, delivered))).toEqual(['agrees', 'agrees', 'agrees']);
     }
   });
 
   it('cannot tell which of two is wrong', () => {
-    const two = scene({ replicas: 2, faulty: 1, kinds: ['wrong-value'] });
-    expect(standings(two)).toEqual(['undecided', 'undecided']);
-    expect(view(two).sentence).toContain('the voter can’t tell which is wrong');
+    const two = voting({ replicas: 2, faulty: 1, kinds: ['wrong-value'] });
+    expect(opinions(two)).toEqual(['undecided', 'undecided']);
+    expect(viewOf(two).sentence).toContain('the voter can’t tell which is wrong');
   });
 
   it('distinguishes a late replica from a wrong one', () => {
-    const late = scene({ faulty: 1, kinds: ['lagging'] });
-    expect(standings(late)).toEqual(['agrees', 'agrees', 'lagging']);
-    expect(view(late).lanes[2]!.cells.every((cell) => !cell?.wrong)).toBe(true);
-    expect(view(late).sentence).toContain('Replica 3 is lagging.');
+    const late = voting({ faulty: 1, kinds: ['lagging'] });
+    expect(opinions(late)).toEqual(['agrees', 'agrees', 'lagging']);
+    expect(viewOf(late).lanes[2]!.cells.every((cell) => !cell?.wrong)).toBe(true);
+    expect(viewOf(late).sentence).toContain('Replica 3 is lagging.');
   });
 
   it('waits while too few replicas have reached the entry', () => {
-    const waiting = view(scene({ faulty: 2, kinds: ['lagging'] })).sentence;
+    const waiting = viewOf(voting({ faulty: 2, kinds: ['lagging'] })).sentence;
     expect(waiting).toContain('Only one replica has reached entry 8, and a majority is 2.');
   });
 
-  it('believes a bug that all replicas share, and the stage says so', () => {
-    const bug = view(scene({ commonBug: true }));
-    expect(bug.lanes.map(({ standing }) => standing)).toEqual(['agrees', 'agrees', 'agrees']);
+  it('accepts a bug that all replicas share, and the figure says so', () => {
+    const bug = viewOf(voting({ commonBug: true }));
+    expect(bug.lanes.map(({ opinion }) => opinion)).toEqual(['agrees', 'agrees', 'agrees']);
     expect(bug.truthSentence).toBe('The correct balance is 175. The voter is wrong, and can’t detect it.');
   });
 
@@ -63,10 +63,8 @@ describe('the voter', () => {
     (replicas) => {
       for (let faulty = 0; 2 * faulty < replicas; faulty++) {
         for (const kinds of [['wrong-value'], ['skipped-input'], ['wrong-value', 'skipped-input']] as const) {
-          const { lanes, truthSentence } = view(scene({ replicas, faulty, kinds }));
-          const suspects = lanes
-            .filter(({ standing }) => standing === 'suspect')
-            .map(({ replica }) => replica);
+          const { lanes, truthSentence } = viewOf(voting({ replicas, faulty, kinds }));
+          const suspects = lanes.filter(({ opinion }) => opinion === 'suspect').map(({ replica }) => replica);
           expect(suspects).toEqual(
             Array.from({ length: faulty }, (_, index) => replicas - faulty + 1 + index),
           );
@@ -76,36 +74,36 @@ describe('the voter', () => {
     },
   );
 
-  it('never believes independent faults, however many there are', () => {
+  it('never sees independent faults agree, however many there are', () => {
     for (let replicas = 2; replicas <= 7; replicas++) {
       for (const kind of ['wrong-value', 'skipped-input'] as const) {
-        const { lanes } = view(scene({ replicas, faulty: replicas, kinds: [kind] }));
+        const { lanes } = viewOf(voting({ replicas, faulty: replicas, kinds: [kind] }));
         expect(new Set(lanes.map(({ cells }) => cells.at(-1)!.balance)).size).toBe(replicas);
       }
     }
   });
 });
 
-describe('the stage', () => {
+describe('the figure', () => {
   it('stops at the end of the log', () => {
-    const end = log.reduce(step, scene({}, 0));
+    const end = log.reduce(deliverNext, voting({}, 0));
     expect(isOver(end)).toBe(true);
-    expect(step(end)).toBe(end);
+    expect(deliverNext(end)).toBe(end);
   });
 
   it('switches every kind of fault on and off', () => {
-    const all = faultKinds.reduce(toggleKind, scene({ faulty: 1 }));
+    const all = faultKinds.reduce(toggleKind, voting({ faulty: 1 }));
     expect(all.settings.kinds).toEqual([...faultKinds]);
     expect(toggleKind(all, 'skipped-input').settings.kinds).toEqual(['wrong-value', 'lagging']);
   });
 
   it('gives a single faulty replica every kind of fault that is on', () => {
-    const { cells } = view(scene({ faulty: 1, kinds: [...faultKinds] })).lanes[2]!;
-    expect(cells.map((cell) => cell?.struckBy)).toContain('wrong-value');
+    const { cells } = viewOf(voting({ faulty: 1, kinds: [...faultKinds] })).lanes[2]!;
+    expect(cells.map((cell) => cell?.injectedFault)).toContain('wrong-value');
     expect(cells.filter((cell) => cell === undefined)).toHaveLength(2);
   });
 
   it('never has more faulty replicas than replicas', () => {
-    expect(change(scene({ replicas: 5, faulty: 5 }), { replicas: 2 }).settings.faulty).toBe(2);
+    expect(changeSettings(voting({ replicas: 5, faulty: 5 }), { replicas: 2 }).settings.faulty).toBe(2);
   });
 });

@@ -1,8 +1,8 @@
 import { useId, useState, type FormEvent } from 'react';
 import { systemFor } from '../../systems/raft/systems.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { readDeed } from '../../features/cluster-lab/command.ts';
-import { asks } from '../../features/cluster-lab/actions.ts';
+import { parseLabCommand } from '../../features/cluster-lab/command.ts';
+import { clientRequest } from '../../features/cluster-lab/actions.ts';
 import { Button, Select } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import styles from './Lab.module.css';
@@ -13,25 +13,25 @@ interface FormProps {
   readonly system: Scenario;
 }
 
-interface AskProps extends FormProps {
+interface ClientCommandFormProps extends FormProps {
   /** The selected server, if there is one. */
   readonly to: NodeId | null;
   readonly client: NodeId;
 }
 
-/** Sends a client’s command to the selected server, or to one that is selected here. */
-export function Ask({ nodes, act, to, system, client }: AskProps) {
-  const [words, setWords] = useState('set x 1');
+/** A form that sends a client's command to the selected server, or to one from its own menu. */
+export function ClientCommandForm({ nodes, act, to, system, client }: ClientCommandFormProps) {
+  const [command, setCommand] = useState('set x 1');
   const [server, setServer] = useState<NodeId>(nodes[0]!);
   const [problem, setProblem] = useState('');
-  const [id, trouble] = [useId(), useId()];
+  const [id, errorId] = [useId(), useId()];
   const receiver = to ?? (nodes.includes(server) ? server : nodes[0]!);
   function send(event: FormEvent) {
     event.preventDefault();
     try {
-      systemFor(system).readCommand?.(words);
+      systemFor(system).readCommand?.(command);
       setProblem('');
-      act([asks(client, words, receiver)]);
+      act([clientRequest(client, command, receiver)]);
     } catch (error) {
       setProblem((error as Error).message);
     }
@@ -43,10 +43,10 @@ export function Ask({ nodes, act, to, system, client }: AskProps) {
         <Field
           id={id}
           data-field="command"
-          value={words}
+          value={command}
           aria-invalid={problem !== ''}
-          aria-describedby={trouble}
-          onChange={({ currentTarget }) => setWords(currentTarget.value)}
+          aria-describedby={errorId}
+          onChange={({ currentTarget }) => setCommand(currentTarget.value)}
         />
         <Select
           aria-label="Server that receives the command"
@@ -60,23 +60,23 @@ export function Ask({ nodes, act, to, system, client }: AskProps) {
         </Select>
         <Button type="submit">Send</Button>
       </div>
-      <p id={trouble} className={styles.trouble} role="alert">
+      <p id={errorId} className={styles.error} role="alert">
         {problem}
       </p>
     </form>
   );
 }
 
-/** Carries out any line of the scenario language. */
-export function Line({ nodes, act, system }: FormProps) {
+/** A form that runs any command of the scenario language. */
+export function ScenarioCommandForm({ nodes, act, system }: FormProps) {
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState('');
-  const [id, trouble] = [useId(), useId()];
-  function carryOut(event: FormEvent) {
+  const [id, errorId] = [useId(), useId()];
+  function submit(event: FormEvent) {
     event.preventDefault();
     try {
       const { readCommand } = systemFor(system);
-      act([readDeed(line, { nodes, readCommand })]);
+      act([parseLabCommand(line, { nodes, readCommand })]);
       setLine('');
       setProblem('');
     } catch (error) {
@@ -84,7 +84,7 @@ export function Line({ nodes, act, system }: FormProps) {
     }
   }
   return (
-    <form className={styles.form} onSubmit={carryOut}>
+    <form className={styles.form} onSubmit={submit}>
       <label htmlFor={id}>Run a scenario command</label>
       <div>
         <Field
@@ -93,12 +93,12 @@ export function Line({ nodes, act, system }: FormProps) {
           value={line}
           placeholder="crash n1 after persist"
           aria-invalid={problem !== ''}
-          aria-describedby={trouble}
+          aria-describedby={errorId}
           onChange={({ currentTarget }) => setLine(currentTarget.value)}
         />
         <Button type="submit">Apply</Button>
       </div>
-      <p id={trouble} className={styles.trouble} role="alert">
+      <p id={errorId} className={styles.error} role="alert">
         {problem}
       </p>
     </form>

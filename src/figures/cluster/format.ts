@@ -1,27 +1,27 @@
 import type { Flight } from '../cluster-state.ts';
-import { nameInWords, summarize } from '../message-summary.ts';
+import { formatMessageName, summarizeMessage } from '../message-summary.ts';
 import type { ServerFrame } from '../raft-state.ts';
 import type { FlightFrame } from './flights.ts';
 import type { NodeFrame } from './frame.ts';
 
-/** `leader`, `down` */
-export function roleInWords({ status, standing, server }: NodeFrame): string {
+/** A node's role and status: `leader`, `follower, paused`, `down`. */
+export function formatRole({ status, role, server }: NodeFrame): string {
   if (status === 'down') return server ? 'down' : 'not started';
-  const role = standing ?? '';
-  return status === 'paused' ? `${role ? `${role}, ` : ''}paused` : role;
+  if (status === 'paused') return role ? `${role}, paused` : 'paused';
+  return role ?? '';
 }
 
-/** `RequestVote of term 3 from n1 to n2: the sender’s log is empty` */
-export function messageInWords({ message, role, from, to, copy }: Flight, fate: FlightFrame['fate']): string {
-  const summary = summarize(message, role);
-  const what = `${nameInWords(summary)}${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
+/** Describes a message in flight: `RequestVote of term 3 from n1 to n2: the sender’s log is empty`. */
+export function formatFlight({ message, role, from, to, copy }: Flight, fate: FlightFrame['fate']): string {
+  const summary = summarizeMessage(message, role);
+  const what = `${formatMessageName(summary)}${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
   const how = { flies: '', waits: `, queued until ${to} resumes`, lost: ', lost' }[fate];
   const says = summary.says === '' || role !== 'message' ? '' : `: ${summary.says}`;
   return `${what}${how}${says}`;
 }
 
-/** `1–3 of term 1, 4 of term 2` */
-export function logInWords({ log: { after, entries } }: ServerFrame): string {
+/** Summarizes a log by term: `1–3 of term 1, 4 of term 2`. */
+export function formatLogTerms({ log: { after, entries } }: ServerFrame): string {
   const runs: { readonly from: number; to: number; readonly term: number }[] = [];
   entries.forEach(({ term }, at) => {
     const index = after.index + at + 1;

@@ -1,17 +1,17 @@
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
-import { log, type Cell, type ReplicaRow, type VoterOpinion } from './model.ts';
-import type { Cents } from './sentences.ts';
-import { euros } from './sentences.ts';
-import styles from './Lanes.module.css';
+import { log, type BalanceCell, type ReplicaRow, type VoterOpinion } from './model.ts';
+import type { Cents } from './describe-decision.ts';
+import { formatEuros } from './describe-decision.ts';
+import styles from './BalanceTable.module.css';
 
-interface LanesProps {
+interface BalanceTableProps {
   readonly lanes: readonly ReplicaRow[];
   readonly truth: readonly Cents[];
   readonly delivered: number;
 }
 
 /** A row for each replica and a column for each log entry: states are comparable only within a column. */
-export function Lanes({ lanes, truth, delivered }: LanesProps) {
+export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
   return (
     <>
       <table className={styles.lanes}>
@@ -31,17 +31,17 @@ export function Lanes({ lanes, truth, delivered }: LanesProps) {
               >
                 <span className={styles.number}>{index + 1}</span>
                 {amount < 0 ? '−' : '+'}
-                {euros(Math.abs(amount))}
+                {formatEuros(Math.abs(amount))}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {lanes.map(({ replica, standing, cells }) => (
-            <tr key={replica} data-standing={standing}>
+          {lanes.map(({ replica, opinion, cells }) => (
+            <tr key={replica} data-standing={opinion}>
               <th scope="row" className={styles.who}>
                 Replica {replica}
-                <span className={styles.standing}>{standingWords[standing]}</span>
+                <span className={styles.standing}>{opinionLabels[opinion]}</span>
               </th>
               {cells.map((cell, index) => (
                 <td key={index}>
@@ -58,7 +58,7 @@ export function Lanes({ lanes, truth, delivered }: LanesProps) {
               <span className={styles.standing}>balance</span>
             </th>
             {log.map((_, index) => (
-              <td key={index}>{truth[index] === undefined ? '' : euros(truth[index])}</td>
+              <td key={index}>{truth[index] === undefined ? '' : formatEuros(truth[index])}</td>
             ))}
           </tr>
         </tfoot>
@@ -70,7 +70,7 @@ export function Lanes({ lanes, truth, delivered }: LanesProps) {
           </span>
           wrong balance
         </li>
-        {Object.entries(strikes).map(([kind, { mark, words }]) => (
+        {Object.entries(faultMarks).map(([kind, { mark, words }]) => (
           <li key={kind}>
             <span className={styles.struck} aria-hidden>
               {mark}
@@ -89,7 +89,7 @@ export function Lanes({ lanes, truth, delivered }: LanesProps) {
   );
 }
 
-const standingWords: Readonly<Record<VoterOpinion, string>> = {
+const opinionLabels: Readonly<Record<VoterOpinion, string>> = {
   agrees: '✓ agrees',
   suspect: '✗ suspect',
   lagging: '… lagging',
@@ -97,13 +97,13 @@ const standingWords: Readonly<Record<VoterOpinion, string>> = {
   undecided: '? undecided',
 };
 
-const strikes = {
+const faultMarks = {
   'wrong-value': { mark: '×', words: 'value corrupted here' },
   'skipped-input': { mark: '–', words: 'command skipped here' },
   'common-bug': { mark: '!', words: 'bug triggered here' },
 } as const;
 
-function Balance({ cell }: { cell: Cell | undefined }) {
+function Balance({ cell }: { cell: BalanceCell | undefined }) {
   if (!cell) {
     return (
       <span className={styles.empty}>
@@ -112,15 +112,15 @@ function Balance({ cell }: { cell: Cell | undefined }) {
       </span>
     );
   }
-  const strike = cell.struckBy && strikes[cell.struckBy];
+  const faultMark = cell.injectedFault && faultMarks[cell.injectedFault];
   return (
     <span className={styles.cell} data-wrong={cell.wrong || undefined}>
-      {euros(cell.balance)}
+      {formatEuros(cell.balance)}
       {cell.wrong && <VisuallyHidden>, wrong</VisuallyHidden>}
-      {strike && (
+      {faultMark && (
         <span className={styles.struck}>
-          <span aria-hidden>{strike.mark}</span>
-          <VisuallyHidden>, {strike.words}</VisuallyHidden>
+          <span aria-hidden>{faultMark.mark}</span>
+          <VisuallyHidden>, {faultMark.words}</VisuallyHidden>
         </span>
       )}
     </span>

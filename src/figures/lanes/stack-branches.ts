@@ -2,17 +2,18 @@ import type { Time } from '../../sim/index.ts';
 import type { Branch, Lanes } from './lanes.ts';
 
 /**
- * Two scenarios in one figure, one above the other.
- * @param drawn draws one scenario. Its last lane is the node that can't tell them apart.
+ * Stacks two scenarios in one figure, to show that a node can't distinguish them.
+ *
+ * @param draw returns the lanes of one scenario. The last lane must be that node's.
  */
-export function beside<Played extends Branch>(
-  alikeUntil: Time,
-  both: readonly [Played, Played],
-  drawn: (evening: Played) => Lanes,
+export function stackBranches<Scenario extends Branch>(
+  indistinguishableUntil: Time,
+  both: readonly [Scenario, Scenario],
+  draw: (branch: Scenario) => Lanes,
 ): Lanes {
-  const [first, second] = both.map((evening): Lanes => {
-    const { lanes, messages } = drawn(evening);
-    const named = (actor: string) => `${actor}, ${evening.name}`;
+  const [first, second] = both.map((branch): Lanes => {
+    const { lanes, messages } = draw(branch);
+    const named = (actor: string) => `${actor}, ${branch.name}`;
     return {
       lanes: lanes.map((lane) => ({
         ...lane,
@@ -26,6 +27,6 @@ export function beside<Played extends Branch>(
   return {
     lanes: [...first.lanes, ...second.lanes],
     messages: [...first.messages, ...second.messages],
-    evenings: { alikeUntil, both },
+    branches: { indistinguishableUntil, both },
   };
 }

@@ -2,7 +2,7 @@ import { Panel } from '../ui/Panel.tsx';
 import styles from './ClusterLab.module.css';
 
 /** Shown until the lab has loaded, and permanently if scripts are disabled. */
-export function Waiting() {
+export function LabPlaceholder() {
   return (
     <Panel className={styles.waiting}>
       The cluster lab simulates Raft servers, their logs and the messages between them. It requires
@@ -11,7 +11,7 @@ export function Waiting() {
   );
 }
 
-export function NotLoaded() {
+export function LabLoadError() {
   return (
     <Panel className={styles.waiting} role="alert">
       The lab didn’t load. Check your connection and reload the page.

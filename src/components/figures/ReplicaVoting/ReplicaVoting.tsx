@@ -1,57 +1,57 @@
 import { useState, type Dispatch, type SetStateAction } from 'react';
-import { PlayButtons, usePlay } from '../inspector/PlayButtons.tsx';
-import stage from '../inspector/stage.module.css';
+import { PlayButtons, useStepper } from '../inspector/PlayButtons.tsx';
+import stage from '../inspector/figure-panel.module.css';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { Lanes } from './Lanes.tsx';
+import { BalanceTable } from './BalanceTable.tsx';
 import {
-  change,
+  changeSettings,
   faultKinds,
   isOver,
-  opening,
-  step,
+  initialState,
+  deliverNext,
   toggleKind,
-  view,
+  viewOf,
   type FaultKind,
-  type Scene,
+  type VotingState,
 } from './model.ts';
-import styles from './ReplicaStage.module.css';
+import styles from './ReplicaVoting.module.css';
 
-const BEAT_MS = 900;
+const stepMs = 900;
 
 /** Replicas, the faults that the learner switches on, and what a voter concludes from the replicas' reports. */
-export function ReplicaStage() {
-  const [scene, setScene] = useState(opening);
-  const play = usePlay({
-    step: () => setScene(step),
-    restart: () => setScene((scene) => ({ ...scene, delivered: 0 })),
-    isOver: isOver(scene),
-    beatMs: BEAT_MS,
+export function ReplicaVoting() {
+  const [voting, setVoting] = useState(initialState);
+  const play = useStepper({
+    step: () => setVoting(deliverNext),
+    restart: () => setVoting((voting) => ({ ...voting, delivered: 0 })),
+    isOver: isOver(voting),
+    stepMs,
   });
-  const { lanes, truth, sentence, truthSentence } = view(scene);
+  const { lanes, truth, sentence, truthSentence } = viewOf(voting);
 
   return (
     <Panel className={stage.stage} aria-label="Replicas and a voter">
-      <Controls scene={scene} setScene={setScene} />
+      <Controls voting={voting} setVoting={setVoting} />
       <div className={styles.verdict}>
-        {/* While it plays, a screen reader would get a new sentence at every beat. */}
+        {/* During playback, a screen reader would announce every step. */}
         <div className={styles.sentences} aria-live={play.playing ? 'off' : 'polite'}>
           <p className={stage.said}>{sentence}</p>
           <p className={stage.aside}>{truthSentence}</p>
         </div>
         <PlayButtons {...play} />
       </div>
-      <Lanes lanes={lanes} truth={truth} delivered={scene.delivered} />
+      <BalanceTable lanes={lanes} truth={truth} delivered={voting.delivered} />
     </Panel>
   );
 }
 
 interface ControlsProps {
-  readonly scene: Scene;
-  readonly setScene: Dispatch<SetStateAction<Scene>>;
+  readonly voting: VotingState;
+  readonly setVoting: Dispatch<SetStateAction<VotingState>>;
 }
 
-function Controls({ scene: { settings }, setScene }: ControlsProps) {
+function Controls({ voting: { settings }, setVoting }: ControlsProps) {
   const { replicas, faulty, kinds, commonBug } = settings;
   return (
     <div className={stage.settings}>
@@ -61,14 +61,14 @@ function Controls({ scene: { settings }, setScene }: ControlsProps) {
           value={replicas}
           min={1}
           max={7}
-          onChange={(replicas) => setScene((scene) => change(scene, { replicas }))}
+          onChange={(replicas) => setVoting((voting) => changeSettings(voting, { replicas }))}
         />
         <Slider
           name="Affected replicas"
           value={faulty}
           min={0}
           max={replicas}
-          onChange={(faulty) => setScene((scene) => change(scene, { faulty }))}
+          onChange={(faulty) => setVoting((voting) => changeSettings(voting, { faulty }))}
         />
       </div>
       <fieldset className={styles.faults}>
@@ -78,14 +78,14 @@ function Controls({ scene: { settings }, setScene }: ControlsProps) {
             <Checkbox
               key={kind}
               checked={kinds.includes(kind)}
-              onChange={() => setScene((scene) => toggleKind(scene, kind))}
+              onChange={() => setVoting((voting) => toggleKind(voting, kind))}
             >
               {kindNames[kind]}
             </Checkbox>
           ))}
           <Checkbox
             checked={commonBug}
-            onChange={() => setScene((scene) => change(scene, { commonBug: !commonBug }))}
+            onChange={() => setVoting((voting) => changeSettings(voting, { commonBug: !commonBug }))}
           >
             same bug in all
           </Checkbox>

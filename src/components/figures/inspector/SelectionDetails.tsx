@@ -1,44 +1,45 @@
 import { memo, useMemo, type ReactNode } from 'react';
 import {
   changesBetween,
-  inOneLine,
+  formatInline,
   prettyPrint,
   maxChanges,
-  shortened,
+  truncate,
   unchangedFields,
-  type Change,
+  type ValueChange,
 } from '../../../lib/data/diff.ts';
 import { frameAt, nodeOf, type NodeFrame } from '../../../figures/cluster/frame.ts';
-import { roleInWords } from '../../../figures/cluster/words.ts';
+import { formatRole } from '../../../figures/cluster/format.ts';
 import type { Flight } from '../../../figures/cluster-state.ts';
-import { allInWords, summarize } from '../../../figures/message-summary.ts';
-import { eventAt, type Moment } from '../../../figures/playhead.ts';
-import { sentenceOf } from '../../../figures/describe-event.ts';
+import { formatMessageSummary, summarizeMessage } from '../../../figures/message-summary.ts';
+import { eventAt, type Playhead } from '../../../figures/playhead.ts';
+import { describeEvent } from '../../../figures/describe-event.ts';
 import type { ServerFrame } from '../../../figures/raft-state.ts';
 import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { formatEntry } from '../../../systems/raft/server-view.ts';
 import { describe } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
-import styles from './Details.module.css';
+import styles from './SelectionDetails.module.css';
 
 /**
- * What the reader has selected in a picture: a node by its name, a message by the number of its flight, or an event.
+ * What the reader has selected in a figure: a node by its name, a message by its flight number, or an event
+ * by its index.
  */
-export type Selection =
+export type InspectorSelection =
   | { readonly kind: 'node'; readonly name: string }
   | { readonly kind: 'message'; readonly number: number }
   | { readonly kind: 'event'; readonly event: number };
 
-interface DetailsProps {
+interface SelectionDetailsProps {
   readonly frames: IndexedTrace;
-  readonly playhead: Moment;
-  readonly selected: Selection | null;
+  readonly playhead: Playhead;
+  readonly selected: InspectorSelection | null;
   readonly onEvent: (event: number) => void;
 }
 
-/** Everything known about the reader's selection or, without one, about the latest event. */
-export function Details({ frames, playhead, selected, onEvent }: DetailsProps) {
+/** The details of the selection or, without one, of the latest event. */
+export function SelectionDetails({ frames, playhead, selected, onEvent }: SelectionDetailsProps) {
   const { event, time } = playhead;
   const node = useMemo(
     () => (selected?.kind === 'node' ? nodeOf(frameAt(frames, { event, time }), selected.name) : undefined),
@@ -65,7 +66,7 @@ interface EventDetailsProps {
   readonly onEvent: (event: number) => void;
 }
 
-/** What happened, the node's state before and after, the message, and its effects. */
+/** An event's description, the node's state before and after it, its message and its effects. */
 const EventDetails = memo(function EventDetails({
   frames,
   event: happened,
@@ -83,7 +84,7 @@ const EventDetails = memo(function EventDetails({
     <>
       <p className={styles.title}>
         <b>{event.at} ms</b>{' '}
-        {sentenceOf(frames, selected, selected === start && happened >= end ? end : undefined)}
+        {describeEvent(frames, selected, selected === start && happened >= end ? end : undefined)}
       </p>
       <div className={styles.columns}>
         <StateChange {...{ trace, selected, event }} />
@@ -101,7 +102,7 @@ const EventDetails = memo(function EventDetails({
             {others.map((each) => (
               <li key={each}>
                 <Button look="link" onClick={() => onEvent(each)}>
-                  {sentenceOf(frames, each)}
+                  {describeEvent(frames, each)}
                 </Button>
               </li>
             ))}
@@ -116,10 +117,10 @@ const dataOf = (event: TraceEvent): unknown =>
   event.kind === 'invoke' ? event.command : event.kind === 'return' ? event.reply : undefined;
 
 function StateChange({ trace, selected, event }: { trace: Trace; selected: number; event: TraceEvent }) {
-  const node = whoKnows(event, trace);
+  const node = statefulNodeOf(event, trace);
   const { before, after } = useMemo(() => {
     if (node === undefined) return { before: null, after: null };
-    if (!isUntouched(event)) return statesAround(trace, selected);
+    if (!leavesStateUnchanged(event)) return statesAround(trace, selected);
     const state = stateOf(trace, node, selected);
     return { before: state, after: state };
   }, [trace, selected, node, event]);
@@ -135,17 +136,15 @@ function StateChange({ trace, selected, event }: { trace: Trace; selected: numbe
         (before === null ? (
           <pre>{prettyPrint(after).join('\n')}</pre>
         ) : (
-          <Whole name={`${node}’s full state`} state={after} />
+          <FullState name={`${node}’s full state`} state={after} />
         ))}
-      {after === null && before !== null && <Whole name={`${node}’s previous state`} state={before} />}
+      {after === null && before !== null && <FullState name={`${node}’s previous state`} state={before} />}
     </section>
   );
 }
 
-/**
- * Something done to a node from outside, or a message lost before it arrived, is not a step of the node's program.
- */
-const isUntouched = ({ kind }: TraceEvent): boolean =>
+/** These events don't run the node's program, so its state stays the same. */
+const leavesStateUnchanged = ({ kind }: TraceEvent): boolean =>
   kind === 'pause' || kind === 'resume' || kind === 'lose' || kind === 'delay' || kind === 'duplicate';
 
 function titleOf(node: string, before: unknown, after: unknown, changes: number): string {
@@ -154,33 +153,33 @@ function titleOf(node: string, before: unknown, after: unknown, changes: number)
   return changes === 0 ? `${node}’s state didn’t change` : `${node}’s state before and after`;
 }
 
-/** Clients and links have no state. */
-function whoKnows(event: TraceEvent, { nodes }: Trace): string | undefined {
+/** The node whose state an event concerns. Clients and links have no state. */
+function statefulNodeOf(event: TraceEvent, { nodes }: Trace): string | undefined {
   if (!('node' in event) || event.kind === 'cut' || event.kind === 'heal') return undefined;
   return nodes.includes(event.node) ? event.node : undefined;
 }
 
-const mostChanges = 40;
+const maxShownChanges = 40;
 
-function Changes({ changes, unchanged }: { changes: readonly Change[]; unchanged: number }) {
+function Changes({ changes, unchanged }: { changes: readonly ValueChange[]; unchanged: number }) {
   return (
     <>
       <ul className={styles.changes}>
-        {changes.slice(0, mostChanges).map((change) => (
+        {changes.slice(0, maxShownChanges).map((change) => (
           <li key={change.path}>
             <span className={styles.path}>{change.path}</span>{' '}
-            {'before' in change && <del>{shortened(inOneLine(change.before), 90)}</del>}
+            {'before' in change && <del>{truncate(formatInline(change.before), 90)}</del>}
             {'before' in change && 'after' in change ? ' → ' : ' '}
-            {'after' in change && <ins>{shortened(inOneLine(change.after), 240)}</ins>}
+            {'after' in change && <ins>{truncate(formatInline(change.after), 240)}</ins>}
             {!('before' in change) && ' (new)'}
             {!('after' in change) && ' (removed)'}
           </li>
         ))}
       </ul>
-      {changes.length > mostChanges && (
+      {changes.length > maxShownChanges && (
         <p className={styles.aside}>
           And {changes.length === maxChanges && 'at least '}
-          {changes.length - mostChanges} more changes.
+          {changes.length - maxShownChanges} more changes.
         </p>
       )}
       {unchanged > 0 && (
@@ -192,7 +191,7 @@ function Changes({ changes, unchanged }: { changes: readonly Change[]; unchanged
   );
 }
 
-function Whole({ name, state }: { name: string; state: unknown }) {
+function FullState({ name, state }: { name: string; state: unknown }) {
   return (
     <details>
       <summary>{name}</summary>
@@ -208,7 +207,7 @@ function MessageDetails({ flight }: { readonly flight: Flight }) {
   return (
     <>
       <p className={styles.title}>
-        {from} to {to}: {allInWords(summarize(message, role))}
+        {from} to {to}: {formatMessageSummary(summarizeMessage(message, role))}
       </p>
       <Facts
         facts={[
@@ -233,7 +232,7 @@ function NodeDetails({ node }: { readonly node: NodeFrame }) {
   return (
     <>
       <p className={styles.title}>
-        {name}: {roleInWords(node)}
+        {name}: {formatRole(node)}
         {status === 'down' && server && '. Its state before the crash:'}
       </p>
       {server ? (
@@ -287,7 +286,7 @@ function Facts({ facts }: { readonly facts: readonly (readonly [string, ReactNod
   );
 }
 
-/** The latest entries, last one first. Earlier ones are committed, or will soon be. */
+/** The newest log entries, newest first. */
 function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: ServerFrame }) {
   const { after, entries } = log;
   const from = Math.max(0, entries.length - shown);

@@ -1,15 +1,15 @@
 import {
   reportsAfter,
   vote,
-  type Decision,
+  type VoteDecision,
   type ReplicaFault,
   type ReplicaGroup,
   type StateMachine,
 } from '../../../systems/voting/index.ts';
-import { sentenceOf, truthOf, type Cents } from './sentences.ts';
+import { describeDecision, describeCorrectness, type Cents } from './describe-decision.ts';
 
 /** What the learner sets: how many replicas, how many of them are faulty, and what goes wrong. */
-export interface Settings {
+export interface VotingSettings {
   readonly replicas: number;
   readonly faulty: number;
   readonly kinds: readonly FaultKind[];
@@ -19,35 +19,35 @@ export interface Settings {
 export const faultKinds = ['wrong-value', 'skipped-input', 'lagging'] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
-export interface Scene {
-  readonly settings: Settings;
+export interface VotingState {
+  readonly settings: VotingSettings;
   /** How many entries of the log have been sent to the replicas. */
   readonly delivered: number;
 }
 
-export const opening: Scene = {
+export const initialState: VotingState = {
   settings: { replicas: 3, faulty: 1, kinds: ['wrong-value'], commonBug: false },
   delivered: 5,
 };
 
 export interface ReplicaRow {
   readonly replica: number;
-  readonly standing: VoterOpinion;
+  readonly opinion: VoterOpinion;
   /** One for each log entry; undefined where the replica has not applied it. */
-  readonly cells: readonly (Cell | undefined)[];
+  readonly cells: readonly (BalanceCell | undefined)[];
 }
 
 /** What the voter concludes about a replica. */
 export type VoterOpinion = 'agrees' | 'suspect' | 'lagging' | 'ahead' | 'undecided';
 
-export interface Cell {
+export interface BalanceCell {
   readonly balance: Cents;
-  /** The state differs from what the log gives. */
+  /** Whether the balance differs from the correct one. */
   readonly wrong: boolean;
-  readonly struckBy?: 'wrong-value' | 'skipped-input' | 'common-bug';
+  readonly injectedFault?: 'wrong-value' | 'skipped-input' | 'common-bug';
 }
 
-export interface View {
+export interface VotingView {
   readonly lanes: readonly ReplicaRow[];
   /** The correct balance after each entry that was sent. */
   readonly truth: readonly Cents[];
@@ -65,24 +65,24 @@ const account: StateMachine<Cents, Command, undefined> = {
 
 export const log: readonly Command[] = [100_00, 40_00, -25_00, 60_00, -80_00, 35_00, -10_00, 55_00];
 
-export const isOver = ({ delivered }: Scene): boolean => delivered === log.length;
+export const isOver = ({ delivered }: VotingState): boolean => delivered === log.length;
 
-export const step = (scene: Scene): Scene =>
-  isOver(scene) ? scene : { ...scene, delivered: scene.delivered + 1 };
+export const deliverNext = (voting: VotingState): VotingState =>
+  isOver(voting) ? voting : { ...voting, delivered: voting.delivered + 1 };
 
 /** Limits the number of faulty replicas to the number of replicas. */
-export function change(scene: Scene, changes: Partial<Settings>): Scene {
-  const settings = { ...scene.settings, ...changes };
-  return { ...scene, settings: { ...settings, faulty: Math.min(settings.faulty, settings.replicas) } };
+export function changeSettings(voting: VotingState, changes: Partial<VotingSettings>): VotingState {
+  const settings = { ...voting.settings, ...changes };
+  return { ...voting, settings: { ...settings, faulty: Math.min(settings.faulty, settings.replicas) } };
 }
 
-export function toggleKind(scene: Scene, kind: FaultKind): Scene {
-  const { kinds } = scene.settings;
+export function toggleKind(voting: VotingState, kind: FaultKind): VotingState {
+  const { kinds } = voting.settings;
   const toggled = faultKinds.filter((each) => (each === kind) !== kinds.includes(each));
-  return change(scene, { kinds: toggled });
+  return changeSettings(voting, { kinds: toggled });
 }
 
-export function view({ settings, delivered }: Scene): View {
+export function viewOf({ settings, delivered }: VotingState): VotingView {
   const faults = faultsOf(settings);
   const group: Group = { machine: account, log, replicas: settings.replicas, faults };
   const truth = histories({ ...group, replicas: 1, faults: [] }, delivered)[0]!;
@@ -93,19 +93,23 @@ export function view({ settings, delivered }: Scene): View {
     const replica = index + 1;
     return {
       replica,
-      standing: standingOf(decision, replica, reports[index]!.position),
+      opinion: opinionOf(decision, replica, reports[index]!.position),
       cells: log.map((_, entry) => {
         const balance = balances[entry];
         if (balance === undefined) return undefined;
-        return { balance, wrong: balance !== truth[entry], struckBy: struckBy(faults, replica, entry + 1) };
+        return {
+          balance,
+          wrong: balance !== truth[entry],
+          injectedFault: injectedFault(faults, replica, entry + 1),
+        };
       }),
     };
   });
   return {
     lanes,
     truth,
-    sentence: sentenceOf(reports, decision, delivered),
-    truthSentence: truthOf(decision, [0, ...truth]),
+    sentence: describeDecision(reports, decision, delivered),
+    truthSentence: describeCorrectness(decision, [0, ...truth]),
   };
 }
 
@@ -122,7 +126,7 @@ function histories(group: Group, delivered: number): Cents[][] {
   return balances;
 }
 
-function standingOf(decision: Decision<Cents>, replica: number, position: number): VoterOpinion {
+function opinionOf(decision: VoteDecision<Cents>, replica: number, position: number): VoterOpinion {
   if (decision.lagging.includes(replica)) return 'lagging';
   if (decision.outcome === 'undecidable') return 'undecided';
   if (decision.suspects.includes(replica)) return 'suspect';
@@ -130,15 +134,15 @@ function standingOf(decision: Decision<Cents>, replica: number, position: number
 }
 
 /**
- * The last replicas of the group are the faulty ones. No two of them go wrong in the same way, because broken disks
- * and operators' mistakes are independent. A common bug is not.
+ * The last replicas of the group are the faulty ones. No two of them fail in the same way, because disk
+ * failures and operator errors are independent. A common bug isn't.
  */
-function faultsOf({ replicas, faulty, kinds, commonBug }: Settings): ReplicaFault<Cents>[] {
-  const sound = replicas - faulty;
-  // Deal the faults like cards, until every faulty replica has a fault and every kind of fault has a replica.
-  const cards = faulty > 0 && kinds.length > 0 ? Math.max(faulty, kinds.length) : 0;
-  const dealt = Array.from({ length: cards }, (_, card) =>
-    fault(kinds[card % kinds.length]!, sound + 1 + (card % faulty), card % faulty),
+function faultsOf({ replicas, faulty, kinds, commonBug }: VotingSettings): ReplicaFault<Cents>[] {
+  const healthy = replicas - faulty;
+  // Assign faults round-robin, until every faulty replica has a fault and every kind of fault has a replica.
+  const faultCount = faulty > 0 && kinds.length > 0 ? Math.max(faulty, kinds.length) : 0;
+  const assigned = Array.from({ length: faultCount }, (_, index) =>
+    fault(kinds[index % kinds.length]!, healthy + 1 + (index % faulty), index % faulty),
   );
   const bug: ReplicaFault<Cents> = {
     replica: 'all',
@@ -146,7 +150,7 @@ function faultsOf({ replicas, faulty, kinds, commonBug }: Settings): ReplicaFaul
     position: bugPosition,
     corrupt: (balance) => balance + 80_00,
   };
-  return commonBug ? [...dealt, bug] : dealt;
+  return commonBug ? [...assigned, bug] : assigned;
 }
 
 /** With the common bug, the withdrawal of 80 is never applied. */
@@ -164,7 +168,11 @@ function fault(kind: FaultKind, replica: number, index: number): ReplicaFault<Ce
   }
 }
 
-function struckBy(faults: readonly ReplicaFault<Cents>[], replica: number, entry: number): Cell['struckBy'] {
+function injectedFault(
+  faults: readonly ReplicaFault<Cents>[],
+  replica: number,
+  entry: number,
+): BalanceCell['injectedFault'] {
   const own = faults.find(
     (each) => each.kind !== 'lagging' && each.replica === replica && each.position === entry,
   );

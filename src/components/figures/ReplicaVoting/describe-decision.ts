@@ -1,21 +1,21 @@
-import type { Decision, Report } from '../../../systems/voting/index.ts';
+import type { VoteDecision, ReplicaReport } from '../../../systems/voting/index.ts';
 
 export type Cents = number;
 
-/** What the voter says, based on the reports alone. */
-export function sentenceOf(
-  reports: readonly Report<Cents>[],
-  decision: Decision<Cents>,
+/** Describes the voter's decision, which is based on the reports alone. */
+export function describeDecision(
+  reports: readonly ReplicaReport<Cents>[],
+  decision: VoteDecision<Cents>,
   delivered: number,
 ): string {
   const size = reports.length;
   if (delivered === 0) return `Nothing has been applied. The balance is 0${size > 1 ? ' everywhere' : ''}.`;
-  const late = aside(decision.lagging, 'lagging');
-  if (decision.outcome === 'undecidable') return `No majority. ${whyUndecidable(reports)}${late}`;
+  const lagging = describeReplicas(decision.lagging, 'lagging');
+  if (decision.outcome === 'undecidable') return `No majority. ${whyUndecidable(reports)}${lagging}`;
 
   const { position, state, suspects } = decision;
   if (size === 1)
-    return `After entry ${position}, the only replica reports ${euros(state)}. There is nothing to compare it with.`;
+    return `After entry ${position}, the only replica reports ${formatEuros(state)}. There is nothing to compare it with.`;
   const agreeing = reports.filter((report) => report.position === position && report.state === state).length;
   const who =
     agreeing === size
@@ -24,22 +24,25 @@ export function sentenceOf(
         : `all ${size} replicas`
       : `${agreeing} of ${size} replicas`;
   const ahead = reports.filter((report) => report.position > position).map(({ replica }) => replica);
-  const asides = aside(suspects, 'suspected to be faulty') + late + aside(ahead, 'ahead of the majority');
-  return `Agreed. After entry ${position}, ${who} report ${euros(state)}.${asides}`;
+  const asides =
+    describeReplicas(suspects, 'suspected to be faulty') +
+    lagging +
+    describeReplicas(ahead, 'ahead of the majority');
+  return `Agreed. After entry ${position}, ${who} report ${formatEuros(state)}.${asides}`;
 }
 
-/** What the voter cannot know: whether its answer is correct. */
-export function truthOf(decision: Decision<Cents>, truth: readonly Cents[]): string {
+/** Says whether the decision is correct, which the voter itself can't know. */
+export function describeCorrectness(decision: VoteDecision<Cents>, truth: readonly Cents[]): string {
   if (decision.outcome === 'undecidable') {
-    return `The correct balance is ${euros(truth.at(-1)!)}, but the voter only sees the reports.`;
+    return `The correct balance is ${formatEuros(truth.at(-1)!)}, but the voter only sees the reports.`;
   }
-  const right = truth[decision.position]!;
-  return decision.state === right
-    ? `The correct balance is ${euros(right)}, so the voter is right.`
-    : `The correct balance is ${euros(right)}. The voter is wrong, and can’t detect it.`;
+  const correct = truth[decision.position]!;
+  return decision.state === correct
+    ? `The correct balance is ${formatEuros(correct)}, so the voter is right.`
+    : `The correct balance is ${formatEuros(correct)}. The voter is wrong, and can’t detect it.`;
 }
 
-export const euros = (cents: Cents): string => String(cents / 100);
+export const formatEuros = (cents: Cents): string => String(cents / 100);
 
 function names(replicas: readonly number[]): string {
   const last = replicas.at(-1);
@@ -47,7 +50,7 @@ function names(replicas: readonly number[]): string {
   return `replicas ${replicas.slice(0, -1).join(', ')} and ${last}`;
 }
 
-function whyUndecidable(reports: readonly Report<Cents>[]): string {
+function whyUndecidable(reports: readonly ReplicaReport<Cents>[]): string {
   const furthest = Math.max(...reports.map(({ position }) => position));
   const there = reports.filter(({ position }) => position === furthest);
   const states = new Set(there.map(({ state }) => state));
@@ -62,7 +65,7 @@ function whyUndecidable(reports: readonly Report<Cents>[]): string {
   return `After entry ${furthest}, there are ${states.size} different balances, and none is reported by ${needed} of ${reports.length}.`;
 }
 
-function aside(replicas: readonly number[], what: string): string {
+function describeReplicas(replicas: readonly number[], what: string): string {
   if (replicas.length === 0) return '';
   const who = names(replicas);
   return ` ${who.charAt(0).toUpperCase()}${who.slice(1)} ${replicas.length === 1 ? 'is' : 'are'} ${what}.`;
