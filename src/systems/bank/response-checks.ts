@@ -87,7 +87,7 @@ export function checkAllAnswered({ events }: Trace): BankViolation | undefined {
     // One response is enough, whichever device receives it.
     if (each.hasResponse || !last.has(key)) last.set(key, each);
   }
-  const unanswered = [...last.values()].find(({ hasResponse: hasResponse }) => !isTold);
+  const unanswered = [...last.values()].find(({ hasResponse }) => !hasResponse);
   if (!unanswered) return undefined;
   const line = readLine(unanswered.text);
   const what =
