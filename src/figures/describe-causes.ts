@@ -8,9 +8,9 @@ import { indexTrace } from './trace-index.ts';
  * its effect on the node.
  */
 export function describeCauses(trace: Trace): readonly string[] {
-  const frames = indexTrace(trace);
+  const indexedTrace = indexTrace(trace);
   return trace.events.flatMap((event, at) =>
-    isCause(event) ? [describeEvent(frames, at, at + 1, formatAsProse)] : [],
+    isCause(event) ? [describeEvent(indexedTrace, at, at + 1, formatAsProse)] : [],
   );
 }
 

@@ -3,8 +3,8 @@ import { describeLatestStep } from './describe-event.ts';
 import { indexedRun } from './testing.ts';
 
 const sentencesOf = (count: number, lines: string, options?: object): string[] => {
-  const frames = indexedRun(count, lines, options);
-  return frames.steps.map(({ end }) => describeLatestStep(frames, end));
+  const indexedTrace = indexedRun(count, lines, options);
+  return indexedTrace.steps.map(({ end }) => describeLatestStep(indexedTrace, end));
 };
 
 describe('the description of a step', () => {
@@ -68,9 +68,9 @@ until 500ms`,
   });
 
   it('describes the latest event in the middle of a step', () => {
-    const frames = indexedRun(3, 'at 100ms fire election of n1\nuntil 120ms');
-    const send = frames.trace.events.findIndex(({ kind }) => kind === 'send');
-    expect(describeLatestStep(frames, send + 1)).toBe('n1 sends RequestVote of term 1 to n2.');
-    expect(describeLatestStep(frames, 0)).toBe('');
+    const indexedTrace = indexedRun(3, 'at 100ms fire election of n1\nuntil 120ms');
+    const send = indexedTrace.trace.events.findIndex(({ kind }) => kind === 'send');
+    expect(describeLatestStep(indexedTrace, send + 1)).toBe('n1 sends RequestVote of term 1 to n2.');
+    expect(describeLatestStep(indexedTrace, 0)).toBe('');
   });
 });

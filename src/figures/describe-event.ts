@@ -7,10 +7,12 @@ import { serverOf, type ServerFrame } from './raft-state.ts';
 import { flightAt, latestStep, stateAfter, type IndexedTrace } from './trace-index.ts';
 
 /** Describes the latest step or, in the middle of one, its latest event. Empty before the first step. */
-export function describeLatestStep(frames: IndexedTrace, event: number): string {
-  const step = frames.steps[latestStep(frames.steps, event)];
+export function describeLatestStep(indexedTrace: IndexedTrace, event: number): string {
+  const step = indexedTrace.steps[latestStep(indexedTrace.steps, event)];
   if (!step) return '';
-  return event < step.end ? describeEvent(frames, event - 1) : describeEvent(frames, step.start, step.end);
+  return event < step.end
+    ? describeEvent(indexedTrace, event - 1)
+    : describeEvent(indexedTrace, step.start, step.end);
 }
 
 /**
@@ -21,17 +23,17 @@ export function describeLatestStep(frames: IndexedTrace, event: number): string 
  * @param formatData formats the contents of messages, to be shown instead of their names
  */
 export function describeEvent(
-  frames: IndexedTrace,
+  indexedTrace: IndexedTrace,
   index: number,
   until = index + 1,
   formatData?: (data: unknown) => string,
 ): string {
-  const event = frames.trace.events[index];
+  const event = indexedTrace.trace.events[index];
   if (!event) return '';
-  const told = mainClause(frames, event, formatData);
+  const told = mainClause(indexedTrace, event, formatData);
   const changes = [
-    ...('node' in event && 'state' in event ? stateChanges(frames, event, index) : []),
-    ...responses(frames, event, index + 1, until),
+    ...('node' in event && 'state' in event ? stateChanges(indexedTrace, event, index) : []),
+    ...responses(indexedTrace, event, index + 1, until),
   ];
   return capitalize(`${told.replace(/\.$/, '')}${changes.length > 0 ? `: it ${joinPhrases(changes)}` : ''}.`);
 }
@@ -62,15 +64,15 @@ function nameInSentence({ id, message, role }: Flight, formatData?: (data: unkno
 
 /** The changes in a Raft server's state, as verb phrases: `advances to term 3`, `votes for n1`. */
 function stateChanges(
-  frames: IndexedTrace,
+  indexedTrace: IndexedTrace,
   event: TraceEvent & { readonly node: string },
   index: number,
 ): string[] {
   const after = serverOf('state' in event ? event.state : null);
   if (!after || event.kind === 'start') return [];
-  const before = serverOf(stateAfter(frames, index).nodes.get(event.node)?.state);
+  const before = serverOf(stateAfter(indexedTrace, index).nodes.get(event.node)?.state);
   if (!before) return [];
-  const clusterSize = frames.trace.nodes.length;
+  const clusterSize = indexedTrace.trace.nodes.length;
   return [
     ...roleChanges(before, after, clusterSize),
     ...logChanges(before.log, after.log),
@@ -83,15 +85,15 @@ function stateChanges(
 }
 
 /** The node's immediate response as a verb phrase, if it's worth mentioning. */
-function responses(frames: IndexedTrace, event: TraceEvent, from: number, until: number): string[] {
-  const told = frames.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
+function responses(indexedTrace: IndexedTrace, event: TraceEvent, from: number, until: number): string[] {
+  const told = indexedTrace.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
   if (event.kind === 'timer' && told > 0 && !isElection(event))
     return [`sends ${formatCount(told, 'message')}`];
   if (event.kind !== 'deliver') return [];
-  const received = flightAt(frames, from - 1);
+  const received = flightAt(indexedTrace, from - 1);
   const isResponse = (flight: Flight | undefined) => flight?.from === event.node && flight.to === event.from;
   for (let at = from; at < until; at++) {
-    const flight = flightAt(frames, at);
+    const flight = flightAt(indexedTrace, at);
     if (!flight || !isResponse(flight)) continue;
     const { kind, says } = summarizeMessage(flight.message, flight.role);
     if (kind === 'refused') return ['rejects the request'];

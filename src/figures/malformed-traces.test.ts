@@ -85,13 +85,13 @@ const withDuplicates = (events: readonly unknown[], place: number) => {
 
 /** Runs every computation that a timeline needs. */
 function draw(trace: Trace): void {
-  const frames = indexTrace(trace);
-  const model = buildTimelineModel(frames);
+  const indexedTrace = indexTrace(trace);
+  const model = buildTimelineModel(indexedTrace);
   for (const isVertical of [false, true]) {
     const layout = computeLayout(model, { width: 500, isVertical, open: 0 });
     drawTimeline(model, layout);
-    axisPosition(layout, model, playheadAfter(frames, 7));
+    axisPosition(layout, model, playheadAfter(indexedTrace, 7));
   }
-  frames.steps.forEach((_, step) => describeStep(model, step));
-  trace.events.forEach((_, event) => describeEvent(frames, event));
+  indexedTrace.steps.forEach((_, step) => describeStep(model, step));
+  trace.events.forEach((_, event) => describeEvent(indexedTrace, event));
 }

@@ -47,20 +47,20 @@ export function eventAt({ steps }: IndexedTrace, event: number): number | null {
  * @param isPaused whether to stop before that step rather than after it
  */
 export function initialPlayhead(
-  frames: IndexedTrace,
+  indexedTrace: IndexedTrace,
   time: Time | undefined,
   find: string | undefined,
   describe: (event: number) => string,
   isPaused = false,
 ): Playhead {
-  if (time === undefined) return isPaused ? startOfRun : playheadAt(frames, frames.until);
+  if (time === undefined) return isPaused ? startOfRun : playheadAt(indexedTrace, indexedTrace.until);
   const found =
     find !== undefined &&
-    frames.steps.find(({ at, start, end }) => {
+    indexedTrace.steps.find(({ at, start, end }) => {
       for (let event = start; at >= time && event < end; event++)
         if (describe(event).includes(find)) return true;
       return false;
     });
-  if (!found) return playheadAt(frames, time);
-  return isPaused ? { event: found.start, time: found.at } : playheadAfter(frames, found.end);
+  if (!found) return playheadAt(indexedTrace, time);
+  return isPaused ? { event: found.start, time: found.at } : playheadAfter(indexedTrace, found.end);
 }

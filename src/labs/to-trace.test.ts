@@ -84,11 +84,11 @@ it('shows when a server crashes, becomes leader and restarts', () => {
   expect(pick('crash')).toMatchObject([{ node: 'n2', at: 495 }]);
   expect(pick('start').at(-1)).toMatchObject({ node: 'n2', at: 3_700 });
   // The lab saw the new leader at 3,595 ms, but a command was stored earlier.
-  const { spells, frames } = buildTimelineModel(indexTrace(trace));
-  const statuses = spells
+  const { statusIntervals, indexedTrace } = buildTimelineModel(indexTrace(trace));
+  const statuses = statusIntervals
     .filter(({ node }) => node.startsWith('n'))
     .map(({ node, from, status, head }) => ({
-      at: frames.steps[from]!.at,
+      at: indexedTrace.steps[from]!.at,
       is: `${node} ${status === 'up' ? (head.says ?? head.role) : status}`,
     }))
     .toSorted((one, other) => one.at - other.at);

@@ -10,20 +10,20 @@ import styles from './Lab.module.css';
 interface BranchComparisonProps {
   readonly futures: ForkedBranches;
   /** The traces of the branch that is shown, and of the other one. */
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly other: IndexedTrace | null;
   readonly goTo: (event: number) => void;
   readonly controller: LabController;
 }
 
 /** Shows where two branches of a run diverge, and lets the reader switch between them or keep one. */
-export function BranchComparison({ futures, frames, other, goTo, controller }: BranchComparisonProps) {
+export function BranchComparison({ futures, indexedTrace, other, goTo, controller }: BranchComparisonProps) {
   const { from, shown } = futures;
   const divergence = useMemo(() => {
     if (other === null) return null;
-    const [first, second] = shown === 'first' ? [frames, other] : [other, frames];
+    const [first, second] = shown === 'first' ? [indexedTrace, other] : [other, indexedTrace];
     return findDivergence(first, second, from.event);
-  }, [frames, other, shown, from.event]);
+  }, [indexedTrace, other, shown, from.event]);
   return (
     <div className={styles.futures}>
       <ButtonPair role="group" aria-label="Compared runs">

@@ -8,16 +8,16 @@ import { Button } from '../ui/Button.tsx';
 import styles from './ClusterList.module.css';
 
 interface ClusterListProps {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly playhead: Playhead;
   readonly selected?: InspectorSelection | null;
   readonly onSelect?: (selected: InspectorSelection | null) => void;
 }
 
 /** The cluster at the playhead as tables and lists: a complete text alternative to the diagram. */
-export function ClusterList({ frames, playhead, selected = null, onSelect }: ClusterListProps) {
+export function ClusterList({ indexedTrace, playhead, selected = null, onSelect }: ClusterListProps) {
   const { event, time } = playhead;
-  const frame = useMemo(() => frameAt(frames, { event, time }), [frames, event, time]);
+  const frame = useMemo(() => frameAt(indexedTrace, { event, time }), [indexedTrace, event, time]);
   return (
     <div className={styles.list}>
       <Servers {...{ frame, selected, onSelect }} />

@@ -46,9 +46,12 @@ export function ClusterView({
   readonly view: LabView;
 }) {
   const { clock, lab } = controller;
-  const { frames } = view.model;
+  const { indexedTrace } = view.model;
   const { cuts, flights } = view.frame;
-  const frame = useMemo(() => clusterFrame(frames, lab.moment, electionTimer), [frames, lab.moment]);
+  const frame = useMemo(
+    () => clusterFrame(indexedTrace, lab.moment, electionTimer),
+    [indexedTrace, lab.moment],
+  );
   return (
     <section className={styles.cluster} aria-label="Cluster diagram">
       <FaultControls view={view} />
@@ -56,7 +59,7 @@ export function ClusterView({
         frame={frame}
         actions={actionsIn(frame)}
         onAction={({ interventions }) => view.act(interventions)}
-        overlay={(layout) => <Network {...{ frames, clock, cuts, layout }} />}
+        overlay={(layout) => <Network {...{ indexedTrace, clock, cuts, layout }} />}
       />
       <VisuallyHidden>
         {cuts.map(({ from, to }) => `The link from ${from} to ${to} is cut. `).join('')}
@@ -102,13 +105,13 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
           <option key={each}>{each}</option>
         ))}
       </Select>
-      {actions.map(({ label, key, description: means, interventions: does }) => (
+      {actions.map(({ label, key, description, interventions }) => (
         // Restart replaces Crash, and keeps its focus.
         <Button
           key={key === 'r' ? 'c' : key}
           aria-label={`${label} ${name}`}
-          title={means}
-          onClick={() => act(does)}
+          title={description}
+          onClick={() => act(interventions)}
         >
           {label}
         </Button>
@@ -118,14 +121,14 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
 }
 
 interface NetworkProps {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly clock: PlayheadStore;
   readonly cuts: readonly CutLink[];
   readonly layout: DiagramLayout;
 }
 
-function Network({ frames, clock, cuts, layout }: NetworkProps) {
-  const { nodes } = frames.trace;
+function Network({ indexedTrace, clock, cuts, layout }: NetworkProps) {
+  const { nodes } = indexedTrace.trace;
   const places = useMemo(() => clusterLayout(nodes.length, layout), [nodes.length, layout]);
   const isCut = (from: number, to: number) =>
     cuts.some((cut) => cut.from === nodes[from] && cut.to === nodes[to]);
@@ -148,14 +151,14 @@ function Network({ frames, clock, cuts, layout }: NetworkProps) {
         <path className={styles.link} d={pathOf(false)} />
         <path className={styles.cut} d={pathOf(true)} data-cuts />
       </svg>
-      <Messages {...{ frames, clock, places, viewBox }} />
+      <Messages {...{ indexedTrace, clock, places, viewBox }} />
     </>
   );
 }
 
 const secondHalf = [0.5, 0.6, 0.7, 0.8, 0.9, 1];
 
-interface MessagesProps extends Pick<NetworkProps, 'frames' | 'clock'> {
+interface MessagesProps extends Pick<NetworkProps, 'indexedTrace' | 'clock'> {
   readonly places: ClusterLayout;
   readonly viewBox: string;
 }
@@ -164,7 +167,7 @@ interface MessagesProps extends Pick<NetworkProps, 'frames' | 'clock'> {
  * The only part that changes on every animation frame. To keep that cheap, it has its own compositing layer and one
  * element for each kind of message, bypasses React, and does nothing in the layout that is hidden.
  */
-function Messages({ frames, clock, places, viewBox }: MessagesProps) {
+function Messages({ indexedTrace, clock, places, viewBox }: MessagesProps) {
   const layer = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const paths = layer.current!.querySelectorAll('path');
@@ -176,7 +179,7 @@ function Messages({ frames, clock, places, viewBox }: MessagesProps) {
     }
     function draw() {
       if (!isShown) return;
-      const traffic = trafficAt(frames, clock.now());
+      const traffic = trafficAt(indexedTrace, clock.now());
       trafficKinds.forEach((kind, index) => {
         const markers = traffic.filter((each) => each.kind === kind).map(markerOf);
         paths[index]!.setAttribute('d', markers.join(''));
@@ -192,7 +195,7 @@ function Messages({ frames, clock, places, viewBox }: MessagesProps) {
       observer.disconnect();
       unsubscribe();
     };
-  }, [frames, clock, places]);
+  }, [indexedTrace, clock, places]);
   return (
     <div ref={layer} className={styles.layer} data-moving>
       <svg className={styles.layer} viewBox={viewBox} aria-hidden>

@@ -15,12 +15,12 @@ import styles from './Lab.module.css';
 interface InspectorTabsProps {
   readonly controller: LabController;
   readonly view: LabView;
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly page: boolean;
 }
 
 /** All details of a run, in tabs. */
-export function InspectorTabs({ controller, view, frames, page }: InspectorTabsProps) {
+export function InspectorTabs({ controller, view, indexedTrace, page }: InspectorTabsProps) {
   const { moment } = controller.lab;
   const { event } = moment;
   const { selected, select, goTo } = view;
@@ -33,16 +33,22 @@ export function InspectorTabs({ controller, view, frames, page }: InspectorTabsP
           {
             name: 'Events',
             show: () => (
-              <EventList {...{ frames, event }} selected={event > 0 ? event - 1 : null} onSelect={toEvent} />
+              <EventList
+                {...{ indexedTrace, event }}
+                selected={event > 0 ? event - 1 : null}
+                onSelect={toEvent}
+              />
             ),
           },
           {
             name: 'Selection',
-            show: () => <SelectionDetails {...{ frames, selected }} playhead={moment} onEvent={toEvent} />,
+            show: () => (
+              <SelectionDetails {...{ indexedTrace, selected }} playhead={moment} onEvent={toEvent} />
+            ),
           },
           {
             name: 'State',
-            show: () => <ClusterList {...{ frames, selected }} playhead={moment} onSelect={select} />,
+            show: () => <ClusterList {...{ indexedTrace, selected }} playhead={moment} onSelect={select} />,
           },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
           { name: 'My server', show: () => <OwnServerPanel controller={controller} /> },

@@ -49,7 +49,7 @@ export function Lab({ opening, own = false, page = false, focused = false }: Lab
         </Notice>
       )}
       {first ? (
-        <LabWorkspace {...{ controller, page, focused }} frames={first} other={second ?? null} />
+        <LabWorkspace {...{ controller, page, focused }} indexedTrace={first} other={second ?? null} />
       ) : (
         <p className={styles.waiting}>{problem === undefined && 'Starting the cluster…'}</p>
       )}
@@ -66,9 +66,9 @@ function useIndexedTrace(trace: Trace | undefined): IndexedTrace | undefined {
   const last = useRef<IndexedTrace>(undefined);
   return useMemo(() => {
     if (!trace) return undefined;
-    const frames = cache.current.get(trace) ?? indexTrace(trace, last.current);
-    cache.current.set(trace, frames);
-    last.current = frames;
-    return frames;
+    const indexedTrace = cache.current.get(trace) ?? indexTrace(trace, last.current);
+    cache.current.set(trace, indexedTrace);
+    last.current = indexedTrace;
+    return indexedTrace;
   }, [trace]);
 }

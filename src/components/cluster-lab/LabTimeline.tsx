@@ -26,21 +26,21 @@ interface LabTimelineProps {
 export function LabTimeline({ controller, view, other }: LabTimelineProps) {
   const { model, selected, select, act } = view;
   const { clock, lab, runOn } = controller;
-  const { frames } = model;
+  const { indexedTrace } = model;
   const behind = useMemo(() => other && buildTimelineModel(other), [other]);
   const target: FaultTarget | null = selected?.kind === 'node' ? { node: selected.name } : null;
   const onSelectTarget = (target: FaultTarget) => {
     if ('node' in target) return select({ kind: 'node', name: target.node });
     // Go back to when the message was sent, because it can only be changed while it's in flight.
-    clock.settle(playheadAt(frames, frames.index.flights[target.flight]!.sentAt));
+    clock.settle(playheadAt(indexedTrace, indexedTrace.index.flights[target.flight]!.sentAt));
     select({ kind: 'message', number: target.flight });
   };
   const actAt = (what: readonly Intervention[], at: Time) => {
-    clock.settle(playheadAt(frames, at));
+    clock.settle(playheadAt(indexedTrace, at));
     act(what);
   };
   return (
-    <section className={styles.run} aria-label={`Run: cluster of ${frames.trace.nodes.length} servers`}>
+    <section className={styles.run} aria-label={`Run: cluster of ${indexedTrace.trace.nodes.length} servers`}>
       <TimelineView
         {...{ model, clock, target }}
         behind={
@@ -60,7 +60,7 @@ export function LabTimeline({ controller, view, other }: LabTimelineProps) {
             aria-label="Time in milliseconds"
             value={Math.floor(lab.moment.time)}
             onChange={({ currentTarget }) =>
-              clock.settle(playheadAt(frames, currentTarget.valueAsNumber || 0))
+              clock.settle(playheadAt(indexedTrace, currentTarget.valueAsNumber || 0))
             }
           />{' '}
           ms

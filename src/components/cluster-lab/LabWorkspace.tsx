@@ -22,7 +22,7 @@ import styles from './Lab.module.css';
 
 interface LabWorkspaceProps {
   readonly controller: LabController;
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   /** The trace of the other branch. */
   readonly other: IndexedTrace | null;
   readonly page: boolean;
@@ -33,15 +33,15 @@ interface LabWorkspaceProps {
 const initialResults = createInvariantMonitor().statuses();
 
 /** The lab's layout: the timeline, the cluster diagram, the actions and the details of the run. */
-export function LabWorkspace({ controller, frames, other, page, focused }: LabWorkspaceProps) {
-  const view = useLabView(controller, frames, other);
+export function LabWorkspace({ controller, indexedTrace, other, page, focused }: LabWorkspaceProps) {
+  const view = useLabView(controller, indexedTrace, other);
   const { element, frame, selected, select, goTo, act, done } = view;
   const { lab, run, scenario } = controller;
   const { branches: futures } = lab;
   const judged = run?.judged ?? initialResults;
   const violations = useMemo(() => violationsIn(judged), [judged]);
   const first = violations[0];
-  const brokenAt = first && frames.trace.events[first.after - 1]?.at;
+  const brokenAt = first && indexedTrace.trace.events[first.after - 1]?.at;
   const chosen = resolveSelection(frame, selected);
   const hunted = useMemo(() => huntIn(scenario), [scenario]);
   const [hasMore, setMore] = useState(false);
@@ -63,12 +63,14 @@ export function LabWorkspace({ controller, frames, other, page, focused }: LabWo
       onKeyDown={onKeyDown}
     >
       <Panel>
-        {futures.kind === 'two' && <BranchComparison {...{ futures, controller, frames, other, goTo }} />}
+        {futures.kind === 'two' && (
+          <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
+        )}
         <div className={styles.views}>
           <LabTimeline {...{ controller, view, other }} />
           {isSecondPass && <ClusterView {...{ controller, view }} />}
         </div>
-        {isSecondPass && <Invariants {...{ judged, goTo }} trace={frames.trace} run={run} />}
+        {isSecondPass && <Invariants {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />}
       </Panel>
       {isSecondPass && (
         <>
@@ -77,7 +79,7 @@ export function LabWorkspace({ controller, frames, other, page, focused }: LabWo
               {...{ chosen, act, done }}
               lab={element}
               onClose={() => select(null)}
-              nodes={frames.trace.nodes}
+              nodes={indexedTrace.trace.nodes}
               cuts={frame.cuts}
               forks={wouldFork(lab)}
               system={scenario}
@@ -96,7 +98,7 @@ export function LabWorkspace({ controller, frames, other, page, focused }: LabWo
             {hasMore && !hunted && (
               <SetupPanel scenario={scenario} retry={controller.retry} own={controller.own !== null} />
             )}
-            {hasMore && <InspectorTabs {...{ controller, view, frames, page }} />}
+            {hasMore && <InspectorTabs {...{ controller, view, indexedTrace, page }} />}
           </div>
         </>
       )}

@@ -8,16 +8,20 @@ import type { InspectorSelection } from '../figures/inspector/SelectionDetails.t
 import type { LabController } from './useLab.ts';
 
 /** The reader’s position in a run, their selection, and their last action. */
-export function useLabView(controller: LabController, frames: IndexedTrace, other: IndexedTrace | null) {
+export function useLabView(
+  controller: LabController,
+  indexedTrace: IndexedTrace,
+  other: IndexedTrace | null,
+) {
   const { lab, run, look, act: applyAction } = controller;
   const { moment } = lab;
   const element = useRef<HTMLDivElement>(null);
   const [selected, select] = useState<InspectorSelection | null>(null);
   const [done, setDone] = useState('');
-  const frame = useMemo(() => frameAt(frames, moment), [frames, moment]);
+  const frame = useMemo(() => frameAt(indexedTrace, moment), [indexedTrace, moment]);
   const model = useMemo(
-    () => buildTimelineModel(frames, { behind: other ? buildTimelineModel(other) : undefined }),
-    [frames, other],
+    () => buildTimelineModel(indexedTrace, { behind: other ? buildTimelineModel(other) : undefined }),
+    [indexedTrace, other],
   );
   const goTo = useCallback(
     (event: number) => {

@@ -6,7 +6,8 @@ import { buildTimelineModel } from '../timeline/view-model.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import { frameAt, nodeOf, type ClusterFrame } from './frame.ts';
 
-const frame = (frames: IndexedTrace, time: number): ClusterFrame => frameAt(frames, playheadAt(frames, time));
+const frame = (indexedTrace: IndexedTrace, time: number): ClusterFrame =>
+  frameAt(indexedTrace, playheadAt(indexedTrace, time));
 const flying = (frame: ClusterFrame, from: string, to: string) =>
   frame.flights.filter(({ flight }) => flight.from === from && flight.to === to);
 /** The index of the first event that loses a message between two nodes. */
@@ -15,19 +16,19 @@ const lossOf = (trace: Trace, from: string, to: string) =>
 
 describe('at any moment of a run', () => {
   const trace = runCluster(3, faultyScript);
-  const frames = indexTrace(trace);
+  const indexedTrace = indexTrace(trace);
   const events = trace.events.map((_, index) => index + 1);
 
   it('every node has its last state from the trace', () => {
     for (const event of events)
-      for (const { name, status, state } of frameAt(frames, playheadAfter(frames, event)).nodes)
+      for (const { name, status, state } of frameAt(indexedTrace, playheadAfter(indexedTrace, event)).nodes)
         if (status !== 'down') expect(state).toBe(stateOf(trace, name, event - 1));
   });
 
   it('the messages in flight are those that were sent and have not ended', () => {
     const messages = [...messagesOf(trace).values()];
     for (const event of events) {
-      const { flights } = frameAt(frames, playheadAfter(frames, event));
+      const { flights } = frameAt(indexedTrace, playheadAfter(indexedTrace, event));
       const sent = messages.filter(
         ({ sent, ends }) => sent < event && !ends.some(({ index }) => index < event),
       );
@@ -42,7 +43,7 @@ describe('at any moment of a run', () => {
   it('nodes are down or paused, and links are cut, exactly as the trace says', () => {
     const spans = spansOf(trace);
     for (const event of events) {
-      const { time, nodes, cuts } = frameAt(frames, playheadAfter(frames, event));
+      const { time, nodes, cuts } = frameAt(indexedTrace, playheadAfter(indexedTrace, event));
       const isNow = ({ from, until }: { from: number; until: number | null }) =>
         from < time && (until === null || until > time);
       for (const span of spans.filter(isNow)) {
@@ -54,10 +55,10 @@ describe('at any moment of a run', () => {
   });
 
   it('no message has moved backwards, or past its end', () => {
-    const [travels] = frames.index.flights.filter(({ end }) => end?.lost === null && end.at - 8 > 0);
+    const [travels] = indexedTrace.index.flights.filter(({ end }) => end?.lost === null && end.at - 8 > 0);
     let last = 0;
     for (let time = travels!.sentAt; time < travels!.end!.at; time += 0.5) {
-      const found = frame(frames, time).flights.find(({ flight }) => flight === travels);
+      const found = frame(indexedTrace, time).flights.find(({ flight }) => flight === travels);
       expect(found!.progress).toBeGreaterThanOrEqual(last);
       last = found!.progress;
     }
@@ -70,10 +71,10 @@ describe('at any moment of a run', () => {
     for (let count = 0; count <= trace.events.length; count += 97)
       grown = indexTrace({ ...trace, events: trace.events.slice(0, count) }, grown);
     grown = indexTrace(trace, grown);
-    expect(grown.steps).toEqual(frames.steps);
+    expect(grown.steps).toEqual(indexedTrace.steps);
     for (const event of events.filter((event) => event % 50 === 0))
       expect(frameAt(grown, playheadAfter(grown, event))).toEqual(
-        frameAt(frames, playheadAfter(frames, event)),
+        frameAt(indexedTrace, playheadAfter(indexedTrace, event)),
       );
   });
 
@@ -91,15 +92,15 @@ describe('at any moment of a run', () => {
     const events = [...trace.events.slice(0, 200), { at: 9_000, kind: 'crash', node: 'n1' } as never];
     const other = indexTrace({ ...trace, events }, past);
     expect(nodeOf(frame(other, 9_000), 'n1')!.status).toBe('down');
-    expect(one.steps).toEqual(frames.steps);
+    expect(one.steps).toEqual(indexedTrace.steps);
   });
 });
 
 describe('a server', () => {
-  const frames = indexedRun(3, `${faultFreeScript}until 400ms`);
+  const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
 
   it('is not started before the first event', () => {
-    expect(frameAt(frames, startOfRun).nodes.map(({ status, server }) => [status, server])).toEqual([
+    expect(frameAt(indexedTrace, startOfRun).nodes.map(({ status, server }) => [status, server])).toEqual([
       ['down', null],
       ['down', null],
       ['down', null],
@@ -107,13 +108,13 @@ describe('a server', () => {
   });
 
   it('that is a candidate has its votes', () => {
-    const { server, role } = nodeOf(frame(frames, 105), 'n1')!;
+    const { server, role } = nodeOf(frame(indexedTrace, 105), 'n1')!;
     expect(role).toBe('candidate');
     expect(server).toMatchObject({ currentTerm: 1, votedFor: 'n1', votes: ['n1'] });
   });
 
   it('that is the leader has matchIndex and nextIndex, and its followers have its name', () => {
-    const now = frame(frames, 399);
+    const now = frame(indexedTrace, 399);
     expect(nodeOf(now, 'n1')!.server).toMatchObject({
       role: 'leader',
       commitIndex: 3,
@@ -131,18 +132,21 @@ describe('a server', () => {
   });
 
   it('has its running timers, with the time that is left', () => {
-    const start = frame(frames, 50);
+    const start = frame(indexedTrace, 50);
     for (const { timers } of start.nodes) {
       expect(timers).toHaveLength(1);
       expect(timers[0]).toMatchObject({ name: 'election', setAt: 0, left: timers[0]!.due - 50 });
     }
-    const [leads, follows] = [nodeOf(frame(frames, 390), 'n1')!, nodeOf(frame(frames, 390), 'n2')!];
+    const [leads, follows] = [
+      nodeOf(frame(indexedTrace, 390), 'n1')!,
+      nodeOf(frame(indexedTrace, 390), 'n2')!,
+    ];
     expect(leads.timers.map(({ name }) => name)).toContain('heartbeat');
     expect(follows.timers.map(({ name }) => name)).toEqual(['election']);
   });
 
   it('has a timer whose length shows its time: the shortest fires first', () => {
-    const { nodes } = frame(frames, 50);
+    const { nodes } = frame(indexedTrace, 50);
     const byPortion = [...nodes].sort((a, b) => a.timers[0]!.portion - b.timers[0]!.portion);
     const byTime = [...nodes].sort((a, b) => a.timers[0]!.due - b.timers[0]!.due);
     expect(byPortion.map(({ name }) => name)).toEqual(byTime.map(({ name }) => name));
@@ -180,14 +184,14 @@ describe('a server', () => {
 
 describe('a message', () => {
   it('is half way when half of its time has passed', () => {
-    const frames = indexedRun(3, `${faultFreeScript}until 400ms`);
-    const [vote] = flying(frame(frames, 105), 'n1', 'n2');
+    const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
+    const [vote] = flying(frame(indexedTrace, 105), 'n1', 'n2');
     expect(vote).toMatchObject({ progress: 0.5, fate: 'flies', opacity: 1 });
   });
 
   it('that is lost by chance ends on its way, and fades', () => {
-    const frames = indexedRun(3, `lose message 1 from n1 to n2\n${faultFreeScript}until 400ms`);
-    const shown = (time: number) => flying(frame(frames, time), 'n1', 'n2')[0];
+    const indexedTrace = indexedRun(3, `lose message 1 from n1 to n2\n${faultFreeScript}until 400ms`);
+    const shown = (time: number) => flying(frame(indexedTrace, time), 'n1', 'n2')[0];
     expect(shown(100)).toMatchObject({ progress: 0, fate: 'lost', opacity: 1 });
     expect(shown(107)!.progress).toBeLessThan(0.5);
     expect(shown(107)!.opacity).toBeLessThan(1);
@@ -195,42 +199,44 @@ describe('a message', () => {
   });
 
   it('whose receiver is down is lost when it gets there', () => {
-    const frames = indexedRun(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
-    expect(flying(frame(frames, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
-    expect(flying(frame(frames, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'lost' });
+    const indexedTrace = indexedRun(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
+    expect(flying(frame(indexedTrace, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'lost' });
   });
 
   it('stops where the link is cut', () => {
-    const frames = indexedRun(3, `${faultFreeScript}at 90ms cut n1 -> n2\nuntil 400ms`);
-    expect(flying(frame(frames, 104), 'n1', 'n2')[0]!.progress).toBeCloseTo(0.4);
-    expect(flying(frame(frames, 108), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'lost' });
+    const indexedTrace = indexedRun(3, `${faultFreeScript}at 90ms cut n1 -> n2\nuntil 400ms`);
+    expect(flying(frame(indexedTrace, 104), 'n1', 'n2')[0]!.progress).toBeCloseTo(0.4);
+    expect(flying(frame(indexedTrace, 108), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'lost' });
   });
 
   it('that has already passed the cut is lost where it is', () => {
     const trace = runCluster(3, `${faultFreeScript}at 108ms cut n1 -> n2\nuntil 400ms`);
-    const frames = indexTrace(trace);
+    const indexedTrace = indexTrace(trace);
     expect(lossOf(trace, 'n1', 'n2')).toBeGreaterThan(0);
-    expect(flying(frame(frames, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, fate: 'lost' });
+    expect(flying(frame(indexedTrace, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, fate: 'lost' });
   });
 
   it('waits at a paused node until it resumes', () => {
-    const frames = indexedRun(3, `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`);
-    expect(flying(frame(frames, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
+    const indexedTrace = indexedRun(3, `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`);
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
     for (const time of [115, 150, 179])
-      expect(flying(frame(frames, time), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'waits' });
-    expect(frame(frames, 181).flights.filter(({ fate }) => fate === 'waits')).toEqual([]);
+      expect(flying(frame(indexedTrace, time), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'waits' });
+    expect(frame(indexedTrace, 181).flights.filter(({ fate }) => fate === 'waits')).toEqual([]);
   });
 
   it('is queued while its receiver syncs, and the timeline shows its later effects', () => {
     const slow = 'at 300ms syncs take 100ms on n1\nat 400ms client d sends set z 3 to n1\n';
-    const frames = indexedRun(
+    const indexedTrace = indexedRun(
       3,
       `${faultFreeScript}${slow}at 420ms client e sends set z 4 to n1\nuntil 600ms`,
     );
     const asked = ({ flights }: ClusterFrame) => flights.filter(({ flight }) => flight.role === 'request');
-    expect(asked(frame(frames, 435))).toMatchObject([{ progress: 1, fate: 'waits', flight: { from: 'e' } }]);
-    const { syncs, messages } = buildTimelineModel(frames);
-    const at = (step: number) => frames.steps[step]?.at;
+    expect(asked(frame(indexedTrace, 435))).toMatchObject([
+      { progress: 1, fate: 'waits', flight: { from: 'e' } },
+    ]);
+    const { syncs, messages } = buildTimelineModel(indexedTrace);
+    const at = (step: number) => indexedTrace.steps[step]?.at;
     expect(syncs.map(({ node, from, until }) => [node, at(from), at(until)])).toEqual([
       ['n1', 410, 510],
       ['n1', 510, undefined],
@@ -241,20 +247,23 @@ describe('a message', () => {
   });
 
   it('that the network duplicates is shown twice', () => {
-    const frames = indexedRun(
+    const indexedTrace = indexedRun(
       3,
       `duplicate message 1 from n1 to n2 after 15ms\n${faultFreeScript}until 400ms`,
     );
-    expect(flying(frame(frames, 105), 'n1', 'n2').map(({ flight }) => flight.copy)).toEqual([false, true]);
-    const [copy, ...rest] = flying(frame(frames, 115), 'n1', 'n2');
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2').map(({ flight }) => flight.copy)).toEqual([
+      false,
+      true,
+    ]);
+    const [copy, ...rest] = flying(frame(indexedTrace, 115), 'n1', 'n2');
     expect(copy!.flight.copy).toBe(true);
     expect(rest).toEqual([]);
   });
 
   it('never arrives if the run ends first', () => {
     const trace = runCluster(3, `${faultFreeScript}until 104ms`);
-    const frames = indexTrace(trace, undefined, 150);
-    const [open] = flying(frameAt(frames, { event: trace.events.length, time: 149 }), 'n1', 'n2');
+    const indexedTrace = indexTrace(trace, undefined, 150);
+    const [open] = flying(frameAt(indexedTrace, { event: trace.events.length, time: 149 }), 'n1', 'n2');
     expect(open).toMatchObject({ fate: 'flies' });
     expect(open!.progress).toBeLessThan(1);
   });
@@ -262,10 +271,10 @@ describe('a message', () => {
 
 describe('a client', () => {
   it('has a pending request until it receives the response', () => {
-    const frames = indexedRun(3, `${faultFreeScript}until 400ms`);
-    expect(frame(frames, 205).pendingRequests).toMatchObject([
+    const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
+    expect(frame(indexedTrace, 205).pendingRequests).toMatchObject([
       { client: 'c', request: 1, to: 'n1', since: 200 },
     ]);
-    expect(frame(frames, 399).pendingRequests).toEqual([]);
+    expect(frame(indexedTrace, 399).pendingRequests).toEqual([]);
   });
 });

@@ -44,22 +44,22 @@ export interface TimerFrame extends RunningTimer {
   readonly portion: number;
 }
 
-export function frameAt(frames: IndexedTrace, { event, time }: Playhead): ClusterFrame {
-  const within = Math.max(0, Math.min(event, frames.trace.events.length));
-  return frameOf(frames, stateAfter(frames, within), { event: within, time });
+export function frameAt(indexedTrace: IndexedTrace, { event, time }: Playhead): ClusterFrame {
+  const within = Math.max(0, Math.min(event, indexedTrace.trace.events.length));
+  return frameOf(indexedTrace, stateAfter(indexedTrace, within), { event: within, time });
 }
 
 /** @param state the state after the playhead's events, which can be reused until the next event */
 export function frameOf(
-  frames: IndexedTrace,
+  indexedTrace: IndexedTrace,
   state: TracedClusterState,
   { event, time }: Playhead,
 ): ClusterFrame {
-  const { trace, index } = frames;
+  const { trace, index } = indexedTrace;
   const { messages, time: totalLatency } = index.latencyTotals;
   /** The mean latency of the run's messages. */
   const typicalLatency = messages === 0 ? 10 : Math.max(1, totalLatency / messages);
-  const flights = [...state.flying, ...recentlyLost(frames, event, time - typicalLatency)];
+  const flights = [...state.flying, ...recentlyLost(indexedTrace, event, time - typicalLatency)];
   return {
     event,
     time,

@@ -48,7 +48,7 @@ export interface MessageFrame extends DiagramLabel {
 }
 
 /** The latency of a diagram's network in milliseconds. Whatever takes no time in the simulator stays visible this long. */
-export const hop = 10;
+export const hopLatencyMs = 10;
 
 export function frameOf(architecture: DiagramArchitecture, now: SystemSnapshot): DiagramFrame {
   const { height, boxes, arrows, routes = [], groups = [] } = architecture;
@@ -86,7 +86,7 @@ export function frameOf(architecture: DiagramArchitecture, now: SystemSnapshot):
 function isVisible({ sent, sentAt, end }: Flight, { count, time }: SystemSnapshot): boolean {
   if (sent >= count) return false;
   if (end === null || end.event >= count) return true;
-  return end.lost !== null && end.lost !== 'down' && (time === end.at || time < sentAt + hop);
+  return end.lost !== null && end.lost !== 'down' && (time === end.at || time < sentAt + hopLatencyMs);
 }
 
 function boxFrameOf(box: DiagramBox, now: SystemSnapshot, isLoading: boolean): BoxFrame {
@@ -145,7 +145,7 @@ function transfersOf(box: DiagramBox, { frames, count, time, cluster }: SystemSn
   const { events } = frames.trace;
   const isSyncing = box.kind === 'store' && cluster.nodes.get(node)?.isSyncing;
   for (
-    let index = isSyncing ? 0 : partitionPoint(events, ({ at }) => at < time - hop);
+    let index = isSyncing ? 0 : partitionPoint(events, ({ at }) => at < time - hopLatencyMs);
     index < count;
     index++
   ) {
@@ -166,5 +166,7 @@ function transfersOf(box: DiagramBox, { frames, count, time, cluster }: SystemSn
       if (event.at > 0) add(index, box.read?.(event.disk), id, node, event.at);
     }
   }
-  return transfers.filter(({ sentAt, isLost }) => isSyncing || time < sentAt + hop + (isLost ? 1 : 0));
+  return transfers.filter(
+    ({ sentAt, isLost }) => isSyncing || time < sentAt + hopLatencyMs + (isLost ? 1 : 0),
+  );
 }

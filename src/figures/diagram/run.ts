@@ -9,7 +9,7 @@ import {
 } from '../../sim/index.ts';
 import type { DiagramCase } from './diagram.ts';
 import { nameIn } from './describe.ts';
-import { hop, type DiagramFrame } from './frame.ts';
+import { hopLatencyMs, type DiagramFrame } from './frame.ts';
 
 /** Something that the reader can do in a frame. */
 export interface DiagramAction {
@@ -53,7 +53,7 @@ export function actionsIn(frame: DiagramFrame): readonly DiagramAction[] {
 const settlingTime = 2_000;
 
 const scripted = ({ script, system }: DiagramCase): Scenario =>
-  parseScenario(['seed 1', `latency ${hop}ms`, ...script].join('\n'), system);
+  parseScenario(['seed 1', `latency ${hopLatencyMs}ms`, ...script].join('\n'), system);
 
 /** Clients and operators carry on after the reader has taken over. Everything else in a script is a fault. */
 const carriesOn = ({ kind }: Intervention) => ['request', 'fire', 'network', 'disk', 'clock'].includes(kind);

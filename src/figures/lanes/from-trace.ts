@@ -110,7 +110,7 @@ export function lanesOf(
   );
   /** Whether the message changes its receiver's lane, possibly after a disk sync. */
   const hasEffect = ({ to, end }: Flight): boolean => {
-    const { steps, index } = model.frames;
+    const { steps, index } = model.indexedTrace;
     const states = actors.find(({ name }) => name === to)!.statusIntervals;
     let step = end ? stepOf(steps, end.event) : undefined;
     for (; step !== undefined; step = index.continuations.get(step)) {
@@ -129,7 +129,7 @@ export function lanesOf(
     lanes: actors.map(({ name, statusIntervals: states }): Lane => {
       const downtime = model.statusIntervals.flatMap(({ node, status, from, until }): TimeRange[] => {
         if (node !== name || status === 'up') return [];
-        const at = (step: number) => model.frames.steps[step]?.at ?? Infinity;
+        const at = (step: number) => model.indexedTrace.steps[step]?.at ?? Infinity;
         return [[at(from), at(until)]];
       });
       return {
@@ -323,7 +323,7 @@ const haveSameContent = (some: readonly SummaryCell[], others: readonly SummaryC
 
 /** The messages between the lanes that the caller gives a label, even if they have no effect. */
 function customMessages(
-  { frames }: TimelineModel,
+  { indexedTrace }: TimelineModel,
   {
     names,
     time,
@@ -331,12 +331,12 @@ function customMessages(
     via,
   }: Pick<LanesOptions, 'names' | 'time' | 'via'> & Required<Pick<LanesOptions, 'labelMessage'>>,
 ): readonly LaneMessage[] {
-  const { steps, index } = frames;
+  const { steps, index } = indexedTrace;
   return index.flights.flatMap((flight): LaneMessage[] => {
     const { message, to, end } = flight;
     const words = labelMessage(message);
     const { from, sentAt } =
-      (flight.from === via && flightAt(frames, steps[stepOf(steps, flight.sent)]!.start)) || flight;
+      (flight.from === via && flightAt(indexedTrace, steps[stepOf(steps, flight.sent)]!.start)) || flight;
     if (words === undefined || !(from in names) || !(to in names)) return [];
     if (!end || end.at <= time[0] || end.at > time[1]) return [];
     const at = [Math.max(time[0], sentAt), end.at] as const;

@@ -37,7 +37,7 @@ const lineHeight = 14;
  * Places all text of a figure, horizontally and without overlaps. A label that doesn't fit on its band goes beside it. One that fits nowhere
  * becomes a footnote, unless the same text is already in the figure.
  *
- * @param picture what has happened until `now` (see `until`)
+ * @param figure the lanes up to `now` (see `truncateLanes`)
  * @param marker the center of the handle's marker, which labels avoid
  */
 export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marker?: Point) {

@@ -15,8 +15,8 @@ const numberWords = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seve
  * @param stepIndex an index into the steps of the trace, or -1 before the first step
  */
 export function describeStep(model: TimelineModel, stepIndex: number): string {
-  const step = model.frames.steps[stepIndex];
-  const sync = step && model.frames.trace.events.slice(step.start, step.end).find(isSyncing);
+  const step = model.indexedTrace.steps[stepIndex];
+  const sync = step && model.indexedTrace.trace.events.slice(step.start, step.end).find(isSyncing);
   const wait = sync ? ` ${sync.node} waits for its disk, which takes ${sync.until - sync.at} ms.` : '';
   return `${describeInput(model, stepIndex)}${wait}`;
 }
@@ -24,14 +24,14 @@ export function describeStep(model: TimelineModel, stepIndex: number): string {
 const isSyncing = (event: TraceEvent) => event.kind === 'syncing';
 
 function describeInput(model: TimelineModel, stepIndex: number): string {
-  const { frames } = model;
-  const step = frames.steps[stepIndex];
+  const { indexedTrace } = model;
+  const step = indexedTrace.steps[stepIndex];
   if (!step) return 'Nothing has happened yet.';
-  const input = frames.trace.events[step.start]!;
-  if (!('node' in input)) return describeEvent(frames, step.start, step.end);
+  const input = indexedTrace.trace.events[step.start]!;
+  if (!('node' in input)) return describeEvent(indexedTrace, step.start, step.end);
   const { node, kind } = input;
   const [before, after] = [step.start, step.end].map((event) =>
-    serverOf(stateAfter(frames, event).nodes.get(node)?.state),
+    serverOf(stateAfter(indexedTrace, event).nodes.get(node)?.state),
   );
   if (kind === 'crash' && before?.role === 'leader')
     return `${node} crashes. The followers won’t notice until an election timer fires.`;
@@ -45,7 +45,9 @@ function describeInput(model: TimelineModel, stepIndex: number): string {
     before && after && kind !== 'start'
       ? describeServerChange(model, { node, from, before, after })
       : undefined;
-  return description ?? describeDelivery(model, stepIndex) ?? describeEvent(frames, step.start, step.end);
+  return (
+    description ?? describeDelivery(model, stepIndex) ?? describeEvent(indexedTrace, step.start, step.end)
+  );
 }
 
 interface ServerChange {
@@ -57,10 +59,10 @@ interface ServerChange {
 }
 
 function describeServerChange(
-  { frames }: TimelineModel,
+  { indexedTrace }: TimelineModel,
   { node, from, before, after }: ServerChange,
 ): string | undefined {
-  const all = after.members?.length ?? frames.trace.nodes.length;
+  const all = after.members?.length ?? indexedTrace.trace.nodes.length;
   const votes = (count: number) => `${numberWords[count] ?? count} of ${numberWords[all] ?? all}`;
   const { currentTerm: term, log } = after;
   const isNewTerm = term > before.currentTerm;
@@ -118,13 +120,13 @@ function formatEntryAt(log: ServerFrame['log'], index: number): string {
 
 /** The fallback for any system: describes the message that arrived and how the receiver's summary changed. */
 function describeDelivery(
-  { frames, messages, requests }: TimelineModel,
+  { indexedTrace, messages, requests }: TimelineModel,
   stepIndex: number,
 ): string | undefined {
-  const { start, end } = frames.steps[stepIndex]!;
-  const input = frames.trace.events[start]!;
+  const { start, end } = indexedTrace.steps[stepIndex]!;
+  const input = indexedTrace.trace.events[start]!;
   if (input.kind === 'invoke') return `${input.node} requests “${abbreviateCommand(input.command)}”.`;
-  const flight = frames.index.flights.find(({ end }) => end?.event === start);
+  const flight = indexedTrace.index.flights.find(({ end }) => end?.event === start);
   if (!flight) return undefined;
   const { from, to, end: arrival } = flight;
   const { words } = messages.find((message) => message.flight === flight) ?? messageLabel(flight);
@@ -136,7 +138,7 @@ function describeDelivery(
       : `${from} replies to ${to}: “${words}”.`;
   }
   const [before, after] = [start, end].map((event) =>
-    summarizeNode(stateAfter(frames, event).nodes.get(to)?.state),
+    summarizeNode(stateAfter(indexedTrace, event).nodes.get(to)?.state),
   ) as [DigestedSummary, DigestedSummary];
   return `${to} receives “${words}” from ${from}${describeSummaryChange(before, after)}.`;
 }

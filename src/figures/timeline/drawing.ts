@@ -73,7 +73,7 @@ export function drawTimeline(model: TimelineModel, layout: TimelineLayout): Time
     isVertical ? { x: across, y: along } : { x: along, y: across };
   const positionOfStep = (step: number): number => {
     if (step === Infinity) return layout.length;
-    const { at, start } = model.frames.steps[step] ?? { at: 0, start: -1 };
+    const { at, start } = model.indexedTrace.steps[step] ?? { at: 0, start: -1 };
     return axisPosition(layout, model, { event: start + 1, time: at });
   };
   const lineOf = (name: NodeId, from: number, until: number): readonly LineSegment[] => {

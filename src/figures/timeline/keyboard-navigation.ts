@@ -8,38 +8,40 @@ import type { TimelineModel } from './segments.ts';
  */
 export function playheadAfterKey(
   key: string,
-  { frames, steps }: TimelineModel,
+  { indexedTrace, steps }: TimelineModel,
   now: Playhead,
 ): Playhead | undefined {
   const after = (step: number | undefined) =>
-    playheadAfter(frames, step === undefined ? 0 : frames.steps[step]!.end);
+    playheadAfter(indexedTrace, step === undefined ? 0 : indexedTrace.steps[step]!.end);
   switch (key) {
     case 'ArrowRight':
     case 'ArrowDown': {
-      const next = steps.find((step) => frames.steps[step]!.end > now.event);
-      return next === undefined ? playheadAt(frames, frames.until) : after(next);
+      const next = steps.find((step) => indexedTrace.steps[step]!.end > now.event);
+      return next === undefined ? playheadAt(indexedTrace, indexedTrace.until) : after(next);
     }
     case 'ArrowLeft':
     case 'ArrowUp':
-      return after(steps.findLast((step) => frames.steps[step]!.end < now.event));
+      return after(steps.findLast((step) => indexedTrace.steps[step]!.end < now.event));
     case 'Home':
       return after(undefined);
     case 'End':
-      return playheadAt(frames, frames.until);
+      return playheadAt(indexedTrace, indexedTrace.until);
     default:
       return undefined;
   }
 }
 
 /** The positions just after each failure: of a node, a link, a message or an invariant. In order of time. */
-export function faultsIn({ frames, faults, messages }: TimelineModel): readonly Playhead[] {
+export function faultsIn({ indexedTrace, faults, messages }: TimelineModel): readonly Playhead[] {
   const steps = [
     ...faults.flatMap(({ step, isFailure }) => (isFailure ? [step] : [])),
-    ...messages.flatMap(({ isLost, flight }) => (isLost ? [stepOf(frames.steps, flight.end!.event)] : [])),
+    ...messages.flatMap(({ isLost, flight }) =>
+      isLost ? [stepOf(indexedTrace.steps, flight.end!.event)] : [],
+    ),
   ];
   return [...new Set(steps)]
     .toSorted((one, other) => one - other)
-    .map((step) => playheadAfter(frames, frames.steps[step]!.end));
+    .map((step) => playheadAfter(indexedTrace, indexedTrace.steps[step]!.end));
 }
 
 /** The next fault or, after the last one, the first. Undefined in a run without faults. */

@@ -201,9 +201,9 @@ function verticalLayout(model: TimelineModel, { width, open }: Viewport): Timeli
 function gapsOf({
   segments,
   timePoints,
-  frames,
+  indexedTrace,
 }: TimelineModel): readonly Omit<CollapsedGap, 'start' | 'size'>[] {
-  const { index, until } = frames;
+  const { index, until } = indexedTrace;
   const arrivals = index.flights
     .flatMap(({ end }) => (end && end.lost === null ? [end.at] : []))
     .toSorted((one, other) => one - other);
@@ -258,14 +258,14 @@ const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, numbe
 /** The position of the playhead on the time axis, in pixels. It interpolates between time points. */
 export function axisPosition(
   { timePoints: positions, length }: TimelineLayout,
-  { timePoints, frames }: TimelineModel,
+  { timePoints, indexedTrace }: TimelineModel,
   { event, time }: Playhead,
 ): number {
   const passed =
     partitionPoint(timePoints, ({ at, start }) => at < time || (at === time && start < event)) - 1;
   const [from, to] = [
     timePoints[passed]?.at ?? 0,
-    timePoints[passed + 1]?.at ?? Math.max(frames.until, (timePoints[passed]?.at ?? 0) + 1),
+    timePoints[passed + 1]?.at ?? Math.max(indexedTrace.until, (timePoints[passed]?.at ?? 0) + 1),
   ];
   const [start, end] = [positions[passed] ?? 0, positions[passed + 1] ?? length];
   return to <= from ? start : start + Math.min(1, Math.max(0, (time - from) / (to - from))) * (end - start);
@@ -274,17 +274,17 @@ export function axisPosition(
 /** The playhead for a position on the time axis: the inverse of `axisPosition`. */
 export function playheadAtPosition(
   { timePoints: positions, length }: TimelineLayout,
-  { timePoints, frames }: TimelineModel,
+  { timePoints, indexedTrace }: TimelineModel,
   target: number,
 ): Playhead {
   const passed = partitionPoint(positions, (place) => place <= target) - 1;
   const [from, to] = [
     timePoints[passed]?.at ?? 0,
-    timePoints[passed + 1]?.at ?? Math.max(frames.until, timePoints[passed]?.at ?? 0),
+    timePoints[passed + 1]?.at ?? Math.max(indexedTrace.until, timePoints[passed]?.at ?? 0),
   ];
   const [start, end] = [positions[passed] ?? 0, positions[passed + 1] ?? length];
   const fraction = end <= start ? 0 : Math.min(1, Math.max(0, (target - start) / (end - start)));
-  const moment = playheadAt(frames, from + fraction * (to - from));
+  const moment = playheadAt(indexedTrace, from + fraction * (to - from));
   const next = timePoints[passed + 1];
   // The next time point may be in the same millisecond.
   return next && target < end ? { ...moment, event: Math.min(moment.event, next.start) } : moment;
@@ -320,7 +320,7 @@ export const segmentAt = ({ segments, timePoints }: TimelineModel, { event }: Pl
 
 /** The segment to focus initially. At the end of a run, it's the last one with a notable event. */
 export function initialSegment(model: TimelineModel, opening: Playhead): number {
-  const last = isAtEndOfRun(model.frames, opening)
+  const last = isAtEndOfRun(model.indexedTrace, opening)
     ? model.segments.findLastIndex(({ short }) => short.length > 0)
     : -1;
   return last < 0 ? segmentAt(model, opening) : last;

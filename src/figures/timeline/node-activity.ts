@@ -107,8 +107,8 @@ const statusAfter: Partial<Readonly<Record<TraceEvent['kind'], StatusInterval['s
   start: 'up',
 };
 
-export function nodeActivityOf(frames: IndexedTrace): NodeActivity {
-  const { trace, steps, until } = frames;
+export function nodeActivityOf(indexedTrace: IndexedTrace): NodeActivity {
+  const { trace, steps, until } = indexedTrace;
   const statusIntervals: StatusInterval[] = [];
   const entryChanges: EntryChange[] = [];
   const faults: FaultMark[] = [];
@@ -129,7 +129,7 @@ export function nodeActivityOf(frames: IndexedTrace): NodeActivity {
   const runningTimers = new Map<NodeId, TimerInterval>();
   /** Ends the node's current timer interval, and starts a new one if `due` is given. */
   const resetTimer = (node: NodeId, at: number, due?: Time) => {
-    const [before, moment] = [runningTimers.get(node), playheadAfter(frames, at + 1)];
+    const [before, moment] = [runningTimers.get(node), playheadAfter(indexedTrace, at + 1)];
     if (before) timerIntervals.push({ ...before, until: moment });
     runningTimers.delete(node);
     const { role, term } = current.get(node)?.head ?? {};

@@ -45,7 +45,7 @@ function overlayOf(
   const same = new Set(model.messages.map(keyOf));
   // Map the other run's time points onto this run's axis.
   const timePoints = other.timePoints.map(({ at }) =>
-    axisPosition(layout, model, playheadAt(model.frames, at)),
+    axisPosition(layout, model, playheadAt(model.indexedTrace, at)),
   );
   const { arrows, bars } = drawTimeline(other, { ...layout, timePoints });
   const others = arrows.filter(({ arrow }) => !same.has(keyOf(arrow)));
@@ -94,4 +94,4 @@ const routeOf = ({ flight }: TimelineMessage): string => [flight.from, flight.to
 const keyOf = ({ flight, words, isLost }: TimelineMessage): string =>
   [flight.from, flight.to, words, flight.sentAt, flight.end?.at, isLost].join(' ');
 
-const timeOf = ({ frames }: TimelineModel, step: number) => frames.steps[step]?.at;
+const timeOf = ({ indexedTrace }: TimelineModel, step: number) => indexedTrace.steps[step]?.at;

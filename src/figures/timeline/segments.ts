@@ -13,7 +13,7 @@ import type { MessageLabel } from './message-labels.ts';
  * form. It has no pixel coordinates.
  */
 export interface TimelineModel extends NodeActivity {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly lanes: readonly TimelineLane[];
   readonly messages: readonly TimelineMessage[];
   /** The indexes of the relevant steps. */
@@ -104,9 +104,12 @@ function splitModel(
   model: Omit<TimelineModel, 'segments'>,
   spans: readonly (readonly [number, number])[],
 ): readonly Omit<TimelineModel, 'segments'>[] {
-  const { timePoints, frames } = model;
+  const { timePoints, indexedTrace } = model;
   const segmentOfStep = (step: number) =>
-    partitionPoint(spans, ([from]) => timePoints[from]!.start <= (frames.steps[step]?.start ?? Infinity)) - 1;
+    partitionPoint(
+      spans,
+      ([from]) => timePoints[from]!.start <= (indexedTrace.steps[step]?.start ?? Infinity),
+    ) - 1;
   const divide = <Item>(items: readonly Item[], ...segmentsOf: readonly ((item: Item) => number)[]) => {
     const parts = spans.map((): Item[] => []);
     for (const item of items)
@@ -156,7 +159,7 @@ function busyRanges({
 /** The time points at which a long segment may be split: faults, recoveries, new candidates and requests. */
 function splitPoints({
   timePoints,
-  frames,
+  indexedTrace,
   faults,
   requests,
   statusIntervals,
@@ -166,7 +169,7 @@ function splitPoints({
     ...statusIntervals.flatMap(({ head, from }) => (head.votes === 1 ? [from] : [])),
   ];
   return new Set(
-    steps.flatMap((step) => (step < 0 ? [] : [timePointIndex(timePoints, frames.steps[step]!)])),
+    steps.flatMap((step) => (step < 0 ? [] : [timePointIndex(timePoints, indexedTrace.steps[step]!)])),
   );
 }
 
@@ -213,13 +216,13 @@ function titlesOf(
   to: number,
   captions: readonly SegmentCaption[],
 ): Pick<TimelineSegment, 'title' | 'short'> {
-  const { timePoints, frames, statusIntervals } = model;
+  const { timePoints, indexedTrace, statusIntervals } = model;
   const caption = captions.findLast(({ at }) => at <= timePoints[to]!.at);
   if (caption && (from === 0 || caption.at > timePoints[from - 1]!.at))
     return { title: caption.words, short: [/^\(\w\)/.exec(caption.words)?.[0] ?? caption.words] };
   const [first, end] = [timePoints[from]!.start, timePoints[to + 1]?.start ?? Infinity];
   const isIn = (step: number) => {
-    const start = frames.steps[step]?.start ?? Infinity;
+    const start = indexedTrace.steps[step]?.start ?? Infinity;
     return start >= first && start < end;
   };
   const notable = notableEventsOf(model, isIn)
@@ -246,16 +249,18 @@ function titlesOf(
 /** `x=1 and x=2 are done, n1 crashes` */
 function formatTitle(notable: readonly NotableEvent[]): string {
   const told = new Map<string, Set<string>>();
-  for (const { subject: who, predicate: does } of notable)
-    told.set(does, (told.get(does) ?? new Set()).add(who));
+  for (const { subject, predicate } of notable)
+    told.set(predicate, (told.get(predicate) ?? new Set()).add(subject));
   return [...told]
-    .map(([does, all]) => `${formatList([...all])} ${all.size > 1 ? plural(does) : does}`.trim())
+    .map(([predicate, all]) =>
+      `${formatList([...all])} ${all.size > 1 ? plural(predicate) : predicate}`.trim(),
+    )
     .join(', ');
 }
 
 /** `is done` → `are done`, `crashes` → `crash` */
-const plural = (does: string): string =>
-  does
+const plural = (predicate: string): string =>
+  predicate
     .replace(/^is\b/, 'are')
     .replace(/^crashes\b/, 'crash')
     .replace(/^(\w+)s\b/, '$1');

@@ -39,11 +39,11 @@ export function timePointsOf({ steps }: IndexedTrace, stepIndexes: readonly numb
 export function mergeTimePoints(
   timePoints: readonly TimePoint[],
   others: readonly TimePoint[],
-  frames: IndexedTrace,
+  indexedTrace: IndexedTrace,
 ): readonly TimePoint[] {
   const known = new Set(timePoints.map(({ at }) => at));
-  const more = new Set(others.flatMap(({ at }) => (known.has(at) || at > frames.until ? [] : [at])));
-  const added = [...more].map((at): TimePoint => ({ at, start: playheadAt(frames, at).event }));
+  const more = new Set(others.flatMap(({ at }) => (known.has(at) || at > indexedTrace.until ? [] : [at])));
+  const added = [...more].map((at): TimePoint => ({ at, start: playheadAt(indexedTrace, at).event }));
   return [...timePoints, ...added].toSorted((one, other) => one.at - other.at || one.start - other.start);
 }
 

@@ -16,13 +16,13 @@ describe('election timer intervals', () => {
   ])(
     'in %s expire when a node becomes a candidate, and have the color of the leader that reset them',
     (path) => {
-      const { timerIntervals, statusIntervals, frames } = modelOf(path);
+      const { timerIntervals, statusIntervals, indexedTrace } = modelOf(path);
       const expired = timerIntervals.filter(({ hue, until, due }) => hue !== undefined && until.time >= due);
       expect(expired.length).toBeGreaterThan(0);
       for (const { node, until, hue } of expired) {
         expect(hue).toMatch(/^term \d+$/);
         const next = statusIntervals.find(
-          (interval) => interval.node === node && frames.steps[interval.from]?.at === until.time,
+          (interval) => interval.node === node && indexedTrace.steps[interval.from]?.at === until.time,
         );
         expect(next?.head.role).toBe('stands');
       }

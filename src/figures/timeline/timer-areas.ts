@@ -31,7 +31,7 @@ const minAreaWidth = 12;
  */
 export function timerAreas(model: TimelineModel, layout: TimelineLayout): readonly TimerArea[] {
   const maxTimeoutMs = Math.max(...model.timerIntervals.map(({ due, from }) => due - from.time));
-  const areas: { node: NodeId; hue: string | undefined; levels: TimerSample[]; isNarrow: boolean }[] = [];
+  const areas: { node: NodeId; hue: string | undefined; samples: TimerSample[]; isNarrow: boolean }[] = [];
   const latest = new Map<NodeId, (typeof areas)[number]>();
   for (const timer of model.timerIntervals) {
     const { node, hue } = timer;
@@ -40,20 +40,20 @@ export function timerAreas(model: TimelineModel, layout: TimelineLayout): readon
     const [start, end] = [samples[0]!, samples.at(-1)!];
     const isNarrow = end.at - start.at < minAreaWidth;
     const before = latest.get(node);
-    if (isNarrow && before?.isNarrow && before.hue === hue && start.at - before.levels.at(-1)!.at < 1)
-      before.levels.splice(
+    if (isNarrow && before?.isNarrow && before.hue === hue && start.at - before.samples.at(-1)!.at < 1)
+      before.samples.splice(
         -1,
         1,
-        ...(start.at - before.levels.at(-2)!.at < minAreaWidth / 3 ? [] : [start]),
+        ...(start.at - before.samples.at(-2)!.at < minAreaWidth / 3 ? [] : [start]),
         end,
       );
     else {
-      const area = { node, hue, levels: samples, isNarrow };
+      const area = { node, hue, samples, isNarrow };
       areas.push(area);
       latest.set(node, area);
     }
   }
-  return areas.map(({ node, hue, levels: samples }) => {
+  return areas.map(({ node, hue, samples }) => {
     const { at: row, timerHeight } = layout.lanes.get(node)!;
     const point = ({ at, left }: TimerSample): Point => {
       const height = (left / maxTimeoutMs) * timerHeight;

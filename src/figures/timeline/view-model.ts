@@ -23,15 +23,15 @@ interface TimelineOptions {
 
 /** Selects the relevant steps and messages of a trace, and groups them into lanes and segments. */
 export function buildTimelineModel(
-  frames: IndexedTrace,
+  indexedTrace: IndexedTrace,
   { behind, hidden = [], showsAll = false }: TimelineOptions = {},
 ): TimelineModel {
-  const { steps, index, trace } = frames;
+  const { steps, index, trace } = indexedTrace;
   const captions = trace.script.flatMap(({ at, says }) =>
     says === undefined || exerciseMarker.test(says) ? [] : [{ at, words: says }],
   );
-  const activity = nodeActivityOf(frames);
-  const relevant = showsAll ? new Set(index.flights) : relevantMessages(frames, activity.changes);
+  const activity = nodeActivityOf(indexedTrace);
+  const relevant = showsAll ? new Set(index.flights) : relevantMessages(indexedTrace, activity.changes);
   const flights = index.flights.filter((flight) => relevant.has(flight));
   const endStepOf = ({ end }: Flight) => (end ? stepOf(steps, end.event) : steps.length - 1);
   const all = [
@@ -42,9 +42,13 @@ export function buildTimelineModel(
   const shownSteps = showsAll
     ? steps.map((_, step) => step)
     : [...new Set(all)].filter((step) => step >= 0).toSorted((one, other) => one - other);
-  const timePoints = mergeTimePoints(timePointsOf(frames, shownSteps), behind?.timePoints ?? [], frames);
+  const timePoints = mergeTimePoints(
+    timePointsOf(indexedTrace, shownSteps),
+    behind?.timePoints ?? [],
+    indexedTrace,
+  );
   const messages = flights.map((flight): TimelineMessage => {
-    const label = labelInContext(frames, flight);
+    const label = labelInContext(indexedTrace, flight);
     return {
       ...label,
       flight,
@@ -69,12 +73,21 @@ export function buildTimelineModel(
     ...trace.nodes.map((name): TimelineLane => ({
       name,
       kind: 'node',
-      ...maxHeaderSize(frames, name),
+      ...maxHeaderSize(indexedTrace, name),
       isActive: busy.has(name),
     })),
   ].filter(({ name }) => !hidden.includes(name));
   const commands = commandsIn(activity);
-  const model = { ...activity, frames, lanes, messages, steps: shownSteps, timePoints, commands, showsAll };
+  const model = {
+    ...activity,
+    indexedTrace,
+    lanes,
+    messages,
+    steps: shownSteps,
+    timePoints,
+    commands,
+    showsAll,
+  };
   return { ...model, segments: segmentsOf(model, captions) };
 }
 
@@ -82,10 +95,10 @@ export function buildTimelineModel(
  * The label of a message. A stale-term rejection also shows the newer term, because that's what makes the old
  * leader step down.
  */
-function labelInContext(frames: IndexedTrace, flight: Flight): MessageLabel {
+function labelInContext(indexedTrace: IndexedTrace, flight: Flight): MessageLabel {
   const label = messageLabel(flight);
   if (label.tone !== 'no') return label;
-  const original = flightAt(frames, frames.steps[stepOf(frames.steps, flight.sent)]!.start);
+  const original = flightAt(indexedTrace, indexedTrace.steps[stepOf(indexedTrace.steps, flight.sent)]!.start);
   if (!original || !isStaleTermRejection(original, flight)) return label;
   return {
     ...label,

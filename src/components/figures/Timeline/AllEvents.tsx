@@ -11,16 +11,16 @@ import { Tabs } from '../../ui/Tabs.tsx';
  * one.
  */
 export function AllEvents({
-  frames,
+  indexedTrace,
   clock,
 }: {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly clock: PlayheadStore;
 }) {
   const now = useSettled(clock);
-  const { steps } = frames;
+  const { steps } = indexedTrace;
   const [clicked, setClicked] = useState<number>();
-  const latest = eventAt(frames, now.event);
+  const latest = eventAt(indexedTrace, now.event);
   // The selected event stays selected until the playhead leaves its step.
   const isWithin =
     clicked !== undefined && latest !== null && stepOf(steps, clicked) === stepOf(steps, latest);
@@ -28,9 +28,9 @@ export function AllEvents({
   const select = useCallback(
     (event: number) => {
       setClicked(event);
-      clock.settle(playheadAfter(frames, frames.steps[stepOf(frames.steps, event)]!.end));
+      clock.settle(playheadAfter(indexedTrace, indexedTrace.steps[stepOf(indexedTrace.steps, event)]!.end));
     },
-    [clock, frames],
+    [clock, indexedTrace],
   );
   return (
     <Tabs
@@ -38,13 +38,13 @@ export function AllEvents({
       panels={[
         {
           name: 'Text description',
-          show: () => <EventList {...{ frames, selected }} event={now.event} onSelect={select} />,
+          show: () => <EventList {...{ indexedTrace, selected }} event={now.event} onSelect={select} />,
         },
         {
           name: 'Event',
           show: () => (
             <SelectionDetails
-              {...{ frames }}
+              {...{ indexedTrace }}
               playhead={now}
               selected={selected === null ? null : { kind: 'event', event: selected }}
               onEvent={select}

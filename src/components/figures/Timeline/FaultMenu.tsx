@@ -48,28 +48,28 @@ interface ActionListProps extends Pick<FaultMenuProps, 'onAct'> {
 
 export const ActionList = ({ actions, onAct, hasKeys = false }: ActionListProps) => (
   <ul className={styles.actions}>
-    {actions.map(({ label, key, description: means, interventions: does }) => (
+    {actions.map(({ label, key, description, interventions }) => (
       <li key={label}>
-        <Button aria-keyshortcuts={hasKeys ? key : undefined} onClick={() => onAct(does)}>
+        <Button aria-keyshortcuts={hasKeys ? key : undefined} onClick={() => onAct(interventions)}>
           {label}
         </Button>{' '}
-        {means}
+        {description}
       </li>
     ))}
   </ul>
 );
 
 function nodeMenu(
-  { frames }: TimelineModel,
+  { indexedTrace }: TimelineModel,
   event: number,
   node: NodeId,
 ): { title: string; actions: readonly LabAction[] } {
-  const { nodes, cuts } = stateAfter(frames, event);
+  const { nodes, cuts } = stateAfter(indexedTrace, event);
   const { status, timers, state } = nodes.get(node)!;
-  const others = frames.trace.nodes.filter((other) => other !== node);
+  const others = indexedTrace.trace.nodes.filter((other) => other !== node);
   const chosen: SelectedServer = {
     node,
-    nodes: frames.trace.nodes,
+    nodes: indexedTrace.trace.nodes,
     status,
     isCutOff: others.length > 0 && others.every((other) => cuts.has(`${node} ${other}`)),
     isMember: null,

@@ -35,7 +35,7 @@ export const RowHeaders = memo(function RowHeaders({
   chosen,
   onChoose,
 }: RowHeadersProps) {
-  const { nodes } = stateAfter(model.frames, event);
+  const { nodes } = stateAfter(model.indexedTrace, event);
   const columns = columnsOf([...nodes.values()].map(({ state }) => summarizeNode(state)));
   const { isVertical } = layout;
   return (
@@ -84,7 +84,7 @@ export const RowHeaders = memo(function RowHeaders({
                 {summary.votes !== undefined &&
                   node.status === 'up' &&
                   (space.isColumn || space.width > 110) && (
-                    <Votes of={model.frames.trace.nodes.length} got={summary.votes} />
+                    <Votes of={model.indexedTrace.trace.nodes.length} got={summary.votes} />
                   )}
               </span>
               {lane.isActive &&
@@ -271,8 +271,8 @@ interface ClientProps {
   readonly space: Space;
 }
 
-function Client({ model: { requests, frames }, lane: { name }, event, style, space }: ClientProps) {
-  const step = latestStep(frames.steps, event);
+function Client({ model: { requests, indexedTrace }, lane: { name }, event, style, space }: ClientProps) {
+  const step = latestStep(indexedTrace.steps, event);
   const last = requests.findLast((request) => request.client === name && request.step <= step);
   const isDone = last !== undefined && last.responseStep <= step;
   return (

@@ -15,7 +15,7 @@ export const StepList = ({ model, currentStep, onStep }: StepListProps) => (
     {model.steps.map((step) => (
       <li key={step} aria-current={step === currentStep ? 'step' : undefined}>
         <button type="button" onClick={() => onStep(step)}>
-          <span>{model.frames.steps[step]!.at} ms</span> {describeStep(model, step)}
+          <span>{model.indexedTrace.steps[step]!.at} ms</span> {describeStep(model, step)}
         </button>
       </li>
     ))}

@@ -99,25 +99,30 @@ export function Timeline(props: TimelineProps) {
     () => (otherTrace ? buildTimelineModel(indexTrace(otherTrace, undefined, until)) : undefined),
     [otherTrace, until],
   );
-  const frames = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
+  const indexedTrace = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
   const [panel, setPanel] = useState(panels.find(({ isOpen }) => isOpen)?.name);
   const showsAll = panel === allEventsPanel;
   const model = useMemo(
-    () => buildTimelineModel(frames, { behind: other, hidden, showsAll }),
-    [frames, other, hidden, showsAll],
+    () => buildTimelineModel(indexedTrace, { behind: other, hidden, showsAll }),
+    [indexedTrace, other, hidden, showsAll],
   );
   const [clock] = useState(() =>
-    createAnimatedStore(initialPlayhead(frames, at, find, (event) => describeEvent(frames, event), isPaused)),
+    createAnimatedStore(
+      initialPlayhead(indexedTrace, at, find, (event) => describeEvent(indexedTrace, event), isPaused),
+    ),
   );
-  const [shown, setShown] = useState(frames);
+  const [shown, setShown] = useState(indexedTrace);
   const lastFaultAt = useRef<Time>(0);
   // The trace has changed, so recompute the playhead from its time. It must not be before the fault that was
   // just injected.
-  if (shown !== frames) {
-    setShown(frames);
+  if (shown !== indexedTrace) {
+    setShown(indexedTrace);
     const isAtEnd = isAtEndOfRun(shown, clock.now());
     clock.setSilently(
-      playheadAt(frames, isAtEnd ? frames.until : Math.max(clock.now().time, lastFaultAt.current)),
+      playheadAt(
+        indexedTrace,
+        isAtEnd ? indexedTrace.until : Math.max(clock.now().time, lastFaultAt.current),
+      ),
     );
     lastFaultAt.current = 0;
   }
@@ -156,7 +161,7 @@ export function Timeline(props: TimelineProps) {
       <Panels
         open={panel}
         onOpen={setPanel}
-        event={eventAt(frames, now.event) ?? 0}
+        event={eventAt(indexedTrace, now.event) ?? 0}
         panels={[
           {
             name: 'What happened',
@@ -164,7 +169,7 @@ export function Timeline(props: TimelineProps) {
               <StepList
                 model={model}
                 currentStep={latestRelevantStep(model, now)}
-                onStep={(step) => clock.settle(playheadAfter(frames, frames.steps[step]!.end))}
+                onStep={(step) => clock.settle(playheadAfter(indexedTrace, indexedTrace.steps[step]!.end))}
               />
             ),
           },
@@ -172,7 +177,7 @@ export function Timeline(props: TimelineProps) {
             name: allEventsPanel,
             show: () => (
               <Suspense fallback={<p>Loading events…</p>}>
-                <AllEvents {...{ frames, clock }} />
+                <AllEvents {...{ indexedTrace, clock }} />
               </Suspense>
             ),
           },
@@ -184,8 +189,8 @@ export function Timeline(props: TimelineProps) {
 }
 
 /** A fault in a message applies when it's sent, and a fault in a node just after the playhead. */
-const faultTime = ({ frames }: TimelineModel, target: FaultTarget, { time }: Playhead): Time =>
-  'flight' in target ? frames.index.flights[target.flight]!.sentAt : Math.floor(time) + 1;
+const faultTime = ({ indexedTrace }: TimelineModel, target: FaultTarget, { time }: Playhead): Time =>
+  'flight' in target ? indexedTrace.index.flights[target.flight]!.sentAt : Math.floor(time) + 1;
 
 interface PanelsProps {
   readonly panels: readonly TimelinePanel[];

@@ -67,7 +67,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
     onSelect,
     children,
   } = props;
-  const { frames } = model;
+  const { indexedTrace } = model;
   const { isVertical, length, breadth } = layout;
   const element = useRef<HTMLDivElement>(null);
   const descriptionId = useId();
@@ -124,7 +124,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
       aria-label="Time"
       aria-describedby={descriptionId}
       aria-valuemin={0}
-      aria-valuemax={frames.until}
+      aria-valuemax={indexedTrace.until}
       aria-valuenow={Math.floor(now.time)}
       aria-valuetext={`${Math.floor(now.time)} ms. ${words}`}
       onKeyDown={onKeyDown}

@@ -70,7 +70,7 @@ export function TimelineView(props: TimelineViewProps) {
     onAct,
     children,
   } = props;
-  const { frames } = model;
+  const { indexedTrace } = model;
   const now = useSettled(clock);
   const [opening, setOpening] = useState(now);
   // The lab only moves to its initial position once the run has been simulated that far.
@@ -111,8 +111,8 @@ export function TimelineView(props: TimelineViewProps) {
   useEffect(() => {
     // Once the reader has made a prediction, reveal the next step. On a narrow page, scrolling reveals it.
     if (wasPaused.current && !isPaused && !isVertical) {
-      const next = frames.steps.find(({ end }) => end > clock.now().event);
-      clock.settle(playheadAfter(frames, next?.end ?? Infinity));
+      const next = indexedTrace.steps.find(({ end }) => end > clock.now().event);
+      clock.settle(playheadAfter(indexedTrace, next?.end ?? Infinity));
       setOpening(clock.now());
     }
     wasPaused.current = isPaused;
@@ -176,5 +176,5 @@ export function TimelineView(props: TimelineViewProps) {
 export const rowHeaderWidth = (width: number): number => (width < 900 ? 218 : 262);
 
 /** The index of the latest relevant step, which skips heartbeats, or -1 before the first. */
-export const latestRelevantStep = ({ steps, frames }: TimelineModel, { event }: Playhead): number =>
-  steps[partitionPoint(steps, (step) => frames.steps[step]!.start < event) - 1] ?? -1;
+export const latestRelevantStep = ({ steps, indexedTrace }: TimelineModel, { event }: Playhead): number =>
+  steps[partitionPoint(steps, (step) => indexedTrace.steps[step]!.start < event) - 1] ?? -1;

@@ -30,7 +30,7 @@ export function useTimelinePlayback({ model, layout, clock, element, isEndless }
   const [wanted, setWanted] = useState(false);
   const isMotionReduced = useReducedMotion();
   const inView = useInView(element);
-  const over = isAtEndOfRun(model.frames, useSettled(clock));
+  const over = isAtEndOfRun(model.indexedTrace, useSettled(clock));
   const isPlaying = wanted && (isEndless || !over);
   const latestModel = useRef(model);
   latestModel.current = model;
@@ -39,9 +39,11 @@ export function useTimelinePlayback({ model, layout, clock, element, isEndless }
   useEffect(() => {
     if (!isRunning || !isMotionReduced) return;
     const timer = setInterval(() => {
-      const { frames, steps } = latestModel.current;
-      const next = steps.find((step) => frames.steps[step]!.end > clock.now().event);
-      clock.settle(playheadAfter(frames, next === undefined ? Infinity : frames.steps[next]!.end));
+      const { indexedTrace, steps } = latestModel.current;
+      const next = steps.find((step) => indexedTrace.steps[step]!.end > clock.now().event);
+      clock.settle(
+        playheadAfter(indexedTrace, next === undefined ? Infinity : indexedTrace.steps[next]!.end),
+      );
     }, stepMs);
     return () => clearInterval(timer);
   }, [isRunning, isMotionReduced, clock]);
@@ -51,7 +53,7 @@ export function useTimelinePlayback({ model, layout, clock, element, isEndless }
   useAnimationFrames(isRunning && !isMotionReduced, (elapsedMs) => {
     const to = advance(model, layout, clock.now(), elapsedMs);
     // Nobody can read 60 descriptions per second.
-    if (++frameCount.current % settleFrames === 0 || isAtEndOfRun(model.frames, to)) clock.settle(to);
+    if (++frameCount.current % settleFrames === 0 || isAtEndOfRun(model.indexedTrace, to)) clock.settle(to);
     else clock.animateTo(to);
   });
 

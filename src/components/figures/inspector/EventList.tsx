@@ -5,7 +5,7 @@ import { Button, ButtonRow } from '../../ui/Button.tsx';
 import styles from './EventList.module.css';
 
 interface EventListProps {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   /** The number of events that have happened. */
   readonly event: number;
   /** The event that the reader has selected. */
@@ -19,8 +19,13 @@ const pageSize = 30;
  * A paginated list of a run's steps and their events. It follows the playhead until the reader selects
  * another page. It's memoized, because playback renders more often than events happen.
  */
-export const EventList = memo(function EventList({ frames, event, selected, onSelect }: EventListProps) {
-  const { steps, trace } = frames;
+export const EventList = memo(function EventList({
+  indexedTrace,
+  event,
+  selected,
+  onSelect,
+}: EventListProps) {
+  const { steps, trace } = indexedTrace;
   const latest = latestStep(steps, event);
   const playheadPage = Math.floor(Math.max(0, latest) / pageSize);
   const [selectedPage, setSelectedPage] = useState<{ readonly from: number; readonly to: number }>();
@@ -44,7 +49,7 @@ export const EventList = memo(function EventList({ frames, event, selected, onSe
             aria-current={first + index === latest ? 'step' : undefined}
           >
             <StepEvents
-              {...{ frames, step, onSelect }}
+              {...{ indexedTrace, step, onSelect }}
               selected={selected !== null && step.start <= selected && selected < step.end ? selected : null}
             />
           </li>
@@ -65,13 +70,15 @@ export const EventList = memo(function EventList({ frames, event, selected, onSe
   );
 });
 
-type StepProps = Pick<EventListProps, 'frames' | 'selected' | 'onSelect'> & { readonly step: TraceStep };
+type StepProps = Pick<EventListProps, 'indexedTrace' | 'selected' | 'onSelect'> & {
+  readonly step: TraceStep;
+};
 
 /** A program can send thousands of messages in one step. */
 const maxEventsPerStep = 50;
 
 /** Memoized, because describing the events takes most of the rendering time. */
-const StepEvents = memo(function StepEvents({ frames, step, selected, onSelect }: StepProps) {
+const StepEvents = memo(function StepEvents({ indexedTrace, step, selected, onSelect }: StepProps) {
   const { at, start, end } = step;
   const shownCount = Math.min(maxEventsPerStep, end - start);
   return (
@@ -80,7 +87,7 @@ const StepEvents = memo(function StepEvents({ frames, step, selected, onSelect }
       <span>
         {Array.from({ length: shownCount }, (_, nth) => start + nth).map((event) => (
           <button key={event} type="button" aria-pressed={event === selected} onClick={() => onSelect(event)}>
-            {describeEvent(frames, event)}
+            {describeEvent(indexedTrace, event)}
           </button>
         ))}
         {shownCount < end - start && `And ${end - start - shownCount} more events at the same time.`}

@@ -32,34 +32,35 @@ export type InspectorSelection =
   | { readonly kind: 'event'; readonly event: number };
 
 interface SelectionDetailsProps {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   readonly playhead: Playhead;
   readonly selected: InspectorSelection | null;
   readonly onEvent: (event: number) => void;
 }
 
 /** The details of the selection or, without one, of the latest event. */
-export function SelectionDetails({ frames, playhead, selected, onEvent }: SelectionDetailsProps) {
+export function SelectionDetails({ indexedTrace, playhead, selected, onEvent }: SelectionDetailsProps) {
   const { event, time } = playhead;
   const node = useMemo(
-    () => (selected?.kind === 'node' ? nodeOf(frameAt(frames, { event, time }), selected.name) : undefined),
-    [frames, event, time, selected],
+    () =>
+      selected?.kind === 'node' ? nodeOf(frameAt(indexedTrace, { event, time }), selected.name) : undefined,
+    [indexedTrace, event, time, selected],
   );
   if (node) return <NodeDetails node={node} />;
-  const flight = selected?.kind === 'message' ? frames.index.flights[selected.number] : undefined;
+  const flight = selected?.kind === 'message' ? indexedTrace.index.flights[selected.number] : undefined;
   if (flight) return <MessageDetails flight={flight} />;
-  const shown = selected?.kind === 'event' ? selected.event : eventAt(frames, event);
+  const shown = selected?.kind === 'event' ? selected.event : eventAt(indexedTrace, event);
   if (shown === null)
     return (
       <p className={styles.aside} data-nothing>
         Nothing has happened yet. Select something on the timeline, or click Step.
       </p>
     );
-  return <EventDetails key={shown} {...{ frames, onEvent, event }} selected={shown} />;
+  return <EventDetails key={shown} {...{ indexedTrace, onEvent, event }} selected={shown} />;
 }
 
 interface EventDetailsProps {
-  readonly frames: IndexedTrace;
+  readonly indexedTrace: IndexedTrace;
   /** The number of events that have happened. */
   readonly event: number;
   readonly selected: number;
@@ -68,12 +69,12 @@ interface EventDetailsProps {
 
 /** An event's description, the node's state before and after it, its message and its effects. */
 const EventDetails = memo(function EventDetails({
-  frames,
+  indexedTrace,
   event: happened,
   selected,
   onEvent,
 }: EventDetailsProps) {
-  const { trace, steps, index } = frames;
+  const { trace, steps, index } = indexedTrace;
   const event = trace.events[selected]!;
   const { start, end } = steps[stepOf(steps, selected)] ?? { start: selected, end: selected + 1 };
   const others = Array.from({ length: end - start }, (_, nth) => start + nth).filter(
@@ -84,7 +85,7 @@ const EventDetails = memo(function EventDetails({
     <>
       <p className={styles.title}>
         <b>{event.at} ms</b>{' '}
-        {describeEvent(frames, selected, selected === start && happened >= end ? end : undefined)}
+        {describeEvent(indexedTrace, selected, selected === start && happened >= end ? end : undefined)}
       </p>
       <div className={styles.columns}>
         <StateChange {...{ trace, selected, event }} />
@@ -102,7 +103,7 @@ const EventDetails = memo(function EventDetails({
             {others.map((each) => (
               <li key={each}>
                 <Button look="link" onClick={() => onEvent(each)}>
-                  {describeEvent(frames, each)}
+                  {describeEvent(indexedTrace, each)}
                 </Button>
               </li>
             ))}
