@@ -34,7 +34,7 @@ export interface DemoLegend {
   readonly pending?: string;
   /** A check mark (`isNewlyDurable`). By default "committed". */
   readonly safe?: string;
-  /** A dotted outline (`off`). By default "down", or "paused" if the lane says so. */
+  /** A dotted outline (`downtime`). By default "down", or "paused" if the lane says so. */
   readonly off?: string;
   /** Arrows. By default "message". */
   readonly message?: string;

@@ -98,12 +98,12 @@ export default {
         return { lanes: lanes.map((lane) => withTimer(lane)), messages };
 
         function withTimer(lane: Lane): Lane {
-          const { name, bands: holds } = lane;
+          const { name, bands } = lane;
           const roles = leaderBands(lane, time).map((band) => ({ ...band, layer: lower }));
           const timerSamples = timerLevel(trace.events, { node: name, timer: 'election', maxMs: 300 }, time);
           return {
             ...lane,
-            bands: [...holds.map((band) => ({ ...band, hue: 'good' as const, layer: upper })), ...roles],
+            bands: [...bands.map((band) => ({ ...band, hue: 'good' as const, layer: upper })), ...roles],
             level: {
               name: 'time left on the election timer',
               hue: 1,

@@ -11,7 +11,7 @@ const subscribe = (listener: () => void) => progressReader().subscribe(listener)
 /** Remembers in this browser whether Previous and Next follow the core module instead of the whole course. */
 export function followCoreModule(isOn: boolean): void {
   progressReader().saveSetting(coreSetting, isOn);
-  pageStore().tell();
+  pageStore().notify();
 }
 
 /**

@@ -8,13 +8,13 @@ import {
   type Lane,
   type Lanes,
 } from '../../../figures/lanes/lanes.ts';
+import type { Point } from '../../../figures/geometry.ts';
 import {
   arrowsOf,
   bandBox,
   cutLinesOf,
   type LaneArrow,
   type LanesLayout,
-  type Point,
 } from '../../../figures/lanes/layout.ts';
 import type { Time } from '../../../sim/index.ts';
 import styles from './LanesDiagram.module.css';
@@ -141,7 +141,7 @@ interface LaneProps {
 }
 
 function LaneShapes({
-  lane: { bands: holds, level, downtime: off = [] },
+  lane: { bands: laneBands, level, downtime: off = [] },
   nth: index,
   places,
   other,
@@ -174,10 +174,10 @@ function LaneShapes({
           <path className={styles.top} d={`M${outline(level)}`} />
         </g>
       )}
-      {holds.map((band, index) => (
+      {laneBands.map((band, index) => (
         <rect key={index} className={styles.band} {...tinted(band)} {...rect(band)} />
       ))}
-      {(other ? differingBands(holds, other.bands) : []).map((band, index) => (
+      {(other ? differingBands(laneBands, other.bands) : []).map((band, index) => (
         <rect
           key={index}
           className={styles.strip}
@@ -251,7 +251,7 @@ interface LanesLegendProps extends Pick<LanesDiagramProps, 'picture' | 'now'> {
 /** The legend. It lists only the marks that the figure has used up to `now`, so that it gives nothing away. */
 export function LanesLegend({ picture, now, legend = {}, otherName }: LanesLegendProps) {
   const { lanes } = truncateLanes(picture, now);
-  const bands = lanes.flatMap(({ bands: holds }) => holds);
+  const bands = lanes.flatMap(({ bands: laneBands }) => laneBands);
   const messages = picture.messages.filter(({ at }) => at[0] < now);
   const off = lanes.filter(({ downtime: off }) => off?.length);
   const isPaused = off.every(({ statuses }) => statuses?.some(({ words }) => words === 'paused'));

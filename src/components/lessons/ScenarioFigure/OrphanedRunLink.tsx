@@ -2,7 +2,7 @@ import { Suspense, useEffect, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import { late } from '../../ui/lazy.ts';
 import { Notice } from '../../ui/Notice.tsx';
-import type { SharedRun } from './link.ts';
+import type { SharedFigureRun } from './link.ts';
 import { runHashPrefix } from './link-prefix.ts';
 
 const Figure = late(() =>
@@ -17,7 +17,7 @@ const Figure = late(() =>
  */
 export function OrphanedRunLink() {
   const { hash } = useLocation();
-  const [found, setFound] = useState<SharedRun | { readonly problem: string }>();
+  const [found, setFound] = useState<SharedFigureRun | { readonly problem: string }>();
   useEffect(() => {
     setFound(undefined);
     if (!hash.startsWith(runHashPrefix)) return;

@@ -6,12 +6,12 @@ import { runHashPrefix } from './link-prefix.ts';
  * A run in the hash of a link: the title of its figure and the text of its scenario, which includes the seed and the
  * script.
  */
-export interface SharedRun {
+export interface SharedFigureRun {
   readonly figure: string;
   readonly text: string;
 }
 
-const format: HashFormat<SharedRun> = {
+const format: HashFormat<SharedFigureRun> = {
   name: runHashPrefix,
   noun: 'run',
   schema: v.object({ figure: v.string(), text: v.string() }),
@@ -21,7 +21,7 @@ const format: HashFormat<SharedRun> = {
  * Encodes a run as a URL hash. @throws Error with a message for the reader if the scenario is too long for a
  * link
  */
-export const runHash = (run: SharedRun) => writeHash(run, format);
+export const runHash = (run: SharedFigureRun) => writeHash(run, format);
 
 /**
  * @throws Error with a message for the reader if the link is malformed, truncated, corrupted, too long, or
