@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { collectAnswers, type Answers } from '../../src/features/exercise/answers.ts';
+import { collectSolutions, type SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';
-import type { NoRun, Run } from '../../src/features/cluster-lab/engine.ts';
-import type { RunProgram } from '../../src/features/exercise/answers.ts';
+import type { EngineFailure, EngineRun } from '../../src/features/cluster-lab/engine.ts';
+import type { RunProgram } from '../../src/features/exercise/run-in-sandbox.ts';
 import { violationsIn } from '../../src/features/cluster-lab/invariant-monitor.ts';
-import { nodeExercise } from '../../src/features/exercise/stored.ts';
-import { createAnswerEngine } from '../../src/features/cluster-lab/answer-engine.ts';
+import { raftNodeExercise } from '../../src/features/exercise/saved-solutions.ts';
+import { createSolutionEngine } from '../../src/features/cluster-lab/solution-engine.ts';
 import { openRunner } from '../../src/features/cli/program-runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
 
@@ -22,11 +22,11 @@ const scenario = parseScenario(
   systemFor({ system: 'raft', nodes: [] }),
 );
 
-const runAnswer = (answer: string, until = 1_000, of: Scenario = scenario, parts: Answers = {}) =>
-  new Promise<Run | NoRun>((resolve) => {
-    const turns = { now: () => 0, later: () => () => {} };
-    const open = async () => ({ ...parts, [nodeExercise]: answer });
-    createAnswerEngine(open, run, resolve, turns).want(of, until);
+const runAnswer = (answer: string, until = 1_000, of: Scenario = scenario, parts: SolutionSources = {}) =>
+  new Promise<EngineRun | EngineFailure>((resolve) => {
+    const turns = { now: () => 0, schedule: () => () => {} };
+    const open = async () => ({ ...parts, [raftNodeExercise]: answer });
+    createSolutionEngine(open, run, resolve, turns).runUntil(of, until);
   });
 
 const theCourses = `
@@ -36,7 +36,7 @@ export const raftNode = raftServer(keyValues, { isRead });
 
 describe('the learner’s node on the stage', () => {
   it('gives exactly the same run as the course’s node if it behaves in the same way', async () => {
-    const own = (await runAnswer(theCourses)) as Run;
+    const own = (await runAnswer(theCourses)) as EngineRun;
     const { until } = own.recording;
     const watched = watchScenario(systemFor(scenario), scenario);
     watched.goOn(until);
@@ -46,7 +46,9 @@ describe('the learner’s node on the stage', () => {
   });
 
   it('has the interface that the exercise asks for', async () => {
-    const { recording, judged } = (await runAnswer(readSolution(nodeExercise, root))) as Run;
+    const { recording, judged } = (await runAnswer(
+      readReferenceSolution(raftNodeExercise, root),
+    )) as EngineRun;
     expect(violationsIn(judged)).toEqual([]);
     expect(recording.trace.events.some(({ kind }) => kind === 'return')).toBe(true);
   });
@@ -57,7 +59,7 @@ describe('the learner’s node on the stage', () => {
       '{ isRead, preVote: false, rules: { grantVote: () => true } }',
     );
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runAnswer(generous, 1_000, split)) as Run;
+    const { judged } = (await runAnswer(generous, 1_000, split)) as EngineRun;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
   });
 
@@ -75,17 +77,21 @@ describe('the learner’s node on the stage', () => {
 ${theCourses.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote: generous } }')}`;
     const part = 'export const generous = () => true;';
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runAnswer(withPart, 1_000, split, { 'raft/grant-vote': part })) as Run;
+    const { judged } = (await runAnswer(withPart, 1_000, split, { 'raft/grant-vote': part })) as EngineRun;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
     expect(await runAnswer(withPart)).toMatchObject({
       sentence: expect.stringContaining("imports './grant-vote.ts', which does not exist"),
     });
-    const stored: Answers = { [nodeExercise]: withPart, 'raft/grant-vote': part, 'raft/pre-vote': 'x' };
-    expect(collectAnswers(nodeExercise, (exercise) => stored[exercise])).toEqual({
-      [nodeExercise]: withPart,
+    const stored: SolutionSources = {
+      [raftNodeExercise]: withPart,
+      'raft/grant-vote': part,
+      'raft/pre-vote': 'x',
+    };
+    expect(collectSolutions(raftNodeExercise, (exercise) => stored[exercise])).toEqual({
+      [raftNodeExercise]: withPart,
       'raft/grant-vote': part,
     });
-    expect(collectAnswers(nodeExercise, () => undefined)).toBeUndefined();
+    expect(collectSolutions(raftNodeExercise, () => undefined)).toBeUndefined();
   });
 
   it('that breaks a rule of the world is shown until then', async () => {
@@ -93,7 +99,7 @@ ${theCourses.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote
       init: () => ({ role: 'follower', currentTerm: 0, votedFor: null, log: [], commitIndex: 0, lastApplied: 0 }),
       step: (state) => ({ state, effects: [{ kind: 'shout' }] }),
     };`;
-    const { recording, judged } = (await runAnswer(broken)) as Run;
+    const { recording, judged } = (await runAnswer(broken)) as EngineRun;
     expect(recording.halted).toBe(true);
     expect(violationsIn(judged)[0]).toMatchObject({
       invariant: 'Simulator rules',
@@ -106,7 +112,7 @@ ${theCourses.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote
       'raftServer(keyValues, { isRead })',
       '{ init() { for (;;); }, step() {} }',
     );
-    const { sentence } = (await runAnswer(endless)) as NoRun;
+    const { sentence } = (await runAnswer(endless)) as EngineFailure;
     expect(sentence).toMatch(/loop/);
   });
 });

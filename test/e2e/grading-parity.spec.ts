@@ -9,13 +9,13 @@ import { build } from 'esbuild';
 import { courseModules } from '../../src/grading/compiler/course-modules.ts';
 import {
   exerciseIds,
-  filesOf,
-  importsOf,
-  partsOf,
-  readSolution,
+  exerciseFilePaths,
+  allowedImportsOf,
+  dependenciesOf,
+  readReferenceSolution,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readSuite } from '../../src/grading/cli/suite.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
@@ -28,7 +28,7 @@ import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
 import { buildCourseModule, buildRuntime } from '../../src/plugins/sandbox-bundles.ts';
 import { badInputs } from '../course/bad-input.ts';
 import { lending, lendingCases } from '../course/lending.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { test as base, expect, smoke } from './support/fixtures.ts';
 import { openWebKit, type ScriptablePage } from './support/webkit.ts';
 
@@ -67,12 +67,12 @@ async function bundleGrader(): Promise<Record<string, string>> {
   const client = await build({
     stdin: {
       contents: `
-        import { editorPath, isScenario } from './src/grading/verdict/answer-file.ts';
+        import { editorPath, isScenario } from './src/grading/verdict/solution-paths.ts';
         import { joinTypes } from './src/grading/verdict/type-problems.ts';
         import { partFiles } from './src/grading/verdict/dependencies.ts';
-        import { createLanguage } from './src/grading/typecheck/language.ts';
+        import { createLanguage } from './src/grading/typecheck/language-client.ts';
         import { createRunner } from './src/grading/sandbox/create-runner.ts';
-        import { gradeWithParts } from './src/features/exercise/grade-with-dependencies.ts';
+        import { gradeWithDependencies } from './src/features/exercise/grade-with-dependencies.ts';
         const parts = ${JSON.stringify({ frame, compiler, core, full })};
         const course = ${JSON.stringify(Object.fromEntries(course))};
         const runner = createRunner({
@@ -92,7 +92,7 @@ async function bundleGrader(): Promise<Record<string, string>> {
         const memory = { readPlain: () => null, writePlain() {} };
         window.gradeSubmission = ({ files, parts, ...request }) => {
           const grader = { grade, load: async (exercise) => files[exercise], memory };
-          return gradeWithParts(request, files[request.exercise], parts, grader).typed;
+          return gradeWithDependencies(request, files[request.exercise], parts, grader).typed;
         };`,
       resolveDir: root,
       loader: 'ts',
@@ -127,7 +127,7 @@ const gradeIn = (page: ScriptablePage, submission: Submission): Promise<Verdict>
 
 const filesFor = (exercise: ExerciseId, course: string) =>
   Object.fromEntries(
-    [exercise, ...partsOf(exercise, course)].map((id) => [id, readExerciseFiles(id, course)]),
+    [exercise, ...dependenciesOf(exercise, course)].map((id) => [id, readExerciseFiles(id, course)]),
   );
 
 const ids = exerciseIds(root);
@@ -139,10 +139,14 @@ for (const exercise of ids) {
     async ({ gradingPage }) => {
       const stub = readStub(exercise, root);
       const files = filesFor(exercise, root);
-      const texts = [stub, readSolution(exercise, root), readMistakes(exercise, root)[0]!.text];
+      const texts = [
+        stub,
+        readReferenceSolution(exercise, root),
+        readBuggySolutions(exercise, root)[0]!.text,
+      ];
       // determinism.spec.ts compares whole runs with many seeds.
-      const seed = /\bseeds\b/.test(readText(filesOf(exercise, root).suite)) ? 1 : undefined;
-      const inNode = await gradeAnswers(
+      const seed = /\bseeds\b/.test(readText(exerciseFilePaths(exercise, root).suite)) ? 1 : undefined;
+      const inNode = await gradeSubmissions(
         texts.map((text) => ({ exercise, text, parts: {}, seed })),
         root,
         { reuse: true },
@@ -158,10 +162,10 @@ for (const exercise of ids) {
 const fixture = `${root}/test/course/fixture`;
 
 test('an exercise that imports other solutions gets the same verdict as in Node', async ({ gradingPage }) => {
-  const [stub, answer] = [readStub(lending, fixture), readSolution(lending, fixture)];
+  const [stub, answer] = [readStub(lending, fixture), readReferenceSolution(lending, fixture)];
   const files = filesFor(lending, fixture);
   for (const { name, parts } of lendingCases) {
-    const [inNode] = await gradeAnswers([{ exercise: lending, text: answer, parts }], fixture);
+    const [inNode] = await gradeSubmissions([{ exercise: lending, text: answer, parts }], fixture);
     expect(await gradeIn(gradingPage, { exercise: lending, answer, stub, parts, files }), name).toEqual(
       inNode!.verdict,
     );
@@ -172,9 +176,9 @@ test('invalid code gets the same verdict as in Node, and leaves the page working
   gradingPage,
 }) => {
   const exercise = 'fixture/calculator';
-  const suite = compileSuite(exercise, readSuite(exercise, fixture), importsOf(exercise, fixture));
+  const suite = compileSuite(exercise, readSuite(exercise, fixture), allowedImportsOf(exercise, fixture));
   const files = { [exercise]: { suite } };
-  const inNode = await gradeAnswers(
+  const inNode = await gradeSubmissions(
     badInputs.map(({ answer }) => ({ exercise, text: answer })),
     fixture,
   );

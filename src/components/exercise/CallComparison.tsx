@@ -1,4 +1,4 @@
-import type { Cell, DrawnCall, Outcome } from '../../figures/failed-call.ts';
+import type { CallValue, DrawnCall, DrawnOutcome } from '../../figures/failed-call.ts';
 import styles from './CallComparison.module.css';
 
 /**
@@ -45,9 +45,15 @@ export function CallComparison({ drawn }: { readonly drawn: DrawnCall }) {
   );
 }
 
-const isWrong = ({ answer, after }: Outcome) => [...answer, ...after].some((cell) => cell.isWrong);
+const isWrong = ({ answer, after }: DrawnOutcome) => [...answer, ...after].some((cell) => cell.isWrong);
 
-const Cells = ({ cells, isBare = false }: { readonly cells: readonly Cell[]; readonly isBare?: boolean }) =>
+const Cells = ({
+  cells,
+  isBare = false,
+}: {
+  readonly cells: readonly CallValue[];
+  readonly isBare?: boolean;
+}) =>
   cells.length > 0 && (
     <span className={isBare ? undefined : styles.cells}>
       {cells.map(({ name, text, isWrong }, at) => (

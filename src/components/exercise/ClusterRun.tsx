@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { labHashPrefix } from '../../systems/raft/lab-link.ts';
 import type { Time, Trace } from '../../sim/index.ts';
-import { readLink } from '../../features/cluster-lab/link.ts';
+import { readLabHash } from '../../features/cluster-lab/link.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { engineFor } from '../../features/cluster-lab/engine-for.ts';
 import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
-import { Run } from '../figures/Timeline/Timeline.tsx';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { usePausedRuns } from '../ui/PausedRuns.tsx';
 import styles from './FeedbackPanel.module.css';
 
@@ -26,7 +26,7 @@ export function ClusterRun({ to }: { readonly to: string }) {
   }, [to, isPaused]);
   if (replay === undefined || typeof replay === 'string')
     return <p className={styles.whole}>{replay ?? 'Rerunning this cluster…'}</p>;
-  return <Run isQuiet isLow title="The cluster in this test" {...replay} />;
+  return <Timeline isQuiet isCompact title="The cluster in this test" {...replay} />;
 }
 
 /**
@@ -37,7 +37,7 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
   let close = () => {};
   let isCanceled = false;
   const begin = async () => {
-    const link = await readLink(hash);
+    const link = await readLabHash(hash);
     const solutions = link.own ? savedRaftNode() : null;
     if (isCanceled) return;
     if (solutions === undefined)
@@ -52,7 +52,7 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
       onResult({ trace: run.recording.trace, at: time });
     });
     close = engine.close;
-    engine.want(scenario, time);
+    engine.runUntil(scenario, time);
   };
   begin().catch((error: unknown) => onResult((error as Error).message));
   return () => {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import Link from '@docusaurus/Link';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
-import { learnerFile, isScenario } from '../../grading/verdict/answer-file.ts';
+import { learnerFile, isScenario } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { anchorOf, exercisePath } from '../../features/course/catalogue.ts';
 import type { ExerciseCardSource } from '../../features/exercise/page-data.ts';

@@ -13,7 +13,7 @@ import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import * as client from '../../grading/sandbox/client.ts';
-import { isScenario } from '../../grading/verdict/answer-file.ts';
+import { isScenario } from '../../grading/verdict/solution-paths.ts';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import { verdictSentence } from '../../grading/verdict/messages.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
@@ -104,7 +104,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   );
 
   const solution = useSolution(exercise, isHydrated);
-  const { file, saved, code, text } = solution;
+  const { file, saved, code, text, isTyping } = solution;
   const { files, load } = useExerciseFiles(id, setNotice);
   const isPaused = usePausedRuns();
   const canRun = isHydrated && !isPaused;
@@ -113,20 +113,20 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const isSolved = verdict?.outcome === 'solved';
   const runsLive = canRun && !isHunt && text !== exercise.stub;
   const live = useLiveVerdict(exercise, text, runsLive && !isChecking && !isVerdictCurrent);
-  const {
-    verdict: currentVerdict,
-    tests,
-    failed,
-    isStale,
-  } = selectResults({
-    text,
-    isTyping: solution.isTyping,
-    runsLive,
-    live,
-    checked: verdict,
-    isCheckCurrent: isVerdictCurrent,
-    isChecking,
-  });
+  const results = useMemo(
+    () =>
+      selectResults({
+        text,
+        isTyping,
+        runsLive,
+        live,
+        checked: verdict,
+        isCheckCurrent: isVerdictCurrent,
+        isChecking,
+      }),
+    [text, isTyping, runsLive, live, verdict, isVerdictCurrent, isChecking],
+  );
+  const { verdict: currentVerdict, tests, failed, isStale } = results;
   // A solved exercise shows its alternative solutions, also after a reload.
   useEffect(() => void (isHydrated && isSolved && load()), [isHydrated, isSolved, load]);
   const help = useHelp(verdict, tests, files, load, setNotice, () => dispatch({ type: 'solutionLoaded' }));
@@ -145,7 +145,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const stepFailure = (step: 1 | -1 = 1) =>
     dispatch({ type: 'failureStepped', step, failed, shown: feedback.test });
   const hint = () => {
-    dispatch({ type: 'hintRequested', feedback: feedback });
+    dispatch({ type: 'hintRequested', feedback });
     void help.hint(feedback.test);
   };
   const layout = useColumns(show, {
@@ -189,7 +189,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const { line, note, title: message } = feedback;
   const found = useMemo(
     () => (line === undefined || isStale ? undefined : { text, places: [{ line, message, note }] }),
-    [line, note, says, text, isStale],
+    [line, note, message, text, isStale],
   );
   // Only an explicit check scrolls the editor, because a learner who is typing is looking at another line.
   useEffect(() => {

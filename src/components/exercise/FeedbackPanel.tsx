@@ -5,7 +5,7 @@ import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
 import { extractLink } from '../../grading/verdict/messages.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
-import type { Blank } from '../../features/course/blanks.ts';
+import type { StubBlank } from '../../features/course/blanks.ts';
 import { Button } from '../ui/Button.tsx';
 import { late } from '../ui/lazy.ts';
 import { WithCode } from '../ui/WithCode.tsx';
@@ -38,7 +38,7 @@ interface FeedbackPanelProps {
   readonly onNext: () => void;
   /** Defined only while a check runs. */
   readonly onStop: (() => void) | undefined;
-  readonly onGoToBlank: (blank: Blank) => void;
+  readonly onGoToBlank: (blank: StubBlank) => void;
   /** The simulation or the call playground, if the exercise has one. */
   readonly children: ReactNode;
 }
@@ -125,7 +125,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
 /** A figure of the failure, followed by its full explanation. */
 function FailureDetails({ failure }: { readonly failure: Failure }) {
   const { kind, frame } = failure;
-  const { way: link } = extractLink(failure);
+  const { link } = extractLink(failure);
   const drawn = drawFailure(failure);
   if (kind === 'does-not-compile') return frame !== undefined && <pre className={styles.frame}>{frame}</pre>;
   return (

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react';
-import { learnerFile } from '../../grading/verdict/answer-file.ts';
+import { learnerFile } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { findDevServer } from '../../features/progress/dev-server.ts';
-import { openDisk } from '../../features/progress/file-sync-session.ts';
-import type { DiskState } from '../../features/progress/file-sync.ts';
+import { runFileSyncSession } from '../../features/progress/file-sync-session.ts';
+import type { FileSyncState } from '../../features/progress/file-sync.ts';
 
 /** Under `npm start`, syncs the editor with the exercise's file and shows the status. */
 export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: ExerciseSource }) {
-  const [state, setState] = useState<DiskState>();
+  const [state, setState] = useState<FileSyncState>();
   useEffect(() => {
     const server = findDevServer();
     const closed = new AbortController();
-    if (server) void openDisk(server, { id, stub }, setState, closed.signal);
+    if (server) void runFileSyncSession(server, { id, stub }, setState, closed.signal);
     else setState({ kind: 'lost', why: 'To save to disk, open this page at http://localhost.' });
     return () => closed.abort();
   }, [id, stub]);
@@ -29,7 +29,7 @@ export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: 
   );
 }
 
-function describeStatus(file: string, state: DiskState | undefined): string {
+function describeStatus(file: string, state: FileSyncState | undefined): string {
   switch (state?.kind) {
     case undefined:
       return file;

@@ -2,7 +2,7 @@ import { Suspense, useEffect, useMemo, useRef } from 'react';
 import type { ScenarioTextRun as ScenarioRun } from '../../systems/run-scenario-text.ts';
 import { runText } from '../../systems/registry.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
-import { Run } from '../figures/Timeline/Timeline.tsx';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
 
 interface HuntRunProps {
   readonly text: string;
@@ -27,10 +27,10 @@ export function HuntRun({ text, onFeedback }: HuntRunProps) {
   const { scenario, trace } = run;
   return (
     <Suspense fallback={null}>
-      <Run
+      <Timeline
         key={run.judgement.kind}
         isQuiet
-        isLow
+        isCompact
         trace={trace}
         title="Your scenario on the buggy cluster"
         until={scenario.until ?? 0}

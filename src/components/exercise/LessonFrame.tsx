@@ -54,6 +54,7 @@ export function LessonFrame({ url, anchor, alignsTop = false, hidden }: LessonFr
     });
     return () => cancelAnimationFrame(wait);
     // `hidden` isn't a dependency, so the frame keeps its scroll position when the learner returns.
+    // oxlint-disable-next-line react-hooks/exhaustive-deps
   }, [ready, anchor]);
   return (
     <iframe

@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useMemo, useRef } from 'react';
-import { learnerFile } from '../../grading/verdict/answer-file.ts';
+import { learnerFile } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';

@@ -14,7 +14,7 @@ import {
 } from '../../features/exercise/simulate.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { Boundary } from '../ui/ErrorBoundary.tsx';
-import { Run } from '../figures/Timeline/Timeline.tsx';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
 import { SharedCode } from './SharedCode.tsx';
 import { useSharedRun } from './useSharedRun.ts';
@@ -124,11 +124,11 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
       {shown && (
         <Boundary of={shown} sentence="The timeline for this run can’t be displayed.">
           <Suspense fallback={null}>
-            <Run
+            <Timeline
               // The timeline keeps its position while the learner edits, and resets when the outcome changes.
               key={shown.kind + shown.run.judgement.kind}
               isQuiet
-              isLow
+              isCompact
               trace={shown.run.trace}
               title={system?.about ?? exercise.title}
               at={shown.run.trace.events.at(-1)?.at}

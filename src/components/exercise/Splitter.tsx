@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import clsx from 'clsx';
-import { reading } from '../../features/progress/read-progress.ts';
+import { progressReader } from '../../features/progress/read-progress.ts';
 import styles from './Splitter.module.css';
 
 /** Limits of a pane's size, and the step of an arrow key, in percent of the grid. */
@@ -54,7 +54,7 @@ export function Splitter({ label, orientation, pane, variable, setting, classNam
       ),
     [variable],
   );
-  useLayoutEffect(() => apply(reading().readPaneSize(setting)), [apply, setting]);
+  useLayoutEffect(() => apply(progressReader().readPaneSize(setting)), [apply, setting]);
   useEffect(() => {
     const element = document.getElementById(pane);
     if (!element) return;
@@ -66,7 +66,7 @@ export function Splitter({ label, orientation, pane, variable, setting, classNam
   /** @param percent undefined restores the default */
   function resize(percent: number | undefined) {
     apply(percent);
-    reading().savePaneSize(setting, percent === undefined ? undefined : clamp(percent));
+    progressReader().savePaneSize(setting, percent === undefined ? undefined : clamp(percent));
   }
 
   function onKeyDown(event: KeyboardEvent) {

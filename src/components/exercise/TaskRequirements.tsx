@@ -2,7 +2,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 import { testStateLabels } from '../../grading/verdict/messages.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { partsOfTask } from '../../features/course/task.ts';
+import { splitTask } from '../../features/course/task.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';
 import styles from './TaskRequirements.module.css';
@@ -27,7 +27,7 @@ export function TaskRequirements({
   tests: known,
 }: TaskRequirementsProps) {
   const { task, rules, tests: total } = exercise;
-  const { before, points, after } = useMemo(() => partsOfTask(task), [task]);
+  const { before, points, after } = useMemo(() => splitTask(task), [task]);
   const list = useScrollToFailure(shownTest);
   const tests =
     known.length === total
@@ -107,7 +107,7 @@ const Legend = () => (
 
 const notRun = (name: string): TestVerdict => ({ name, state: 'todo' });
 
-interface RequirementProps extends Pick<TaskRequirementsProps, 'told'> {
+interface RequirementProps extends Pick<TaskRequirementsProps, 'shownTest'> {
   readonly html: string;
   readonly tests: readonly TestVerdict[];
 }

@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
-import type { GradeHandle } from '../../grading/sandbox/runner.ts';
+import type { GradeHandle } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
-import { nameOfText } from '../../features/progress/graded.ts';
+import { hashOfText } from '../../features/progress/stored-verdict.ts';
 import { loadExercise, type ExerciseFiles } from '../../features/exercise/load-exercise.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import type { Mark } from '../../features/progress/versions.ts';
+import type { VersionMark } from '../../features/progress/versions.ts';
 import { createBrowserGrader } from '../../features/exercise/grade-with-types.ts';
 import type { EditableSolution } from './useSolution.ts';
 import { loadFailedMessage, type LoadExerciseFiles } from './useExerciseFiles.ts';
@@ -33,19 +33,20 @@ export function useCheck(
   useEffect(() => () => handle.current?.stop(), [id]);
 
   const saveResult = useCallback(
-    async (result: Verdict, answer: string, startedAt: number) => {
-      setGraded({ verdict: result, at: startedAt, suite, text: nameOfText(answer) });
+    async (result: Verdict, source: string, startedAt: number) => {
+      setGraded({ verdict: result, at: startedAt, suite, text: hashOfText(source) });
       const { outcome, passed, total } = result;
       // Firefox prompts for this permission, so wait until the learner has something to lose.
       if (outcome === 'solved') navigator.storage?.persist?.().catch(() => {});
-      const mark: Mark = outcome === 'solved' ? { what: 'solved' } : { what: 'checked', passed, total };
+      const mark: VersionMark =
+        outcome === 'solved' ? { what: 'solved' } : { what: 'checked', passed, total };
       const draft = await open().catch(() => undefined);
       if (!draft)
         return setNotice(
           'The result wasn’t saved because part of this page failed to load. Reload the page and check again.',
         );
-      draft.saveVerdict(result, { suite, answer });
-      draft.mark({ [file]: answer }, startedAt, mark);
+      draft.saveVerdict(result, { suite, answer: source });
+      draft.mark({ [file]: source }, startedAt, mark);
     },
     [file, open, suite, setGraded, setNotice],
   );
@@ -54,9 +55,9 @@ export function useCheck(
     async (files: ExerciseFiles) => {
       handle.current?.stop();
       save(); // Adds the code to the history.
-      const answer = code();
+      const source = code();
       const startedAt = Date.now();
-      const request = { exercise: id, answer, stub };
+      const request = { exercise: id, answer: source, stub };
       const grading = gradeWithDependencies(
         request,
         files,
@@ -68,10 +69,10 @@ export function useCheck(
       if (handle.current !== grading) return;
       setIsChecking(false);
       if (!result) return setNotice(loadFailedMessage);
-      await saveResult(result, answer, startedAt);
+      await saveResult(result, source, startedAt);
       try {
         const typed = await grading.typed;
-        if (handle.current === grading && typed !== result) await saveResult(typed, answer, startedAt);
+        if (handle.current === grading && typed !== result) await saveResult(typed, source, startedAt);
       } catch (error) {
         setNotice(`The tests ran, but the types weren’t checked. ${(error as Error).message}`);
       }

@@ -59,6 +59,6 @@ export function useFeedback(inputs: FeedbackInputs): Feedback {
     if (isImmediate) return setFeedback(next);
     const timer = setTimeout(() => setFeedback(next), next.test === undefined ? delayMs.file : delayMs.test);
     return () => clearTimeout(timer);
-  }, [name, isImmediate, isPending]); // oxlint-disable-line react-hooks/exhaustive-deps -- `name` says all of it
+  }, [name, isImmediate, isPending]); // oxlint-disable-line react-hooks/exhaustive-deps -- `name` identifies `next`
   return feedback;
 }

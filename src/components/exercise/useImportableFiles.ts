@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { dependencyFiles, type DependencySources } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
-import type { SourceFiles } from '../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import * as client from '../../grading/sandbox/client.ts';
-import type { GradeRequest } from '../../grading/sandbox/runner.ts';
+import type { GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';

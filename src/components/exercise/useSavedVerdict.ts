@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
-import { nameOfText, type Graded } from '../../features/progress/graded.ts';
-import { lineAfter } from '../../features/course/line-after.ts';
+import { hashOfText, type StoredVerdict } from '../../features/progress/stored-verdict.ts';
+import { createLineMapper } from '../../features/course/line-mapper.ts';
 import { onStored } from '../../features/progress/on-stored.ts';
 import { isVersion } from '../../features/progress/progress-file.ts';
-import { pageJournal, reading } from '../../features/progress/read-progress.ts';
+import { pageStore, progressReader } from '../../features/progress/read-progress.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 
 /**
@@ -12,19 +12,19 @@ import type { ExerciseSource } from '../../features/exercise/page-data.ts';
  * @param code returns the learner's current text in `file`
  */
 export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: string, code: () => string) {
-  const [graded, setGraded] = useState<Graded>();
+  const [graded, setGraded] = useState<StoredVerdict>();
   useEffect(() => {
-    const read = () => setGraded(reading().readGraded(id));
+    const read = () => setGraded(progressReader().readGraded(id));
     read();
-    return reading().subscribe(read);
+    return progressReader().subscribe(read);
   }, [id]);
 
   const checked = useMemo(() => {
     if (graded?.text === undefined) return undefined;
-    const texts = pageJournal()
+    const texts = pageStore()
       .read(`exercise:${id}`, isVersion)
       .map(({ value }) => value.files[file]);
-    return [stub, ...texts].find((text) => text !== undefined && nameOfText(text) === graded.text);
+    return [stub, ...texts].find((text) => text !== undefined && hashOfText(text) === graded.text);
   }, [graded, id, stub, file]);
 
   /** Maps a line of the checked code to its position in the current code. */
@@ -32,7 +32,7 @@ export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: strin
     let to: string | undefined;
     let now = (line: number) => line;
     return (line: number) => {
-      if (to !== code()) now = lineAfter(checked ?? code(), (to = code()));
+      if (to !== code()) now = createLineMapper(checked ?? code(), (to = code()));
       return now(line);
     };
   }, [checked, code]);
@@ -45,7 +45,7 @@ export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: strin
     isOfEarlierSuite: graded !== undefined && graded.suite !== suite,
     isOfEarlierText: useSyncExternalStore(
       onStored,
-      () => graded?.text !== undefined && nameOfText(code()) !== graded.text,
+      () => graded?.text !== undefined && hashOfText(code()) !== graded.text,
       () => false,
     ),
     lineNow,

@@ -3,7 +3,7 @@ import { scenarioOf, type RegisteredSystem } from '../../systems/harness/index.t
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
-import { readRunHash, type SharedRun } from '../../features/exercise/run-link.ts';
+import { readRunHash, type SharedSolutionRun } from '../../features/exercise/run-link.ts';
 
 /**
  * Opens the run in the URL's hash, which can include someone else's code.
@@ -52,7 +52,7 @@ export function useSharedRun(
   };
 }
 
-function scenarioIn({ scenario, on = [], seed = 0 }: SharedRun, system: RegisteredSystem): string {
+function scenarioIn({ scenario, on = [], seed = 0 }: SharedSolutionRun, system: RegisteredSystem): string {
   const switches = system.faults.map((fault, index) => on[index] ?? fault.on === true);
   return withSeed(scenario ?? scenarioOf(system, switches), seed);
 }

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { editorPath } from '../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { useSavedCode } from '../progress/History/useSavedCode.ts';
 

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../systems/raft/index.ts';
 import { printIntervention } from '../../sim/index.ts';
-import { readDeed } from './command.ts';
+import { parseLabCommand } from './command.ts';
 import {
   machineActions,
   messageActions,
   serverActions,
   freeClient,
   toggleLink,
-  type Chosen,
+  type SelectedServer,
 } from './actions.ts';
-import { labKeys } from './keys.ts';
+import { labKeys } from './shortcuts.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
-const chosen: Chosen = {
+const selected: SelectedServer = {
   node: 'n2',
   nodes,
   status: 'up',
@@ -23,9 +23,9 @@ const chosen: Chosen = {
   administrator: 'admin',
   timer: 'election',
 };
-const all = (change: Partial<Chosen> = {}) => [
-  ...machineActions({ ...chosen, ...change }),
-  ...serverActions({ ...chosen, ...change }),
+const all = (change: Partial<SelectedServer> = {}) => [
+  ...machineActions({ ...selected, ...change }),
+  ...serverActions({ ...selected, ...change }),
 ];
 const every = [
   ...all(),
@@ -36,7 +36,7 @@ const every = [
 
 describe('the actions of the lab', () => {
   it('match the state of the server', () => {
-    const labels = (change?: Partial<Chosen>) => all(change).map(({ label }) => label);
+    const labels = (change?: Partial<SelectedServer>) => all(change).map(({ label }) => label);
     expect(labels()).toEqual([
       'Crash',
       'Shut down',
@@ -65,13 +65,13 @@ describe('the actions of the lab', () => {
   });
 
   it('can also be written as lines of a script', () => {
-    for (const what of [...every.flatMap(({ does }) => does), toggleLink('n1', 'n3', false)]) {
+    for (const what of [...every.flatMap(({ interventions: does }) => does), toggleLink('n1', 'n3', false)]) {
       const [line] = printIntervention(what);
-      expect(() => readDeed(line!, { nodes, readCommand }), line).not.toThrow();
+      expect(() => parseLabCommand(line!, { nodes, readCommand }), line).not.toThrow();
     }
   });
 
-  it('use a client that does not wait for an answer', () => {
+  it('use a client that has no request outstanding', () => {
     expect(freeClient('c', [])).toBe('c1');
     expect(freeClient('c', ['c1', 'c3', 'admin'])).toBe('c2');
     expect(freeClient('admin', ['c1', 'admin'])).toBe('admin2');
@@ -80,8 +80,8 @@ describe('the actions of the lab', () => {
   it('each have their own key, which the help lists', () => {
     const help: readonly string[] = labKeys.flatMap(({ keys }) => keys.map((key) => key.toLowerCase()));
     for (const { key } of every) expect(help).toContain(key);
-    for (const deeds of [all(), messageActions({ from: 'n1', to: 'n2', nth: 4 })]) {
-      const keys = deeds.map(({ key }) => key);
+    for (const actions of [all(), messageActions({ from: 'n1', to: 'n2', nth: 4 })]) {
+      const keys = actions.map(({ key }) => key);
       expect(new Set(keys).size).toBe(keys.length);
     }
   });

@@ -1,18 +1,18 @@
 import type { Intervention, NodeId } from '../../sim/index.ts';
 
-/** Something that a reader can do to a simulated cluster with one click or key. */
-export interface Action {
+/** An action on the simulated cluster that takes one click or key. */
+export interface LabAction {
   readonly label: string;
   readonly key: string;
-  /** How it differs from the others, for actions that are easily confused. */
-  readonly means?: string;
+  /** A tooltip, for actions that are easily confused. */
+  readonly description?: string;
   /** One intervention, or several of the same kind. */
-  readonly does: readonly Intervention[];
+  readonly interventions: readonly Intervention[];
 }
 
 /**
- * The name of the client or administrator for the reader’s next request. A client sends one request at a time (§8), so
- * a client that waits for an answer is skipped.
+ * A client or administrator name for the next request. A client has at most one request outstanding (Raft
+ * paper, §8), so those in `waiting` are skipped.
  */
 export function freeClient(of: 'c' | 'admin', waiting: readonly NodeId[]): NodeId {
   for (let number = 1; ; number++) {
@@ -22,18 +22,18 @@ export function freeClient(of: 'c' | 'admin', waiting: readonly NodeId[]): NodeI
 }
 
 /** How long a message is delayed, in milliseconds. A duplicate arrives after half that time. */
-export const delay = 60;
+export const messageDelayMs = 60;
 
-/** The name of the election timer, which may be different in a learner’s server. */
+/** Finds the election timer by name, because a learner's server can name it differently. */
 export const electionTimer = (timers: readonly string[]): string =>
   timers.find((timer) => /elect/i.test(timer)) ?? 'election';
 
-/** A chosen server, with everything that decides which actions are possible. */
-export interface Chosen {
+/** The selected server, with the state that determines which actions are available. */
+export interface SelectedServer {
   readonly node: NodeId;
   readonly nodes: readonly NodeId[];
   readonly status: 'up' | 'paused' | 'down';
-  /** No message can pass between it and any other server. */
+  /** Whether it's partitioned from all other servers. */
   readonly isCutOff: boolean;
   /** Null if the members are unknown. */
   readonly isMember: boolean | null;
@@ -43,29 +43,29 @@ export interface Chosen {
   readonly timer: string;
 }
 
-/** Actions on the machine of a server, and on its connection to the network. */
-export function machineActions({ node, nodes, status, isCutOff, timer }: Chosen): Action[] {
+/** Faults that affect a server's machine or its network links. */
+export function machineActions({ node, nodes, status, isCutOff, timer }: SelectedServer): LabAction[] {
   const others = nodes.filter((other) => other !== node);
-  const cut: Action = isCutOff
+  const cut: LabAction = isCutOff
     ? {
         label: 'Reconnect',
         key: 'x',
-        means: 'Restores all of its links.',
-        does: others.map((other) => ({ kind: 'heal', from: node, to: other, ways: 'both' })),
+        description: 'Restores all of its links.',
+        interventions: others.map((other) => ({ kind: 'heal', from: node, to: other, ways: 'both' })),
       }
     : {
         label: 'Isolate',
         key: 'x',
-        means: 'It keeps running, but is partitioned from all other servers.',
-        does: [{ kind: 'partition', groups: [[node], others] }],
+        description: 'It keeps running, but is partitioned from all other servers.',
+        interventions: [{ kind: 'partition', groups: [[node], others] }],
       };
   if (status === 'down')
     return [
       {
         label: 'Restart',
         key: 'r',
-        means: 'It recovers its state from disk.',
-        does: [{ kind: 'restart', node }],
+        description: 'It recovers its state from disk.',
+        interventions: [{ kind: 'restart', node }],
       },
       cut,
     ];
@@ -73,70 +73,84 @@ export function machineActions({ node, nodes, status, isCutOff, timer }: Chosen)
     {
       label: 'Crash',
       key: 'c',
-      means: 'It loses its memory and any unsynced writes.',
-      does: [{ kind: 'crash', node }],
+      description: 'It loses its memory and any unsynced writes.',
+      interventions: [{ kind: 'crash', node }],
     },
     {
       label: 'Shut down',
       key: 's',
-      means: 'It syncs its writes to disk, and then stops.',
-      does: [{ kind: 'stop', node }],
+      description: 'It syncs its writes to disk, and then stops.',
+      interventions: [{ kind: 'stop', node }],
     },
     status === 'paused'
       ? {
           label: 'Resume',
           key: 'z',
-          means: 'It continues where it stopped and processes queued messages.',
-          does: [{ kind: 'resume', node }],
+          description: 'It continues where it stopped and processes queued messages.',
+          interventions: [{ kind: 'resume', node }],
         }
       : {
           label: 'Pause',
           key: 'z',
-          means: 'It freezes and keeps its memory, as in a long GC pause.',
-          does: [{ kind: 'pause', node }],
+          description: 'It freezes and keeps its memory, as in a long GC pause.',
+          interventions: [{ kind: 'pause', node }],
         },
     {
       label: 'Time out',
       key: 't',
-      means: 'Its election timer fires now.',
-      does: [{ kind: 'fire', node, timer }],
+      description: 'Its election timer fires now.',
+      interventions: [{ kind: 'fire', node, timer }],
     },
     cut,
   ];
 }
 
-/** An administrator’s requests to a server, or to the cluster about that server. */
-export function serverActions({ node, status, isMember, leader, administrator }: Chosen): Action[] {
-  const ask = (command: string, to = leader ?? node) => asks(administrator, command, to);
+/** Administrative requests about a server: snapshots, membership changes and leadership transfer. */
+export function serverActions({
+  node,
+  status,
+  isMember,
+  leader,
+  administrator,
+}: SelectedServer): LabAction[] {
+  const request = (command: string, to = leader ?? node) => clientRequest(administrator, command, to);
   return [
-    ...(status === 'up' ? [{ label: 'Snapshot', key: 'k', does: [ask('snapshot', node)] }] : []),
+    ...(status === 'up' ? [{ label: 'Snapshot', key: 'k', interventions: [request('snapshot', node)] }] : []),
     isMember === false
-      ? { label: 'Add to the cluster', key: 'a', does: [ask(`add ${node}`)] }
-      : { label: 'Remove from the cluster', key: 'a', does: [ask(`remove ${node}`)] },
+      ? { label: 'Add to the cluster', key: 'a', interventions: [request(`add ${node}`)] }
+      : { label: 'Remove from the cluster', key: 'a', interventions: [request(`remove ${node}`)] },
     ...(leader !== null && leader !== node && isMember !== false
-      ? [{ label: 'Transfer leadership', key: 'f', does: [ask(`transfer to ${node}`)] }]
+      ? [{ label: 'Transfer leadership', key: 'f', interventions: [request(`transfer to ${node}`)] }]
       : []),
   ];
 }
 
-/** A client's request, in words that the system reads. */
-export const asks = (client: NodeId, command: string, to: NodeId): Intervention => ({
+/** A client request. `command` is in the system's text syntax, such as `set x 1`. */
+export const clientRequest = (client: NodeId, command: string, to: NodeId): Intervention => ({
   kind: 'request',
   client,
   to,
   command,
 });
 
-interface OnItsWay {
+interface InFlightMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly nth: number;
 }
 
-export const messageActions = ({ from, to, nth }: OnItsWay): Action[] => [
-  { label: 'Drop', key: 'l', does: [{ kind: 'lose', from, to, nth }] },
-  { label: `Delay by ${delay} ms`, key: 'd', does: [{ kind: 'delay', from, to, nth, by: delay }] },
-  { label: 'Duplicate', key: 'u', does: [{ kind: 'duplicate', from, to, nth, after: delay / 2 }] },
+export const messageActions = ({ from, to, nth }: InFlightMessage): LabAction[] => [
+  { label: 'Drop', key: 'l', interventions: [{ kind: 'lose', from, to, nth }] },
+  {
+    label: `Delay by ${messageDelayMs} ms`,
+    key: 'd',
+    interventions: [{ kind: 'delay', from, to, nth, by: messageDelayMs }],
+  },
+  {
+    label: 'Duplicate',
+    key: 'u',
+    interventions: [{ kind: 'duplicate', from, to, nth, after: messageDelayMs / 2 }],
+  },
 ];
 
 /** Cuts one direction of a link, or heals it if it is cut. */

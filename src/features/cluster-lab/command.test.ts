@@ -1,13 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../systems/raft/index.ts';
-import { readDeed } from './command.ts';
+import { parseLabCommand } from './command.ts';
 
 const known = { nodes: ['n1', 'n2', 'n3'], readCommand };
 
-describe('a line that is carried out immediately', () => {
+describe('a command that is executed immediately', () => {
   it('is parsed like a line of a scenario', () => {
-    expect(readDeed(' cut n1 <-> n2 ', known)).toEqual({ kind: 'cut', from: 'n1', to: 'n2', ways: 'both' });
-    expect(readDeed('client c1 sends set x 5 to n2', known)).toMatchObject({ kind: 'request', to: 'n2' });
+    expect(parseLabCommand(' cut n1 <-> n2 ', known)).toEqual({
+      kind: 'cut',
+      from: 'n1',
+      to: 'n2',
+      ways: 'both',
+    });
+    expect(parseLabCommand('client c1 sends set x 5 to n2', known)).toMatchObject({
+      kind: 'request',
+      to: 'n2',
+    });
   });
 
   it.each([
@@ -21,7 +29,7 @@ describe('a line that is carried out immediately', () => {
     ['crahs n1', '“crahs” is not a command. Write: crash n1'],
     ['crash n9', 'There is no node n9.'],
     ['client c1 sends drop x to n1', 'Write: set x 1'],
-  ])('says what is wrong with “%s”', (line, sentence) => {
-    expect(() => readDeed(line, known)).toThrow(sentence);
+  ])('explains what is wrong with “%s”', (line, sentence) => {
+    expect(() => parseLabCommand(line, known)).toThrow(sentence);
   });
 });

@@ -1,10 +1,11 @@
-import { parseScenario, ScenarioError, type Intervention, type Known } from '../../sim/index.ts';
+import { parseScenario, ScenarioError, type Intervention, type ScenarioContext } from '../../sim/index.ts';
 
 /**
- * Reads a line of the scenario language without a time, to carry it out now. @throws Error that says what is wrong, and
- * what to write instead
+ * Parses a scenario command without a time, to be executed immediately.
+ *
+ * @throws Error that says what's wrong and what to write instead
  */
-export function readDeed(line: string, known: Known): Intervention {
+export function parseLabCommand(line: string, known: ScenarioContext): Intervention {
   const text = line.trim();
   if (/^(at|after)\s/.test(text))
     throw new Error('A command that you enter here runs immediately. Omit the time, for example: crash n1');
@@ -13,8 +14,8 @@ export function readDeed(line: string, known: Known): Intervention {
       `“${text}” only works in a full scenario. Add it in the Script tab, and rerun the scenario.`,
     );
   try {
-    const [done] = parseScenario(text, known).script;
-    if (done) return done.do;
+    const [first] = parseScenario(text, known).script;
+    if (first) return first.do;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     throw new Error(error.problems[0]!.sentence, { cause: error });

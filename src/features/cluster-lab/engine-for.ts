@@ -2,28 +2,32 @@ import { systemFor } from '../../systems/raft/systems.ts';
 import { run } from '../../grading/sandbox/client.ts';
 import { watchScenario } from '../../sim/index.ts';
 import { traceBounds } from '../../sim/trace/read.ts';
-import type { Answers } from '../exercise/answers.ts';
-import { createEngine, pageTurns, type Engine, type Tell } from './engine.ts';
-import { nodeExercise } from '../exercise/stored.ts';
-import { createAnswerEngine } from './answer-engine.ts';
-import { lendNow } from '../exercise/current-solutions.ts';
+import type { SolutionSources } from '../exercise/run-in-sandbox.ts';
+import { createEngine, createPageScheduler, type SimulationEngine, type EngineListener } from './engine.ts';
+import { raftNodeExercise } from '../exercise/saved-solutions.ts';
+import { createSolutionEngine } from './solution-engine.ts';
+import { currentDependencies } from '../exercise/current-solutions.ts';
 
-/** Runs scenarios with the learner’s node, or with the servers that the scenario names. */
-export function engineFor(own: Answers | null): (tell: Tell) => Engine {
-  if (own === null)
-    return (tell) =>
+/**
+ * Returns a factory for an engine that runs the learner's Raft server or, if `solutions` is null, the system
+ * that each scenario names.
+ */
+export function engineFor(solutions: SolutionSources | null): (onRun: EngineListener) => SimulationEngine {
+  if (solutions === null)
+    return (onRun) =>
       createEngine(
         (scenario) => watchScenario(systemFor(scenario), scenario, traceBounds.events),
-        tell,
-        pageTurns(),
+        onRun,
+        createPageScheduler(),
       );
-  let opened: Promise<Answers> | undefined;
-  return (tell) => createAnswerEngine(() => (opened ??= withLent(own)), run, tell, pageTurns());
+  let loading: Promise<SolutionSources> | undefined;
+  return (onRun) =>
+    createSolutionEngine(() => (loading ??= withDependencies(solutions)), run, onRun, createPageScheduler());
 }
 
-/** A node that imports earlier answers runs with the same parts as in a check. */
-async function withLent(own: Answers): Promise<Answers> {
-  const node = own[nodeExercise]!;
-  if (!node.includes('#exercise/')) return own;
-  return { ...(await lendNow(nodeExercise, node)).parts, [nodeExercise]: node };
+/** Resolves the server's imports the same way as a check does. */
+async function withDependencies(solutions: SolutionSources): Promise<SolutionSources> {
+  const node = solutions[raftNodeExercise]!;
+  if (!node.includes('#exercise/')) return solutions;
+  return { ...(await currentDependencies(raftNodeExercise, node)).parts, [raftNodeExercise]: node };
 }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { watchScenario, type Scenario } from '../../sim/index.ts';
-import { createEngine, type NoRun, type Run, type Turns } from './engine.ts';
+import { createEngine, type EngineFailure, type EngineRun, type SliceScheduler } from './engine.ts';
 import { createInvariantMonitor } from './invariant-monitor.ts';
 import { group, record, scenarioOf } from './testing.ts';
 
-/** A clock that advances by a millisecond each time it is read, and turns that the test starts. */
-function handTurned() {
+/** A scheduler that the test steps manually. Its clock advances by 1 ms on each read. */
+function manualScheduler() {
   const waiting: (() => void)[] = [];
   let now = 0;
-  const turns: Turns = {
+  const turns: SliceScheduler = {
     now: () => now++,
-    later: (then) => {
+    schedule: (then) => {
       waiting.push(then);
       return () => void waiting.splice(waiting.indexOf(then), 1);
     },
@@ -19,35 +19,35 @@ function handTurned() {
 }
 
 function engineOf() {
-  const told: (Run | NoRun)[] = [];
-  const hand = handTurned();
+  const updates: (EngineRun | EngineFailure)[] = [];
+  const manual = manualScheduler();
   const start = (scenario: Scenario) => watchScenario(group, scenario);
-  const engine = createEngine(start, (run) => told.push(run), hand.turns);
+  const engine = createEngine(start, (run) => updates.push(run), manual.turns);
   const settle = () => {
     let turns = 0;
-    for (; hand.waiting.length > 0; turns++) hand.turnOnce();
+    for (; manual.waiting.length > 0; turns++) manual.turnOnce();
     return turns;
   };
-  return { engine, told, settle, last: () => told.at(-1) as Run, ...hand };
+  return { engine, told: updates, settle, last: () => updates.at(-1) as EngineRun, ...manual };
 }
 
 const scenario = scenarioOf('seed 3\nat 40ms client A sends x to n1');
 
 describe('an engine', () => {
-  it('runs a scenario in many short turns, with the same result as in one', () => {
+  it('runs a scenario in many time slices, with the same result as in one', () => {
     const { engine, settle, last } = engineOf();
-    engine.want(scenario, 600);
+    engine.runUntil(scenario, 600);
     expect(settle()).toBeGreaterThan(5);
-    expect(last()).toMatchObject({ running: false, judged: createInvariantMonitor().judged() });
+    expect(last()).toMatchObject({ running: false, judged: createInvariantMonitor().statuses() });
     expect(last().recording).toEqual(record(scenario));
   });
 
   it('continues the same run when more of it is requested', () => {
     const { engine, settle, last } = engineOf();
-    engine.want(scenario, 300);
+    engine.runUntil(scenario, 300);
     settle();
     const { events } = last().recording.trace;
-    engine.want(scenario, 600);
+    engine.runUntil(scenario, 600);
     settle();
     const longer = last().recording;
     expect(longer.trace.events[5]).toBe(events[5]);
@@ -55,36 +55,36 @@ describe('an engine', () => {
   });
 
   it('stops a run when another one is requested', () => {
-    const { engine, settle, turnOnce, told, last } = engineOf();
-    engine.want(scenario, 600);
+    const { engine, settle, turnOnce, told: updates, last } = engineOf();
+    engine.runUntil(scenario, 600);
     turnOnce();
     const other = scenarioOf('seed 4');
-    engine.want(other, 200);
+    engine.runUntil(other, 200);
     settle();
-    expect(told.every((run) => run.scenario === other)).toBe(true);
+    expect(updates.every((run) => run.scenario === other)).toBe(true);
     expect(last().recording.until).toBe(200);
   });
 
   it('reports on a long run before it ends', () => {
-    const { engine, settle, told } = engineOf();
-    engine.want(scenario, 5_000);
+    const { engine, settle, told: updates } = engineOf();
+    engine.runUntil(scenario, 5_000);
     settle();
-    const lengths = told.map((run) => (run as Run).recording.trace.events.length);
+    const lengths = updates.map((run) => (run as EngineRun).recording.trace.events.length);
     expect(lengths.length).toBeGreaterThan(2);
     expect(lengths).toEqual([...lengths].sort((a, b) => a - b));
-    expect(told.map((run) => (run as Run).running).lastIndexOf(true)).toBe(told.length - 2);
+    expect(updates.map((run) => (run as EngineRun).running).lastIndexOf(true)).toBe(updates.length - 2);
   });
 
-  it('says why a scenario cannot be run', () => {
-    const { engine, told, settle } = engineOf();
-    engine.want({ ...scenario, script: [{ at: 5, do: { kind: 'crash', node: 'n9' } }] }, 100);
+  it('reports why a scenario cannot be run', () => {
+    const { engine, told: updates, settle } = engineOf();
+    engine.runUntil({ ...scenario, script: [{ at: 5, do: { kind: 'crash', node: 'n9' } }] }, 100);
     settle();
-    expect(told).toEqual([expect.objectContaining({ sentence: expect.stringContaining('no node n9') })]);
+    expect(updates).toEqual([expect.objectContaining({ sentence: expect.stringContaining('no node n9') })]);
   });
 
   it('does nothing more once it is closed', () => {
     const { engine, waiting } = engineOf();
-    engine.want(scenario, 600);
+    engine.runUntil(scenario, 600);
     engine.close();
     expect(waiting).toEqual([]);
   });

@@ -1,106 +1,109 @@
 import type { Recording, Scenario, Time, IncrementalRun } from '../../sim/index.ts';
-import { createInvariantMonitor, type InvariantMonitor, type JudgedInvariant } from './invariant-monitor.ts';
+import { createInvariantMonitor, type InvariantMonitor, type InvariantStatus } from './invariant-monitor.ts';
 
-/** A run as far as a page has received it. */
-export interface Run {
+/** A run, as far as it has been simulated. */
+export interface EngineRun {
   readonly scenario: Scenario;
   readonly recording: Recording;
-  readonly judged: readonly JudgedInvariant[];
+  readonly judged: readonly InvariantStatus[];
   /** The run has not reached the requested time yet. */
   readonly running: boolean;
 }
 
-/** A scenario that cannot be run, and the reason. */
-export interface NoRun {
+/** A scenario that can't be run, and the reason. */
+export interface EngineFailure {
   readonly scenario: Scenario;
   readonly sentence: string;
 }
 
 /** Runs one scenario at a time. */
-export interface Engine {
+export interface SimulationEngine {
   /**
-   * Runs a scenario up to a time or further. Continues the current run if it is of the same scenario object, and
+   * Runs a scenario at least up to `until`. Continues the current run if `scenario` is the same object, and
    * otherwise replaces it.
    */
-  want(scenario: Scenario, until: Time): void;
+  runUntil(scenario: Scenario, until: Time): void;
   close(): void;
 }
 
-export type Tell = (run: Run | NoRun) => void;
+export type EngineListener = (run: EngineRun | EngineFailure) => void;
 
 /** The clock and the scheduler that an engine uses. */
-export interface Turns {
+export interface SliceScheduler {
   /** Milliseconds, on any clock. */
   now(): number;
-  /** Calls back after the page has had time for other work. @returns a function that cancels the call */
-  later(then: () => void): () => void;
+  /**
+   * Calls back after the browser has had time for other work.
+   *
+   * @returns a function that cancels the call
+   */
+  schedule(then: () => void): () => void;
 }
 
-/** How long the engine may block the page, and how often it reports on a long run, in milliseconds. */
-const turn = 8;
-const news = 200;
+/** How long the engine can block the page, and how often it reports progress on a long run. */
+const timeSliceMs = 8;
+const reportIntervalMs = 200;
 
 /**
- * Runs scenarios in the page, in short turns. @param start throws an error with a sentence if the scenario cannot be
- * run
+ * An engine that runs scenarios on the main thread, in short time slices.
+ *
+ * @param start throws an Error with a message for the learner if the scenario can't be run
  */
 export function createEngine(
   start: (scenario: Scenario) => IncrementalRun,
-  tell: Tell,
-  turns: Turns,
-): Engine {
+  onRun: EngineListener,
+  scheduler: SliceScheduler,
+): SimulationEngine {
   let current:
     | { readonly scenario: Scenario; readonly watched: IncrementalRun; readonly monitor: InvariantMonitor }
     | undefined;
-  let wanted: Time = 0;
-  let told = 0;
-  let callOff: (() => void) | undefined;
+  let targetTime: Time = 0;
+  let reportedAt = 0;
+  let cancel: (() => void) | undefined;
 
   function work(): void {
-    callOff = undefined;
-    const { scenario, watched, monitor } = current!;
-    const began = turns.now();
-    const enough = () => turns.now() - began > turn;
-    const there = watched.goOn(wanted, enough);
-    const recording = there || began - told > news ? watched.recording() : undefined;
-    const judged = recording !== undefined && monitor.look(recording.trace, enough);
-    const done = there && judged;
-    if (recording && (done || began - told > news)) {
-      told = turns.now();
-      tell({ scenario, recording, judged: monitor.judged(), running: !done });
+    cancel = undefined;
+    const { scenario, watched: simulation, monitor } = current!;
+    const began = scheduler.now();
+    const shouldYield = () => scheduler.now() - began > timeSliceMs;
+    const hasReached = simulation.goOn(targetTime, shouldYield);
+    const recording =
+      hasReached || began - reportedAt > reportIntervalMs ? simulation.recording() : undefined;
+    const judged = recording !== undefined && monitor.check(recording.trace, shouldYield);
+    const done = hasReached && judged;
+    if (recording && (done || began - reportedAt > reportIntervalMs)) {
+      reportedAt = scheduler.now();
+      onRun({ scenario, recording, judged: monitor.statuses(), running: !done });
     }
-    if (!done) callOff = turns.later(work);
+    if (!done) cancel = scheduler.schedule(work);
   }
 
   return {
-    want(scenario, until) {
-      if (current?.scenario === scenario) wanted = Math.max(wanted, until);
+    runUntil(scenario, until) {
+      if (current?.scenario === scenario) targetTime = Math.max(targetTime, until);
       else {
-        callOff?.();
-        callOff = undefined;
+        cancel?.();
+        cancel = undefined;
         current = undefined;
-        wanted = until;
-        told = turns.now();
+        targetTime = until;
+        reportedAt = scheduler.now();
         try {
           current = { scenario, watched: start(scenario), monitor: createInvariantMonitor() };
         } catch (error) {
-          return tell({ scenario, sentence: (error as Error).message });
+          return onRun({ scenario, sentence: (error as Error).message });
         }
       }
-      callOff ??= turns.later(work);
+      cancel ??= scheduler.schedule(work);
     },
-    close: () => callOff?.(),
+    close: () => cancel?.(),
   };
 }
 
-/**
- * Schedules turns in a page. A message to itself arrives after the browser’s own work, and without the delay of a
- * timer.
- */
-export function pageTurns(): Turns {
+/** A scheduler that yields through a MessageChannel, which avoids the minimum delay of `setTimeout`. */
+export function createPageScheduler(): SliceScheduler {
   return {
     now: () => performance.now(),
-    later(then) {
+    schedule(then) {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = () => {
         port1.close();

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { huntNamed, hunts, runHunt } from '../../systems/raft/hunts/index.ts';
 import { parseScenario } from '../../sim/index.ts';
-import { answerOf, hashOf, huntIn, problemsIn, quietDay } from './hunt.ts';
+import { toHuntSolution, hashOf, huntIn, problemsIn, faultFreeScenario } from './hunt.ts';
 import { openLink } from './from-link.ts';
-import { readLink } from './link.ts';
-import { scenarioOf } from './lab.ts';
+import { readLabHash } from './link.ts';
+import { scenarioOf } from './lab-state.ts';
 
 const lighthouse = huntNamed('lighthouse');
 
 /** n2 votes, forgets it, and votes again. */
-const story = [
+const doubleVote = [
   'fire election of n1',
   'at 5ms fire election of n3',
   'at 12ms crash n2',
@@ -22,57 +22,57 @@ const breaks = (text: string) => {
   return 'hunted' in judged && judged.hunted.judgement.kind === 'broken';
 };
 
-describe('a quiet day', () => {
-  it.each(hunts)('does no harm to $name', (hunt) => {
-    const judged = runHunt(hunt, quietDay(hunt));
+describe('the fault-free scenario', () => {
+  it.each(hunts)('violates nothing in $name', (hunt) => {
+    const judged = runHunt(hunt, faultFreeScenario(hunt));
     const judgement = { kind: 'kept' };
     expect(judged).toMatchObject({ hunted: { judgement }, repaired: { judgement } });
   });
 });
 
-describe('an answer in the lab', () => {
+describe('a hunt solution in the lab', () => {
   it('opens at its last command, in the cluster of its hunt', async () => {
-    const lab = openLink(await readLink(hashOf('lighthouse', story)));
+    const lab = openLink(await readLabHash(hashOf('lighthouse', doubleVote)));
     expect(huntIn(scenarioOf(lab))).toEqual({ hunt: lighthouse, isRepaired: false });
-    expect(lab.arrival).toEqual({ to: 'time', time: 12 });
+    expect(lab.pendingSeek).toEqual({ to: 'time', time: 12 });
   });
 
-  it('says which line cannot be read', () => {
+  it('reports which line cannot be parsed', () => {
     expect(() => hashOf('lighthouse', 'seed 1\ncrsh n1')).toThrow(/^Line 2: /);
   });
 });
 
-describe('a run of the lab as an answer', () => {
-  const scenario = { ...parseScenario(story), until: null };
+describe('converting a lab run to a hunt solution', () => {
+  const scenario = { ...parseScenario(doubleVote), until: null };
 
-  it('keeps only the times of its commands, if these are enough, and ends after the broken promise', () => {
+  it('keeps only the times of its commands, if these are enough, and ends after the violation', () => {
     const made = { ...scenario, script: scenario.script.map((line) => ({ ...line, event: 1 })) };
-    const answer = answerOf(lighthouse, made, 32);
-    expect(answer).not.toContain('after event');
-    expect(answer).toMatch(/^system hunt-lighthouse$/m);
-    expect(answer).toMatch(/^until 600ms$/m);
-    expect(breaks(answer)).toBe(true);
+    const solution = toHuntSolution(lighthouse, made, 32);
+    expect(solution).not.toContain('after event');
+    expect(solution).toMatch(/^system hunt-lighthouse$/m);
+    expect(solution).toMatch(/^until 600ms$/m);
+    expect(breaks(solution)).toBe(true);
   });
 
-  it('is the same script if it breaks nothing, and never the one of the correct cluster', () => {
+  it('keeps the script if it violates nothing, and always names the buggy cluster', () => {
     const script = [{ at: 700, event: 40, do: { kind: 'crash', node: 'n1' } as const }];
-    const answer = answerOf(
+    const solution = toHuntSolution(
       lighthouse,
       { ...scenario, system: 'hunt-lighthouse-repaired', script },
       undefined,
     );
-    expect(answer).toContain('at 700ms after event 40 crash n1');
-    expect(answer).toMatch(/^system hunt-lighthouse$/m);
-    expect(answer).toMatch(/^until 1200ms$/m);
+    expect(solution).toContain('at 700ms after event 40 crash n1');
+    expect(solution).toMatch(/^system hunt-lighthouse$/m);
+    expect(solution).toMatch(/^until 1200ms$/m);
   });
 });
 
-describe('the problems of an answer', () => {
+describe('the errors in a hunt solution', () => {
   it('are all found, each with its line', () => {
     expect(problemsIn('lighthouse', 'crsh n1\ncrash n9\nuntil 1s').map(({ line }) => line)).toEqual([1, 2]);
     expect(problemsIn('lighthouse', 'crash n1\n')).toEqual([
       { line: 1, sentence: expect.stringContaining('until 1s') },
     ]);
-    expect(problemsIn('lighthouse', story)).toEqual([]);
+    expect(problemsIn('lighthouse', doubleVote)).toEqual([]);
   });
 });

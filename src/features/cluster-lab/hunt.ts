@@ -14,20 +14,20 @@ import {
   parseScenario,
   printScenario,
   ScenarioError,
-  type Problem,
+  type ScenarioProblem,
   type Scenario,
   type Time,
 } from '../../sim/index.ts';
-import { byTimeAlone } from './script.ts';
+import { withTimesOnly } from './edit-script.ts';
 
-/** The hunt whose cluster runs in the lab. */
-export interface Hunted {
+/** The bug hunt whose cluster is running in the lab. */
+export interface ActiveHunt {
   readonly hunt: Hunt;
-  /** Whether the servers run without the bug, so that the reader can compare. */
+  /** Whether the servers run without the bug, for comparison. */
   readonly isRepaired: boolean;
 }
 
-export function huntIn({ system }: Pick<Scenario, 'system'>): Hunted | undefined {
+export function huntIn({ system }: Pick<Scenario, 'system'>): ActiveHunt | undefined {
   for (const hunt of hunts)
     for (const isRepaired of [false, true])
       if (system === huntSystemName(hunt, isRepaired)) return { hunt, isRepaired };
@@ -36,8 +36,8 @@ export function huntIn({ system }: Pick<Scenario, 'system'>): Hunted | undefined
 
 export const exerciseOf = ({ name }: Hunt): ExerciseId => `hunts/${name}`;
 
-/** A run in which nothing fails, so that the bug does no harm. */
-export const quietDay = (hunt: Hunt): string => `scenario A quiet day
+/** A scenario without faults, in which the bug has no effect. */
+export const faultFreeScenario = (hunt: Hunt): string => `scenario A quiet day
 system ${huntSystemName(hunt)}
 seed 1
 fire election of n1
@@ -46,18 +46,18 @@ at 200ms client c2 sends get x to n1
 until 300ms
 `;
 
-/** How long a run goes on after its last command, or after the promise that broke, in milliseconds. */
-const rest = 500;
+/** How long a run continues after its last command or its violation. */
+const tailMs = 500;
 
 /**
- * A run of the lab as the answer to its hunt. It ends soon after the broken promise, or after the last command if none
- * is broken. The lab says after which event a command came; the answer says it only if the time alone is not enough.
+ * Converts a lab run to a solution for its bug hunt. The scenario ends shortly after the violation or the
+ * last command. Commands keep their `after event` clauses unless their times alone reproduce the violation.
  */
-export function answerOf(hunt: Hunt, scenario: Scenario, brokenAt: Time | undefined): string {
+export function toHuntSolution(hunt: Hunt, scenario: Scenario, brokenAt: Time | undefined): string {
   const last = Math.max(0, brokenAt ?? 0, ...scenario.script.map(({ at }) => at));
-  const until = Math.max(scenario.until ?? 0, Math.ceil((last + rest) / 100) * 100);
+  const until = Math.max(scenario.until ?? 0, Math.ceil((last + tailMs) / 100) * 100);
   const exact = { ...scenario, system: huntSystemName(hunt), until };
-  const plain = printScenario({ ...exact, script: byTimeAlone(scenario.script) });
+  const plain = printScenario({ ...exact, script: withTimesOnly(scenario.script) });
   return isSolvedBy(hunt, plain) ? plain : printScenario(exact);
 }
 
@@ -66,19 +66,23 @@ function isSolvedBy(hunt: Hunt, text: string): boolean {
   return 'hunted' in judged && isSolved(judged);
 }
 
-/** The moment at which an answer without commands opens in the lab: a leader has been elected. */
-const early = 300;
+/** Where a scenario without commands opens in the lab: late enough that a leader has been elected. */
+const defaultOpenMs = 300;
 
-/** The hash that opens an answer in the cluster lab, at its last command. @throws ScenarioError if it cannot be read */
+/**
+ * The URL hash that opens a hunt's scenario in the cluster lab, at its last command.
+ *
+ * @throws ScenarioError if the scenario doesn't parse
+ */
 export function hashOf(name: string, text: string): string {
   const system = huntSystemName(huntNamed(name));
   const scenario = parseScenario(text, systemFor({ system, nodes: [] }));
-  const time = Math.max(0, ...scenario.script.map(({ at }) => at)) || early;
+  const time = Math.max(0, ...scenario.script.map(({ at }) => at)) || defaultOpenMs;
   return labHash({ scenario: printScenario({ ...scenario, system }), time });
 }
 
-/** What is wrong with the text of an answer, line by line. It may still not be the answer. */
-export function problemsIn(name: string, text: string): readonly Problem[] {
+/** The errors in a hunt's scenario, by line. A scenario without errors doesn't necessarily solve the hunt. */
+export function problemsIn(name: string, text: string): readonly ScenarioProblem[] {
   const hunt = huntNamed(name);
   try {
     parseScenario(text, systemFor({ system: huntSystemName(hunt), nodes: [] }));

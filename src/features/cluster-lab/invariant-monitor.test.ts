@@ -3,7 +3,7 @@ import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
 import {
   createInvariantMonitor,
   linearizability,
-  rulesOfTheWorld,
+  simulatorRules,
   violationsIn,
 } from './invariant-monitor.ts';
 
@@ -25,7 +25,7 @@ const leads = (node: NodeId, currentTerm: number, at: number): TraceEvent => ({
   state: { currentTerm, votedFor: node, log: [], role: 'leader', commitIndex: 0, lastApplied: 0 },
 });
 
-const asked = (client: NodeId, at: number, command: string): TraceEvent => ({
+const invoked = (client: NodeId, at: number, command: string): TraceEvent => ({
   kind: 'invoke',
   node: client,
   at,
@@ -33,7 +33,7 @@ const asked = (client: NodeId, at: number, command: string): TraceEvent => ({
   request: at,
   command,
 });
-const answered = (client: NodeId, request: number, at: number, output: number | null): TraceEvent => ({
+const returned = (client: NodeId, request: number, at: number, output: number | null): TraceEvent => ({
   kind: 'return',
   node: client,
   at,
@@ -42,58 +42,58 @@ const answered = (client: NodeId, request: number, at: number, output: number | 
   reply: { kind: 'done', output },
 });
 
-/** Two leaders in one term, then a read that misses a write, and then a program that breaks a rule. */
+/** Two leaders in one term, then a stale read, and then a node that throws. */
 const events = [
   leads('n1', 1, 5),
-  asked('c1', 10, 'set x 1'),
+  invoked('c1', 10, 'set x 1'),
   leads('n2', 1, 15),
-  answered('c1', 10, 20, 1),
-  asked('c2', 30, 'get x'),
-  answered('c2', 30, 40, null),
-  asked('c2', 50, 'get x'),
-  answered('c2', 50, 60, null),
+  returned('c1', 10, 20, 1),
+  invoked('c2', 30, 'get x'),
+  returned('c2', 30, 40, null),
+  invoked('c2', 50, 'get x'),
+  returned('c2', 50, 60, null),
   { kind: 'broke', node: 'n1', at: 70, sentence: 'n1 threw.' },
 ] as const satisfies readonly TraceEvent[];
 
 describe('the monitor', () => {
   it('finds the first violation of each invariant, and where it is', () => {
     const monitor = createInvariantMonitor();
-    expect(monitor.look(traceOf(...events))).toBe(true);
-    expect(violationsIn(monitor.judged())).toMatchObject([
+    expect(monitor.check(traceOf(...events))).toBe(true);
+    expect(violationsIn(monitor.statuses())).toMatchObject([
       { invariant: 'Election Safety', sentence: 'n1 and n2 are both leaders of term 1.', after: 3 },
       {
         invariant: linearizability,
         sentence: expect.stringContaining('c2’s “get x” (30 to 40 ms)'),
         after: 6,
       },
-      { invariant: rulesOfTheWorld, sentence: 'n1 threw.', after: 9 },
+      { invariant: simulatorRules, sentence: 'n1 threw.', after: 9 },
     ]);
   });
 
   it('finds a violation after another that never ends', () => {
     const monitor = createInvariantMonitor();
-    // The term of n1 remains lower than it was.
-    monitor.look(traceOf(leads('n1', 9, 1), leads('n1', 1, 2), leads('n2', 2, 3), leads('n1', 2, 4)));
-    expect(violationsIn(monitor.judged()).map(({ invariant }) => invariant)).toEqual([
+    // n1's term stays lower than it was.
+    monitor.check(traceOf(leads('n1', 9, 1), leads('n1', 1, 2), leads('n2', 2, 3), leads('n1', 2, 4)));
+    expect(violationsIn(monitor.statuses()).map(({ invariant }) => invariant)).toEqual([
       'Monotonic terms and indexes',
       'Election Safety',
     ]);
   });
 
   it('finds the same when the run arrives in parts', () => {
-    const [whole, bit] = [createInvariantMonitor(), createInvariantMonitor()];
-    whole.look(traceOf(...events));
-    for (let end = 0; end <= events.length; end++) bit.look(traceOf(...events.slice(0, end)));
-    expect(violationsIn(bit.judged())).toEqual(violationsIn(whole.judged()));
+    const [whole, incremental] = [createInvariantMonitor(), createInvariantMonitor()];
+    whole.check(traceOf(...events));
+    for (let end = 0; end <= events.length; end++) incremental.check(traceOf(...events.slice(0, end)));
+    expect(violationsIn(incremental.statuses())).toEqual(violationsIn(whole.statuses()));
   });
 
-  it('stops when its time is over, and continues from there', () => {
+  it('yields when its time slice ends, and continues from there', () => {
     const long = traceOf(...Array.from({ length: 400 }, (_, at) => leads('n1', 1, at)), leads('n2', 1, 400));
     const monitor = createInvariantMonitor();
     let turns = 1;
-    while (!monitor.look(long, () => true)) turns += 1;
+    while (!monitor.check(long, () => true)) turns += 1;
     expect(turns).toBe(7);
-    expect(violationsIn(monitor.judged())).toHaveLength(1);
+    expect(violationsIn(monitor.statuses())).toHaveLength(1);
   });
 
   it('reports that it cannot read the state of a learner’s node, and checks everything else', () => {
@@ -105,16 +105,16 @@ describe('the monitor', () => {
       state: { currentTerm: at, log, role: 'follower', commitIndex: 0, lastApplied: 0 },
     });
     const monitor = createInvariantMonitor();
-    monitor.look(traceOf(odd('n1', [null], 1), odd('n2', [{ term: 2 }], 2), events[8], leads('n2', 1, 80)));
-    expect(violationsIn(monitor.judged())).toMatchObject([
+    monitor.check(traceOf(odd('n1', [null], 1), odd('n2', [{ term: 2 }], 2), events[8], leads('n2', 1, 80)));
+    expect(violationsIn(monitor.statuses())).toMatchObject([
       {
         invariant: 'Valid server states',
         sentence: expect.stringContaining('cannot be checked'),
         after: 1,
       },
-      { invariant: rulesOfTheWorld, sentence: 'n1 threw.', after: 3 },
+      { invariant: simulatorRules, sentence: 'n1 threw.', after: 3 },
     ]);
-    expect(monitor.judged()).toContainEqual({
+    expect(monitor.statuses()).toContainEqual({
       invariant: linearizability,
       kind: 'unknown',
       sentence: 'Part of this run couldn’t be checked.',
@@ -123,7 +123,7 @@ describe('the monitor', () => {
 
   it('reports nothing for a run that keeps all invariants', () => {
     const monitor = createInvariantMonitor();
-    monitor.look(traceOf(events[0], events[1], events[3], events[4], answered('c2', 30, 40, 1)));
-    expect(violationsIn(monitor.judged())).toEqual([]);
+    monitor.check(traceOf(events[0], events[1], events[3], events[4], returned('c2', 30, 40, 1)));
+    expect(violationsIn(monitor.statuses())).toEqual([]);
   });
 });

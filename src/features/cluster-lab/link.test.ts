@@ -1,7 +1,7 @@
 import { deflateSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { labHash, type LabLink } from '../../systems/raft/index.ts';
-import { packLink, readLink } from './link.ts';
+import { writeLabHash, readLabHash } from './link.ts';
 
 const link: LabLink = {
   scenario: 'system raft\nseed 7\nat 120ms after event 31 crash n1\n',
@@ -13,12 +13,12 @@ const link: LabLink = {
 const hashOf = (text: string) => `#lab=1.${deflateSync(text).toString('base64url')}`;
 
 describe('a link into the lab', () => {
-  it('contains both futures and the moment, whether it is compressed or printed by a test', async () => {
-    const packed = await packLink(link);
+  it('contains both branches and the moment, whether it is compressed or printed by a test', async () => {
+    const packed = await writeLabHash(link);
     expect(packed).toMatch(/^#lab=1\.[\w-]+$/);
-    expect(await readLink(packed)).toEqual(link);
+    expect(await readLabHash(packed)).toEqual(link);
     expect(labHash(link)).toMatch(/^#lab=0\.[^\s"]+$/);
-    expect(await readLink(labHash(link))).toEqual(link);
+    expect(await readLabHash(labHash(link))).toEqual(link);
   });
 
   it.each([
@@ -31,16 +31,16 @@ describe('a link into the lab', () => {
     ['a word for an event', hashOf('{"scenario":"seed 1","event":"last"}')],
     ['an event before the first', hashOf('{"scenario":"seed 1","event":-1}')],
     [
-      'another future from nowhere',
+      'a second branch without a fork point',
       hashOf('{"scenario":"seed 1","other":{"scenario":"seed 1","shown":true}}'),
     ],
-  ])('is refused with a sentence when it holds %s', async (_what, hash) => {
-    await expect(readLink(hash)).rejects.toThrow(
+  ])('is rejected with a message when it contains %s', async (_what, hash) => {
+    await expect(readLabHash(hash)).rejects.toThrow(
       'The run in this link was not opened: the link is damaged or incomplete. Make sure that you copied all of it.',
     );
   });
 
-  it('says so if it comes from a newer edition', async () => {
-    await expect(readLink('#lab=2.abc')).rejects.toThrow(/newer version/);
+  it('is rejected if it comes from a newer version', async () => {
+    await expect(readLabHash('#lab=2.abc')).rejects.toThrow(/newer version/);
   });
 });

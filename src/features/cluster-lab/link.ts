@@ -17,11 +17,16 @@ const format: HashFormat<LabLink> = {
   }),
 };
 
-/** @throws Error with a sentence for the reader, if the scripts are too long for a link */
-export const packLink = (link: LabLink) => writeHash(link, format);
+/**
+ * Encodes a link as a compressed URL hash.
+ *
+ * @throws Error with a message for the learner if the scenarios are too long for a link
+ */
+export const writeLabHash = (link: LabLink) => writeHash(link, format);
 
 /**
- * Reads a link, whether it is compressed or in the form that a test prints. @throws Error with a sentence for the
- * reader
+ * Decodes a URL hash, either compressed or in the plain form that a test prints.
+ *
+ * @throws Error with a message for the learner if the link is invalid
  */
-export const readLink = (hash: string) => readHash(hash, format);
+export const readLabHash = (hash: string) => readHash(hash, format);

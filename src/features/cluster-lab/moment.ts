@@ -1,34 +1,38 @@
-import { momentAfter, type Moment } from '../../figures/playhead.ts';
+import { playheadAfter, type Playhead } from '../../figures/playhead.ts';
 import type { Intervention, Recording, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isBetweenSteps } from '../../sim/trace/steps.ts';
 
-/** How many steps the world had taken by a moment. A manual action at that moment comes after the last of them. */
-export const stepCountAt = ({ marks }: Recording, { event, time }: Moment): number =>
+/**
+ * How many steps the simulation had taken by a moment. A manual action at that moment follows the last of
+ * them.
+ */
+export const stepCountAt = ({ marks }: Recording, { event, time }: Playhead): number =>
   Math.max(0, partitionPoint(marks, (mark) => mark.events <= event && mark.at <= time) - 1);
 
 /**
- * The moment itself, or the end of the step that contains it, because a world cannot be changed in the middle of a
- * step. A step is what a node does at once, or one change to the world.
+ * Rounds a moment up to the end of its step, because a run can't be changed in the middle of one. A step is
+ * one node handling one input, or one intervention.
  */
-export function settled(recording: Recording, { event, time }: Moment): Moment {
-  const there = momentAfter(recording, endOfStep(recording.trace.events, event));
-  return { ...there, time: Math.max(there.time, time) };
+export function roundUpToStep(recording: Recording, { event, time }: Playhead): Playhead {
+  const rounded = playheadAfter(recording, endOfStep(recording.trace.events, event));
+  return { ...rounded, time: Math.max(rounded.time, time) };
 }
 
 /**
- * The moment immediately after a manual action. An action that shows only later, such as losing a message, has no
- * events yet.
+ * The moment immediately after a manual action. An action with a delayed effect, such as dropping a message,
+ * has no events yet.
  */
-export function afterAction(recording: Recording, moment: Moment, what: Intervention): Moment {
+export function afterAction(recording: Recording, moment: Playhead, intervention: Intervention): Playhead {
   const { events } = recording.trace;
   const next = events[moment.event];
-  if (next === undefined || next.at > moment.time || !shows(what).includes(next.kind)) return moment;
+  if (next === undefined || next.at > moment.time || !immediateEventKinds(intervention).includes(next.kind))
+    return moment;
   return { event: endOfStep(events, moment.event + 1), time: moment.time };
 }
 
 /** The kinds of events that an intervention causes immediately. */
-function shows({ kind }: Intervention): readonly TraceEvent['kind'][] {
+function immediateEventKinds({ kind }: Intervention): readonly TraceEvent['kind'][] {
   switch (kind) {
     case 'partition':
       return ['cut'];

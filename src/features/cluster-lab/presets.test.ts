@@ -14,9 +14,9 @@ function play(id: PresetId, change: Partial<RaftVariant> = {}) {
   const setup = { ...readSystemName(scenario.system)!, ...change };
   const changed = { ...scenario, system: systemName(setup) };
   const { trace } = record(changed, scenario.until!, systemFor(changed));
-  const judge = createInvariantMonitor();
-  judge.look(trace);
-  return { trace, broken: violationsIn(judge.judged()).map(({ invariant }) => invariant) };
+  const monitor = createInvariantMonitor();
+  monitor.check(trace);
+  return { trace, broken: violationsIn(monitor.statuses()).map(({ invariant }) => invariant) };
 }
 
 const serverIn = (trace: Trace, node: string) => observe(stateOf(trace, node, trace.events.length))!;
@@ -35,7 +35,7 @@ describe('a preset', () => {
     expect(watch.length).toBeLessThan(400);
   });
 
-  it('is refused with a sentence if it has no title, or does not say what to watch', () => {
+  it('is rejected with a message if it has no title, or does not say what to watch', () => {
     expect(() => presetOf('x', 'system raft\n# Watch.\n')).toThrow('x.scenario needs a line “scenario …”');
     expect(() => presetOf('x', 'scenario X\nsystem raft\n')).toThrow('below it a comment on what to watch');
     expect(() => readPreset('nothing')).toThrow(
@@ -59,7 +59,7 @@ describe('in the presets', () => {
     expect(leads && 'state' in leads && observe(leads.state)!.currentTerm).toBe(2);
   });
 
-  it('an isolated leader answers with stale data, but waits if it must ask a majority', () => {
+  it('an isolated leader serves stale reads, unless reads need a majority', () => {
     expect(play('isolated-leader').broken).toEqual([linearizability]);
     expect(play('isolated-leader', { reads: 'read-index' }).broken).toEqual([]);
     expect(play('isolated-leader', { reads: 'log' }).broken).toEqual([]);
@@ -86,7 +86,7 @@ describe('in the presets', () => {
     expect(lastIndex(serverIn(trace, 'n3').log)).toBe(6);
   });
 
-  it('a server is added, the leader is removed, and the client gets its answer', () => {
+  it('a server is added, the leader is removed, and the client gets its response', () => {
     const { trace } = play('membership-change');
     const state = stateOf(trace, 'n4', trace.events.length) as { members: readonly string[] };
     expect(state.members).toEqual(['n2', 'n3', 'n4']);

@@ -1,10 +1,10 @@
 import type { Time } from '../../sim/index.ts';
 
-/** A prepared run: a file of src/systems/raft/scenarios, whose first comment says what to watch. */
-export interface Preset {
+/** A ready-made scenario from src/systems/raft/scenarios. Its first comment says what to watch for. */
+export interface LabPreset {
   readonly id: string;
   readonly title: string;
-  /** What happens, and what the reader can do. */
+  /** What happens, and what the learner can try. */
   readonly watch: string;
   readonly text: string;
   /** The time at which it opens. */
@@ -12,10 +12,10 @@ export interface Preset {
 }
 
 /**
- * The presets in the order of the menu, each with its most interesting time, such as just before a crash, or two leaders at the
- * same time. The lab opens with the first.
+ * The presets in menu order, each with the simulated time at which it opens, such as just before a crash. The
+ * first is the default.
  */
-const openings = {
+const openingTimes = {
   'leader-crash': 555,
   'split-vote': 105,
   'isolated-leader': 643,
@@ -26,11 +26,15 @@ const openings = {
   'slow-leader': 420,
 } as const;
 
-export type PresetId = keyof typeof openings;
-export const presetIds = Object.keys(openings) as readonly PresetId[];
+export type PresetId = keyof typeof openingTimes;
+export const presetIds = Object.keys(openingTimes) as readonly PresetId[];
 
-/** @throws Error with a sentence, if the file has no title or no comment */
-export function presetOf(id: string, text: string): Preset {
+/**
+ * Parses a `.scenario` file's title and first comment.
+ *
+ * @throws Error if either is missing
+ */
+export function presetOf(id: string, text: string): LabPreset {
   const lines = text.split(/\r?\n/);
   const title = lines.find((line) => line.startsWith('scenario '))?.slice('scenario '.length);
   const first = lines.findIndex((line) => line.startsWith('#'));
@@ -41,5 +45,5 @@ export function presetOf(id: string, text: string): Preset {
     .join(' ');
   if (title === undefined || first < 0)
     throw new Error(`${id}.scenario needs a line “scenario …”, and below it a comment on what to watch.`);
-  return { id, title, watch, text, at: openings[id as PresetId] };
+  return { id, title, watch, text, at: openingTimes[id as PresetId] };
 }

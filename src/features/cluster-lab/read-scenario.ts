@@ -1,7 +1,11 @@
 import { systemFor } from '../../systems/raft/systems.ts';
 import { parseScenario, type Scenario } from '../../sim/index.ts';
 
-/** Parses a scenario for the lab. @throws Error with a sentence; ScenarioError with one for each wrong line */
+/**
+ * Parses a scenario for the lab.
+ *
+ * @throws ScenarioError with one problem for each invalid line, or Error if the system is unknown
+ */
 export function readScenario(text: string): Scenario {
   // Parses the text twice: only the system can check a client's commands, and the scenario names the system.
   const { nodes, readCommand } = systemFor(parseScenario(text));

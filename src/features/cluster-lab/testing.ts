@@ -1,13 +1,13 @@
 import { quorumSystem } from '../../systems/ordering/quorum/system.ts';
 import { parseScenario, watchScenario, type Recording, type Scenario, type System } from '../../sim/index.ts';
 
-/** A group with a leader, for tests. Like Raft, it never stops sending messages. */
+/** A leader-based system for tests. Like Raft, it never stops sending messages. */
 export const group = quorumSystem();
 
 export const scenarioOf = (text: string): Scenario => parseScenario(text, group);
 
 export function record(scenario: Scenario, until = 600, system: System = group): Recording {
-  const watched = watchScenario(system, scenario);
-  watched.goOn(until);
-  return watched.recording();
+  const simulation = watchScenario(system, scenario);
+  simulation.goOn(until);
+  return simulation.recording();
 }

@@ -1,48 +1,48 @@
-/** A function for the learner to write: the stub has `unfinished(…)` in it. */
-export interface Blank {
+/** A function for the learner to write. Its stub calls `unfinished(…)`. */
+export interface StubBlank {
   readonly name: string;
   /** The description in `unfinished(…)`. */
   readonly todo: string;
 }
 
 /** The line of the stub that the learner replaces. */
-export const callOf = ({ todo }: Blank): string => `unfinished('${todo.replaceAll("'", "\\'")}');`;
+export const callOf = ({ todo }: StubBlank): string => `unfinished('${todo.replaceAll("'", "\\'")}');`;
 
 /** The first line of a function or method, even if its parameters are on later lines. */
 const heading =
   /^( {0,2})(?:(?:export|default|private|async|function|const|let) +)*([\w$]+)(?:<[^>]*>)?(?: = (?:async )?)?\(/;
-const isNoName = /^(if|for|while|switch|return|unfinished)$/;
+const keywordPattern = /^(if|for|while|switch|return|unfinished)$/;
 
-const headingOf = (line: string) => {
+const signatureOf = (line: string) => {
   const [, indent, name] = heading.exec(line) ?? [];
-  return name === undefined || isNoName.test(name) ? undefined : { indent: indent!, name };
+  return name === undefined || keywordPattern.test(name) ? undefined : { indent: indent!, name };
 };
 
 /** The functions to write in a stub, in order. */
-export function blanksIn(stub: string): readonly Blank[] {
-  const blanks: Blank[] = [];
+export function blanksIn(stub: string): readonly StubBlank[] {
+  const blanks: StubBlank[] = [];
   let headings: readonly { readonly indent: string; readonly name: string }[] = [];
   for (const line of stub.split('\n')) {
     const [, indent = '', todo] = /^( *)unfinished\('(.*)'\);$/.exec(line) ?? [];
-    // A function that is given inside another one has nothing to write.
-    const around = headings.findLast((heading) => heading.indent.length < indent.length);
-    if (todo !== undefined) blanks.push({ name: around?.name ?? '', todo: todo.replaceAll("\\'", "'") });
-    const heading = headingOf(line);
+    // Find the enclosing function, skipping nested ones that the stub provides.
+    const enclosing = headings.findLast((heading) => heading.indent.length < indent.length);
+    if (todo !== undefined) blanks.push({ name: enclosing?.name ?? '', todo: todo.replaceAll("\\'", "'") });
+    const heading = signatureOf(line);
     if (heading) headings = [...headings, heading];
   }
   return blanks;
 }
 
-/** The line on which a function of this name begins, counted from 1; undefined when the code has none. */
+/** The 1-based line on which a function begins, or undefined if the code has no such function. */
 export function lineOf(code: string, name: string): number | undefined {
-  const at = code.split('\n').findIndex((line) => headingOf(line)?.name === name);
+  const at = code.split('\n').findIndex((line) => signatureOf(line)?.name === name);
   return at < 0 ? undefined : at + 1;
 }
 
 /** The text of a function, from its first line to its last. */
 export function functionIn(code: string, name: string): string {
   const lines = code.split('\n').slice((lineOf(code, name) ?? 1) - 1);
-  const { indent } = headingOf(lines[0]!) ?? { indent: '' };
+  const { indent } = signatureOf(lines[0]!) ?? { indent: '' };
   const end = lines.findIndex((line) => line.startsWith(`${indent}}`) && /^ *\}[;,]?$/.test(line));
   return lines
     .slice(0, end + 1)
@@ -54,7 +54,7 @@ export function functionIn(code: string, name: string): string {
  * How many lines come before the first function to write, or before the class that contains it: the task and the
  * given code. 0 when there is nothing to write, or when folding would save no lines.
  */
-export function linesAbove(code: string, blanks: readonly Blank[]): number {
+export function linesAbove(code: string, blanks: readonly StubBlank[]): number {
   const lines = code.split('\n');
   const first = blanks.flatMap(({ name }) => lineOf(code, name) ?? []).sort((a, b) => a - b)[0];
   if (first === undefined) return 0;

@@ -10,21 +10,21 @@ export interface ExerciseSummary {
   readonly id: ExerciseId;
   readonly title: string;
   readonly tests: number;
-  /** Path of the lesson below the base path, with a slash at both ends. */
+  /** The lesson's path relative to the base URL, with a slash at both ends. */
   readonly lesson: string;
 }
 
 export interface LessonSummary {
-  /** Below the base path, with a slash at both ends. */
+  /** Relative to the base URL, with a slash at both ends. */
   readonly path: string;
   readonly title: string;
-  /** With its exercises. */
+  /** The estimated duration, including exercises. */
   readonly minutes: number;
 }
 
-/** Durations in whole hours, with exercises. */
+/** Estimated durations in whole hours, including exercises. */
 export interface CourseHours {
-  /** By the chapter's ID. */
+  /** By chapter ID. */
   readonly chapters: Readonly<Record<string, number>>;
   readonly course: number;
   readonly core: number;
@@ -37,8 +37,8 @@ export const lessonPath = (lesson: string): string =>
     .replace(/index\.mdx$/, '')
     .replace(/(^|\/)\d+-/g, '$1')}`;
 
-/** The page on which the learner writes an exercise, below the base path. */
+/** The path of an exercise's page, relative to the base URL. */
 export const exercisePath = (id: ExerciseId): string => `/exercises/${id}/`;
 
-/** The anchor of an exercise's card in its lesson: the part of a link after the `#`. */
+/** The anchor of an exercise's card in its lesson, without the `#`. */
 export const anchorOf = (id: ExerciseId): string => `exercise-${id.split('/')[1]}`;

@@ -1,9 +1,10 @@
 import type { ExampleTask } from '../../grading/cli/catalogue.ts';
 
 /**
- * Finds the line to change in a text, counted from 1, also after the reader has changed it.
+ * Returns a function that finds the 1-based line that a live example's task asks to change, even after it was
+ * edited.
  *
- * @param original the file as the lesson gives it
+ * @param original the file as the lesson provides it
  */
 export function lineToChange(original: string, { change }: Pick<ExampleTask, 'change'>) {
   const [above, below] = original.split(change) as [string, string];

@@ -1,12 +1,12 @@
-import { stagesOf, type Hint } from '../../grading/verdict/hint.ts';
+import { hintLevelsOf, type Hint } from '../../grading/verdict/hint.ts';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 
 /**
- * Chooses the next hint: for the first test that has not passed and has a hint that is not shown yet.
+ * Chooses the next hint: for the first test that hasn't passed and still has a hint to reveal.
  *
- * @param shown the test of each hint that is shown: a test with several hints may occur more than once
- * @param only a test whose hints are asked for
- * @returns the test's name, or undefined when there is no further hint
+ * @param shown the test of each revealed hint; a test with several hints can occur more than once
+ * @param only restricts the choice to this test
+ * @returns the test's name, or undefined if there are no more hints
  */
 export function nextHint(
   hints: Readonly<Record<string, Hint>>,
@@ -19,13 +19,14 @@ export function nextHint(
     (name) =>
       (only ?? name) === name &&
       !passed.has(name) &&
-      hintsShown(hints, name, shown).length < stagesOf(hints[name]!).length,
+      hintsShown(hints, name, shown).length < hintLevelsOf(hints[name]!).length,
   );
 }
 
-/** The hints for a test that are shown. */
+/** The revealed hints for a test. */
 export const hintsShown = (
   hints: Readonly<Record<string, Hint>>,
   test: string,
   shown: readonly string[],
-): readonly string[] => stagesOf(hints[test] ?? []).slice(0, shown.filter((name) => name === test).length);
+): readonly string[] =>
+  hintLevelsOf(hints[test] ?? []).slice(0, shown.filter((name) => name === test).length);

@@ -1,10 +1,10 @@
 import type { OpenedLesson } from './progress-overview.ts';
-import { browserStorage, type Storage } from '../progress/storage.ts';
+import { browserStorage, type KeyValueStorage } from '../progress/storage.ts';
 
 const key = 'lockstep:v1:last-lesson';
 
-/** Remembers the lesson that was opened last. If storage is forbidden or full, it is forgotten. */
-export function createLastLesson(storage: Storage | undefined) {
+/** Stores the last lesson that was opened. Does nothing if storage is blocked or full. */
+export function createLastLessonStore(storage: KeyValueStorage | undefined) {
   return {
     read(): OpenedLesson | undefined {
       try {
@@ -18,15 +18,15 @@ export function createLastLesson(storage: Storage | undefined) {
       try {
         storage?.setItem(key, JSON.stringify(opened));
       } catch {
-        // Storage is full. No message: only the learner's own text is worth one.
+        // Storage is full. Only a failure to save the learner's code is worth a warning.
       }
     },
   };
 }
 
-let shared: ReturnType<typeof createLastLesson> | undefined;
+let shared: ReturnType<typeof createLastLessonStore> | undefined;
 
-export const lastLesson = () => (shared ??= createLastLesson(browserStorage()));
+export const lastLesson = () => (shared ??= createLastLessonStore(browserStorage()));
 
 function isOpenedLesson(value: unknown): value is OpenedLesson {
   const opened = value as OpenedLesson | null;

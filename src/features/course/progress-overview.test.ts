@@ -1,13 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { ExerciseProgress } from '../progress/read-progress.ts';
-import { drawMap, nextStep, solvedInWords, standingInWords, together } from './progress-overview.ts';
+import {
+  buildOverview,
+  nextStep,
+  describeSolvedCount,
+  describeStatus,
+  combinedStatus,
+} from './progress-overview.ts';
 
 const exercise = (id: string, lesson: string, tests = 4) => ({ id, title: `Title of ${id}`, tests, lesson });
 const chapters = [
   { id: 'one', title: 'One', exercises: [exercise('one/a', '/one/a/'), exercise('one/b', '/one/b/', 10)] },
   { id: 'two', title: 'Two', exercises: [exercise('two/c', '/two/c/')] },
 ];
-const did = (exercise: string, change: Partial<ExerciseProgress> = {}): ExerciseProgress => ({
+const progressOn = (exercise: string, change: Partial<ExerciseProgress> = {}): ExerciseProgress => ({
   exercise,
   outcome: 'in-progress',
   passed: 3,
@@ -16,69 +22,73 @@ const did = (exercise: string, change: Partial<ExerciseProgress> = {}): Exercise
   ...change,
 });
 const solved = { outcome: 'solved', passed: 4, total: 4 } as const;
-const words = (...progress: ExerciseProgress[]) =>
-  drawMap(chapters, progress).map(({ exercises }) =>
-    exercises.map(({ standing }) => standingInWords(standing)),
+const labels = (...progress: ExerciseProgress[]) =>
+  buildOverview(chapters, progress).map(({ exercises }) =>
+    exercises.map(({ status: standing }) => describeStatus(standing)),
   );
 
-describe('the map', () => {
+describe('the progress overview', () => {
   it('shows every exercise as not started at first', () => {
-    expect(words()).toEqual([['not started', 'not started'], ['not started']]);
+    expect(labels()).toEqual([['not started', 'not started'], ['not started']]);
   });
 
   it('distinguishes solved from in progress, and counts the tests', () => {
-    expect(words(did('one/a'), did('two/c', solved))).toEqual([
+    expect(labels(progressOn('one/a'), progressOn('two/c', solved))).toEqual([
       ['in progress, 3 of 4 tests', 'not started'],
       ['solved'],
     ]);
   });
 
-  it('counts a wrong answer as in progress', () => {
-    expect(words(did('one/a', { outcome: 'failed', passed: 1 }))[0]![0]).toBe('in progress, 1 of 4 tests');
+  it('counts a failing solution as in progress', () => {
+    expect(labels(progressOn('one/a', { outcome: 'failed', passed: 1 }))[0]![0]).toBe(
+      'in progress, 1 of 4 tests',
+    );
   });
 
   it('shows an exercise with unchecked text as in progress, and a checked stub as not started', () => {
-    const unchecked = did('one/b', { outcome: 'not-started', passed: 0, total: 0 });
-    const stub = did('one/a', { outcome: 'not-started', passed: 0, total: 4 });
-    expect(words(unchecked, stub)[0]).toEqual(['not started', 'in progress, 0 of 10 tests']);
+    const unchecked = progressOn('one/b', { outcome: 'not-started', passed: 0, total: 0 });
+    const stub = progressOn('one/a', { outcome: 'not-started', passed: 0, total: 4 });
+    expect(labels(unchecked, stub)[0]).toEqual(['not started', 'in progress, 0 of 10 tests']);
   });
 
   it('omits exercises that the course no longer has', () => {
-    expect(words(did('gone/x', solved))).toEqual(words());
+    expect(labels(progressOn('gone/x', solved))).toEqual(labels());
   });
 
   it('counts the solved exercises of a chapter in words', () => {
-    const [one, two] = drawMap(chapters, [did('one/a', solved)]);
-    expect(solvedInWords(one!.exercises)).toBe('1 of 2 exercises solved');
-    expect(solvedInWords(two!.exercises)).toBe('0 of 1 exercise solved');
+    const [one, two] = buildOverview(chapters, [progressOn('one/a', solved)]);
+    expect(describeSolvedCount(one!.exercises)).toBe('1 of 2 exercises solved');
+    expect(describeSolvedCount(two!.exercises)).toBe('0 of 1 exercise solved');
   });
 });
 
 describe('the exercises of one lesson', () => {
   const lesson = (...progress: ExerciseProgress[]) =>
-    standingInWords(together(drawMap(chapters, progress)[0]!.exercises));
+    describeStatus(combinedStatus(buildOverview(chapters, progress)[0]!.exercises));
 
   it('are solved when all of them are, and not started when none is started', () => {
-    expect(lesson(did('one/a', solved), did('one/b', solved))).toBe('solved');
+    expect(lesson(progressOn('one/a', solved), progressOn('one/b', solved))).toBe('solved');
     expect(lesson()).toBe('not started');
   });
 
   it('are otherwise in progress, with the sum of their tests', () => {
-    expect(lesson(did('one/a', solved))).toBe('in progress, 4 of 14 tests');
-    expect(lesson(did('one/a'), did('one/b', { passed: 2, total: 10 }))).toBe('in progress, 5 of 14 tests');
+    expect(lesson(progressOn('one/a', solved))).toBe('in progress, 4 of 14 tests');
+    expect(lesson(progressOn('one/a'), progressOn('one/b', { passed: 2, total: 10 }))).toBe(
+      'in progress, 5 of 14 tests',
+    );
   });
 });
 
 describe('the next step', () => {
   const step = (progress: ExerciseProgress[], opened?: { title: string; path: string; openedAt: number }) =>
-    nextStep(drawMap(chapters, progress), opened);
+    nextStep(buildOverview(chapters, progress), opened);
 
   it('is the first chapter at the beginning', () => {
     expect(step([])).toEqual({ kind: 'begin', title: 'One', path: '/one/' });
   });
 
   it('is the exercise that the learner worked on last', () => {
-    expect(step([did('one/b', { touchedAt: 5 }), did('one/a', { touchedAt: 3 })])).toEqual({
+    expect(step([progressOn('one/b', { touchedAt: 5 }), progressOn('one/a', { touchedAt: 3 })])).toEqual({
       kind: 'resume',
       title: 'Title of one/b',
       path: '/exercises/one/b/',
@@ -87,26 +97,28 @@ describe('the next step', () => {
 
   it('is the lesson that was opened last, if that was later', () => {
     const opened = { title: 'Lesson C', path: '/two/c/', openedAt: 9 };
-    expect(step([did('one/a', { touchedAt: 3 })], opened)).toEqual({
+    expect(step([progressOn('one/a', { touchedAt: 3 })], opened)).toEqual({
       kind: 'resume',
       title: 'Lesson C',
       path: '/two/c/',
     });
-    expect(step([did('one/a', { touchedAt: 10 })], opened)).toMatchObject({ path: '/exercises/one/a/' });
+    expect(step([progressOn('one/a', { touchedAt: 10 })], opened)).toMatchObject({
+      path: '/exercises/one/a/',
+    });
     expect(step([], opened)).toMatchObject({ kind: 'resume', path: '/two/c/' });
   });
 
   it('is the exercise of that lesson, if the learner worked on it later', () => {
     const opened = { title: 'Lesson A', path: '/one/a/', openedAt: 9 };
-    expect(step([did('one/a', { touchedAt: 3 })], opened)).toMatchObject({ title: 'Title of one/a' });
+    expect(step([progressOn('one/a', { touchedAt: 3 })], opened)).toMatchObject({ title: 'Title of one/a' });
   });
 
   it('is the next unsolved exercise after a solved one', () => {
-    expect(step([did('one/a', { ...solved, touchedAt: 5 })])).toMatchObject({
+    expect(step([progressOn('one/a', { ...solved, touchedAt: 5 })])).toMatchObject({
       kind: 'next',
       path: '/one/b/',
     });
-    const rest = [did('one/b', solved), did('two/c', { ...solved, touchedAt: 5 })];
+    const rest = [progressOn('one/b', solved), progressOn('two/c', { ...solved, touchedAt: 5 })];
     expect(step(rest), 'returns from the end of the course to exercises that were left out').toMatchObject({
       kind: 'next',
       path: '/one/a/',
@@ -114,12 +126,16 @@ describe('the next step', () => {
   });
 
   it('goes on where the learner was before a jump ahead', () => {
-    const jumped = did('two/c', { ...solved, touchedAt: 9 });
-    expect(step([did('one/a', { ...solved, touchedAt: 5 }), jumped])).toMatchObject({ path: '/one/b/' });
-    expect(step([jumped]), 'with nothing before it, it is the way').toMatchObject({ path: '/one/a/' });
+    const jumped = progressOn('two/c', { ...solved, touchedAt: 9 });
+    expect(step([progressOn('one/a', { ...solved, touchedAt: 5 }), jumped])).toMatchObject({
+      path: '/one/b/',
+    });
+    expect(step([jumped]), 'with no earlier progress, it continues from there').toMatchObject({
+      path: '/one/a/',
+    });
   });
 
   it('is nothing when everything is solved', () => {
-    expect(step(['one/a', 'one/b', 'two/c'].map((id) => did(id, solved)))).toEqual({ kind: 'done' });
+    expect(step(['one/a', 'one/b', 'two/c'].map((id) => progressOn(id, solved)))).toEqual({ kind: 'done' });
   });
 });

@@ -17,6 +17,6 @@ it.each([
   [70 * day, '2 months ago'],
   [800 * day, '2 years ago'],
   [-hour, 'moments ago'],
-])('says of %d milliseconds: %s', (passed, words) => {
+])('formats %d milliseconds as %s', (passed, words) => {
   expect(relativeTime(1e12, 1e12 + passed)).toBe(words);
 });

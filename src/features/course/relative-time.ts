@@ -10,7 +10,9 @@ const steps = [
 
 const relative = new Intl.RelativeTimeFormat('en', { numeric: 'auto' });
 
-/** How long ago, in words: `3 hours ago`, `yesterday`. Both in milliseconds since 1970. */
+/**
+ * Formats how long ago `then` was, such as `3 hours ago` or `yesterday`. Both are in milliseconds since 1970.
+ */
 export function relativeTime(then: number, now: number): string {
   let amount = Math.max(0, now - then) / 1000;
   if (amount < 45) return 'moments ago';

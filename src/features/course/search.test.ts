@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
-import { createSearch, type Place } from './search.ts';
+import { createSearch, type SearchEntry } from './search.ts';
 
-const places: readonly Place[] = [
+const places: readonly SearchEntry[] = [
   {
     path: '/raft/leader-election/',
     title: 'Who leads next?',
@@ -35,29 +35,32 @@ it.each(['leader election', 'Leader elections', 'leaderElection', 'leader-electi
   },
 );
 
-it('leads from a word that the course does not use to its own, and to where that is used', () => {
+it('finds the course’s term for a synonym, and the pages that use it', () => {
   const [first, second] = find('circuit breakers').hits;
   expect(first).toMatchObject({ path: '/glossary/#retry-budget', asked: 'circuit breaker' });
   expect(second).toMatchObject({ path: '/storm/', asked: undefined });
 });
 
-it('finds a name beside words that it does not know, and what is being typed', () => {
+it('finds a name among unknown words, and matches a prefix', () => {
   expect(found('retry budget pattern')).toEqual(['/glossary/#retry-budget']);
   expect(found('pati')).toEqual(['/raft/leader-election/']);
   expect(found('timeout')).toEqual(['/storm/']);
 });
 
-it('says what it has looked for instead of a slip, or of a word that is nowhere', () => {
-  expect(find('leader electoin')).toMatchObject({ instead: 'leader election', hits: { length: 2 } });
-  expect(find('four servers elephants')).toMatchObject({ instead: 'four servers', hits: { length: 1 } });
-  expect(find('leader election').instead).toBeUndefined();
+it('reports the corrected query after a typo or an unknown word', () => {
+  expect(find('leader electoin')).toMatchObject({ correctedQuery: 'leader election', hits: { length: 2 } });
+  expect(find('four servers elephants')).toMatchObject({
+    correctedQuery: 'four servers',
+    hits: { length: 1 },
+  });
+  expect(find('leader election').correctedQuery).toBeUndefined();
 });
 
 it.each(['elephants', 'PATI', 'patient elephants', '?', ''])('“%s” finds nothing', (query) => {
   expect(find(query)).toEqual({ hits: [] });
 });
 
-it('marks the words that were meant, in each form', () => {
-  const [{ isMeant }] = find('elections').hits as [ReturnType<typeof find>['hits'][number]];
-  expect(['election', 'Election', 'elect', 'leader'].map(isMeant)).toEqual([true, true, true, false]);
+it('highlights every form of a matching word', () => {
+  const [{ isMatch }] = find('elections').hits as [ReturnType<typeof find>['hits'][number]];
+  expect(['election', 'Election', 'elect', 'leader'].map(isMatch)).toEqual([true, true, true, false]);
 });

@@ -1,41 +1,41 @@
 import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
-import { nearest } from './spelling.ts';
+import { correctSpelling } from './spelling.ts';
 
-/** A place in the course: a lesson, a section or an exercise in it, or a term of the glossary. */
-export interface Place {
-  /** Its address below the base path. */
+/** An entry in the search index: a lesson, a section, an exercise or a glossary term. */
+export interface SearchEntry {
+  /** Its URL, relative to the base URL. */
   readonly path: string;
   readonly title: string;
-  /** The title of the lesson that it is in. */
+  /** The title of the lesson that contains it. */
   readonly below?: string;
-  /** What it is called. A search for one of these names finds it first. */
+  /** A search for exactly one of these names ranks it first. */
   readonly names?: readonly string[];
-  /** What else it is about. */
+  /** Other topics that it covers. */
   readonly keywords?: readonly string[];
-  /** What engineers look for when they need it, though the course does not use these words. */
+  /** Synonyms that engineers search for, but that the course doesn't use. */
   readonly asked?: readonly string[];
   readonly text: string;
 }
 
-export interface Hit extends Omit<Place, 'asked'> {
-  /** What the reader asked for, if the place does not use these words. */
+export interface SearchHit extends Omit<SearchEntry, 'asked'> {
+  /** The synonym that matched, if any. */
   readonly asked?: string;
-  /** Whether a word of the place was looked for. */
-  readonly isMeant: (word: string) => boolean;
+  /** Whether a word matches the query, for highlighting. */
+  readonly isMatch: (word: string) => boolean;
 }
 
-export interface Finding {
-  /** The best ones come first. */
-  readonly hits: readonly Hit[];
-  /** What was looked for, if not the query itself: it had a slip, or a word that the course does not have. */
-  readonly instead?: string;
+export interface SearchResult {
+  /** Best first. */
+  readonly hits: readonly SearchHit[];
+  /** The corrected query, if the original had a typo or a word that isn't in the index. */
+  readonly correctedQuery?: string;
 }
 
-/** The file with all places, below the base path. */
+/** The index's file name, relative to the base URL. */
 export const searchIndex = 'search-index.json';
 
-const most = 12;
+const maxHits = 12;
 
 /** “AppendEntries” and “time-out” are two words each. */
 const wordsIn = (text: string): readonly string[] =>
@@ -44,106 +44,106 @@ const wordsIn = (text: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** The stem finds “elected” for “election”, and the word itself finds what begins like it. */
+/** The stem matches other forms ("elected" for "election"), and the word itself allows prefix matches. */
 const formsOf = (word: string) => [...new Set([word, stemmer(word)])];
 
 /** The same for “pre-vote”, “PreVote” and “prevotes”. */
 const keyOf = (words: readonly string[]) => words.map(stemmer).join('');
 
-/** Finds places by their names and their texts, without a server. */
+/** Client-side full-text search (MiniSearch), with boosts for exact names and typo correction. */
 export function createSearch() {
-  const places = new Map<string, Place>();
-  /** The key of a name → the words in it, and how much it says about each place that has it. */
+  const entries = new Map<string, SearchEntry>();
+  /** By a name's key: its words, and its boost for each entry's path. */
   const names = new Map<
     string,
     { readonly words: readonly string[]; readonly weights: Map<string, number> }
   >();
   const known = new Set<string>();
-  const index = new MiniSearch<Place>({
+  const index = new MiniSearch<SearchEntry>({
     idField: 'path',
     fields: ['title', 'names', 'keywords', 'asked', 'below', 'text'],
     tokenize: (text) => text.match(/[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)*/gu) ?? [],
     processTerm(token) {
       const words = wordsIn(token);
-      // Others write “time-out” as one word.
+      // Some people write "time-out" as one word.
       const all = words.length > 1 ? [...words, words.join('')] : words;
       for (const word of all) known.add(word);
       return all.flatMap(formsOf);
     },
   });
 
-  async function add(all: readonly Place[]): Promise<void> {
-    for (const place of all) {
-      places.set(place.path, place);
-      const { title, names = [], keywords = [], asked = [] } = place;
-      // These weights are higher than any score of a text.
-      for (const name of [title, ...keywords, ...asked]) call(place, name, 1e4);
-      for (const name of names) call(place, name, 1e8);
+  async function add(all: readonly SearchEntry[]): Promise<void> {
+    for (const entry of all) {
+      entries.set(entry.path, entry);
+      const { title, names = [], keywords = [], asked = [] } = entry;
+      // These boosts outweigh any full-text score.
+      for (const name of [title, ...keywords, ...asked]) addName(entry, name, 1e4);
+      for (const name of names) addName(entry, name, 1e8);
     }
-    // In pieces, so that the page can answer meanwhile.
+    // Index in chunks, so that the page stays responsive.
     await index.addAllAsync(all, { chunkSize: 20 });
   }
 
-  function call({ path }: Place, name: string, weight: number): void {
+  function addName({ path }: SearchEntry, name: string, weight: number): void {
     const words = wordsIn(name);
     const key = keyOf(words);
     if (!names.has(key)) names.set(key, { words, weights: new Map() });
     names.get(key)!.weights.set(path, weight);
   }
 
-  function find(query: string): Finding {
+  function find(query: string): SearchResult {
     const typed = wordsIn(query);
     const name = names.get(keyOf(typed));
     if (name) {
-      const hits = look(name.words);
+      const hits = searchWords(name.words);
       const [first] = hits;
-      // Also the places that use the course's own term for it.
-      const own = first?.asked && first.names?.includes(first.title) ? look(wordsIn(first.title)) : [];
+      // For a synonym, also search for the course's own term.
+      const own = first?.asked && first.names?.includes(first.title) ? searchWords(wordsIn(first.title)) : [];
       const more = own.filter(({ path }) => hits.every((hit) => hit.path !== path));
-      return { hits: [...hits, ...more].slice(0, most) };
+      return { hits: [...hits, ...more].slice(0, maxHits) };
     }
-    // An abbreviation is not the beginning of a word.
-    const begun = /\p{Ll}/u.test(query) ? typed.at(-1) : undefined;
+    // An all-caps query is an abbreviation, not a prefix.
+    const prefix = /\p{Ll}/u.test(query) ? typed.at(-1) : undefined;
     const isKnown = (word: string) =>
       formsOf(word).some((form) => known.has(form)) ||
-      (word === begun && [...known].some((other) => other.startsWith(word)));
+      (word === prefix && [...known].some((other) => other.startsWith(word)));
     const ofNames = [...names.values()].flatMap(({ words }) => words);
-    const meant = typed.map((word) => (isKnown(word) ? word : nearest(word, ofNames)));
+    const corrected = typed.map((word) => (isKnown(word) ? word : correctSpelling(word, ofNames)));
     const rest = typed.filter(isKnown);
-    for (const words of rest.length > 1 ? [meant, rest] : [meant]) {
-      const hits = look(words, begun);
+    for (const words of rest.length > 1 ? [corrected, rest] : [corrected]) {
+      const hits = searchWords(words, prefix);
       if (hits.length > 0)
-        return { hits, ...(words.join() !== typed.join() && { instead: words.join(' ') }) };
+        return { hits, ...(words.join() !== typed.join() && { correctedQuery: words.join(' ') }) };
     }
     return { hits: [] };
   }
 
   /**
-   * The places that have all of these words, or whose name is among them.
+   * Finds the entries that contain all of these words, or whose name is among them.
    *
-   * @param begun one of the words, which may be the beginning of a longer one
+   * @param prefix one of the words, which also matches as a prefix
    */
-  function look(words: readonly string[], begun?: string): readonly Hit[] {
+  function searchWords(words: readonly string[], prefix?: string): readonly SearchHit[] {
     const weights = names.get(keyOf(words))?.weights;
-    const keys = (weights ? [words] : runsOf(words)).map(keyOf);
+    const keys = (weights ? [words] : phrasesOf(words)).map(keyOf);
     return index
       .search(words.join(' '), {
         tokenize: (text) => text.split(' '),
         processTerm: formsOf,
-        prefix: (term) => term === begun && term.length > 3,
+        prefix: (term) => term === prefix && term.length > 3,
         boost: { names: 8, title: 6, keywords: 4, asked: 4 },
         boostDocument: (path) => weights?.get(path) ?? 1,
         filter: ({ id, queryTerms }) =>
           keys.some((key) => names.get(key)?.weights.has(id)) ||
           words.every((word) => formsOf(word).some((form) => queryTerms.includes(form))),
       })
-      .slice(0, most)
+      .slice(0, maxHits)
       .map(({ id, terms }) => {
-        const place = places.get(id)!;
+        const entry = entries.get(id)!;
         return {
-          ...place,
-          asked: place.asked?.find((name) => keys.includes(keyOf(wordsIn(name)))),
-          isMeant: (word) =>
+          ...entry,
+          asked: entry.asked?.find((name) => keys.includes(keyOf(wordsIn(name)))),
+          isMatch: (word) =>
             wordsIn(word)
               .flatMap(formsOf)
               .some((form) => terms.includes(form)),
@@ -154,6 +154,6 @@ export function createSearch() {
   return { add, find };
 }
 
-/** All runs of neighbouring words. */
-const runsOf = (words: readonly string[]) =>
+/** All contiguous subsequences of the words. */
+const phrasesOf = (words: readonly string[]) =>
   words.flatMap((_, from) => words.slice(from).map((_, more) => words.slice(from, from + more + 1)));

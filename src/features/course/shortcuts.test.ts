@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createMatcher, keyInWords, shortcuts } from './shortcuts.ts';
+import { createShortcutMatcher, keyLabel, shortcuts } from './shortcuts.ts';
 
 /** Presses keys 100 ms apart; a number is a longer pause. */
 function press(...keys: (string | number)[]) {
-  const match = createMatcher(shortcuts);
+  const match = createShortcutMatcher(shortcuts);
   let at = 0;
   return keys.flatMap((key) => {
     if (typeof key === 'number') {
@@ -15,7 +15,7 @@ function press(...keys: (string | number)[]) {
 }
 
 describe('shortcuts', () => {
-  it.each(shortcuts)('$words: $keys', ({ id, keys }) => {
+  it.each(shortcuts)('$description: $keys', ({ id, keys }) => {
     expect(press(...keys)).toEqual([id]);
   });
 
@@ -40,15 +40,15 @@ describe('shortcuts', () => {
   });
 });
 
-describe('a key in words', () => {
+describe('a key label', () => {
   it('is Command on Apple’s keyboards and Ctrl on others', () => {
     expect(
-      ['MacIntel', 'macOS', 'iPhone', 'Win32', 'Linux x86_64', ''].map((on) => keyInWords('Mod', on)),
+      ['MacIntel', 'macOS', 'iPhone', 'Win32', 'Linux x86_64', ''].map((on) => keyLabel('Mod', on)),
     ).toEqual(['Command', 'Command', 'Command', 'Ctrl', 'Ctrl', 'Ctrl']);
   });
 
   it('is the label on the key', () => {
-    expect(['g', '?', 'Enter', 'ArrowLeft'].map((key) => keyInWords(key, 'Win32'))).toEqual([
+    expect(['g', '?', 'Enter', 'ArrowLeft'].map((key) => keyLabel(key, 'Win32'))).toEqual([
       'G',
       '?',
       'Enter',

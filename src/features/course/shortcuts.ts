@@ -17,69 +17,73 @@ export type ShortcutId =
 
 export interface Shortcut {
   readonly id: ShortcutId;
-  /** Pressed one after the other. All but the arrows are characters, so a reader can switch them off (WCAG 2.1.4). */
+  /**
+   * Pressed in sequence. They're character keys, so the learner must be able to turn them off (WCAG 2.1.4).
+   */
   readonly keys: readonly string[];
-  readonly words: string;
+  readonly description: string;
 }
 
 const everywhere: readonly Shortcut[] = [
-  { id: 'progress', keys: ['g', 'p'], words: 'Go to your progress' },
-  { id: 'home', keys: ['g', 'h'], words: 'Go to the home page' },
-  { id: 'help', keys: ['?'], words: 'Show keyboard shortcuts' },
+  { id: 'progress', keys: ['g', 'p'], description: 'Go to your progress' },
+  { id: 'home', keys: ['g', 'h'], description: 'Go to the home page' },
+  { id: 'help', keys: ['?'], description: 'Show keyboard shortcuts' },
 ];
 
 export const shortcuts: readonly Shortcut[] = [
-  { id: 'next', keys: ['n'], words: 'Go to the next lesson' },
-  { id: 'previous', keys: ['p'], words: 'Go to the previous lesson' },
-  { id: 'exercise', keys: ['e'], words: 'Go to this lesson’s exercise' },
+  { id: 'next', keys: ['n'], description: 'Go to the next lesson' },
+  { id: 'previous', keys: ['p'], description: 'Go to the previous lesson' },
+  { id: 'exercise', keys: ['e'], description: 'Go to this lesson’s exercise' },
   ...everywhere,
 ];
 
 /** Available on the page of an exercise. */
 export const exerciseShortcuts: readonly Shortcut[] = [
-  { id: 'editor', keys: ['e'], words: 'Go to the editor' },
-  { id: 'task', keys: ['t'], words: 'Go to the task' },
-  { id: 'results', keys: ['r'], words: 'Go to the test result' },
-  { id: 'next-failure', keys: ['j'], words: 'Show the next failure' },
-  { id: 'previous-failure', keys: ['k'], words: 'Show the previous failure' },
-  { id: 'hint', keys: ['h'], words: 'Get a hint' },
-  { id: 'history', keys: ['v'], words: 'Open the history' },
-  { id: 'next-exercise', keys: ['n'], words: 'Go to the next exercise or lesson' },
-  { id: 'lesson', keys: ['l'], words: 'Go back to the lesson' },
+  { id: 'editor', keys: ['e'], description: 'Go to the editor' },
+  { id: 'task', keys: ['t'], description: 'Go to the task' },
+  { id: 'results', keys: ['r'], description: 'Go to the test result' },
+  { id: 'next-failure', keys: ['j'], description: 'Show the next failure' },
+  { id: 'previous-failure', keys: ['k'], description: 'Show the previous failure' },
+  { id: 'hint', keys: ['h'], description: 'Get a hint' },
+  { id: 'history', keys: ['v'], description: 'Open the history' },
+  { id: 'next-exercise', keys: ['n'], description: 'Go to the next exercise or lesson' },
+  { id: 'lesson', keys: ['l'], description: 'Go back to the lesson' },
   ...everywhere,
 ];
 
-export interface Press {
+export interface TimedKeyPress {
   readonly key: string;
   /** Milliseconds, on any clock. */
   readonly at: number;
 }
 
-/** How long the second key of a shortcut may take, in milliseconds. */
-const PATIENCE = 1_500;
+/** The longest wait for a shortcut's second key. */
+const sequenceTimeoutMs = 1_500;
 
-/** Recognises a shortcut by its keys, pressed one after the other. */
-export function createMatcher(shortcuts: readonly Shortcut[]): (press: Press) => ShortcutId | undefined {
-  let begun: readonly Press[] = [];
+/** Returns a function that takes each key press and returns the shortcut that it completes, if any. */
+export function createShortcutMatcher(
+  shortcuts: readonly Shortcut[],
+): (press: TimedKeyPress) => ShortcutId | undefined {
+  let pending: readonly TimedKeyPress[] = [];
   return (press) => {
-    const last = begun.at(-1);
-    const pressed = [...(last && press.at - last.at <= PATIENCE ? begun : []), press];
-    const keys = (presses: readonly Press[]) => presses.map(({ key }) => key).join(' ');
+    const last = pending.at(-1);
+    const pressed = [...(last && press.at - last.at <= sequenceTimeoutMs ? pending : []), press];
+    const keys = (presses: readonly TimedKeyPress[]) => presses.map(({ key }) => key).join(' ');
     for (const recent of [pressed, [press]]) {
       const match = shortcuts.find((shortcut) => shortcut.keys.join(' ') === keys(recent));
-      begun = match
+      pending = match
         ? []
         : shortcuts.some(({ keys: all }) => `${all.join(' ')} `.startsWith(`${keys(recent)} `))
           ? recent
           : [];
-      if (match || begun.length > 0) return match?.id;
+      if (match || pending.length > 0) return match?.id;
     }
     return undefined;
   };
 }
 
-/** The name of a key on this platform’s keyboards: `Mod` is Command on Apple’s, and Ctrl elsewhere. */
-export function keyInWords(key: string, platform: string): string {
+/** The label of a key on this platform: `Mod` is Command on Apple devices, and Ctrl elsewhere. */
+export function keyLabel(key: string, platform: string): string {
   const names: Readonly<Record<string, string>> = {
     Mod: /mac|iphone|ipad/i.test(platform) ? 'Command' : 'Ctrl',
     ArrowLeft: '←',

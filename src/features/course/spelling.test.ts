@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nearest } from './spelling.ts';
+import { correctSpelling } from './spelling.ts';
 
 const words = ['election', 'elections', 'raft', 'state', 'idempotency', 'linearizable', 'cqrs'];
 
@@ -12,9 +12,9 @@ it.each([
   ['linearisible', 'linearizable'],
   ['cqsr', 'cqrs'],
 ])('“%s” means “%s”', (written, meant) => {
-  expect(nearest(written, words)).toBe(meant);
+  expect(correctSpelling(written, words)).toBe(meant);
 });
 
 it.each(['rest', 'raf', 'selection', 'estate'])('“%s” is another word', (written) => {
-  expect(nearest(written, words)).toBe(written);
+  expect(correctSpelling(written, words)).toBe(written);
 });

@@ -1,12 +1,16 @@
 export interface TaskParts {
   readonly before: string;
-  /** The inner HTML of each point, its first sentence in bold. */
+  /** The inner HTML of each requirement, with its first sentence in bold. */
   readonly points: readonly string[];
   readonly after: string;
 }
 
-/** Splits a task at its first list. @param task the HTML that micromark makes of it */
-export function partsOfTask(task: string): TaskParts {
+/**
+ * Splits a task at its first list.
+ *
+ * @param task HTML rendered by micromark
+ */
+export function splitTask(task: string): TaskParts {
   const points: string[] = [];
   let before = task;
   let depth = 0;
@@ -15,7 +19,7 @@ export function partsOfTask(task: string): TaskParts {
     const next = index + tag.length;
     if (tag.startsWith('</')) {
       depth--;
-      if (depth === 1) points.push(inBold(task.slice(begin, index).trim()));
+      if (depth === 1) points.push(boldFirstSentence(task.slice(begin, index).trim()));
       if (depth === 0) return { before, points, after: task.slice(next).trim() };
     } else {
       if (depth === 0) before = task.slice(0, index).trim();
@@ -26,18 +30,20 @@ export function partsOfTask(task: string): TaskParts {
   return { before, points, after: '' };
 }
 
-/** A sentence ends at the end of its paragraph at the latest. A full stop inside an element, such as code, ends none. */
+/**
+ * A sentence ends with its paragraph at the latest. A period inside an element, such as code, doesn't end it.
+ */
 const firstSentence =
   /^(<p>)?(?!<strong>)((?:[^<]|<(code|em|strong|a)\b[^>]*>.*?<\/\3>)+?)(?=(?<=[.?!])\s|<(?!code|em|strong|a\b)|$)/s;
 
-const inBold = (point: string) => point.replace(firstSentence, '$1<strong>$2</strong>');
+const boldFirstSentence = (point: string) => point.replace(firstSentence, '$1<strong>$2</strong>');
 
 /**
- * The tests that prove each point of a task, by their numbers in the suite.
+ * The 0-based indexes of the tests that cover each requirement of a task.
  *
- * @param rules for each point, the beginnings of their names: see `About.rules`
+ * @param rules for each requirement, the prefixes of its tests' names, from about.json
  */
-export const testsOfPoints = (rules: readonly (readonly string[])[], tests: readonly string[]) =>
-  rules.map((beginnings) =>
-    tests.flatMap((test, nth) => (beginnings.some((beginning) => test.startsWith(beginning)) ? [nth] : [])),
+export const testsByRequirement = (rules: readonly (readonly string[])[], tests: readonly string[]) =>
+  rules.map((prefixes) =>
+    tests.flatMap((test, index) => (prefixes.some((prefix) => test.startsWith(prefix)) ? [index] : [])),
   );

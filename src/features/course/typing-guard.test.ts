@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createMatcher, exerciseShortcuts } from './shortcuts.ts';
+import { createShortcutMatcher, exerciseShortcuts } from './shortcuts.ts';
 import { createTypingGuard } from './typing-guard.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers());
 /** The shortcuts that run on an exercise page when these keys are pressed, `gap` milliseconds apart. */
 function triggeredBy(keys: Iterable<string>, gap: number): string[] {
   const guard = createTypingGuard();
-  const match = createMatcher(exerciseShortcuts);
+  const match = createShortcutMatcher(exerciseShortcuts);
   const triggered: string[] = [];
   for (const key of keys) {
     const at = Date.now();

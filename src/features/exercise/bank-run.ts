@@ -1,4 +1,4 @@
-import { editorPath } from '../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import * as v from 'valibot';
 import type { StormRecord } from '../../systems/bank/index.ts';
 import type { PreventedBy } from '../../systems/bank/report.ts';

@@ -2,7 +2,7 @@ import { headlineOf } from '../../grading/verdict/explain-failure.ts';
 import { isTypeError } from '../../grading/verdict/type-problems.ts';
 import type { Failure, TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
 import { formatInlineDifference } from '../../grading/verdict/messages.ts';
-import type { Blank } from '../course/blanks.ts';
+import type { StubBlank } from '../course/blanks.ts';
 
 /**
  * The one message that the exercise page shows at a time. The headline, the highlighted requirement, the
@@ -23,7 +23,7 @@ export interface Feedback {
   /** The failure to draw, unless a simulation is shown instead. */
   readonly failure?: Failure;
   /** The function to write next. */
-  readonly blank?: Blank;
+  readonly blank?: StubBlank;
 }
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -85,8 +85,8 @@ export function failureFeedback(
  * @param isReturning whether the learner hasn't typed since opening the page
  */
 export function nextStepFeedback(
-  remaining: readonly Blank[],
-  all: readonly Blank[],
+  remaining: readonly StubBlank[],
+  all: readonly StubBlank[],
   tests: readonly TestVerdict[],
   isReturning = false,
 ): Feedback {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { concludeVerdict, type Verdict } from '../../grading/verdict/verdict.ts';
-import type { GradeRequest } from '../../grading/sandbox/runner.ts';
+import type { GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from './grade-with-dependencies.ts';
 import type { ExerciseFiles } from './load-exercise.ts';
 
@@ -30,7 +30,7 @@ function openPage() {
   const grader = {
     grade,
     load: async () => filesOf({}),
-    memory: {
+    cache: {
       readPlain: (name: string) => stored.get(name) ?? null,
       writePlain: (name: string, text: string) => void stored.set(name, text),
     },

@@ -7,7 +7,7 @@ import {
 import type { DependencySources } from '../../grading/verdict/dependencies.ts';
 import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
 import { isReproducible, type ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';
+import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { VersionedStore } from '../progress/versioned-store.ts';
 import type { ExerciseFiles } from './load-exercise.ts';

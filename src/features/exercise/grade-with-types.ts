@@ -1,4 +1,4 @@
-import { editorPath, isScenario } from '../../grading/verdict/answer-file.ts';
+import { editorPath, isScenario } from '../../grading/verdict/solution-paths.ts';
 import { dependencyFiles, type DependencySources } from '../../grading/verdict/dependencies.ts';
 import {
   combineTestsAndTypes,
@@ -6,10 +6,10 @@ import {
   type TypeProblem,
 } from '../../grading/verdict/type-problems.ts';
 import * as client from '../../grading/sandbox/client.ts';
-import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner.ts';
+import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import type { BrowserGrader } from './grade-with-dependencies.ts';
 import { loadExercise } from './load-exercise.ts';
-import { pageJournal } from '../progress/read-progress.ts';
+import { pageStore } from '../progress/read-progress.ts';
 
 /**
  * Runs the tests and the type checker concurrently. The type checker isn't loaded for an untouched stub,
@@ -29,7 +29,7 @@ function gradeWithTypes(request: GradeRequest): GradeHandle & TypedVerdict {
 export const createBrowserGrader = (grade: BrowserGrader['grade'] = gradeWithTypes): BrowserGrader => ({
   grade,
   load: loadExercise,
-  cache: pageJournal(),
+  cache: pageStore(),
 });
 
 async function typeProblems(

@@ -1,7 +1,7 @@
 import type { Hint } from '../../grading/verdict/hint.ts';
 import type { DependencySources } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { CompiledSuite } from '../../grading/sandbox/runner.ts';
+import type { CompiledSuite } from '../../grading/sandbox/runner-types.ts';
 import { loaders } from '@generated/lockstep-exercises/default/loaders';
 
 /** The parts of an exercise that load on demand. They're hidden, but not secret. */

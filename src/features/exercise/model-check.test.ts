@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { causesIn } from '../../figures/causes.ts';
+import { describeCauses } from '../../figures/describe-causes.ts';
 import { modelCheck } from '../../systems/harness/index.ts';
-import type { RunEvent } from '../../grading/sandbox/runner.ts';
+import type { RunEvent } from '../../grading/sandbox/runner-types.ts';
 import { startModelCheck, type ModelCheckReport } from './model-check.ts';
 
 const exercise = 'in-production/fencing';
@@ -25,7 +25,7 @@ it('returns the shortest counterexample, and ignores malformed results', () => {
   const result = modelCheck(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
   const broken = result.broken!;
   expect(resultsOf({ kind: 'told', value: broken }, { kind: 'told', value: result }, finished)).toEqual([
-    { ...result, broken: { ...broken, causes: causesIn(broken.trace) } },
+    { ...result, broken: { ...broken, causes: describeCauses(broken.trace) } },
   ]);
 });
 

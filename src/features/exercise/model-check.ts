@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { causesIn } from '../../figures/causes.ts';
+import { describeCauses } from '../../figures/describe-causes.ts';
 import type { CounterexamplePath, Counterexample, ModelCheckResult } from '../../systems/harness/index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
@@ -120,6 +120,6 @@ function parseReport(value: SandboxResult): ModelCheckReport | undefined {
   const survived = parseTrace(value['survived']);
   if (!broken) return { ...report, ...(survived && { survived }) };
   const [should, wrong] = [parseTrace(value['should']), parseMismatch(value['wrong'])];
-  const causes = causesIn(broken.trace);
+  const causes = describeCauses(broken.trace);
   return { ...report, broken: { ...broken, causes, ...(should && { should }), ...(wrong && { wrong }) } };
 }

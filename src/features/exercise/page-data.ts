@@ -1,7 +1,7 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExampleTask } from '../../grading/cli/catalogue.ts';
 import type { CompiledProgram } from '../../grading/compiler/program.ts';
-import type { Blank } from '../course/blanks.ts';
+import type { StubBlank } from '../course/blanks.ts';
 
 /** What the build adds to a lesson's page about the code it shows (src/plugins/remark-lesson-files.ts). */
 export interface LiveExampleSource {
@@ -36,7 +36,7 @@ export interface ExerciseSource extends ExerciseCardSource {
   /** A fingerprint of the tests and of everything else that affects the verdict. */
   readonly suite: string;
   readonly stub: string;
-  readonly blanks: readonly Blank[];
+  readonly blanks: readonly StubBlank[];
   /** Whether the solution can run in a simulated system: see src/systems/harness. */
   readonly hasSystem: boolean;
   /** Whether the model checker runs on the solution. */

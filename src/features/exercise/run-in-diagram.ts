@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { list } from '../../figures/diagram/describe.ts';
-import type { Case, Diagram, Outcome } from '../../figures/diagram/diagram.ts';
-import { scenarioOf, traceOf, type Fault } from '../../figures/diagram/run.ts';
+import { joinPhrases } from '../../figures/diagram/describe.ts';
+import type { DiagramCase, Diagram, DiagramOutcome } from '../../figures/diagram/diagram.ts';
+import { scenarioOf, traceOf, type InjectedFault } from '../../figures/diagram/run.ts';
 import { snapshotAt } from '../../figures/diagram/snapshot.ts';
 import { stepsOf, type DiagramStep } from '../../figures/diagram/steps.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
@@ -20,18 +20,18 @@ import {
 /** A case of a diagram that has a `solution`, with the reader's faults. */
 export interface SolutionRequest {
   readonly diagram: Diagram;
-  readonly of: Case;
-  readonly faults: readonly Fault[];
+  readonly of: DiagramCase;
+  readonly faults: readonly InjectedFault[];
 }
 
-export interface SolutionRun {
+export interface DiagramSolutionRun {
   readonly steps: readonly DiagramStep[];
   /** When an invariant violation ended the run. Later faults have no effect. */
   readonly haltedAt?: Time;
 }
 
 /** A run, or a message that says why there is none. The message can contain `code`. */
-export type SolutionResult = SolutionRun | { readonly problem: string };
+export type SolutionResult = DiagramSolutionRun | { readonly problem: string };
 
 /**
  * Runs a case of a live diagram with the learner's code in the sandbox.
@@ -127,7 +127,7 @@ function resultOf(request: SolutionRequest, result: SandboxResult): SolutionResu
   const named = (message: string) => withBoxNames(request.diagram, message);
   if (unfinished.length > 0)
     return {
-      problem: `Your solution isn’t finished. Implement ${list(unfinished.map((name) => `\`${name}\``))} first.`,
+      problem: `Your solution isn’t finished. Implement ${joinPhrases(unfinished.map((name) => `\`${name}\``))} first.`,
     };
   if (error !== undefined) return { problem: `${messagePrefixes.threw} ${named(error)}` };
   if (trace.omitted > 0 || trace.events.length > drawingLimits.events) return tooLarge;
@@ -153,7 +153,7 @@ const withBoxNames = ({ boxes, solution }: Diagram, message: string): string =>
     solution!.boxes.includes(word) ? boxes.find(({ id }) => id === word)!.name : word,
   );
 
-function runOf(request: SolutionRequest, trace: Trace, violation: string | undefined): SolutionRun {
+function runOf(request: SolutionRequest, trace: Trace, violation: string | undefined): DiagramSolutionRun {
   const { diagram, of, faults } = request;
   const steps = stepsOf(diagram, of, faults, trace).map((step): DiagramStep => {
     const boxes = step.frame.boxes.map((box) => ({
@@ -162,7 +162,7 @@ function runOf(request: SolutionRequest, trace: Trace, violation: string | undef
     }));
     const marked = { ...step, frame: { ...step.frame, boxes } };
     if (!step.outcome) return marked;
-    const outcome: Outcome = violation
+    const outcome: DiagramOutcome = violation
       ? {
           kind: 'failed',
           text: `Your solution violates an **invariant**, so the run stops here. ${violation}`,
@@ -174,7 +174,10 @@ function runOf(request: SolutionRequest, trace: Trace, violation: string | undef
 }
 
 /** A solution that makes no progress violates no invariant, and its outcome can sound fine on its own. */
-function comparedWithReference({ diagram, of, faults }: SolutionRequest, own: Outcome): Outcome {
+function comparedWithReference(
+  { diagram, of, faults }: SolutionRequest,
+  own: DiagramOutcome,
+): DiagramOutcome {
   const expected = diagram.outcome(snapshotAt(indexTrace(traceOf(of, faults)), scenarioOf(of, faults).until));
   return own.text === expected.text
     ? { ...own, text: `${own.text} The course’s solution gives the same result in this run.` }

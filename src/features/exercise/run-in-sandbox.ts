@@ -1,6 +1,6 @@
-import { editorPath } from '../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { ValueDifference, ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
-import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner.ts';
+import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner-types.ts';
 import * as v from 'valibot';
 import { changesBetween } from '../../lib/data/diff.ts';
 import { inspectBriefly } from '../../grading/compiler/print.ts';

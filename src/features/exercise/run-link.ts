@@ -5,7 +5,7 @@ import { recordOf } from '../progress/record-of.ts';
 import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
 
 /** A simulated run, as encoded in a link's hash. The field names are part of the link format. */
-export interface SharedRun {
+export interface SharedSolutionRun {
   /** The solution, and the others in its run. If absent, the learner's own solution runs. */
   readonly answers?: SolutionSources;
   /** Which of the system's faults are enabled, by index. */
@@ -17,7 +17,7 @@ export interface SharedRun {
   readonly orders?: true;
 }
 
-const format: HashFormat<SharedRun> = {
+const format: HashFormat<SharedSolutionRun> = {
   name: runHashPrefix,
   noun: 'run',
   schema: v.object({
@@ -35,7 +35,7 @@ const format: HashFormat<SharedRun> = {
  *
  * @throws Error with a message for the learner if the code is too long for a link
  */
-export const writeRunHash = (shared: SharedRun) => writeHash(shared, format);
+export const writeRunHash = (shared: SharedSolutionRun) => writeHash(shared, format);
 
 /**
  * Decodes a URL hash.

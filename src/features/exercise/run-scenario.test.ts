@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runAnswer, scenarioOf, exerciseSystemOf } from '../../systems/harness/index.ts';
-import type { RunEvent, RunRequest } from '../../grading/sandbox/runner.ts';
+import type { RunEvent, RunRequest } from '../../grading/sandbox/runner-types.ts';
 import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts';
 
 const exercise = 'state-machines/majority-vote';

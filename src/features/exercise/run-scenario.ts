@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { SolutionRun, ShortestRun } from '../../systems/harness/index.ts';
+import type { SolutionScenarioRun, ShortestRun } from '../../systems/harness/index.ts';
 import { listOf, text } from '../../grading/sandbox/read-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { CheckResult, Trace } from '../../sim/index.ts';
@@ -60,13 +60,13 @@ export interface ScenarioRunOptions {
  * A solution's run. If it violates an invariant, `should` is the reference's run and `wrong` is the first
  * call that differs.
  */
-export interface ComparedRun extends SolutionRun {
+export interface RunWithReference extends SolutionScenarioRun {
   readonly should?: Trace;
   readonly wrong?: CallMismatch;
 }
 
 export interface ScenarioRunResult {
-  readonly run: ComparedRun;
+  readonly run: RunWithReference;
   /** Arrives after `run`, and only if that violates an invariant. */
   readonly shortest?: ShortestRun;
   /** Set while the search for `shortest` is still running. */

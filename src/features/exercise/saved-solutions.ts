@@ -1,14 +1,14 @@
-import { editorPath } from '../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { DependencySources } from '../../grading/verdict/dependencies.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { reading } from '../progress/read-progress.ts';
+import { progressReader } from '../progress/read-progress.ts';
 import { collectSolutions, type SolutionSources } from './run-in-sandbox.ts';
 
 /** The learner's latest saved solution to an exercise, with the solutions that it imports. */
 export const savedSolutions = (exercise: ExerciseId): SolutionSources | undefined =>
   collectSolutions(
     exercise,
-    (exercise) => reading().newest(`exercise:${exercise}`)?.files[editorPath(exercise)],
+    (exercise) => progressReader().newest(`exercise:${exercise}`)?.files[editorPath(exercise)],
   );
 
 /** The exercise whose solution the cluster lab's servers can run. */
@@ -20,6 +20,6 @@ export const savedDependencies = (stubs: DependencySources): DependencySources =
   Object.fromEntries(
     Object.entries(stubs).map(([part, stub]) => {
       const path = editorPath(part);
-      return [part, reading().readFiles(`exercise:${part}`, { [path]: stub })[path]!];
+      return [part, progressReader().readFiles(`exercise:${part}`, { [path]: stub })[path]!];
     }),
   );

@@ -1,6 +1,6 @@
 import { run as runProgram } from '../../grading/sandbox/client.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
-import type { CounterexamplePath, SolutionRun } from '../../systems/harness/index.ts';
+import type { CounterexamplePath, SolutionScenarioRun } from '../../systems/harness/index.ts';
 import { kept, type CheckResult } from '../../sim/check-result.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { collectSolutions, type SolutionSources, type CallMismatch } from './run-in-sandbox.ts';
@@ -31,7 +31,7 @@ export interface SimulationRequest {
   readonly isModelCheck?: true;
 }
 
-export interface SimulationResult extends Pick<SolutionRun, 'trace' | 'lent'> {
+export interface SimulationResult extends Pick<SolutionScenarioRun, 'trace' | 'lent'> {
   readonly judgement: CheckResult;
   readonly again?: CounterexamplePath;
   /** The same run with the reference solution, if this one violates an invariant. */

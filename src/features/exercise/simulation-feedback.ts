@@ -49,8 +49,8 @@ export function simulationFeedback(
 const failsAt = ({ functionName, at }: CallMismatch, failure: Failure | undefined): boolean =>
   failure?.calls?.at(-1)?.name === functionName && !!failure.differences?.some((each) => each.at === at);
 
-function causesOf({ causes, ways, isModelCheck: orders }: ShownSimulation): string | undefined {
-  if (orders)
+function causesOf({ causes, ways, isModelCheck }: ShownSimulation): string | undefined {
+  if (isModelCheck)
     return ways
       ? `${count(ways.broken)} of ${count(ways.all)} possible event orders fail. This is the shortest.`
       : 'This is the shortest sequence of events that makes your code fail.';
@@ -62,14 +62,10 @@ function causesOf({ causes, ways, isModelCheck: orders }: ShownSimulation): stri
 }
 
 /** Feedback for a model check that completed without a counterexample. */
-export const modelCheckFeedback = ({
-  of: functionName,
-  within,
-  situations,
-}: ModelCheckCoverage): Feedback => ({
+export const modelCheckFeedback = ({ of: scope, within, situations }: ModelCheckCoverage): Feedback => ({
   status: 'holds',
   title: 'Your code passes in every order of events.',
-  detail: `The model checker explored ${count(situations)} states, covering ${functionName}. Bounds: ${within}.`,
+  detail: `The model checker explored ${count(situations)} states, covering ${scope}. Bounds: ${within}.`,
 });
 
 const count = (number: number): string => number.toLocaleString('en');

@@ -1,16 +1,20 @@
 import { expect, it } from 'vitest';
-import { nights } from '../../systems/incident/index.ts';
-import { hashOf, readPlace, type Place } from './url-state.ts';
+import { incidents } from '../../systems/incident/index.ts';
+import { hashOf, readDrillHash, type DrillPosition } from './url-state.ts';
 
-it('reads the links that it writes, and one of yesterday', () => {
-  const place: Place = { night: nights[0]!, decided: ['lead n2', 'wait'], seat: ['Disks', 'Cables'] };
-  expect(readPlace(hashOf(place))).toEqual(place);
-  expect(readPlace('#every-few-seconds/stop-n5.wait/choice')).toMatchObject({
+it('reads the links that it writes, and one from an earlier version', () => {
+  const place: DrillPosition = {
+    night: incidents[0]!,
+    decided: ['lead n2', 'wait'],
+    seat: ['Disks', 'Cables'],
+  };
+  expect(readDrillHash(hashOf(place))).toEqual(place);
+  expect(readDrillHash('#every-few-seconds/stop-n5.wait/choice')).toMatchObject({
     night: { id: 'every-few-seconds' },
     decided: ['stop n5', 'wait'],
     seat: 'choice',
   });
-  expect(readPlace('')).toBeUndefined();
+  expect(readDrillHash('')).toBeUndefined();
 });
 
 it.each([
@@ -19,5 +23,5 @@ it.each([
   '#every-few-seconds//Disk',
   `#every-few-seconds/${'wait.'.repeat(8)}/screen`,
 ])('says that the link %s is damaged', (hash) => {
-  expect(() => readPlace(hash)).toThrow(/cut short/);
+  expect(() => readDrillHash(hash)).toThrow(/cut short/);
 });

@@ -1,41 +1,45 @@
-import type { Life } from '../../systems/incident/sample.ts';
-import type { Cause, Decision } from '../../systems/incident/incident.ts';
+import type { IncidentRun } from '../../systems/incident/sample.ts';
+import type { IncidentCause, IncidentDecision } from '../../systems/incident/incident.ts';
 
-/** The arguments of `live`. */
-export type Asked = readonly [cause: Cause, decided: readonly Decision[], until: number];
+/** The arguments of `simulateIncident`. */
+export type IncidentRequest = readonly [
+  cause: IncidentCause,
+  decided: readonly IncidentDecision[],
+  until: number,
+];
 
-/** Lives nights in a worker, because a slow phone needs seconds for one. */
-export interface Lives {
-  live(...asked: Asked): Promise<Life>;
+/** Simulates incidents in a worker, because one takes seconds on a slow phone. Results are cached. */
+export interface IncidentSimulator {
+  simulate(...request: IncidentRequest): Promise<IncidentRun>;
 }
 
 /** @param start starts worker.entry.ts */
-export function createLives(start: () => Worker): Lives {
-  const known = new Map<string, Promise<Life>>();
-  const waiting: { readonly resolve: (life: Life) => void; readonly reject: () => void }[] = [];
+export function createIncidentSimulator(start: () => Worker): IncidentSimulator {
+  const cache = new Map<string, Promise<IncidentRun>>();
+  const waiting: { readonly resolve: (result: IncidentRun) => void; readonly reject: () => void }[] = [];
   let worker: Worker | undefined;
   return {
-    live(...asked) {
-      const key = JSON.stringify(asked);
-      const life =
-        known.get(key) ??
-        new Promise<Life>((resolve, reject) => {
+    simulate(...request) {
+      const key = JSON.stringify(request);
+      const result =
+        cache.get(key) ??
+        new Promise<IncidentRun>((resolve, reject) => {
           if (!worker) {
             worker = start();
-            // It answers in the order of the questions.
-            worker.onmessage = ({ data }: MessageEvent<Life>) => waiting.shift()!.resolve(data);
-            // Its script did not arrive, so the next question starts another one.
+            // The worker responds in request order.
+            worker.onmessage = ({ data }: MessageEvent<IncidentRun>) => waiting.shift()!.resolve(data);
+            // The script failed to load, so the next request starts a new worker.
             worker.onerror = () => {
               worker = undefined;
-              known.clear();
+              cache.clear();
               for (const { reject } of waiting.splice(0)) reject();
             };
           }
           waiting.push({ resolve, reject });
-          worker.postMessage(asked);
+          worker.postMessage(request);
         });
-      known.set(key, life);
-      return life;
+      cache.set(key, result);
+      return result;
     },
   };
 }

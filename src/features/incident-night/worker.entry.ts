@@ -1,4 +1,4 @@
 import { simulateIncident } from '../../systems/incident/simulate.ts';
-import type { Asked } from './worker-client.ts';
+import type { IncidentRequest } from './worker-client.ts';
 
-self.onmessage = ({ data }: MessageEvent<Asked>) => self.postMessage(simulateIncident(...data));
+self.onmessage = ({ data }: MessageEvent<IncidentRequest>) => self.postMessage(simulateIncident(...data));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createDraft, SAVE_WITHIN } from './draft.ts';
+import { createDraft, maxSaveDelayMs } from './draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
-import { memoryStorage, type Storage } from './storage.ts';
+import { memoryStorage, type KeyValueStorage } from './storage.ts';
 import { smallStorage, tabs } from './testing.ts';
 
 const subject = 'exercise:c/e';
@@ -10,7 +10,7 @@ const path = '/e.ts';
 const stub = { [path]: 'stub' };
 const minute = 60_000;
 
-/** A clock that the test moves. */
+/** A manual clock. */
 function clock() {
   let now = 1_000_000;
   let timers: { at: number; then: () => void }[] = [];
@@ -30,12 +30,17 @@ function clock() {
   };
 }
 
-function open(storage: Storage | undefined, time: ReturnType<typeof clock>, session = 'me', original = stub) {
+function open(
+  storage: KeyValueStorage | undefined,
+  time: ReturnType<typeof clock>,
+  session = 'me',
+  original = stub,
+) {
   const progress = createProgress(createVersionedStore(storage), { now: time.now, session });
   return createDraft(progress, subject, original, time);
 }
 
-const stored = (storage: Storage, time: ReturnType<typeof clock>) =>
+const stored = (storage: KeyValueStorage, time: ReturnType<typeof clock>) =>
   createProgress(createVersionedStore(storage), { now: time.now, session: 'reader' })
     .history(subject)
     .map(({ what, files }) => `${what}: ${files[path]}`);
@@ -50,7 +55,7 @@ describe('a draft', () => {
       time.pass(100);
     }
     expect(stored(storage, time).at(-1)!.length).toBeGreaterThan('edited: '.length + 5);
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
     expect(stored(storage, time)).toEqual(['original: stub', `edited: ${'x'.repeat(10)}`]);
   });
 
@@ -60,11 +65,11 @@ describe('a draft', () => {
     let writes = 0;
     const draft = open({ ...storage, setItem: (...item) => (writes++, storage.setItem(...item)) }, time);
     for (let n = 1; n <= 200; n++) draft.type(path, 'x'.repeat(n));
-    time.pass(SAVE_WITHIN);
-    expect(writes).toBe(2); // the stub that it began from, and the text
+    time.pass(maxSaveDelayMs);
+    expect(writes).toBe(2); // The original stub, and the text.
   });
 
-  it('stores at once when the page is about to close', () => {
+  it('stores immediately when the page is about to close', () => {
     const time = clock();
     const storage = memoryStorage();
     const draft = open(storage, time);
@@ -154,7 +159,7 @@ describe('somebody else’s code', () => {
     });
     time.pass(10);
     draft.type(path, 'theirs, and more');
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
     expect(stored(storage, time)).toEqual([
       'original: stub',
       'edited: mine',
@@ -175,7 +180,7 @@ describe('two tabs', () => {
   it('show the same text while the learner types in one of them', () => {
     const { time, a, b, deliver } = pair();
     a.type(path, 'typed in a');
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
     deliver();
     expect(b.files()).toEqual({ [path]: 'typed in a' });
     expect(b.state()).toMatchObject({ edition: 1, notice: { kind: 'other-tab', end: 'lost' } });
@@ -186,9 +191,9 @@ describe('two tabs', () => {
   it('show the later edit, and keep the earlier one, which can be restored', () => {
     const { time, storage, a, b, deliver } = pair();
     b.type(path, 'typed in b');
-    time.pass(SAVE_WITHIN);
-    a.type(path, 'typed in a'); // before it learns of b's edit
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
+    a.type(path, 'typed in a'); // Before `a` is notified of b's edit.
+    time.pass(maxSaveDelayMs);
     deliver();
     expect([a.files(), b.files()]).toEqual([{ [path]: 'typed in a' }, { [path]: 'typed in a' }]);
     expect(stored(storage, time)).toEqual(['original: stub', 'other-tab: typed in b', 'edited: typed in a']);
@@ -204,7 +209,7 @@ describe('two tabs', () => {
     a.type(path, 'a, earlier');
     time.pass(10);
     b.type(path, 'b, later');
-    time.pass(SAVE_WITHIN - 10); // a stores its text; b has not done so yet
+    time.pass(maxSaveDelayMs - 10); // `a` stores its text, but `b` hasn't yet.
     deliver();
     expect([a.files(), b.files()]).toEqual([{ [path]: 'b, later' }, { [path]: 'b, later' }]);
     expect(a.state().notice).toMatchObject({ end: 'lost', before: { [path]: 'a, earlier' } });
@@ -226,7 +231,7 @@ describe('two tabs', () => {
   });
 });
 
-describe('a new edition of the course', () => {
+describe('a new version of the course', () => {
   const newStub = { [path]: 'new stub' };
 
   it('keeps the learner’s code and the stub that it began from, until the learner has seen the change', () => {
@@ -257,7 +262,7 @@ describe('a new edition of the course', () => {
     expect(open(storage, time, 'again', newStub).state().oldOriginal).toBeUndefined();
   });
 
-  it('says so until the learner asks for the new stub', () => {
+  it('stops reporting the old stub after a reset', () => {
     const time = clock();
     const storage = memoryStorage();
     const before = open(storage, time);
@@ -275,11 +280,11 @@ describe('a text that could not be stored', () => {
     const storage = smallStorage(1_000, { other: 'x'.repeat(990) });
     const draft = open(storage, time);
     draft.type(path, 'mine');
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
     expect(draft.state().saved).toBe('full');
     storage.removeItem('other');
     draft.type(path, 'mine, still');
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
     expect(draft.state().saved).toBe('saved');
   });
 
@@ -288,7 +293,7 @@ describe('a text that could not be stored', () => {
     const draft = open(undefined, time);
     expect(draft.state().saved).toBe('saved');
     draft.type(path, 'mine');
-    time.pass(SAVE_WITHIN);
+    time.pass(maxSaveDelayMs);
     expect(draft.state().saved).toBe('forbidden');
   });
 });

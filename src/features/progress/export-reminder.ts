@@ -1,20 +1,20 @@
-import { pageJournal, reading } from './read-progress.ts';
+import { pageStore, progressReader } from './read-progress.ts';
 
 const setting = 'reminds-of-export';
 const exportedAt = 'exported-at';
-/** How many solved exercises a learner may lose without a reminder. */
-const few = 2;
+/** The reminder appears when more than this many exercises were solved since the last export. */
+const maxUnexported = 2;
 
 /** Whether the learner should be reminded to save a copy of the progress. */
 export const isExportDue = (): boolean =>
-  (reading().readSetting(setting) ?? true) &&
-  reading()
+  (progressReader().readSetting(setting) ?? true) &&
+  progressReader()
     .readProgress()
     .filter(
       ({ outcome, touchedAt }) =>
-        outcome === 'solved' && touchedAt > Number(pageJournal().readPlain(exportedAt)),
-    ).length > few;
+        outcome === 'solved' && touchedAt > Number(pageStore().readPlain(exportedAt)),
+    ).length > maxUnexported;
 
-export const noteExport = (): void => pageJournal().writePlain(exportedAt, String(Date.now()));
+export const recordExport = (): void => pageStore().writePlain(exportedAt, String(Date.now()));
 
-export const stopReminding = (): void => reading().saveSetting(setting, false);
+export const stopReminding = (): void => progressReader().saveSetting(setting, false);

@@ -6,18 +6,18 @@ import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createDiskHandler } from '../../plugins/file-sync/handler.ts';
-import { connectDisk, type ExerciseFileClient, type LabRuns } from './file-sync-client.ts';
+import { createFileClient, type ExerciseFileClient, type LabReportClient } from './file-sync-client.ts';
 import { findDevServer, type DevServer } from './dev-server.ts';
 
-/** Tests the page's side together with the server's side, over a real connection. */
+/** Tests the client together with the server, over a real connection. */
 const id = 'a/b';
 let folder: string;
 let server: Server;
 let port = 0;
-let disk: ExerciseFileClient & LabRuns;
-/** Requests that have not been answered completely. */
-let unanswered: number;
-const door: DevServer = { token: 'token', place: 'here', base: '/' };
+let disk: ExerciseFileClient & LabReportClient;
+/** Requests whose responses haven't finished. */
+let openRequests: number;
+const devServer: DevServer = { token: 'token', place: 'here', base: '/' };
 /** What the page finds when it looks for the server's data again. */
 let renewed: DevServer | undefined;
 
@@ -30,8 +30,8 @@ async function start(token = 'token') {
     isKnown: (each) => each === id,
   });
   server = createServer((request, response) => {
-    unanswered++;
-    response.on('close', () => unanswered--);
+    openRequests++;
+    response.on('close', () => openRequests--);
     void handle(request, response, () => response.writeHead(404).end());
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
@@ -47,14 +47,14 @@ beforeEach(async () => {
   folder = `${mkdtempSync(`${tmpdir()}/lockstep-disk-`)}/exercises`;
   mkdirSync(`${folder}/a`, { recursive: true });
   writeFileSync(`${folder}/a/b.ts`, 'old\n');
-  unanswered = 0;
+  openRequests = 0;
   port = 0;
   await start();
   const origin = `http://127.0.0.1:${port}`;
   renewed = undefined;
-  disk = connectDisk(door, {
+  disk = createFileClient(devServer, {
     // The headers that a browser adds to a page's requests.
-    ask: (path, init) =>
+    sendRequest: (path, init) =>
       fetch(origin + String(path), { ...init, headers: { ...(init?.headers as object), origin } }),
     renew: async () => renewed,
   });
@@ -68,11 +68,11 @@ afterEach(async () => {
 /** The long timeout is reached only if the condition never holds. */
 const eventually = (holds: () => void) => vi.waitFor(holds, { timeout: 60_000 });
 
-/** Asks with headers that `fetch` would not send. */
-const askAs = (path: string, headers: Record<string, string>) =>
+/** Sends a request with headers that `fetch` forbids. */
+const requestWithHeaders = (path: string, headers: Record<string, string>) =>
   new Promise<Response>((resolve, reject) => {
-    request({ port, host: '127.0.0.1', path, headers }, (answer) =>
-      text(answer).then((body) => resolve(new Response(body, { status: answer.statusCode! })), reject),
+    request({ port, host: '127.0.0.1', path, headers }, (response) =>
+      text(response).then((body) => resolve(new Response(body, { status: response.statusCode! })), reject),
     ).end();
   });
 
@@ -112,7 +112,7 @@ it('writes for the last time over any text that it has seen or sent, and over no
   expect(await disk.read(id)).toBe('late\n');
 });
 
-it('fails with the server’s sentence, or with its own when there is no server', async () => {
+it('fails with the server’s message, or with its own when there is no server', async () => {
   await expect(disk.read('a/c')).rejects.toThrow(
     'There is no such exercise. Use an ID of the form chapter/name.',
   );
@@ -125,7 +125,7 @@ it('fails with the server’s sentence, or with its own when there is no server'
 it('continues after the next npm start, whose token it finds, but not with the files of another clone', async () => {
   await stop();
   await start('of the next npm start');
-  renewed = { ...door, token: 'of the next npm start', place: 'another clone' };
+  renewed = { ...devServer, token: 'of the next npm start', place: 'another clone' };
   await expect(disk.write(id, 'mine\n', 'old\n')).rejects.toThrow(/Reload the page/);
   renewed = { ...renewed, place: 'here' };
   await disk.write(id, 'mine\n', 'old\n');
@@ -154,32 +154,35 @@ describe('a watcher', () => {
     await start();
   });
 
-  it('asks once, and says why, where the server never answers: under another name, or through a proxy', async () => {
+  it('gives up after one request, with the reason, under another host name or through a proxy', async () => {
     const headers: readonly Record<string, string>[] = [
       { host: 'workspace.example', 'sec-fetch-site': 'same-origin' },
       { 'x-forwarded-host': 'workspace.example' },
     ];
     for (const header of headers) {
-      let asked = 0;
-      const far = connectDisk(door, {
-        ask: (path, init) => {
-          asked++;
-          return askAs(String(path), { ...(init?.headers as Record<string, string>), ...header });
+      let requests = 0;
+      const remote = createFileClient(devServer, {
+        sendRequest: (path, init) => {
+          requests++;
+          return requestWithHeaders(String(path), {
+            ...(init?.headers as Record<string, string>),
+            ...header,
+          });
         },
       });
-      const calls = await new Promise<number>((resolve) => far.subscribe(id, () => resolve(asked)));
+      const calls = await new Promise<number>((resolve) => remote.subscribe(id, () => resolve(requests)));
       expect(calls).toBe(1);
-      await expect(far.read(id)).rejects.toThrow(
+      await expect(remote.read(id)).rejects.toThrow(
         /^Exercise files are not served .* open http:\/\/localhost:\d+\./,
       );
     }
   });
 
-  it('closes its connection when it leaves', async () => {
+  it('closes its connection when it unsubscribes', async () => {
     const seen = watch();
-    await eventually(() => expect([seen.calls, unanswered]).toEqual([1, 1]));
+    await eventually(() => expect([seen.calls, openRequests]).toEqual([1, 1]));
     seen.leave();
-    await eventually(() => expect(unanswered).toBe(0));
+    await eventually(() => expect(openRequests).toBe(0));
   });
 });
 
@@ -200,7 +203,7 @@ describe('the runs of the labs', () => {
     await expect(disk.run('nats')).rejects.toThrow('This lab hasn’t been run on this machine yet.');
   });
 
-  it('arrive without their pictures, and one by one with them', async () => {
+  it('are listed without their traces, and loaded one at a time with them', async () => {
     const labs = `${folder}/../labs`;
     mkdirSync(`${labs}/run-17`, { recursive: true });
     for (const engine of ['raft', 'nats'])

@@ -4,32 +4,38 @@ import { hash32 } from '../../lib/data/fnv1a.ts';
 import { reconnect, type DevServer } from './dev-server.ts';
 
 /**
- * The exercise files on disk. Under `npm start`, the dev server reads and writes them for the page
- * (src/plugins/disk.ts). A built site has no such server, so it makes no requests. If a request fails, its error is a
- * sentence for the learner.
+ * Reads and writes the exercise files through the dev server (src/plugins/file-sync). A production build has
+ * no such server. A failed request rejects with a message for the learner.
  */
 export interface ExerciseFileClient {
   /** The text of the file, or undefined if there is none. */
   read(id: ExerciseId): Promise<string | undefined>;
-  /** @param before the text that the page has seen there @returns false if the file has another one, and keeps it */
+  /**
+   * Compare-and-swap write.
+   *
+   * @param before the text that the page last saw in the file
+   * @returns false, without writing, if the file contains something else
+   */
   write(id: ExerciseId, code: string, before: string | undefined): Promise<boolean>;
   /**
-   * Like `write`, from a page that may close before the answer arrives. @param seen all that the file can contain by now;
-   * undefined if it may be missing
+   * Like `write`, for a page that may close before the response arrives.
+   *
+   * @param seen every text that the file could contain by now; undefined stands for a missing file
    */
   writeLast(id: ExerciseId, code: string, seen: readonly (string | undefined)[]): Promise<boolean>;
   /**
-   * Calls the listener when the file may have changed, and when the server is reached or lost. @returns a function that
-   * unsubscribes
+   * Calls the listener when the file may have changed, and when the server connects or disconnects.
+   *
+   * @returns a function that unsubscribes
    */
   subscribe(id: ExerciseId, listener: () => void): () => void;
 }
 
 /** The reports of `npm run lab`. */
-export interface LabRuns {
+export interface LabReportClient {
   /** The latest run of each engine. */
   runs(): Promise<readonly LabRun[]>;
-  /** The run with its picture. */
+  /** The full report, including its trace. */
   run(engine: string): Promise<LabReport>;
 }
 
@@ -40,42 +46,47 @@ export const changesPath = '__lockstep/changes';
 export const runsPath = '__lockstep/labs';
 export const filePath = (id: ExerciseId) => `__lockstep/exercises/${id}`;
 
-/** What is sent to write a file. */
-export interface Write {
+/** The body of a write request. */
+export interface FileWriteRequest {
   readonly code: string;
   /** The text that it replaces. Absent if there was no file. */
   readonly before?: string | undefined;
   /**
-   * In place of `before`: the names of all texts that it may replace. A browser sends only 64 kB for a page that has closed,
-   * and three long texts are more.
+   * Instead of `before`: the fingerprints of all texts that it can replace. The texts themselves could exceed
+   * the 64 kB that a browser sends for a closed page.
    */
   readonly seen?: readonly string[];
 }
 
-/** @param text undefined if there is no file */
-export const nameInWrite = (text: string | undefined): string =>
+/**
+ * A text's fingerprint for `seen`.
+ *
+ * @param text undefined if there is no file
+ */
+export const writeFingerprint = (text: string | undefined): string =>
   text === undefined ? 'missing' : `${text.length} ${hash32(text)}`;
 
-export interface DiskOptions {
+export interface FileClientOptions {
   /** The browser's `fetch`. */
-  readonly ask?: typeof fetch;
-  /** Finds the server's data again when its token has changed: each start creates a new one. */
-  readonly renew?: (door: DevServer) => Promise<DevServer | undefined>;
+  readonly sendRequest?: typeof fetch;
+  /** Fetches the server's data again after a restart, which changes the token. */
+  readonly renew?: (server: DevServer) => Promise<DevServer | undefined>;
 }
 
-export function connectDisk(
-  door: DevServer,
-  { ask = (...args) => fetch(...args), renew = reconnect }: DiskOptions = {},
-): ExerciseFileClient & LabRuns {
+export function createFileClient(
+  server: DevServer,
+  { sendRequest = (...args) => fetch(...args), renew = reconnect }: FileClientOptions = {},
+): ExerciseFileClient & LabReportClient {
   async function send(path: string, init: RequestInit & { headers?: Record<string, string> } = {}) {
-    const { token, base } = door;
-    const once = () => ask(base + path, { ...init, headers: { ...init.headers, [tokenHeader]: door.token } });
+    const { token, base } = server;
+    const once = () =>
+      sendRequest(base + path, { ...init, headers: { ...init.headers, [tokenHeader]: server.token } });
     const response = await once();
     if (response.status !== 401) return response;
-    const next = door.token === token ? await renew(door) : door;
-    // Another clone of the course may now be served at this address. Its files do not belong to this page.
-    if (!next || next.token === token || next.place !== door.place) return response;
-    door = next;
+    const next = server.token === token ? await renew(server) : server;
+    // Another clone of the course may now be served at this URL. Its files don't belong to this page.
+    if (!next || next.token === token || next.place !== server.place) return response;
+    server = next;
     return once();
   }
 
@@ -89,37 +100,37 @@ export function connectDisk(
   }
 
   /** Reads the stream of changes, and reconnects when it breaks. */
-  async function follow(id: ExerciseId, tell: () => void, stop: AbortSignal) {
+  async function follow(id: ExerciseId, listener: () => void, stop: AbortSignal) {
     let reached: boolean | undefined;
     for (let wait = 500; !stop.aborted; wait = Math.min(wait * 2, 8_000)) {
       try {
         const { ok, status, body } = await send(changesPath, { signal: stop });
-        // The page has an address at which the server never answers. The listener now tries to read, and hears why.
-        if (status === 403) return tell();
+        // The server never serves files at this URL. The listener will try to read, and get the reason.
+        if (status === 403) return listener();
         if (ok) {
           reached = true;
           wait = 250;
-          tell();
+          listener();
           for await (const line of linesOf(body!))
-            if ((JSON.parse(line) as { exercise: ExerciseId }).exercise === id) tell();
+            if ((JSON.parse(line) as { exercise: ExerciseId }).exercise === id) listener();
         }
       } catch {
-        // The listener now tries to read, and reports what is wrong.
+        // The listener will try to read, and report the error.
       }
       if (stop.aborted) return;
-      if (reached !== false) tell();
+      if (reached !== false) listener();
       reached = false;
       await new Promise((resolve) => setTimeout(resolve, wait));
     }
   }
 
-  async function put(id: ExerciseId, write: Write, isLast = false): Promise<boolean> {
+  async function put(id: ExerciseId, write: FileWriteRequest, isLast = false): Promise<boolean> {
     const body = JSON.stringify(write);
     const { status } = await request(filePath(id), {
       method: 'PUT',
       headers: { 'content-type': 'application/json' },
       body,
-      // The request outlives the page. Together, all such requests of a page may have 64 kB, so only the last one asks for it.
+      // A page's keepalive requests are limited to 64 kB in total, so only the last write uses it.
       keepalive: isLast && new Blob([body]).size < 64_000,
     });
     return status === 200;
@@ -131,7 +142,7 @@ export function connectDisk(
     read: async (id) => (await request<{ code?: string }>(filePath(id))).body.code,
 
     write: (id, code, before) => put(id, { code, before }),
-    writeLast: (id, code, seen) => put(id, { code, seen: seen.map(nameInWrite) }, true),
+    writeLast: (id, code, seen) => put(id, { code, seen: seen.map(writeFingerprint) }, true),
 
     subscribe(id, listener) {
       const stop = new AbortController();

@@ -1,58 +1,59 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { DevServer } from './dev-server.ts';
-import { connectDisk } from './file-sync-client.ts';
-import { storeOnDisk, type DiskState } from './file-sync.ts';
-import { pageJournal } from './read-progress.ts';
+import { createFileClient } from './file-sync-client.ts';
+import { startFileSync, type FileSyncState } from './file-sync.ts';
+import { pageStore } from './read-progress.ts';
 
 /**
- * Stores an exercise's text in its file until `signal` aborts. Of all visible pages that show the exercise, one does
- * it, and the others hear how it went. A hidden page does not, because a browser opens only six connections to a host.
+ * Syncs an exercise with its file until `signal` aborts. A Web Lock elects one visible tab to do it, and that
+ * tab broadcasts the status to the others. Hidden tabs don't sync, because a browser opens only six
+ * connections per host.
  */
-export async function openDisk(
-  door: DevServer,
+export async function runFileSyncSession(
+  server: DevServer,
   exercise: { readonly id: ExerciseId; readonly stub: string },
-  onState: (state: DiskState) => void,
+  onState: (state: FileSyncState) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const memory = `disk:${door.place}:${exercise.id}`;
-  const others = new BroadcastChannel(memory);
-  others.onmessage = ({ data }: MessageEvent<DiskState>) => onState(data);
+  const memory = `disk:${server.place}:${exercise.id}`;
+  const channel = new BroadcastChannel(memory);
+  channel.onmessage = ({ data }: MessageEvent<FileSyncState>) => onState(data);
   const options = {
     ...exercise,
-    disk: connectDisk(door),
-    journal: pageJournal(),
+    disk: createFileClient(server),
+    journal: pageStore(),
     memory,
-    onState(state: DiskState) {
+    onState(state: FileSyncState) {
       onState(state);
-      others.postMessage(state);
+      channel.postMessage(state);
     },
   };
   const isVisible = () => document.visibilityState === 'visible';
   while (!signal.aborted) {
     await when(isVisible, signal);
-    const turn = async () => {
-      const leave = storeOnDisk(options);
+    const syncWhileVisible = async () => {
+      const stop = startFileSync(options);
       await when(() => !isVisible(), signal);
-      await leave();
+      await stop();
     };
-    // A browser that forbids storage has no locks.
+    // A browser that blocks storage also blocks locks.
     await navigator.locks
-      .request(memory, { signal }, turn)
-      .catch(() => (signal.aborted ? undefined : turn()));
+      .request(memory, { signal }, syncWhileVisible)
+      .catch(() => (signal.aborted ? undefined : syncWhileVisible()));
   }
-  others.close();
+  channel.close();
 }
 
-/** Resolves once the page is visible, or hidden, or `signal` aborts. */
+/** Resolves when `holds` is true after a visibility change, or when `signal` aborts. */
 function when(holds: () => boolean, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    const look = () => {
+    const check = () => {
       if (!holds() && !signal.aborted) return;
-      document.removeEventListener('visibilitychange', look);
+      document.removeEventListener('visibilitychange', check);
       resolve();
     };
-    document.addEventListener('visibilitychange', look);
-    signal.addEventListener('abort', look, { once: true });
-    look();
+    document.addEventListener('visibilitychange', check);
+    signal.addEventListener('abort', check, { once: true });
+    check();
   });
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { pauseInTyping, storeOnDisk, type DiskState } from './file-sync.ts';
+import { typingPauseMs, startFileSync, type FileSyncState } from './file-sync.ts';
 import { createDraft } from './draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
@@ -14,10 +14,10 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
   const listeners = new Set<() => void>();
   const world = {
     file,
-    /** Milliseconds until a request arrives, and again until its answer does. */
+    /** The one-way network delay, in milliseconds. */
     delay: 0,
     up: true,
-    states: [] as DiskState[],
+    states: [] as FileSyncState[],
     /** The texts that the page has written. */
     writes: [] as string[],
     /** The largest number of concurrent requests from one page. */
@@ -58,13 +58,13 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
       if (!outlivesPage) world.mostInFlight = Math.max(world.mostInFlight, ++inFlight);
       try {
         if (world.delay) await new Promise((resolve) => setTimeout(resolve, world.delay * slowness));
-        if (!isOpen && !outlivesPage) return await new Promise(() => {}); // the browser cancelled it
+        if (!isOpen && !outlivesPage) return await new Promise(() => {}); // The browser canceled it.
         if (!world.up) throw new Error('Nobody answers.');
-        const answer = task();
+        const response = task();
         if (world.delay) await new Promise((resolve) => setTimeout(resolve, world.delay));
-        if (!isOpen) return await new Promise(() => {}); // nothing runs in a page that was closed
+        if (!isOpen) return await new Promise(() => {}); // Nothing runs in a closed page.
         if (!world.up) throw new Error('The answer was lost.');
-        return answer;
+        return response;
       } finally {
         if (!outlivesPage) inFlight--;
       }
@@ -78,7 +78,7 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
       setTimeout(() => world.save(world.file), 200);
       return true;
     }
-    const leave = storeOnDisk({
+    const leave = startFileSync({
       id: 'a/b',
       stub: 'stub',
       journal,
@@ -147,7 +147,7 @@ describe('the file', () => {
     expect(world.history()).toEqual(['stub', 'mine', 'theirs, saved again']);
   });
 
-  it('gets the last key before the page closes, even while a request is on its way', async () => {
+  it('gets the last key before the page closes, even while a request is in flight', async () => {
     for (const sinceLastSave of [0, 50, 250, 400, 700]) {
       const world = setUp();
       world.delay = 100;
@@ -170,7 +170,7 @@ describe('the file', () => {
       if (letters === 8) world.save('theirs');
     }
     expect(world.page()).toBe('abcdefghijklmnopqrst');
-    await world.wait(pauseInTyping);
+    await world.wait(typingPauseMs);
     expect([world.page(), world.file, world.state()]).toEqual(['theirs', 'theirs', 'changed']);
     expect(world.history()).toContain('abcdefghijklmnopqrst');
     expect(world.notice()).toEqual({ kind: 'file', before: { '/b.ts': 'abcdefghijklmnopqrst' } });
@@ -216,8 +216,8 @@ describe('the file', () => {
 });
 
 describe('while the dev server is down', () => {
-  /** The learner has typed without a server, and reloaded the page. */
-  async function typedAlone() {
+  /** The learner typed while the server was down, and reloaded the page. */
+  async function typedOffline() {
     const world = setUp();
     world.type('old');
     await world.wait(1_000);
@@ -232,14 +232,14 @@ describe('while the dev server is down', () => {
   }
 
   it('the browser keeps what is typed, and sends it later', async () => {
-    const world = await typedAlone();
+    const world = await typedOffline();
     world.serve(true);
     await world.wait(1_000);
     expect([world.page(), world.file, world.state()]).toEqual(['typed alone', 'typed alone', 'saved']);
   });
 
   it('a file may change too: then its text is the current one, and the other is in the history', async () => {
-    const world = await typedAlone();
+    const world = await typedOffline();
     world.save('theirs');
     world.serve(true);
     await world.wait(1_000);
@@ -248,7 +248,7 @@ describe('while the dev server is down', () => {
   });
 });
 
-it('knows a text again that it sent before a reload, and that arrives after it', async () => {
+it('recognizes a text that it sent before a reload, and that arrives after it', async () => {
   const world = setUp();
   world.delay = 100;
   await world.wait(1_000);
@@ -269,7 +269,7 @@ it('treats both kinds of line ends as the same', async () => {
   expect([world.state(), world.writes]).toEqual(['changed', []]);
 });
 
-it('goes on when the browser’s storage is full', async () => {
+it('keeps syncing when the browser’s storage is full', async () => {
   const world = setUp({ storage: smallStorage(0) });
   world.delay = 100;
   for (const text of ['one', 'one, two', 'one, two, three', 'one, two, three, four']) {
@@ -294,7 +294,7 @@ it('sends work that was imported since the last visit', async () => {
   expect([world.page(), world.file]).toEqual(['from the laptop', 'from the laptop']);
 });
 
-describe('whatever happens, in any order', () => {
+describe('any sequence of edits, outages and reloads', () => {
   const acts = ['type', 'type', 'type', 'save', 'save', 'remove', 'down', 'up', 'reload', 'wait'] as const;
   const script = fc.array(fc.tuple(fc.constantFrom(...acts), fc.nat(900)), { maxLength: 40 });
 

@@ -1,54 +1,55 @@
-import { editorPath } from '../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExerciseFileClient } from './file-sync-client.ts';
 import type { VersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
 import { fileSession } from './versions.ts';
 
-/** What the page says about an exercise's file. */
-export type DiskState =
-  /** `changed`: another program has written what the editor shows. `missing`: the next change creates the file. */
+/** The sync status of an exercise's file. */
+export type FileSyncState =
+  /**
+   * `changed`: the editor shows text that another program wrote. `missing`: the next edit creates the file.
+   */
   | { readonly kind: 'saved' | 'saving' | 'changed' | 'missing' }
   | { readonly kind: 'lost'; readonly why: string };
 
-/** How long the learner must not have typed before another program's text takes the place of theirs, in milliseconds. */
-export const pauseInTyping = 1_500;
+/** How long typing must pause before another program's change replaces the editor's text. */
+export const typingPauseMs = 1_500;
 
 interface Options {
   readonly id: ExerciseId;
   readonly stub: string;
   readonly disk: ExerciseFileClient;
   readonly journal: VersionedStore;
-  /** Where the journal remembers what the file contained. */
+  /** The name under which the store remembers the file's last known contents. */
   readonly memory: string;
-  readonly onState: (state: DiskState) => void;
+  readonly onState: (state: FileSyncState) => void;
 }
 
 /**
- * Under `npm start`, an exercise's file contains its current text, and the browser its history. For the editors, the
- * file is another tab: what they store is written to it, and what another program writes there is stored as one more
- * version, which they show.
+ * Two-way sync between an exercise's file and the browser's store, under `npm start`. The file holds the
+ * current text, and the browser holds the history. To the editor, the file looks like another tab: saved
+ * edits are written to it, and external changes are stored as new versions.
  *
- * A text that could not be sent is the newest version until it can be. If the file has changed by then, the file's
- * text becomes the newest one. In either case it waits for a pause in the typing: a word of which one half is in the
- * history and the other in the file is nobody's text.
+ * A text that couldn't be sent stays the newest version until it can be, unless the file has changed by then.
+ * An external change is applied only after typing pauses, so that a word isn't split between two versions.
  *
- * @returns a function that sends what is left, and disconnects. The page may close at once: it waits for no answer.
+ * @returns a function that sends any remaining edit and disconnects. The page can close without awaiting it.
  */
-export function storeOnDisk({ id, stub, disk, journal, memory, onState }: Options): () => Promise<void> {
+export function startFileSync({ id, stub, disk, journal, memory, onState }: Options): () => Promise<void> {
   const progress = createProgress(journal, { session: fileSession });
   const path = editorPath(id);
   const original = { [path]: stub };
-  /** With the line ends that the server gives the file's text. */
+  /** Normalized to LF, like the text that the server returns. */
   const inEditor = () => progress.readFiles(`exercise:${id}`, original)[path]!.replaceAll('\r\n', '\n');
 
-  /** What the file last contained, and what was sent to it since. Any other text there is somebody else's. */
+  /** What the file last contained, and what was sent to it since. Any other text is an external change. */
   let known: readonly string[] = journal.readPlain(memory)?.split('\0') ?? [stub];
   function remember(texts: readonly string[]): void {
     known = texts;
     journal.writePlain(memory, texts.join('\0'));
   }
-  /** What was sent after this text may still be on its way. */
+  /** Texts sent after this one may still be in flight, so they stay known. */
   const found = (text: string): void =>
     remember(known.includes(text) ? known.slice(known.lastIndexOf(text)) : [text]);
 
@@ -68,22 +69,22 @@ export function storeOnDisk({ id, stub, disk, journal, memory, onState }: Option
   async function read(): Promise<void> {
     isRead = true;
     const text = await disk.read(id);
-    progress.refresh(); // another tab may have been in charge until now
+    progress.refresh(); // Another tab may have been syncing until now.
     const isSame = text === inEditor();
-    const isNews = text !== undefined && !isSame && !known.includes(text);
-    const wait = isLeaving ? 0 : typedAt + pauseInTyping - Date.now();
-    if (isNews && wait > 0) {
+    const isExternalChange = text !== undefined && !isSame && !known.includes(text);
+    const wait = isLeaving ? 0 : typedAt + typingPauseMs - Date.now();
+    if (isExternalChange && wait > 0) {
       isRead = false;
       return new Promise((resolve) => setTimeout(resolve, wait));
     }
     inFile = text;
     if (text === undefined) return onState({ kind: 'missing' });
-    if (isNews) {
+    if (isExternalChange) {
       const what = text === stub ? 'original' : 'edited';
       progress.save(`exercise:${id}`, original, { [path]: text }, { what });
     }
     if (text !== known[0]) found(text);
-    if (isSame || isNews) onState({ kind: isNews ? 'changed' : 'saved' });
+    if (isSame || isExternalChange) onState({ kind: isExternalChange ? 'changed' : 'saved' });
   }
 
   async function write(): Promise<void> {
@@ -99,13 +100,16 @@ export function storeOnDisk({ id, stub, disk, journal, memory, onState }: Option
     onState({ kind: 'saved' });
   }
 
-  /** Does not wait for the request before it, which may or may not arrive: the file can contain any of these texts. */
+  /**
+   * Doesn't wait for the previous request, which may or may not arrive, so the file can contain any of the
+   * known texts.
+   */
   async function writeLast(): Promise<void> {
     const text = inEditor();
     if (known.length === 1 && text === known[0]) return;
     const possible = [...known, inFile];
     remember([...known, text]);
-    await disk.writeLast(id, text, possible).catch(() => {}); // the browser keeps it, and sends it at the next visit
+    await disk.writeLast(id, text, possible).catch(() => {}); // The browser still has the text, and sends it on the next visit.
   }
 
   async function settle(): Promise<void> {
@@ -117,10 +121,10 @@ export function storeOnDisk({ id, stub, disk, journal, memory, onState }: Option
     }
   }
 
-  // One request at a time, so that no answer is older than the one before it.
-  let turn = Promise.resolve();
-  const sync = () => (turn = turn.then(settle));
-  const leave = [
+  // One request at a time, so that responses can't be reordered.
+  let queue = Promise.resolve();
+  const sync = () => (queue = queue.then(settle));
+  const subscriptions = [
     journal.subscribe(() => {
       noteTyping();
       void sync();
@@ -133,6 +137,6 @@ export function storeOnDisk({ id, stub, disk, journal, memory, onState }: Option
   return async () => {
     isLeaving = true;
     await Promise.all([writeLast(), sync()]);
-    leave.forEach((end) => end());
+    subscriptions.forEach((unsubscribe) => unsubscribe());
   };
 }

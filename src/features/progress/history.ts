@@ -1,76 +1,80 @@
 import type { VersionedStore } from './versioned-store.ts';
 import { isVersion } from './progress-file.ts';
-import type { Subject } from './read-progress.ts';
+import type { HistorySubject } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
-import { compact, expendable, leastTellingFirst, type Version } from './versions.ts';
+import { compactHistory, evictableVersions, leastUsefulFirst, type CodeVersion } from './versions.ts';
 
 /** The versions of a text, oldest first; the last one is what the editor shows. */
-export const historyOf = (journal: VersionedStore, subject: Subject): Version[] =>
-  compact(journal.read(subject, isVersion).map(({ value }) => value));
+export const historyOf = (store: VersionedStore, subject: HistorySubject): CodeVersion[] =>
+  compactHistory(store.read(subject, isVersion).map(({ value }) => value));
 
 /**
- * `full`: the text is kept in this page only, until there is space. `forbidden`: the same, and there never will be.
+ * `full`: the text is only in this page's memory until there is space. `forbidden`: storage is blocked, so it
+ * stays there.
  */
-export type Saved = 'saved' | 'full' | 'forbidden';
+export type SaveStatus = 'saved' | 'full' | 'forbidden';
 
 /**
- * Stores a value. If there is no space, deletes old history; if that is not enough, keeps the value in this page only.
+ * Stores a value. If storage is full, evicts old history. If that isn't enough, keeps the value in memory.
  */
-export function store(
-  journal: VersionedStore,
+export function storeWithEviction(
+  store: VersionedStore,
   name: string,
   at: number,
   session: string,
   value: unknown,
-): Saved {
-  const given: [string, string][] = [];
-  const victims = leastMissed(journal);
+): SaveStatus {
+  const evicted: [string, string][] = [];
+  const victims = evictionCandidates(store);
   for (;;) {
     try {
-      journal.put(name, at, session, value);
-      journal.release();
-      return journal.forbidden ? 'forbidden' : 'saved';
+      store.put(name, at, session, value);
+      store.release();
+      return store.forbidden ? 'forbidden' : 'saved';
     } catch {
       const { value: key, done } = victims.next();
       if (done) {
-        // Deleting history did not make enough space, so restore it.
-        given.forEach(([key, text]) => journal.restore(key, text));
-        journal.hold(name, at, session, value);
+        // Eviction didn't free enough space, so undo it.
+        evicted.forEach(([key, text]) => store.restore(key, text));
+        store.hold(name, at, session, value);
         return 'full';
       }
-      given.push([key, journal.remove(key)]);
+      evicted.push([key, store.remove(key)]);
     }
   }
 }
 
-/** Deletes superfluous versions. Those that the next write makes superfluous stay until the write after it. */
-export function sweep(journal: VersionedStore, subject?: Subject): void {
-  for (const each of subject ? [subject] : subjects(journal))
-    for (const key of [...journal.torn(each), ...entriesOf(journal, each).superfluous]) journal.remove(key);
+/**
+ * Deletes corrupt and redundant versions. A version that the next write makes redundant stays until the write
+ * after that.
+ */
+export function sweepHistory(store: VersionedStore, subject?: HistorySubject): void {
+  for (const each of subject ? [subject] : subjects(store))
+    for (const key of [...store.torn(each), ...entriesOf(store, each).superfluous]) store.remove(key);
 }
 
-/** The keys that may be deleted when storage is full: oldest history first, and never what an editor shows. */
-function* leastMissed(journal: VersionedStore): Generator<string, undefined> {
-  const all = subjects(journal).map((subject) => entriesOf(journal, subject));
+/** The keys that can be evicted, least useful first. Never the version that an editor shows. */
+function* evictionCandidates(store: VersionedStore): Generator<string, undefined> {
+  const all = subjects(store).map((subject) => entriesOf(store, subject));
   for (const { superfluous } of all) yield* superfluous;
   const keys = new Map(all.flatMap(({ entries }) => entries.map(({ key, value }) => [value, key] as const)));
-  const versions = all.flatMap(({ history }) => expendable(history)).sort(leastTellingFirst);
+  const versions = all.flatMap(({ history }) => evictableVersions(history)).sort(leastUsefulFirst);
   for (const version of versions) if (keys.has(version)) yield keys.get(version)!;
   return undefined;
 }
 
 /** The stored versions of a text, and the keys of those that add nothing to the history. */
-function entriesOf(journal: VersionedStore, subject: Subject) {
-  const entries = journal.read(subject, isVersion);
-  const history = compact(entries.map(({ value }) => value));
-  const made = history.filter((version) => !entries.some(({ value }) => value === version));
+function entriesOf(store: VersionedStore, subject: HistorySubject) {
+  const entries = store.read(subject, isVersion);
+  const history = compactHistory(entries.map(({ value }) => value));
+  const combined = history.filter((version) => !entries.some(({ value }) => value === version));
   const superfluous = entries
     .filter(({ value }) => !history.includes(value) && value !== entries.at(-1)!.value)
-    // A mark and the time of a later, equal text together make one version, so both must be kept.
-    .filter(({ value }) => !made.some(({ files }) => sameFiles(files, value.files)))
+    // Compaction combines one entry's mark with the time of a later, equal text, so both entries are needed.
+    .filter(({ value }) => !combined.some(({ files }) => sameFiles(files, value.files)))
     .map(({ key }) => key);
   return { entries, history, superfluous };
 }
 
-const subjects = (journal: VersionedStore) =>
-  [...journal.names('exercise:'), ...journal.names('example:')] as Subject[];
+const subjects = (store: VersionedStore) =>
+  [...store.names('exercise:'), ...store.names('example:')] as HistorySubject[];

@@ -1,23 +1,30 @@
-import type { Graded } from './graded.ts';
-import { historyOf, sweep } from './history.ts';
+import type { StoredVerdict } from './stored-verdict.ts';
+import { historyOf, sweepHistory } from './history.ts';
 import type { VersionedStore } from './versioned-store.ts';
-import { asImported, codeChanges, describeMerge, merge, own, type ImportReport } from './merge.ts';
+import {
+  asImported,
+  codeChanges,
+  describeMerge,
+  mergeProgress,
+  ownProperty,
+  type ImportReport,
+} from './merge.ts';
 import {
   isGraded,
   isPrediction,
   parseProgressFile,
   progressFile,
-  UnreadableProgress,
+  InvalidProgressError,
   type ProgressData,
   type ProgressFile,
   type SavedWork,
 } from './progress-file.ts';
-import { verdictName, type Subject } from './read-progress.ts';
+import { verdictName, type HistorySubject } from './read-progress.ts';
 import { readReviews, reviewName } from './reviews.ts';
 import { isSameVersion } from './versions.ts';
 
-export const exportFrom = (journal: VersionedStore, now: number): ProgressFile =>
-  progressFile(kept(journal), now);
+export const exportFrom = (store: VersionedStore, now: number): ProgressFile =>
+  progressFile(readAllProgress(store), now);
 
 interface Plan {
   readonly file: ProgressFile;
@@ -25,51 +32,55 @@ interface Plan {
   readonly after: ProgressData;
 }
 
-function plan(journal: VersionedStore, text: string): Plan | ImportReport {
+function plan(store: VersionedStore, text: string): Plan | ImportReport {
   try {
     const file = parseProgressFile(text);
-    const before = kept(journal);
-    return { file, before, after: merge(before, asImported(file, before)) };
+    const before = readAllProgress(store);
+    return { file, before, after: mergeProgress(before, asImported(file, before)) };
   } catch (error) {
-    if (error instanceof UnreadableProgress) return refused(error.message);
+    if (error instanceof InvalidProgressError) return rejected(error.message);
     throw error;
   }
 }
 
 /**
- * The exercises and live examples whose code an import would change. It can be a stranger's code, so the learner is asked before. None if
- * the file will be refused.
+ * The exercises and live examples whose code an import would change. It could be a stranger's code, so the
+ * learner is asked first. Empty if the file is invalid.
  */
-export function changesBy(journal: VersionedStore, text: string): readonly string[] {
-  const planned = plan(journal, text);
+export function previewImport(store: VersionedStore, text: string): readonly string[] {
+  const planned = plan(store, text);
   return 'kind' in planned ? [] : codeChanges(planned.before, planned.after);
 }
 
-/** Merges a progress file into the journal, completely or not at all. @param batch a name that no other import has */
-export function importInto(journal: VersionedStore, text: string, now: number, batch: string): ImportReport {
-  const planned = plan(journal, text);
+/**
+ * Merges a progress file into the store, atomically.
+ *
+ * @param batch a unique name for this import
+ */
+export function importInto(store: VersionedStore, text: string, now: number, batch: string): ImportReport {
+  const planned = plan(store, text);
   if ('kind' in planned) return planned;
   const { file, before, after } = planned;
   try {
-    journal.begin(batch, now);
-    for (const [name, at, value] of news(before, after)) journal.put(name, at, batch, value);
+    store.begin(batch, now);
+    for (const [name, at, value] of newEntries(before, after)) store.put(name, at, batch, value);
   } catch {
-    journal.rollBack(batch);
-    return refused('There isn’t enough browser storage to import this file.');
+    store.rollBack(batch);
+    return rejected('There isn’t enough browser storage to import this file.');
   }
-  journal.commit(batch);
-  sweep(journal);
+  store.commit(batch);
+  sweepHistory(store);
   return describeMerge(before, file, after);
 }
 
-const refused = (problem: string): ImportReport => ({
+const rejected = (problem: string): ImportReport => ({
   kind: 'refused',
   sentence: `${problem} Nothing was changed.`,
 });
 
-/** Everything that the learner has done. */
-function kept(journal: VersionedStore): ProgressData {
-  const ids = (begin: string) => journal.names(begin).map((name) => name.slice(begin.length));
+/** Reads all of the learner's work. */
+function readAllProgress(store: VersionedStore): ProgressData {
+  const ids = (prefix: string) => store.names(prefix).map((name) => name.slice(prefix.length));
   const all = <T>(ids: readonly string[], read: (id: string) => T | undefined): Record<string, T> =>
     Object.fromEntries(
       ids.flatMap((id) => {
@@ -77,42 +88,42 @@ function kept(journal: VersionedStore): ProgressData {
         return value === undefined ? [] : [[id, value]];
       }),
     );
-  const work = (subject: Subject, graded?: Graded): SavedWork | undefined => {
-    const versions = historyOf(journal, subject);
+  const work = (subject: HistorySubject, graded?: StoredVerdict): SavedWork | undefined => {
+    const versions = historyOf(store, subject);
     return versions.length > 0 || graded ? { versions, ...(graded && { graded }) } : undefined;
   };
-  const reviews = readReviews(journal);
+  const reviews = readReviews(store);
   return {
     exercises: all([...ids('exercise:'), ...ids('verdict:')], (id) =>
-      work(`exercise:${id}`, journal.newest(verdictName(id), isGraded)?.value),
+      work(`exercise:${id}`, store.newest(verdictName(id), isGraded)?.value),
     ),
     examples: all(ids('example:'), (id) => work(`example:${id}`)),
-    predictions: all(ids('prediction:'), (id) => journal.newest(`prediction:${id}`, isPrediction)?.value),
+    predictions: all(ids('prediction:'), (id) => store.newest(`prediction:${id}`, isPrediction)?.value),
     ...(Object.keys(reviews).length > 0 && { reviews }),
   };
 }
 
-/** The entries that are in `after` but not in `before`, as the journal stores them: name, time, value. */
-function news(before: ProgressData, after: ProgressData): [name: string, at: number, value: unknown][] {
-  const news: [string, number, unknown][] = [];
+/** The entries that are in `after` but not in `before`, as the store's name, time and value. */
+function newEntries(before: ProgressData, after: ProgressData): [name: string, at: number, value: unknown][] {
+  const newEntries: [string, number, unknown][] = [];
   for (const [section, kind] of [
     ['exercises', 'exercise'],
     ['examples', 'example'],
   ] as const) {
     for (const [id, { versions, graded }] of Object.entries(after[section])) {
-      const had = own(before[section], id);
+      const had = ownProperty(before[section], id);
       for (const version of versions)
         if (!had?.versions.some((old) => isSameVersion(old, version)))
-          news.push([`${kind}:${id}`, version.at, version]);
-      if (graded && graded !== had?.graded) news.push([verdictName(id), graded.at, graded]);
+          newEntries.push([`${kind}:${id}`, version.at, version]);
+      if (graded && graded !== had?.graded) newEntries.push([verdictName(id), graded.at, graded]);
     }
   }
   for (const [id, prediction] of Object.entries(after.predictions))
-    if (own(before.predictions, id) !== prediction)
-      news.push([`prediction:${id}`, prediction.at, prediction]);
+    if (ownProperty(before.predictions, id) !== prediction)
+      newEntries.push([`prediction:${id}`, prediction.at, prediction]);
   for (const [card, reviews] of Object.entries(after.reviews ?? {}))
     for (const review of reviews)
-      if (!own(before.reviews ?? {}, card)?.some(({ at }) => at === review.at))
-        news.push([reviewName(card), review.at, review]);
-  return news;
+      if (!ownProperty(before.reviews ?? {}, card)?.some(({ at }) => at === review.at))
+        newEntries.push([reviewName(card), review.at, review]);
+  return newEntries;
 }

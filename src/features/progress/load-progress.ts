@@ -1,5 +1,5 @@
-import type { Progress } from './progress.ts';
+import type { ProgressStore } from './progress.ts';
 
-/** The part that writes, which loads with the editor. */
-export const loadProgress = async (): Promise<Progress> =>
+/** Lazily loads the writable progress store. */
+export const loadProgress = async (): Promise<ProgressStore> =>
   (await import(/* webpackChunkName: "lockstep-progress" */ './progress.ts')).progress();

@@ -1,15 +1,15 @@
-import type { Graded } from './graded.ts';
-import type { ProgressData, Review, SavedWork } from './progress-file.ts';
-import { hasAccepted, isSolved, nameOfText } from './graded.ts';
+import type { StoredVerdict } from './stored-verdict.ts';
+import type { ProgressData, ReviewAttempt, SavedWork } from './progress-file.ts';
+import { hasAccepted, isSolved, hashOfText } from './stored-verdict.ts';
 import { sameFiles } from './same-files.ts';
-import { compact, type Version } from './versions.ts';
+import { compactHistory, type CodeVersion } from './versions.ts';
 
 /**
- * Merges the work stored here with work from elsewhere. No text is lost: the histories are united, and the text that
- * the editor no longer shows stays in the history. The editor shows the side that was developed from the other; if
- * neither was, the later edit. Merging the same work again changes nothing.
+ * Merges local progress with imported progress. No text is lost: the result has the union of both histories.
+ * The current text is the one that descends from the other or, if neither does, the later edit. Merging is
+ * idempotent.
  */
-export function merge(mine: ProgressData, theirs: ProgressData): ProgressData {
+export function mergeProgress(mine: ProgressData, theirs: ProgressData): ProgressData {
   const reviews = union(mine.reviews ?? {}, theirs.reviews ?? {}, mergeReviews);
   return {
     exercises: union(mine.exercises, theirs.exercises, mergeWork),
@@ -19,16 +19,19 @@ export function merge(mine: ProgressData, theirs: ProgressData): ProgressData {
   };
 }
 
-function mergeReviews(mine: readonly Review[], theirs: readonly Review[]): readonly Review[] {
+function mergeReviews(
+  mine: readonly ReviewAttempt[],
+  theirs: readonly ReviewAttempt[],
+): readonly ReviewAttempt[] {
   const known = new Set(mine.map(({ at }) => at));
   return [...mine, ...theirs.filter(({ at }) => !known.has(at))].toSorted((one, other) => one.at - other.at);
 }
 
 function mergeWork(mine: SavedWork, theirs: SavedWork): SavedWork {
   const versions = mergeVersions(mine.versions, theirs.versions);
-  const newer = betterDocumented(mine.graded, theirs.graded);
+  const newer = newerVerdict(mine.graded, theirs.graded);
   const isForgotten = !isSolved(newer) && (isSolved(mine.graded) || isSolved(theirs.graded));
-  const graded: Graded | undefined = isForgotten
+  const graded: StoredVerdict | undefined = isForgotten
     ? newer === mine.graded
       ? withSolvedMark(mine, theirs)
       : withSolvedMark(theirs, mine)
@@ -36,32 +39,35 @@ function mergeWork(mine: SavedWork, theirs: SavedWork): SavedWork {
   return { versions: markReplaced(mine.versions.at(-1), versions), ...(graded && { graded }) };
 }
 
-/** The newer side's verdict, with the solved mark of the older side. If both judged the same text, the suite got stricter. */
-function withSolvedMark(newer: SavedWork, older: SavedWork): Graded {
+/**
+ * The newer side's verdict, with the older side's solved mark. If both graded the same code, the suite got
+ * stricter.
+ */
+function withSolvedMark(newer: SavedWork, older: SavedWork): StoredVerdict {
   // A millisecond later, so that it replaces the stored verdict instead of tying with it.
   const graded = { ...newer.graded!, at: newer.graded!.at + 1 };
-  const textsOf = (versions: readonly Version[]) => versions.flatMap(({ files }) => Object.values(files));
-  // The command line doesn't record which text it judged, but labels it in the history.
-  const judged =
+  const textsOf = (versions: readonly CodeVersion[]) => versions.flatMap(({ files }) => Object.values(files));
+  // The CLI doesn't record which code it graded, but labels it in the history.
+  const gradedText =
     graded.text === undefined
       ? textsOf(newer.versions.filter(({ what }) => what === 'checked')).at(-1)
-      : textsOf(newer.versions).find((text) => nameOfText(text) === graded.text);
+      : textsOf(newer.versions).find((text) => hashOfText(text) === graded.text);
   const isStricter =
-    judged !== undefined &&
+    gradedText !== undefined &&
     (graded.suite === undefined || graded.suite !== older.graded?.suite) &&
-    (hasAccepted(older.graded, judged) ||
-      textsOf(older.versions.filter(({ what }) => what === 'solved')).includes(judged));
+    (hasAccepted(older.graded, gradedText) ||
+      textsOf(older.versions.filter(({ what }) => what === 'solved')).includes(gradedText));
   return isStricter
-    ? { ...graded, text: nameOfText(judged), solvedBefore: 'an earlier suite' }
+    ? { ...graded, text: hashOfText(gradedText), solvedBefore: 'an earlier suite' }
     : { ...graded, solvedBefore: 'another answer' };
 }
 
 /**
- * The histories tell which side was developed from the other: a text that the other side already knows is the older
- * one. If neither was, an edit is shown rather than a stub, and else the later edit.
+ * If one side's current text is in the other's history, it's the ancestor. If neither is, an edit wins over a
+ * stub, and otherwise the later edit wins.
  */
-function mergeVersions(mine: readonly Version[], theirs: readonly Version[]): Version[] {
-  const all = compact([...mine, ...theirs]);
+function mergeVersions(mine: readonly CodeVersion[], theirs: readonly CodeVersion[]): CodeVersion[] {
+  const all = compactHistory([...mine, ...theirs]);
   const [here, there, last] = [mine.at(-1), theirs.at(-1), all.at(-1)];
   if (!here || !there || here.at === there.at) return all;
   const [knowMine, knowTheirs] = [isIn(theirs, here), isIn(mine, there)];
@@ -69,18 +75,18 @@ function mergeVersions(mine: readonly Version[], theirs: readonly Version[]): Ve
   const isMine =
     knowMine !== knowTheirs ? knowTheirs : isStub !== isTheirStub ? isTheirStub : here.at > there.at;
   const shown = isMine ? here : there;
-  // A file that a tool gave a new date has the latest version, but not an edit.
-  return sameFiles(shown.files, last!.files) ? all : compact([...all, { ...shown, at: last!.at + 1 }]);
+  // A file that a tool merely touched has the latest timestamp, so the winner may need a later one.
+  return sameFiles(shown.files, last!.files) ? all : compactHistory([...all, { ...shown, at: last!.at + 1 }]);
 }
 
-const isIn = (versions: readonly Version[], { files }: Version): boolean =>
+const isIn = (versions: readonly CodeVersion[], { files }: CodeVersion): boolean =>
   versions.some((version) => sameFiles(version.files, files));
 
 /**
  * Marks the text that the editor showed before the import, which would otherwise look like any other edit in the
  * history.
  */
-function markReplaced(shown: Version | undefined, versions: readonly Version[]): Version[] {
+function markReplaced(shown: CodeVersion | undefined, versions: readonly CodeVersion[]): CodeVersion[] {
   return versions.map((version) =>
     shown && version !== versions.at(-1) && isEdit(version) && sameFiles(version.files, shown.files)
       ? { ...version, what: 'before-import' }
@@ -89,7 +95,10 @@ function markReplaced(shown: Version | undefined, versions: readonly Version[]):
 }
 
 /** The newer verdict; of two with the same time, the one with more tests. */
-function betterDocumented(mine: Graded | undefined, theirs: Graded | undefined): Graded | undefined {
+function newerVerdict(
+  mine: StoredVerdict | undefined,
+  theirs: StoredVerdict | undefined,
+): StoredVerdict | undefined {
   if (!mine || !theirs) return mine ?? theirs;
   if (mine.at !== theirs.at) return mine.at > theirs.at ? mine : theirs;
   return theirs.verdict.tests.length > mine.verdict.tests.length ? theirs : mine;
@@ -103,8 +112,8 @@ export function asImported(file: ProgressData, here: ProgressData): ProgressData
   const all = (works: ProgressData['exercises'], mine: ProgressData['exercises']) =>
     Object.fromEntries(
       Object.entries(works).map(([id, work]) => {
-        const known = own(mine, id)?.versions ?? [];
-        const versions = work.versions.map(({ session: _, ...version }): Version =>
+        const known = ownProperty(mine, id)?.versions ?? [];
+        const versions = work.versions.map(({ session: _, ...version }): CodeVersion =>
           isEdit(version) && !isIn(known, version) ? { ...version, what: 'imported' } : version,
         );
         return [id, { ...work, versions }];
@@ -142,31 +151,31 @@ export function describeMerge(before: ProgressData, file: ProgressData, after: P
   for (const section of ['exercises', 'examples'] as const) {
     for (const [id, theirs] of Object.entries(file[section])) {
       const shown = (work: SavedWork | undefined) => work?.versions.at(-1)?.files;
-      const [was, is] = [shown(own(before[section], id)), shown(own(after[section], id))];
-      const brought = shown(theirs);
-      if (!was) groups[own(before[section], id) ? 'replaced' : 'added'].push(id);
+      const [was, is] = [shown(ownProperty(before[section], id)), shown(ownProperty(after[section], id))];
+      const incoming = shown(theirs);
+      if (!was) groups[ownProperty(before[section], id) ? 'replaced' : 'added'].push(id);
       else if (!sameFiles(was, is!)) groups.replaced.push(id);
-      else if (brought && !sameFiles(was, brought)) groups.stayed.push(id);
+      else if (incoming && !sameFiles(was, incoming)) groups.stayed.push(id);
       else groups.same.push(id);
     }
   }
   const hasAnswers = [file.predictions, file.reviews ?? {}].some((each) => Object.keys(each).length > 0);
   const { same: _, ...report } = groups;
-  return { kind: 'imported', ...report, sentence: inWords(groups, hasAnswers) };
+  return { kind: 'imported', ...report, sentence: formatReport(groups, hasAnswers) };
 }
 
-function inWords(
+function formatReport(
   groups: Record<'added' | 'replaced' | 'stayed' | 'same', string[]>,
   hasAnswers: boolean,
 ): string {
   const { added, replaced, stayed, same } = groups;
-  const said = [
+  const labels = [
     [added, 'added'],
     [replaced, 'updated from the file (your older code is in the history)'],
     [stayed, 'kept because your code is newer (the file’s code is in the history)'],
     [same, 'unchanged'],
   ] as const;
-  const parts = said.flatMap(([ids, words]) => (ids.length > 0 ? [`${ids.length} ${words}`] : []));
+  const parts = labels.flatMap(([ids, label]) => (ids.length > 0 ? [`${ids.length} ${label}`] : []));
   if (parts.length === 0 && hasAnswers)
     return 'Imported your predictions and review answers. The file contains no code.';
   return parts.length === 0
@@ -178,18 +187,18 @@ function inWords(
 export const codeChanges = (before: ProgressData, after: ProgressData): readonly string[] =>
   (['exercises', 'examples'] as const).flatMap((section) =>
     Object.entries(after[section]).flatMap(([id, work]) => {
-      const [was, is] = [written(own(before[section], id)), written(work)];
+      const [was, is] = [editedFiles(ownProperty(before[section], id)), editedFiles(work)];
       return is && !(was && sameFiles(was, is)) ? [id] : [];
     }),
   );
 
-/** What the learner's editor shows, unless it is the course's own text. */
-function written(work: SavedWork | undefined): Version['files'] | undefined {
+/** The editor's current files, or undefined if they're the course's original. */
+function editedFiles(work: SavedWork | undefined): CodeVersion['files'] | undefined {
   const shown = work?.versions.at(-1);
   return shown?.what === 'original' ? undefined : shown?.files;
 }
 
-const isEdit = ({ what }: Version) => what === 'edited' || what === 'run';
+const isEdit = ({ what }: CodeVersion) => what === 'edited' || what === 'run';
 
 function union<T>(
   mine: Readonly<Record<string, T>>,
@@ -199,12 +208,12 @@ function union<T>(
   const names = [...new Set([...Object.keys(mine), ...Object.keys(theirs)])].sort();
   return Object.fromEntries(
     names.map((name) => {
-      const [a, b] = [own(mine, name), own(theirs, name)];
+      const [a, b] = [ownProperty(mine, name), ownProperty(theirs, name)];
       return [name, a !== undefined && b !== undefined ? join(a, b) : (a ?? b)!];
     }),
   );
 }
 
-/** A file may name an exercise `constructor`; that must not find the object's own one. */
-export const own = <T>(record: Readonly<Record<string, T>>, name: string): T | undefined =>
+/** Reads an own property. A file can use `constructor` as an ID, which must not find the inherited one. */
+export const ownProperty = <T>(record: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(record, name) ? record[name] : undefined;

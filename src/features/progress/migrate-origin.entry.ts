@@ -1,46 +1,51 @@
-import { bring, bringPath, itemsToBring, type Brought } from './migrate-origin.ts';
-import { pageJournal } from './read-progress.ts';
+import {
+  importMigratedWork,
+  migrationPath,
+  itemsToMigrate,
+  type MigrationPayload,
+} from './migrate-origin.ts';
+import { pageStore } from './read-progress.ts';
 import { browserStorage } from './storage.ts';
 
 /**
- * Runs in both pages that src/plugins/canonical-origin.ts sends: at http://127.0.0.1:3000 it sends the work along, and at
- * http://localhost:3000 it merges what has arrived.
+ * Runs in both pages that src/plugins/canonical-origin.ts serves. At http://127.0.0.1:3000 it posts the
+ * stored work to http://localhost:3000, where it merges it.
  */
-const brought = document.getElementById('brought')?.textContent;
-if (brought === undefined) leave();
-else arrive(JSON.parse(brought!) as Brought);
+const payload = document.getElementById('brought')?.textContent;
+if (payload === undefined) sendWork();
+else receiveWork(JSON.parse(payload!) as MigrationPayload);
 
-function leave(): void {
+function sendWork(): void {
   const site = `http://localhost${location.port && `:${location.port}`}`;
   const path = location.pathname + location.search + location.hash;
-  const items = itemsToBring(browserStorage());
+  const items = itemsToMigrate(browserStorage());
   if (!items) return location.replace(site + path);
   const form = document.createElement('form');
   form.method = 'post';
   form.enctype = 'text/plain';
-  form.action = site + bringPath;
+  form.action = site + migrationPath;
   const field = document.createElement('input');
   field.name = 'brought';
-  field.value = JSON.stringify({ path, items } satisfies Brought);
+  field.value = JSON.stringify({ path, items } satisfies MigrationPayload);
   form.append(field);
   form.hidden = true;
   document.body.append(form);
   form.submit();
 }
 
-function arrive(brought: Brought): void {
-  const page = location.origin + brought.path;
-  const refused = bring(brought, pageJournal());
-  if (!refused) return location.replace(page);
-  const say = document.createElement('p');
-  say.append(
-    `You also have saved work at ${document.referrer}. ${refused.why} `,
-    link('Save that work as a file', URL.createObjectURL(new Blob([refused.file])), 'lockstep-progress.json'),
+function receiveWork(payload: MigrationPayload): void {
+  const page = location.origin + payload.path;
+  const failure = importMigratedWork(payload, pageStore());
+  if (!failure) return location.replace(page);
+  const message = document.createElement('p');
+  message.append(
+    `You also have saved work at ${document.referrer}. ${failure.why} `,
+    link('Save that work as a file', URL.createObjectURL(new Blob([failure.file])), 'lockstep-progress.json'),
     ', or ',
     link('continue without it', page),
     '.',
   );
-  document.body.append(say);
+  document.body.append(message);
 }
 
 function link(text: string, href: string, download?: string): HTMLAnchorElement {

@@ -1,20 +1,23 @@
-import { createVersionedStore, journalPrefix, type VersionedStore } from './versioned-store.ts';
+import { createVersionedStore, storeKeyPrefix, type VersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
-import { memoryStorage, type Storage } from './storage.ts';
+import { memoryStorage, type KeyValueStorage } from './storage.ts';
 
-/** Where the work arrives that was stored under another name of this machine. */
-export const bringPath = '/__lockstep-bring';
+/** The endpoint that receives work stored under another origin of this machine, such as 127.0.0.1. */
+export const migrationPath = '/__lockstep-bring';
 
-export interface Brought {
-  /** The page that the learner wanted: its path, with the hash. */
+export interface MigrationPayload {
+  /** The path and hash of the page that the learner requested. */
   readonly path: string;
-  /** What the browser has stored under the other name. */
+  /** The other origin's storage items. */
   readonly items: Readonly<Record<string, string>>;
 }
 
-/** All that is stored there; undefined if it has none of the learner's work, which is what has a time. */
-export function itemsToBring(storage: Storage | undefined): Brought['items'] | undefined {
-  const keys = (storage?.keys() ?? []).filter((key) => key.startsWith(journalPrefix));
+/**
+ * All of the course's storage items, or undefined if there are only settings. Only the keys of work have a
+ * timestamp.
+ */
+export function itemsToMigrate(storage: KeyValueStorage | undefined): MigrationPayload['items'] | undefined {
+  const keys = (storage?.keys() ?? []).filter((key) => key.startsWith(storeKeyPrefix));
   if (!keys.some(isWork)) return undefined;
   return Object.fromEntries(keys.map((key) => [key, storage!.getItem(key)!]));
 }
@@ -22,18 +25,21 @@ export function itemsToBring(storage: Storage | undefined): Brought['items'] | u
 const isWork = (key: string): boolean => key.includes('@');
 
 /**
- * Merges the work as an exported file, so bringing it again changes nothing. Settings, and what was known of the files on the disk, come
- * along where there are none.
+ * Imports the work like a progress file, so repeating it changes nothing. Settings and file sync state are
+ * copied unless they already exist.
  *
- * @returns the file, if it could not be imported, and why
+ * @returns the progress file and the reason, if the import failed
  */
-export function bring({ items }: Brought, into: VersionedStore): { file: string; why: string } | undefined {
-  const there = createProgress(createVersionedStore(memoryStorage(items)));
-  const file = JSON.stringify(there.exportProgress());
+export function importMigratedWork(
+  { items }: MigrationPayload,
+  into: VersionedStore,
+): { file: string; why: string } | undefined {
+  const source = createProgress(createVersionedStore(memoryStorage(items)));
+  const file = JSON.stringify(source.exportProgress());
   const { kind, sentence } = createProgress(into).importProgress(file);
   if (kind === 'refused') return { file, why: sentence };
   for (const [key, text] of Object.entries(items)) {
-    const name = key.slice(journalPrefix.length);
+    const name = key.slice(storeKeyPrefix.length);
     if (!isWork(key) && into.readPlain(name) === null) into.writePlain(name, text);
   }
   return undefined;

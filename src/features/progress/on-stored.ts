@@ -1,4 +1,8 @@
-import { reading } from './read-progress.ts';
+import { progressReader } from './read-progress.ts';
 
-/** Calls the listener when this page or another tab has stored anything. @returns a function that unsubscribes */
-export const onStored = (listener: () => void): (() => void) => reading().subscribe(listener);
+/**
+ * Calls the listener when this tab or another one stores anything.
+ *
+ * @returns a function that unsubscribes
+ */
+export const onStored = (listener: () => void): (() => void) => progressReader().subscribe(listener);

@@ -1,16 +1,16 @@
 import * as v from 'valibot';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
-import type { Graded } from './graded.ts';
+import type { StoredVerdict } from './stored-verdict.ts';
 import { recordOf } from './record-of.ts';
-import { marks, type Version } from './versions.ts';
+import { versionMarks, type CodeVersion } from './versions.ts';
 
-export interface Prediction {
+export interface StoredPrediction {
   readonly answer: string;
   readonly at: number;
 }
 
-/** How the learner judged a card of `/review/`. */
-export interface Review {
+/** The result of one attempt at a review card. */
+export interface ReviewAttempt {
   readonly right: boolean;
   readonly at: number;
 }
@@ -18,9 +18,9 @@ export interface Review {
 /** The stored work on one exercise or one live example. The newest version is the current code. */
 export interface SavedWork {
   /** Oldest first. */
-  readonly versions: readonly Version[];
+  readonly versions: readonly CodeVersion[];
   /** The latest verdict. Never present for a live example. */
-  readonly graded?: Graded;
+  readonly graded?: StoredVerdict;
 }
 
 /** All work of a learner: what the page stores, and what `.lockstep/progress.json` contains. */
@@ -29,9 +29,9 @@ export interface ProgressData {
   /** `chapter/lesson#entry file` → the work on that live example. */
   readonly examples: Readonly<Record<string, SavedWork>>;
   /** `chapter/lesson#question` → the answer chosen. */
-  readonly predictions: Readonly<Record<string, Prediction>>;
-  /** Card → every time that it was judged, oldest first. Absent if none was. */
-  readonly reviews?: Readonly<Record<string, readonly Review[]>>;
+  readonly predictions: Readonly<Record<string, StoredPrediction>>;
+  /** Card ID → every attempt, oldest first. Absent if there are none. */
+  readonly reviews?: Readonly<Record<string, readonly ReviewAttempt[]>>;
 }
 
 /** The file that both the page and the command line export and import. Times are in milliseconds since 1970. */
@@ -43,25 +43,25 @@ export interface ProgressFile extends ProgressData {
 
 export const emptyProgress: ProgressData = { exercises: {}, examples: {}, predictions: {} };
 
-export const progressFile = (kept: ProgressData, exportedAt: number): ProgressFile => ({
+export const progressFile = (data: ProgressData, exportedAt: number): ProgressFile => ({
   format: 'lockstep-progress',
   version: 1,
   exportedAt,
-  ...inCalendar(kept, exportedAt),
+  ...clampTimes(data, exportedAt),
 });
 
-/** The last time that a `Date` can hold. */
-export const lastTime = 8.64e15;
+/** The largest timestamp that a `Date` can hold. */
+export const maxTimestamp = 8.64e15;
 
 /**
- * Early editions imported any time, and what the learner has typed since has an even later one. Such times become the
- * present, and the order stays.
+ * Early versions imported any timestamp, and later edits got even larger ones. This replaces out-of-range
+ * timestamps with the current time, preserving their order.
  */
-function inCalendar({ exercises, examples, predictions, reviews }: ProgressData, now: number): ProgressData {
+function clampTimes({ exercises, examples, predictions, reviews }: ProgressData, now: number): ProgressData {
   const correct = <T extends { readonly at: number }>(all: readonly T[]): readonly T[] =>
-    all.every(({ at }) => at <= lastTime)
+    all.every(({ at }) => at <= maxTimestamp)
       ? all
-      : all.map((each, nth) => (each.at > now ? { ...each, at: now + nth } : each));
+      : all.map((each, index) => (each.at > now ? { ...each, at: now + index } : each));
   const work = ({ versions, graded }: SavedWork): SavedWork => ({
     versions: correct(versions),
     ...(graded && { graded: correct([graded])[0]! }),
@@ -76,20 +76,20 @@ function inCalendar({ exercises, examples, predictions, reviews }: ProgressData,
   };
 }
 
-/** Its message says what is wrong with a file, in sentences that help the learner. */
-export class UnreadableProgress extends Error {}
+/** An invalid progress or team file. The message is written for the learner. */
+export class InvalidProgressError extends Error {}
 
 /**
- * Reads a complete progress file. Unknown fields are dropped.
+ * Parses and validates a progress file. Unknown fields are dropped.
  *
- * @throws UnreadableProgress which says what is wrong and where, if any part of it is invalid
+ * @throws InvalidProgressError that says what's wrong and where
  */
 export function parseProgressFile(text: string): ProgressFile {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    throw new UnreadableProgress(
+    throw new InvalidProgressError(
       text.trim() === ''
         ? 'The file is empty.'
         : 'The file is not valid JSON. It’s incomplete, or it wasn’t created by “Export progress”.',
@@ -97,22 +97,22 @@ export function parseProgressFile(text: string): ProgressFile {
   }
   const { format, version } = (value ?? {}) as Partial<Record<string, unknown>>;
   if (format === 'lockstep-team')
-    throw new UnreadableProgress(
+    throw new InvalidProgressError(
       'This is a team report, which contains no code. Choose a file created by “Export progress”.',
     );
   if (format !== 'lockstep-progress')
-    throw new UnreadableProgress(
+    throw new InvalidProgressError(
       'This is not a Lockstep progress file. Choose a file created by “Export progress”.',
     );
   if (typeof version === 'number' && version > 1)
-    throw new UnreadableProgress(
+    throw new InvalidProgressError(
       `The file has format ${version}, but this version of the course only reads format 1. Import it into a newer version.`,
     );
   const read = v.safeParse(file, value);
   if (read.success) return read.output;
   const [{ path = [], message }] = read.issues;
   const where = path.map(({ key }) => (typeof key === 'number' ? key + 1 : key)).join(' › ');
-  throw new UnreadableProgress(
+  throw new InvalidProgressError(
     `In the file, ${where || 'the top level'} should be ${message}. The file is damaged, or was edited by hand.`,
   );
 }
@@ -124,14 +124,14 @@ const exerciseName = v.pipe(text, v.regex(/^[\w-]+\/[\w-]+$/, 'the name of an ex
 const wholeNumber = 'a whole number, 0 or more';
 const count = v.pipe(v.number(wholeNumber), v.safeInteger(wholeNumber), v.minValue(0, wholeNumber));
 const past = 'a time in milliseconds since 1970';
-const time = v.pipe(v.number(past), v.integer(past), v.minValue(0, past), v.maxValue(lastTime, past));
+const time = v.pipe(v.number(past), v.integer(past), v.minValue(0, past), v.maxValue(maxTimestamp, past));
 const oneOf = <const T extends readonly string[]>(...options: T) =>
   v.picklist(options, `one of ${options.join(', ')}`);
 const listOf = <T extends v.GenericSchema>(item: T) => v.array(item, 'a list');
-/** A page can show this many, and a verdict has far fewer. */
-const most = 1_000;
+/** Small enough for a page to render. A real verdict has far fewer. */
+const maxListLength = 1_000;
 const shortListOf = <T extends v.GenericSchema>(item: T) =>
-  v.pipe(listOf(item), v.maxLength(most, `a list of at most ${most}`));
+  v.pipe(listOf(item), v.maxLength(maxListLength, `a list of at most ${maxListLength}`));
 /** For a missing field, valibot reports the object, with the path to the field. */
 const object = <T extends v.ObjectEntries>(fields: T) =>
   v.object(fields, ({ path }) => (path ? 'present' : 'an object'));
@@ -182,7 +182,7 @@ const graded = object({
   suite: maybe(text),
   text: maybe(text),
   solvedBefore: maybe(oneOf('another answer', 'an earlier suite')),
-}) satisfies v.GenericSchema<unknown, Graded>;
+}) satisfies v.GenericSchema<unknown, StoredVerdict>;
 
 const versionFields = {
   files: v.pipe(
@@ -196,10 +196,10 @@ const version = v.variant(
   'what',
   [
     object({ what: v.literal('checked'), passed: count, total: count, ...versionFields }),
-    object({ what: v.picklist(marks), ...versionFields }),
+    object({ what: v.picklist(versionMarks), ...versionFields }),
   ],
-  `one of checked, ${marks.join(', ')}`,
-) satisfies v.GenericSchema<unknown, Version>;
+  `one of checked, ${versionMarks.join(', ')}`,
+) satisfies v.GenericSchema<unknown, CodeVersion>;
 
 const work = v.pipe(
   object({ versions: listOf(version), graded: maybe(graded) }),
@@ -209,7 +209,7 @@ const work = v.pipe(
   ),
 );
 
-const prediction = object({ answer: text, at: time }) satisfies v.GenericSchema<unknown, Prediction>;
+const prediction = object({ answer: text, at: time }) satisfies v.GenericSchema<unknown, StoredPrediction>;
 
 const file = object({
   format: v.literal('lockstep-progress'),
@@ -222,8 +222,9 @@ const file = object({
 }) satisfies v.GenericSchema<unknown, ProgressFile>;
 
 /**
- * Whether a stored value could be in a progress file. A page reads no other: it could not show it, and the learner could not
- * export it. Only the time may be beyond the calendar, because edits after such a time are still later (see `inCalendar`).
+ * Whether a stored value would be valid in a progress file. Other values are ignored, because they could be
+ * neither shown nor exported. Only the timestamp can be out of range, so that later edits still sort after it
+ * (see `clampTimes`).
  */
 const accepts =
   <T>(schema: v.GenericSchema<unknown, T>) =>
@@ -231,6 +232,6 @@ const accepts =
     const { at } = (value ?? {}) as { readonly at?: unknown };
     return Number.isInteger(at) && (at as number) >= 0 && v.is(schema, { ...(value as object), at: 0 });
   };
-export const isVersion = accepts<Version>(version);
-export const isGraded = accepts<Graded>(graded);
-export const isPrediction = accepts<Prediction>(prediction);
+export const isVersion = accepts<CodeVersion>(version);
+export const isGraded = accepts<StoredVerdict>(graded);
+export const isPrediction = accepts<StoredPrediction>(prediction);

@@ -3,19 +3,19 @@ import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgress } from './progress.ts';
-import { withFewCalls } from './graded.ts';
-import { memoryStorage, type Storage } from './storage.ts';
+import { compactVerdict } from './stored-verdict.ts';
+import { memoryStorage, type KeyValueStorage } from './storage.ts';
 import { itemsOf, smallStorage } from './testing.ts';
-import type { Mark } from './versions.ts';
+import type { VersionMark } from './versions.ts';
 
 const id = 'state-machines/bank-account';
 const subject = `exercise:${id}` as const;
 const files = (text: string) => ({ '/bank-account.ts': text });
 const stub = files('stub');
-const edited: Mark = { what: 'edited' };
+const edited: VersionMark = { what: 'edited' };
 const minute = 60_000;
 
-function open(storage: Storage | undefined, time = { now: 1_000 }, session = 'me') {
+function open(storage: KeyValueStorage | undefined, time = { now: 1_000 }, session = 'me') {
   return createProgress(createVersionedStore(storage), { now: () => time.now, session });
 }
 
@@ -80,7 +80,7 @@ describe('the progress store', () => {
     ]);
   });
 
-  it('loses only the last keystrokes when a tab dies while it writes them', () => {
+  it('loses only the last keystrokes when a tab crashes while it writes them', () => {
     const storage = memoryStorage();
     const progress = open(storage);
     for (const text of ['first words', 'first words, and more'])
@@ -129,12 +129,12 @@ describe('the progress store', () => {
 
   it('notifies its listeners until they unsubscribe', () => {
     const progress = open(memoryStorage());
-    let told = 0;
-    const leave = progress.subscribe(() => told++);
+    let notifications = 0;
+    const unsubscribe = progress.subscribe(() => notifications++);
     progress.savePrediction('lesson', 'q', 'a');
-    leave();
+    unsubscribe();
     progress.savePrediction('lesson', 'q', 'b');
-    expect([told, progress.readPrediction('lesson', 'q')]).toEqual([1, 'b']);
+    expect([notifications, progress.readPrediction('lesson', 'q')]).toEqual([1, 'b']);
   });
 });
 
@@ -142,7 +142,7 @@ describe('a full storage', () => {
   const long = (text: string) => files(text.repeat(100));
 
   /** Six versions, and no space for a seventh. */
-  function brimful(): { storage: Storage; time: { now: number } } {
+  function fullStorage(): { storage: KeyValueStorage; time: { now: number } } {
     const time = { now: 0 };
     const roomy = memoryStorage();
     const progress = open(roomy, time);
@@ -157,7 +157,7 @@ describe('a full storage', () => {
   }
 
   it('drops the oldest history, and keeps the first version, the solution and the newest', () => {
-    const { storage, time } = brimful();
+    const { storage, time } = fullStorage();
     const progress = open(storage, time);
     expect(progress.save(subject, stub, long('g'), edited)).toBe('saved');
     const letters = open(storage, time)
@@ -167,7 +167,7 @@ describe('a full storage', () => {
   });
 
   it('drops the history of other exercises before the newest text of any', () => {
-    const { storage, time } = brimful();
+    const { storage, time } = fullStorage();
     const progress = open(storage, time);
     const saved = 'ghijk'
       .split('')
@@ -182,7 +182,7 @@ describe('a full storage', () => {
   });
 
   it('reports when nothing can be dropped, drops nothing in vain, and keeps the text in the page', () => {
-    const { storage, time } = brimful();
+    const { storage, time } = fullStorage();
     const before = itemsOf(storage);
     const progress = open(storage, time);
     expect(progress.save(subject, stub, files('x'.repeat(10_000)), edited)).toBe('full');
@@ -207,7 +207,7 @@ it('keeps everything in the page when storage is forbidden, and says so', () => 
   expect(progress.readFiles(subject, stub)).toEqual(files('mine'));
 });
 
-describe('a new edition of the course', () => {
+describe('a new version of the course', () => {
   it('does not move the learner’s code after the change was seen', () => {
     const progress = open(memoryStorage());
     progress.save(subject, stub, files('mine'), { what: 'solved' });
@@ -290,10 +290,10 @@ describe('export and import', () => {
     expect(itemsOf(storage)).toEqual(once);
   });
 
-  it('is done completely or not at all, even if the page dies in the middle', () => {
+  it('is done completely or not at all, even if the page crashes in the middle', () => {
     const file = JSON.stringify(laptop().exportProgress());
-    const died: boolean[] = [];
-    for (let steps = 0; died.at(-1) !== false; steps++) {
+    const crashed: boolean[] = [];
+    for (let steps = 0; crashed.at(-1) !== false; steps++) {
       const storage = memoryStorage();
       open(storage).save(subject, stub, files('from the desk'), edited);
       const before = itemsOf(storage);
@@ -304,13 +304,13 @@ describe('export and import', () => {
           if (left-- <= 0) throw new Error('The tab is dead.');
           act(...args);
         };
-      const dying = { ...storage, setItem: step(storage.setItem), removeItem: step(storage.removeItem) };
+      const crashing = { ...storage, setItem: step(storage.setItem), removeItem: step(storage.removeItem) };
       try {
-        open(dying).importProgress(file);
+        open(crashing).importProgress(file);
       } catch {
-        // The tab is dead.
+        // The tab crashed.
       }
-      died.push(left < 0);
+      crashed.push(left < 0);
       const seen = open(storage);
       const imported = seen.readVerdict(id) !== undefined;
       expect(seen.readFiles(subject, stub)).toEqual(files(imported ? 'from the laptop' : 'from the desk'));
@@ -320,7 +320,7 @@ describe('export and import', () => {
       expect(nextDay.importProgress(file).kind).toBe('imported');
       expect(nextDay.readFiles(subject, stub)).toEqual(files('from the laptop'));
     }
-    expect(died.length).toBeGreaterThan(8);
+    expect(crashed.length).toBeGreaterThan(8);
   });
 
   it('changes nothing when there is no space for all of it', () => {
@@ -345,7 +345,7 @@ describe('export and import', () => {
       '{"format":"lockstep-progress","version":1,"exportedAt":1,"exercises":{"a/b":{"versions":[{"what":"edited","at":1}]}},"examples":{},"predictions":{}}',
       /exercises › a\/b › versions › 1 › files should be present/,
     ],
-  ])('refuses %s with a sentence', (text, sentence) => {
+  ])('rejects %s with a message', (text, sentence) => {
     const storage = memoryStorage();
     const report = open(storage).importProgress(text);
     expect(report.kind).toBe('refused');
@@ -356,7 +356,7 @@ describe('export and import', () => {
 
 describe('a file imported over existing work', () => {
   const shown = (progress: ReturnType<typeof open>) => progress.readFiles(subject, stub)['/bank-account.ts'];
-  /** The export of a cloned repository: its answer, with the date at which a tool wrote the file. */
+  /** The export of a cloned repository: its solution, dated when a tool wrote the file. */
   const cloned = (text: string, now: number) => {
     const there = open(memoryStorage(), { now });
     there.save(subject, stub, files(text), edited);
@@ -385,7 +385,7 @@ describe('a file imported over existing work', () => {
   });
 });
 
-it('stores the call of the first failed test, and the stories of all', () => {
+it('stores the call of the first failed test, and the explanations of all', () => {
   const failed = (name: string) => ({
     name,
     state: 'failed' as const,
@@ -396,7 +396,7 @@ it('stores the call of the first failed test, and the stories of all', () => {
       calls: [{ name: 'step', given: [] }],
     },
   });
-  const { tests } = withFewCalls(concludeVerdict('raft/grant-vote', ['a', 'b'].map(failed)));
+  const { tests } = compactVerdict(concludeVerdict('raft/grant-vote', ['a', 'b'].map(failed)));
   expect(tests.map(({ failure }) => failure?.calls?.length)).toEqual([1, undefined]);
   expect(tests.map(({ failure }) => explainFailure(failure!))).toEqual(
     Array(2).fill('`step` was called. It threw RangeError.'),

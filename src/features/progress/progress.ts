@@ -1,44 +1,54 @@
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
-import type { Files } from '../../grading/sandbox/runner.ts';
-import { gradedAfter, type JudgedBy } from './graded.ts';
-import { historyOf, store, sweep, type Saved } from './history.ts';
-import type { Accept, VersionedStore } from './versioned-store.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
+import { toStoredVerdict, type VerdictInputs } from './stored-verdict.ts';
+import { historyOf, storeWithEviction, sweepHistory, type SaveStatus } from './history.ts';
+import type { StoredValueGuard, VersionedStore } from './versioned-store.ts';
 import type { ImportReport } from './merge.ts';
 import { isGraded, isPrediction, isVersion, type ProgressFile } from './progress-file.ts';
-import { createReading, pageJournal, predictionName, verdictName, type Subject } from './read-progress.ts';
+import {
+  createProgressReader,
+  pageStore,
+  predictionName,
+  verdictName,
+  type HistorySubject,
+} from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
-import { changesBy, exportFrom, importInto } from './import-export.ts';
-import { outranks, type Mark, type Version } from './versions.ts';
+import { previewImport, exportFrom, importInto } from './import-export.ts';
+import { outranks, type VersionMark, type CodeVersion } from './versions.ts';
 
 interface Options {
   readonly now?: () => number;
-  /** Identifies this visit to the page; no two visits may share it. */
+  /** A unique ID for this page visit. */
   readonly session?: string;
 }
 
 /**
- * Stores what the learner wrote, its verdicts, and its history. In a browser that forbids storage, everything works
- * except that nothing is remembered.
+ * The writable store for the learner's code, history, verdicts and predictions. If storage is blocked, it
+ * works in memory.
  */
 export function createProgress(
-  journal: VersionedStore,
+  store: VersionedStore,
   { now = Date.now, session = newSession() }: Options = {},
 ) {
-  const read = createReading(journal);
-  journal.rollBackAbandoned(now() - ABANDONED);
+  const read = createProgressReader(store);
+  store.rollBackAbandoned(now() - abandonedImportMs);
 
   const later = (than = 0) => Math.max(now(), than + 1);
 
-  function append(name: string, at: number, value: unknown): Saved {
-    const saved = store(journal, name, at, session, value);
-    journal.tell();
+  function append(name: string, at: number, value: unknown): SaveStatus {
+    const saved = storeWithEviction(store, name, at, session, value);
+    store.notify();
     return saved;
   }
 
   /** Stores a value without a history: the previous one is deleted once the new one is stored. */
-  function replace<T>(name: string, accept: Accept<T>, next: (at: number, before?: T) => T): Saved {
-    const entries = journal.read(name, accept);
-    for (const { key } of entries.slice(0, -1)) journal.remove(key);
+  function replace<T>(
+    name: string,
+    accept: StoredValueGuard<T>,
+    next: (at: number, before?: T) => T,
+  ): SaveStatus {
+    const entries = store.read(name, accept);
+    for (const { key } of entries.slice(0, -1)) store.remove(key);
     const at = later(entries.at(-1)?.at);
     return append(name, at, next(at, entries.at(-1)?.value));
   }
@@ -49,23 +59,27 @@ export function createProgress(
     /** The `session` of every version that is stored here. */
     session,
 
-    history: (subject: Subject): Version[] => historyOf(journal, subject),
+    history: (subject: HistorySubject): CodeVersion[] => historyOf(store, subject),
 
     /**
-     * Stores a text as the one that the editor shows from now on. Edits without a pause between them become one
-     * version.
+     * Saves a text as the current version. Edits without a pause between them are merged into one version.
      *
-     * @param original the text in this edition of the course
+     * @param original the text in this version of the course
      * @param writtenAt when the learner wrote it, if not now
      */
-    save(subject: Subject, original: Files, files: Files, mark: Mark, writtenAt = now()): Saved {
-      sweep(journal, subject);
-      const history = historyOf(journal, subject);
+    save(
+      subject: HistorySubject,
+      original: SourceFiles,
+      files: SourceFiles,
+      mark: VersionMark,
+      writtenAt = now(),
+    ): SaveStatus {
+      sweepHistory(store, subject);
+      const history = historyOf(store, subject);
       const newest = history.at(-1);
       const same = history.find((version) => sameFiles(version.files, files));
       const known = same && (outranks(same, mark) || (same.what === mark.what && mark.what !== 'checked'));
-      if (known && same === newest)
-        return journal.forbidden ? 'forbidden' : journal.full() ? 'full' : 'saved';
+      if (known && same === newest) return store.forbidden ? 'forbidden' : store.full() ? 'full' : 'saved';
       const at = Math.max(writtenAt, (newest?.at ?? 0) + 2);
       const begins = !newest || (newest.what === 'original' && !sameFiles(newest.files, original));
       if (begins && mark.what !== 'original')
@@ -74,55 +88,56 @@ export function createProgress(
     },
 
     /** Puts a text into the history at a time in the past, before the one that the editor shows. */
-    archive(subject: Subject, files: Files, at: number, mark: Mark): Saved {
+    archive(subject: HistorySubject, files: SourceFiles, at: number, mark: VersionMark): SaveStatus {
       return append(subject, at, { ...mark, files, at, session });
     },
 
-    /** Records that the learner has seen the changes of a new edition, and keeps the code. */
-    acceptEdition(subject: Subject, original: Files): Saved {
+    /** Records that the learner has seen the course's changes to the original, and keeps their code. */
+    acceptEdition(subject: HistorySubject, original: SourceFiles): SaveStatus {
       const newest = read.newest(subject);
       if (!newest) return 'saved';
       const at = later(newest.at);
-      // Store the code first: if the tab dies between the two writes, the code is still what the editor shows.
+      // Store the code first: if the tab crashes between the two writes, the code is still the current
+      // version.
       const saved = append(subject, at + 1, { ...newest, at: at + 1, session });
       append(subject, at, { what: 'original', files: original, at, session });
       return saved;
     },
 
-    saveVerdict(exercise: ExerciseId, verdict: Verdict, by?: JudgedBy): Saved {
-      const wasRight = journal
+    saveVerdict(exercise: ExerciseId, verdict: Verdict, by?: VerdictInputs): SaveStatus {
+      const wasAccepted = store
         .read(`exercise:${exercise}`, isVersion)
         .some(
           ({ value: { what, files } }) => what === 'solved' && by && Object.values(files).includes(by.answer),
         );
       return replace(verdictName(exercise), isGraded, (at, before) =>
-        gradedAfter(before, verdict, at, by, wasRight),
+        toStoredVerdict(before, verdict, at, by, wasAccepted),
       );
     },
 
-    savePrediction: (lesson: string, id: string, answer: string): Saved =>
+    savePrediction: (lesson: string, id: string, answer: string): SaveStatus =>
       replace(predictionName(lesson, id), isPrediction, (at) => ({ answer, at })),
 
-    exportProgress: (): ProgressFile => exportFrom(journal, now()),
+    exportProgress: (): ProgressFile => exportFrom(store, now()),
 
     /** The exercises and live examples whose code `importProgress` would change. */
-    changesBy: (text: string): readonly string[] => changesBy(journal, text),
+    changesBy: (text: string): readonly string[] => previewImport(store, text),
 
-    /** Merges a progress file into the store, completely or not at all. */
-    importProgress: (text: string): ImportReport => importInto(journal, text, now(), newSession()),
+    /** Merges a progress file into the store, atomically. */
+    importProgress: (text: string): ImportReport => importInto(store, text, now(), newSession()),
   };
 }
 
-export type Progress = ReturnType<typeof createProgress>;
+export type ProgressStore = ReturnType<typeof createProgress>;
 
 /** An import takes less than a second; one that is still open after a minute was interrupted. */
-const ABANDONED = 60_000;
+const abandonedImportMs = 60_000;
 
 const newSession = () => Math.random().toString(36).slice(2, 10);
 
-let shared: Progress | undefined;
+let shared: ProgressStore | undefined;
 
-/** The page's own store. Not for rendering on the server, which has no stored work. */
-export function progress(): Progress {
-  return (shared ??= createProgress(pageJournal()));
+/** The page's shared store. Don't call it during server-side rendering. */
+export function progress(): ProgressStore {
+  return (shared ??= createProgress(pageStore()));
 }

@@ -1,19 +1,21 @@
-import type { ExerciseId, Outcome, Verdict } from '../../grading/verdict/verdict.ts';
-import type { Files } from '../../grading/sandbox/runner.ts';
+import type { ExerciseId, ExerciseOutcome, Verdict } from '../../grading/verdict/verdict.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { corePath } from '../course/core-page.ts';
-import { storedLessonName } from '../course/renamed.ts';
-import { answerId } from './answer-id.ts';
-import { isSolved } from './graded.ts';
+import { storedLessonName } from '../course/renamed-lessons.ts';
+import { answerId } from './prediction-answer-id.ts';
+import { isSolved } from './stored-verdict.ts';
 import { createVersionedStore, type VersionedStore } from './versioned-store.ts';
 import { isGraded, isPrediction, isVersion } from './progress-file.ts';
 import { browserStorage } from './storage.ts';
 
-/** Something with a text and a history: an exercise, or a live example as `chapter/lesson#entry file`. */
-export type Subject = `exercise:${ExerciseId}` | `example:${string}`;
+/**
+ * The name of something with a saved history: an exercise, or a live example as `chapter/lesson#entry file`.
+ */
+export type HistorySubject = `exercise:${ExerciseId}` | `example:${string}`;
 
 export interface ExerciseProgress {
   readonly exercise: ExerciseId;
-  readonly outcome: Outcome;
+  readonly outcome: ExerciseOutcome;
   readonly passed: number;
   readonly total: number;
   /** Milliseconds since 1970. */
@@ -24,8 +26,8 @@ export const verdictName = (exercise: ExerciseId) => `verdict:${exercise}`;
 export const predictionName = (lesson: string, id: string) => `prediction:${lesson}#${id}`;
 
 /**
- * The name under which work in a lesson is stored, the same on every site and in every edition:
- * `/base/chapter/lesson/` → `chapter/lesson`, or the lesson's first name if it was renamed.
+ * The name under which a lesson's work is stored, on any site and in any version: `/base/chapter/lesson/` →
+ * `chapter/lesson`, or the lesson's original name if it was renamed.
  */
 export const lessonOf = (pathname: string) =>
   pathname.endsWith(corePath)
@@ -33,17 +35,21 @@ export const lessonOf = (pathname: string) =>
     : storedLessonName(pathname.split('/').filter(Boolean).slice(-2).join('/'));
 
 /**
- * The part of the progress store that reads: all that a page needs to render. The part that writes loads with the
- * editor, from progress.ts.
+ * The read side of the progress store, which is all that a page needs to render. The write side, progress.ts,
+ * loads with the editor.
  */
-export function createReading(journal: VersionedStore) {
-  const newest = (subject: Subject) => journal.newest(subject, isVersion)?.value;
-  const graded = (exercise: ExerciseId) => journal.newest(verdictName(exercise), isGraded)?.value;
+export function createProgressReader(store: VersionedStore) {
+  const newest = (subject: HistorySubject) => store.newest(subject, isVersion)?.value;
+  const graded = (exercise: ExerciseId) => store.newest(verdictName(exercise), isGraded)?.value;
   return {
     newest,
 
-    /** The files as the learner left them. @param original the files as the course provides them */
-    readFiles(subject: Subject, original: Files): Files {
+    /**
+     * The learner's latest files.
+     *
+     * @param original the files as the course provides them
+     */
+    readFiles(subject: HistorySubject, original: SourceFiles): SourceFiles {
       const version = newest(subject);
       if (!version || version.what === 'original') return original;
       return Object.fromEntries(
@@ -56,14 +62,14 @@ export function createReading(journal: VersionedStore) {
 
     /** The ID of the answer that the learner chose. */
     readPrediction(lesson: string, id: string): string | undefined {
-      const stored = journal.newest(predictionName(lesson, id), isPrediction)?.value.answer;
+      const stored = store.newest(predictionName(lesson, id), isPrediction)?.value.answer;
       return stored === undefined ? undefined : answerId(stored);
     },
 
     /** Every exercise that the learner has worked on, latest first. */
     readProgress(): ExerciseProgress[] {
-      const ids = ['exercise:', 'verdict:'].flatMap((begin) =>
-        journal.names(begin).map((name) => name.slice(begin.length)),
+      const ids = ['exercise:', 'verdict:'].flatMap((prefix) =>
+        store.names(prefix).map((name) => name.slice(prefix.length)),
       );
       return [...new Set(ids)]
         .flatMap((exercise) => {
@@ -80,37 +86,38 @@ export function createReading(journal: VersionedStore) {
 
     /** A preference in this browser, such as whether an example runs while the reader types. */
     readSetting(name: string): boolean | undefined {
-      const text = journal.readPlain(`setting:${name}`);
+      const text = store.readPlain(`setting:${name}`);
       return text === null ? undefined : text === 'true';
     },
 
-    saveSetting: (name: string, value: boolean): void => journal.writePlain(`setting:${name}`, String(value)),
+    saveSetting: (name: string, value: boolean): void => store.writePlain(`setting:${name}`, String(value)),
 
     /** The size that the learner gave a pane, in percent. Undefined if it has its default size. */
     readPaneSize: (name: string): number | undefined =>
-      Number(journal.readPlain(`setting:pane-${name}`)) || undefined,
+      Number(store.readPlain(`setting:pane-${name}`)) || undefined,
 
     savePaneSize: (name: string, percent: number | undefined): void =>
-      journal.writePlain(`setting:pane-${name}`, String(percent ?? '')),
+      store.writePlain(`setting:pane-${name}`, String(percent ?? '')),
 
-    /** Reads again what other tabs have stored, because a frozen page got no notifications. */
-    refresh: journal.refresh,
+    /** Picks up what other tabs have stored. A frozen page receives no storage events. */
+    refresh: store.refresh,
 
     /**
-     * Calls the listener after every change, with `true` if another tab made it. @returns a function that
-     * unsubscribes
+     * Calls the listener after every change, with `true` if another tab made it.
+     *
+     * @returns a function that unsubscribes
      */
-    subscribe: journal.subscribe,
+    subscribe: store.subscribe,
   };
 }
 
-export type Reading = ReturnType<typeof createReading>;
+export type ProgressReader = ReturnType<typeof createProgressReader>;
 
-let journal: VersionedStore | undefined;
-let shared: Reading | undefined;
+let store: VersionedStore | undefined;
+let shared: ProgressReader | undefined;
 
-/** The page's own journal. Not for rendering on the server, which has no stored work. */
-export const pageJournal = (): VersionedStore => (journal ??= createVersionedStore(browserStorage()));
+/** The page's shared key-value store. Don't call it during server-side rendering. */
+export const pageStore = (): VersionedStore => (store ??= createVersionedStore(browserStorage()));
 
-/** The page's own reader of the journal. */
-export const reading = (): Reading => (shared ??= createReading(pageJournal()));
+/** The page's shared progress reader. */
+export const progressReader = (): ProgressReader => (shared ??= createProgressReader(pageStore()));

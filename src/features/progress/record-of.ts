@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 
-/** An object whose fields are all of one kind. Valibot's own `record` would also accept a list. */
+/** A schema for an object whose values all have one type. Valibot's `record` also accepts arrays. */
 export const recordOf = <T extends v.GenericSchema>(item: T, message = 'an object') =>
   v.pipe(
     v.custom<Record<string, unknown>>((value) => !Array.isArray(value), message),

@@ -1,4 +1,4 @@
-import type { Files } from '../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 
 /**
  * Files of live examples that were renamed: the lesson's stored name → old file name → current file name, without `.ts`.
@@ -77,15 +77,14 @@ export function storedEntryName(lesson: string, entry: string): string {
 }
 
 /**
- * A stored value as this edition reads it: a saved example gets the current file names, also in its imports. What is in
- * storage doesn't change.
+ * Updates a saved example's file names, including its imports, as it's read. Storage isn't modified.
  *
- * @param name the value's name in the journal, such as `example:events/cqrs#list.ts`
+ * @param name the value's name in the store, such as `example:events/cqrs#list.ts`
  * @param value not validated yet
  */
 export function withCurrentFileNames(name: string, value: unknown): unknown {
   const renames = new Map(renamesIn(/^example:([^#]+)#/.exec(name)?.[1] ?? ''));
-  const { files } = (value ?? {}) as { readonly files?: Files };
+  const { files } = (value ?? {}) as { readonly files?: SourceFiles };
   if (renames.size === 0 || typeof files !== 'object' || files === null) return value;
   const rename = (_: string, before: string, file: string) => before + (renames.get(file) ?? file);
   const renamed = Object.entries(files).map(([path, text]) => [

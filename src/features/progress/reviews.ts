@@ -1,32 +1,36 @@
-import { store, type Saved } from './history.ts';
-import type { Accept, VersionedStore } from './versioned-store.ts';
-import type { Review } from './progress-file.ts';
+import { storeWithEviction, type SaveStatus } from './history.ts';
+import type { StoredValueGuard, VersionedStore } from './versioned-store.ts';
+import type { ReviewAttempt } from './progress-file.ts';
 
-const begin = 'review:';
-const isReview = ((value) => typeof (value as Partial<Review> | null)?.right === 'boolean') as Accept<
-  Pick<Review, 'right'>
+const prefix = 'review:';
+const isReview = ((value) =>
+  typeof (value as Partial<ReviewAttempt> | null)?.right === 'boolean') as StoredValueGuard<
+  Pick<ReviewAttempt, 'right'>
 >;
 
-/** The name of a card's reviews in the journal. */
-export const reviewName = (card: string): string => begin + card;
+/** The name under which a card's attempts are stored. */
+export const reviewName = (card: string): string => prefix + card;
 
-/** Card → every time that it was judged, oldest first. The journal keeps them all, so two tabs lose none. */
-export const readReviews = (journal: VersionedStore): Readonly<Record<string, readonly Review[]>> =>
+/**
+ * Card ID → every attempt, oldest first. Each attempt has its own key, so two tabs can't overwrite each
+ * other's.
+ */
+export const readReviews = (store: VersionedStore): Readonly<Record<string, readonly ReviewAttempt[]>> =>
   Object.fromEntries(
-    journal.names(begin).flatMap((name) => {
-      const reviews = journal.read(name, isReview).map(({ at, value: { right } }) => ({ right, at }));
-      return reviews.length > 0 ? [[name.slice(begin.length), reviews]] : [];
+    store.names(prefix).flatMap((name) => {
+      const reviews = store.read(name, isReview).map(({ at, value: { right } }) => ({ right, at }));
+      return reviews.length > 0 ? [[name.slice(prefix.length), reviews]] : [];
     }),
   );
 
-/** @param session the visit to the page; no two visits may share it */
+/** @param session a unique ID for this page visit */
 export function saveReview(
-  journal: VersionedStore,
+  store: VersionedStore,
   session: string,
   card: string,
-  { right, at }: Review,
-): Saved {
-  const saved = store(journal, reviewName(card), at, session, { right });
-  journal.tell();
+  { right, at }: ReviewAttempt,
+): SaveStatus {
+  const saved = storeWithEviction(store, reviewName(card), at, session, { right });
+  store.notify();
   return saved;
 }

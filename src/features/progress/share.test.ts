@@ -2,7 +2,7 @@ import { deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isShareHash } from './share-prefix.ts';
-import { openIn, readShareHash, shareHash } from './share.ts';
+import { applySharedCode, readShareHash, shareHash } from './share.ts';
 
 const code = {
   example: 'A bank that pays twice',
@@ -35,7 +35,7 @@ describe('a share link', () => {
     expect(await shareHash(code)).toMatch(/^#code=1\.[\w-]+$/);
   });
 
-  it('is refused with a sentence wherever it is cut off', async () => {
+  it('is rejected with a message wherever it is cut off', async () => {
     const hash = await shareHash(code);
     for (let length = '#code='.length; length < hash.length; length++)
       await expect(readShareHash(hash.slice(0, length)), `cut to ${length}`).rejects.toThrow(
@@ -43,7 +43,7 @@ describe('a share link', () => {
       );
   });
 
-  it('is refused when a character in it has changed', async () => {
+  it('is rejected when a character in it has changed', async () => {
     const hash = await shareHash(code);
     for (let at = '#code=1.'.length; at < hash.length - 1; at++) {
       const other = hash[at] === 'A' ? 'B' : 'A';
@@ -65,19 +65,19 @@ describe('a share link', () => {
     ['a list for files', hashOf('{"example":"a","files":["x"]}')],
     ['a number for a file', hashOf('{"example":"a","files":{"/a.ts":1}}')],
     ['what is not UTF-8', `#code=1.${deflateSync(Buffer.from([0xff, 0xfe])).toString('base64url')}`],
-  ])('is refused when it holds %s', async (_what, hash) => {
+  ])('is rejected when it holds %s', async (_what, hash) => {
     await expect(readShareHash(hash)).rejects.toThrow(/damaged or incomplete/);
   });
 
-  it('of a newer edition says so', async () => {
+  it('from a newer version is rejected', async () => {
     await expect(readShareHash('#code=2.abc')).rejects.toThrow(/newer version/);
   });
 
-  it('is refused when it is too long', async () => {
+  it('is rejected when it is too long', async () => {
     await expect(readShareHash(`#code=1.${'A'.repeat(20_000)}`)).rejects.toThrow(/longer than 16,000/);
   });
 
-  it('is refused when a few bytes unpack to a gigabyte', async () => {
+  it('is rejected when a few bytes unpack to a gigabyte', async () => {
     const bomb = hashOf(JSON.stringify({ example: 'a', files: { '/a.ts': ' '.repeat(5_000_000) } }));
     expect(bomb.length).toBeLessThan(16_000);
     await expect(readShareHash(bomb)).rejects.toThrow(/longer than 200,000/);
@@ -100,14 +100,14 @@ describe('opening a share link in a lesson', () => {
   const examples = new Map([[code.example, { '/example.ts': 'first', '/account.ts': 'second' }]]);
 
   it('shows the shared files in place of the lesson’s own', () => {
-    expect(openIn(examples, { ...code, files: { '/account.ts': 'theirs' } })).toEqual({
+    expect(applySharedCode(examples, { ...code, files: { '/account.ts': 'theirs' } })).toEqual({
       '/example.ts': 'first',
       '/account.ts': 'theirs',
     });
   });
 
   it('names an example that the lesson does not have', () => {
-    expect(() => openIn(examples, { ...code, example: 'Another' })).toThrow(
+    expect(() => applySharedCode(examples, { ...code, example: 'Another' })).toThrow(
       /called “Another”.*this lesson does not have/,
     );
   });
@@ -116,7 +116,7 @@ describe('opening a share link in a lesson', () => {
     'names the file %s if the example does not have it',
     (path) => {
       const files = JSON.parse(`{"${path}":"x"}`) as Record<string, string>;
-      expect(() => openIn(examples, { ...code, files })).toThrow(/contains a file .*does not have/);
+      expect(() => applySharedCode(examples, { ...code, files })).toThrow(/contains a file .*does not have/);
     },
   );
 });

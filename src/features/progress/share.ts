@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import { recordOf } from './record-of.ts';
-import { notOpened, readHash, writeHash, type HashFormat } from './url-hash.ts';
+import { linkError, readHash, writeHash, type HashFormat } from './url-hash.ts';
 import { shareHashPrefix } from './share-prefix.ts';
 
 /** A live example's code in the hash of a link: its files as JSON. */
-export interface SharedCode {
+export interface SharedExampleCode {
   /** Title of the live example. */
   readonly example: string;
   /** Virtual path → source, as in `LiveExampleSource`. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-const format: HashFormat<SharedCode> = {
+const format: HashFormat<SharedExampleCode> = {
   name: shareHashPrefix,
   noun: 'code',
   schema: v.object({
@@ -24,33 +24,40 @@ const format: HashFormat<SharedCode> = {
   instead: 'Download the code and send the file instead.',
 };
 
-/** @throws Error with a sentence as its message, when the code is too long for a link */
-export const shareHash = ({ example, files }: SharedCode) => writeHash({ example, files }, format);
+/**
+ * Encodes the code as a URL hash.
+ *
+ * @throws Error with a message for the learner if it's too long for a link
+ */
+export const shareHash = ({ example, files }: SharedExampleCode) => writeHash({ example, files }, format);
 
 /**
- * The content of a link.
- * @throws Error with a sentence as its message, when the link is malformed, cut short, damaged, too long, or of
- * another version
+ * Decodes a URL hash.
+ *
+ * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
+ * version
  */
 export const readShareHash = (hash: string) => readHash(hash, format);
 
 /**
- * The files that the example shows when the link is opened: the lesson's own, replaced by the shared ones.
- * @throws Error with a sentence as its message, when the lesson has no such example, or the example no such file
+ * The lesson's files for an example, overridden by the shared ones.
+ *
+ * @throws Error with a message for the learner if the lesson has no such example, or the example has no such
+ * file
  */
-export function openIn(
+export function applySharedCode(
   examples: ReadonlyMap<string, Readonly<Record<string, string>>>,
-  { example, files }: SharedCode,
+  { example, files }: SharedExampleCode,
 ): Readonly<Record<string, string>> {
   const own = examples.get(example);
   if (!own)
-    throw notOpened(
+    throw linkError(
       format,
       `it belongs to a live example called “${excerpt(example)}”, which this lesson does not have. It may come from a different version of the course.`,
     );
   const unknown = Object.keys(files).find((path) => !Object.hasOwn(own, path));
   if (unknown !== undefined)
-    throw notOpened(
+    throw linkError(
       format,
       `it contains a file ${excerpt(unknown.replace(/^\//, ''))}, which the live example “${example}” does not have. It may come from a different version of the course.`,
     );

@@ -1,7 +1,7 @@
-/** Where the workbook stores the learner's work. The page uses localStorage; a test uses a Map. */
-export interface Storage {
+/** Where the learner's work is stored: localStorage in a browser, or a Map in tests. */
+export interface KeyValueStorage {
   getItem(key: string): string | null;
-  /** @throws when there is no space, or storage is forbidden */
+  /** @throws if storage is full or blocked */
   setItem(key: string, value: string): void;
   removeItem(key: string): void;
   /** Keys in use. */
@@ -11,7 +11,7 @@ export interface Storage {
 }
 
 /** Keeps everything in memory: for tests, and for a browser that forbids storage. */
-export function memoryStorage(initial: Readonly<Record<string, string>> = {}): Storage {
+export function memoryStorage(initial: Readonly<Record<string, string>> = {}): KeyValueStorage {
   const items = new Map(Object.entries(initial));
   return {
     getItem: (key) => items.get(key) ?? null,
@@ -22,10 +22,10 @@ export function memoryStorage(initial: Readonly<Record<string, string>> = {}): S
 }
 
 /**
- * The browser's storage, or undefined if there is none or it must not be used. A full storage is returned, because it
- * can still be read.
+ * localStorage, or undefined if it's unavailable or blocked. A full storage is still returned, because it can
+ * be read.
  */
-export function browserStorage(): Storage | undefined {
+export function browserStorage(): KeyValueStorage | undefined {
   try {
     const { localStorage } = globalThis as { localStorage?: globalThis.Storage };
     if (!localStorage) return undefined;

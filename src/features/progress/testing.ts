@@ -1,13 +1,13 @@
-import { memoryStorage, type Storage } from './storage.ts';
+import { memoryStorage, type KeyValueStorage } from './storage.ts';
 
 /**
  * The storages of several tabs over the same items, like localStorage: a tab is notified of what another one wrote
  * when `deliver` runs.
  */
-export function tabs(count: number, items: Storage = memoryStorage()) {
+export function tabs(count: number, items: KeyValueStorage = memoryStorage()) {
   const listeners: (() => void)[][] = Array.from({ length: count }, () => []);
   const waiting = new Set<number>();
-  const tab = (own: number): Storage => {
+  const tab = (own: number): KeyValueStorage => {
     const changed = () => listeners.forEach((_, other) => other !== own && waiting.add(other));
     return {
       ...items,
@@ -34,8 +34,8 @@ export function tabs(count: number, items: Storage = memoryStorage()) {
   };
 }
 
-/** A storage with space for this many characters, like a browser's. */
-export function smallStorage(room: number, initial: Readonly<Record<string, string>> = {}): Storage {
+/** A storage with a quota, in characters. */
+export function smallStorage(quota: number, initial: Readonly<Record<string, string>> = {}): KeyValueStorage {
   const items = memoryStorage(initial);
   const used = () => items.keys().reduce((sum, key) => sum + key.length + items.getItem(key)!.length, 0);
   return {
@@ -43,7 +43,7 @@ export function smallStorage(room: number, initial: Readonly<Record<string, stri
     setItem(key, value) {
       const before = items.getItem(key);
       items.setItem(key, value);
-      if (used() <= room) return;
+      if (used() <= quota) return;
       if (before === null) items.removeItem(key);
       else items.setItem(key, before);
       throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
@@ -51,5 +51,5 @@ export function smallStorage(room: number, initial: Readonly<Record<string, stri
   };
 }
 
-export const itemsOf = (storage: Storage): Record<string, string> =>
+export const itemsOf = (storage: KeyValueStorage): Record<string, string> =>
   Object.fromEntries(storage.keys().map((key) => [key, storage.getItem(key)!]));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { unifiedDiff } from './unified-diff.ts';
 
-const inWords = (before: string[], after: string[], context?: number) =>
+const formatDiff = (before: string[], after: string[], context?: number) =>
   unifiedDiff(
     before.map((line) => `${line}\n`).join(''),
     after.map((line) => `${line}\n`).join(''),
@@ -13,7 +13,7 @@ const inWords = (before: string[], after: string[], context?: number) =>
   );
 
 it('puts a removed line before the one that replaces it', () => {
-  expect(inWords(['a', 'b', 'c', 'z'], ['a', 'B', 'C', 'and more', 'z'])).toEqual([
+  expect(formatDiff(['a', 'b', 'c', 'z'], ['a', 'B', 'C', 'and more', 'z'])).toEqual([
     ' a',
     '-b',
     '-c',
@@ -26,15 +26,18 @@ it('puts a removed line before the one that replaces it', () => {
 
 it('skips equal lines far from a change, and says how many', () => {
   expect(
-    inWords(['1', '2', '3', '4', '5', '6', '7', '8'], ['1', '2', '3', '4', 'five', '6', '7', '8'], 1),
+    formatDiff(['1', '2', '3', '4', '5', '6', '7', '8'], ['1', '2', '3', '4', 'five', '6', '7', '8'], 1),
   ).toEqual(['3 more', ' 4', '-5', '+five', ' 6', '2 more']);
 });
 
 it('compares no texts that have hardly a line in common', () => {
-  const lines = (letter: string) => ['same', ...Array.from({ length: 100_000 }, (_, nth) => letter + nth)];
-  expect(inWords(lines('a'), lines('b')).slice(0, 2)).toEqual(['-same', '-a0']);
+  const lines = (letter: string) => [
+    'same',
+    ...Array.from({ length: 100_000 }, (_, index) => letter + index),
+  ];
+  expect(formatDiff(lines('a'), lines('b')).slice(0, 2)).toEqual(['-same', '-a0']);
 });
 
 it('shows only added lines if the old text was empty', () => {
-  expect(inWords([], ['a'])).toContain('+a');
+  expect(formatDiff([], ['a'])).toContain('+a');
 });

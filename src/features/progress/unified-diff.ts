@@ -6,20 +6,20 @@ export type DiffLine =
   | { readonly kind: 'skipped'; readonly lines: number };
 
 /**
- * More lines than anybody changes in an exercise. The time to compare grows with the square of this number, and would freeze the page:
- * beyond it, all lines count as changed.
+ * Diffing takes time quadratic in the number of changes. Beyond this limit, all lines count as changed, so
+ * that the page doesn't freeze.
  */
-const mostChanges = 1_000;
+const maxChanges = 1_000;
 
 /**
- * Two texts in one column: removed lines, added lines, and a few lines around them.
+ * A unified diff: removed lines (`gone`), added lines (`come`), and unchanged context.
  *
- * @param context how many equal lines to show before and after a change
+ * @param context how many unchanged lines to show before and after a change
  */
 export function unifiedDiff(before: string, after: string, context = 3): DiffLine[] {
   const lines: DiffLine[] = [];
-  let come: DiffLine[] = [];
-  const parts = diffLines(before, after, { maxEditLength: mostChanges }) ?? [
+  let addedLines: DiffLine[] = [];
+  const parts = diffLines(before, after, { maxEditLength: maxChanges }) ?? [
     { value: before, added: false, removed: true },
     { value: after, added: true, removed: false },
   ];
@@ -27,18 +27,18 @@ export function unifiedDiff(before: string, after: string, context = 3): DiffLin
     const kind = added ? 'come' : removed ? 'gone' : 'same';
     const texts = value.replace(/\n$/, '').split('\n');
     const part = texts.map((text): DiffLine => ({ kind, text }));
-    if (added) come.push(...part);
+    if (added) addedLines.push(...part);
     else if (removed) lines.push(...part);
     else {
-      lines.push(...come, ...part);
-      come = [];
+      lines.push(...addedLines, ...part);
+      addedLines = [];
     }
   }
-  lines.push(...come);
-  return skipFar(lines, context);
+  lines.push(...addedLines);
+  return collapseUnchanged(lines, context);
 }
 
-function skipFar(lines: readonly DiffLine[], context: number): DiffLine[] {
+function collapseUnchanged(lines: readonly DiffLine[], context: number): DiffLine[] {
   const near = lines.map((_, index) =>
     lines.slice(Math.max(0, index - context), index + context + 1).some(({ kind }) => kind !== 'same'),
   );

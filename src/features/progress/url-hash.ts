@@ -7,12 +7,12 @@ import { uncompressedPrefix } from '../../systems/raft/lab-link.ts';
  */
 const version = '1.';
 
-/** Maximum characters in a hash. Mail programs and chats cut longer links. */
+/** The maximum length of a hash. Email and chat programs truncate longer links. */
 const MAX_HASH = 16_000;
-/** Maximum characters in the text. A small hash can contain a large text. */
+/** The maximum length of the decompressed text, as a guard against compression bombs. */
 const MAX_TEXT = 200_000;
 
-/** How to name and check the content of a link. */
+/** A kind of link: its prefix, its schema and the wording of its errors. */
 export interface HashFormat<T = unknown> {
   /** The beginning of the hash: `#code=`. */
   readonly name: string;
@@ -23,7 +23,11 @@ export interface HashFormat<T = unknown> {
   readonly instead?: string;
 }
 
-/** @throws Error with a sentence as its message, when the value is too long for a link */
+/**
+ * Encodes a value as a URL hash.
+ *
+ * @throws Error with a message for the learner if it's too long for a link
+ */
 export async function writeHash<T>(value: T, format: HashFormat<T>): Promise<string> {
   const text = JSON.stringify(value);
   if (text.length > MAX_TEXT) throw tooLong(text.length, format.noun, MAX_TEXT, format);
@@ -32,16 +36,18 @@ export async function writeHash<T>(value: T, format: HashFormat<T>): Promise<str
   return hash;
 }
 
-const tooLong = (length: number, what: string, most: number, { noun, instead }: HashFormat) =>
+const tooLong = (length: number, what: string, limit: number, { noun, instead }: HashFormat) =>
   new Error(
-    `This ${noun} is too long for a link: the ${what} has ${count(length)} characters, and the limit is ${count(most)}.${instead ? ` ${instead}` : ''}`,
+    `This ${noun} is too long for a link: the ${what} has ${count(length)} characters, and the limit is ${count(limit)}.${instead ? ` ${instead}` : ''}`,
   );
 
 const count = (number: number) => number.toLocaleString('en');
 
 /**
- * @throws Error with a sentence as its message, when the link is malformed, cut short, damaged, too long, or of
- * another version
+ * Decodes and validates a URL hash.
+ *
+ * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
+ * version
  */
 export async function readHash<T>(hash: string, format: HashFormat<T>): Promise<T> {
   const value = parse(await textOf(hash, format));
@@ -59,21 +65,21 @@ function parse(text: string): unknown {
 
 async function textOf(hash: string, format: HashFormat): Promise<string> {
   if (hash.length > MAX_HASH)
-    throw notOpened(format, `the link is longer than ${count(MAX_HASH)} characters.`);
+    throw linkError(format, `the link is longer than ${count(MAX_HASH)} characters.`);
   const body = hash.slice(format.name.length);
   if (body.startsWith(uncompressedPrefix)) return decode(body.slice(uncompressedPrefix.length));
   if (!body.startsWith(version))
     throw /^\d+\./.test(body)
-      ? notOpened(format, 'it was created by a newer version of the course. Reload the page and try again.')
+      ? linkError(format, 'it was created by a newer version of the course. Reload the page and try again.')
       : damaged(format);
   return inflate(fromBase64Url(body.slice(version.length), format), format);
 }
 
-export const notOpened = ({ noun }: HashFormat, why: string) =>
+export const linkError = ({ noun }: HashFormat, why: string) =>
   new Error(`The ${noun} in this link was not opened: ${why}`);
 
 const damaged = (format: HashFormat) =>
-  notOpened(format, 'the link is damaged or incomplete. Make sure that you copied all of it.');
+  linkError(format, 'the link is damaged or incomplete. Make sure that you copied all of it.');
 
 function decode(text: string): string {
   try {
@@ -92,15 +98,15 @@ async function deflate(text: string, format: HashFormat): Promise<Uint8Array> {
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
-/** Reads piece by piece, so that a few bytes which unpack to gigabytes are refused after the first pieces. */
+/** Decompresses in chunks, so that a compression bomb is rejected early. */
 async function inflate(bytes: Uint8Array<ArrayBuffer>, format: HashFormat): Promise<string> {
   if (typeof DecompressionStream === 'undefined') throw tooOld(format);
-  const pieces = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
+  const chunks = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
   const decoder = new TextDecoder('utf-8', { fatal: true });
   let text = '';
   try {
-    for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) {
-      text += decoder.decode(piece.value, { stream: true });
+    for (let chunk = await chunks.read(); !chunk.done; chunk = await chunks.read()) {
+      text += decoder.decode(chunk.value, { stream: true });
       if (text.length > MAX_TEXT) break;
     }
     text += text.length > MAX_TEXT ? '' : decoder.decode();
@@ -108,8 +114,8 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>, format: HashFormat): Prom
     throw damaged(format);
   }
   if (text.length > MAX_TEXT) {
-    void pieces.cancel();
-    throw notOpened(format, `it is longer than ${count(MAX_TEXT)} characters.`);
+    void chunks.cancel();
+    throw linkError(format, `it is longer than ${count(MAX_TEXT)} characters.`);
   }
   return text;
 }

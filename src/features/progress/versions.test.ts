@@ -1,26 +1,44 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compact, expendable, originalOf, type Mark, type Version } from './versions.ts';
+import {
+  compactHistory,
+  evictableVersions,
+  originalOf,
+  type VersionMark,
+  type CodeVersion,
+} from './versions.ts';
 
-const version = (text: string, at: number, mark: Mark = { what: 'edited' }, session = 'a'): Version => ({
+const version = (
+  text: string,
+  at: number,
+  mark: VersionMark = { what: 'edited' },
+  session = 'a',
+): CodeVersion => ({
   ...mark,
   files: { '/a.ts': text },
   at,
   session,
 });
 const minute = 60_000;
-const texts = (history: readonly Version[]) => history.map(({ files }) => files['/a.ts']);
+const texts = (history: readonly CodeVersion[]) => history.map(({ files }) => files['/a.ts']);
 
 describe('a history', () => {
   it('merges edits without a pause between them into one version', () => {
     expect(
-      texts(compact([version('c', 0), version('co', 400), version('con', 800), version('cons', 5 * minute)])),
+      texts(
+        compactHistory([
+          version('c', 0),
+          version('co', 400),
+          version('con', 800),
+          version('cons', 5 * minute),
+        ]),
+      ),
     ).toEqual(['con', 'cons']);
   });
 
   it('keeps a checked text among them', () => {
-    const checked: Mark = { what: 'checked', passed: 3, total: 12 };
-    expect(texts(compact([version('a', 0), version('b', 10, checked), version('c', 20)]))).toEqual([
+    const checked: VersionMark = { what: 'checked', passed: 3, total: 12 };
+    expect(texts(compactHistory([version('a', 0), version('b', 10, checked), version('c', 20)]))).toEqual([
       'a',
       'b',
       'c',
@@ -28,14 +46,19 @@ describe('a history', () => {
   });
 
   it('never merges the edits of two tabs', () => {
-    expect(texts(compact([version('a', 0), version('b', 10, { what: 'edited' }, 'b')]))).toEqual(['a', 'b']);
+    expect(texts(compactHistory([version('a', 0), version('b', 10, { what: 'edited' }, 'b')]))).toEqual([
+      'a',
+      'b',
+    ]);
   });
 
   it('keeps equal texts once, at the place of the last one, with its result', () => {
     expect(
-      compact([version('a', 0, { what: 'solved' }), version('b', minute), version('a', 2 * minute)]).map(
-        ({ what, at }) => [what, at],
-      ),
+      compactHistory([
+        version('a', 0, { what: 'solved' }),
+        version('b', minute),
+        version('a', 2 * minute),
+      ]).map(({ what, at }) => [what, at]),
     ).toEqual([
       ['edited', minute],
       ['solved', 2 * minute],
@@ -44,7 +67,7 @@ describe('a history', () => {
 
   it('replaces a better result of a text with that of a newer check', () => {
     expect(
-      compact([
+      compactHistory([
         version('a', 0, { what: 'solved' }),
         version('a', 1, { what: 'checked', passed: 1, total: 2 }),
       ]),
@@ -55,7 +78,7 @@ describe('a history', () => {
     const many = Array.from({ length: 100 }, (_, n) =>
       version(`text ${n}`, n * minute, { what: n === 40 ? 'solved' : 'edited' }),
     );
-    const kept = texts(compact([version('stub', -1, { what: 'original' }), ...many]));
+    const kept = texts(compactHistory([version('stub', -1, { what: 'original' }), ...many]));
     expect(kept).toHaveLength(24);
     expect(kept.slice(0, 3)).toEqual(['stub', 'text 0', 'text 40']);
     expect(kept.slice(-6)).toEqual(many.slice(-6).map(({ files }) => files['/a.ts']));
@@ -63,8 +86,8 @@ describe('a history', () => {
 
   it('has a limited size, and never drops what the editor shows', () => {
     const huge = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => version(`${n}`.repeat(60_000), n * minute));
-    expect(texts(compact(huge)).at(-1)).toBe(huge.at(-1)!.files['/a.ts']);
-    expect(compact(huge).length).toBeLessThan(9);
+    expect(texts(compactHistory(huge)).at(-1)).toBe(huge.at(-1)!.files['/a.ts']);
+    expect(compactHistory(huge).length).toBeLessThan(9);
   });
 
   it('knows the latest original that the learner began from', () => {
@@ -78,7 +101,7 @@ describe('a history', () => {
   });
 });
 
-const marks = fc.constantFrom<Mark>(
+const marks = fc.constantFrom<VersionMark>(
   { what: 'original' },
   { what: 'edited' },
   { what: 'run' },
@@ -97,7 +120,7 @@ describe('compaction', () => {
   it('does not depend on the order in which versions are stored', () => {
     fc.assert(
       fc.property(histories, (history) => {
-        expect(compact([...history].reverse())).toEqual(compact(history));
+        expect(compactHistory([...history].reverse())).toEqual(compactHistory(history));
       }),
     );
   });
@@ -105,7 +128,7 @@ describe('compaction', () => {
   it('does not change when it is compacted again', () => {
     fc.assert(
       fc.property(histories, (history) => {
-        expect(compact(compact(history))).toEqual(compact(history));
+        expect(compactHistory(compactHistory(history))).toEqual(compactHistory(history));
       }),
     );
   });
@@ -116,9 +139,9 @@ describe('compaction', () => {
         histories.filter(({ length }) => length > 0),
         (history) => {
           const newest = Math.max(...history.map(({ at }) => at));
-          const last = compact(history).at(-1)!;
+          const last = compactHistory(history).at(-1)!;
           expect(last.at).toBe(newest);
-          expect(expendable(compact(history))).not.toContainEqual(last);
+          expect(evictableVersions(compactHistory(history))).not.toContainEqual(last);
         },
       ),
     );

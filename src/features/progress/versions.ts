@@ -1,8 +1,11 @@
-import type { Files } from '../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { sameFiles } from './same-files.ts';
 
-/** The result or origin of a version: `original` is the text in the course, a stub or an example. */
-export const marks = [
+/**
+ * The labels for a version's origin or result. `original` is the course's own stub or example. These values
+ * are stored.
+ */
+export const versionMarks = [
   'original',
   'edited',
   'run',
@@ -15,29 +18,29 @@ export const marks = [
   'imported',
 ] as const;
 
-export type Mark =
-  | { readonly what: (typeof marks)[number] }
+export type VersionMark =
+  | { readonly what: (typeof versionMarks)[number] }
   | { readonly what: 'checked'; readonly passed: number; readonly total: number };
 
 /** The text of one exercise or one live example at one time. */
-export type Version = Mark & {
-  readonly files: Files;
-  /** Milliseconds since 1970. No two versions of one session have the same. */
+export type CodeVersion = VersionMark & {
+  readonly files: SourceFiles;
+  /** Milliseconds since 1970. Unique within a session. */
   readonly at: number;
   /** The visit to the page that wrote it. Only edits of the same visit are merged. */
   readonly session?: string;
 };
 
-/** The `session` of what another program has written to the file of an exercise (disk-store.ts). */
+/** The `session` of a version that another program wrote to the exercise's file (file-sync.ts). */
 export const fileSession = 'file';
 
 /** The pause in typing after which the next keystroke begins a new version, in milliseconds. */
-const PAUSE = 30_000;
+const newVersionPauseMs = 30_000;
 
 const limits = { count: 24, bytes: 100_000, newest: 6 };
 
 /** Of two versions with the same text, the mark with the higher rank stays. */
-const rank: Readonly<Record<Version['what'], number>> = {
+const rank: Readonly<Record<CodeVersion['what'], number>> = {
   edited: 0,
   run: 1,
   'before-reset': 2,
@@ -58,11 +61,11 @@ const rank: Readonly<Record<Version['what'], number>> = {
  *
  * @returns the remaining versions, oldest first; the last one is what the editor shows
  */
-export function compact(versions: readonly Version[]): Version[] {
+export function compactHistory(versions: readonly CodeVersion[]): CodeVersion[] {
   const history = coalesce(distinct([...versions].sort(earlierFirst)));
   const kept = new Set(history);
   let bytes = history.reduce((sum, version) => sum + sizeOf(version), 0);
-  for (const version of expendable(history, limits.newest)) {
+  for (const version of evictableVersions(history, limits.newest)) {
     if (kept.size <= limits.count && bytes <= limits.bytes) break;
     kept.delete(version);
     bytes -= sizeOf(version);
@@ -74,37 +77,39 @@ export function compact(versions: readonly Version[]): Version[] {
  * The versions that may be dropped, least useful first. They never include the newest ones, the first that the
  * learner wrote, the newest original, or the newest solution.
  */
-export function expendable(history: readonly Version[], newest = 1): Version[] {
+export function evictableVersions(history: readonly CodeVersion[], newest = 1): CodeVersion[] {
   const needed = new Set([
     ...history.slice(-newest),
     history.find(({ what }) => what !== 'original'),
     history.findLast(({ what }) => what === 'original'),
     history.findLast(({ what }) => what === 'solved'),
   ]);
-  return history.filter((version) => !needed.has(version)).sort(leastTellingFirst);
+  return history.filter((version) => !needed.has(version)).sort(leastUsefulFirst);
 }
 
-export const leastTellingFirst = (a: Version, b: Version): number =>
+export const leastUsefulFirst = (a: CodeVersion, b: CodeVersion): number =>
   rank[a.what] - rank[b.what] || earlierFirst(a, b);
 
 /**
- * Whether a text keeps its mark `before` when it is marked again. A newer check replaces an older solution.
+ * Whether a text keeps its mark `before` when it's marked again. Equal ranks don't, so a newer check replaces
+ * `solved`.
  */
-export const outranks = (before: Mark, after: Mark): boolean => rank[before.what] > rank[after.what];
+export const outranks = (before: VersionMark, after: VersionMark): boolean =>
+  rank[before.what] > rank[after.what];
 
-export const isSameVersion = (a: Version, b: Version): boolean =>
+export const isSameVersion = (a: CodeVersion, b: CodeVersion): boolean =>
   a.at === b.at && a.what === b.what && sameFiles(a.files, b.files);
 
-/** The text that the learner began from. It shows whether a new edition of the course has changed it. */
-export const originalOf = (history: readonly Version[]): Files | undefined =>
+/** The original that the learner started from, for detecting that the course has changed it. */
+export const originalOf = (history: readonly CodeVersion[]): SourceFiles | undefined =>
   history.findLast(({ what }) => what === 'original')?.files;
 
-function distinct(versions: readonly Version[]): Version[] {
-  const byText = new Map<string, Version>();
+function distinct(versions: readonly CodeVersion[]): CodeVersion[] {
+  const byText = new Map<string, CodeVersion>();
   for (const version of versions) {
     const text = textOf(version.files);
     const before = byText.get(text);
-    byText.delete(text); // so that it moves to the place of the later one
+    byText.delete(text); // Moves it to the position of the later version.
     byText.set(
       text,
       before && outranks(before, version) ? { ...before, at: version.at, session: version.session } : version,
@@ -113,7 +118,7 @@ function distinct(versions: readonly Version[]): Version[] {
   return [...byText.values()];
 }
 
-function coalesce(versions: readonly Version[]): Version[] {
+function coalesce(versions: readonly CodeVersion[]): CodeVersion[] {
   return versions.filter((version, index) => {
     const next = versions[index + 1];
     return !(
@@ -122,15 +127,15 @@ function coalesce(versions: readonly Version[]): Version[] {
       next.what === 'edited' &&
       version.session !== undefined &&
       version.session === next.session &&
-      next.at - version.at < PAUSE
+      next.at - version.at < newVersionPauseMs
     );
   });
 }
 
 /** Versions are immutable, and the same ones are compared at every save. */
-const texts = new WeakMap<Files, string>();
+const texts = new WeakMap<SourceFiles, string>();
 
-function textOf(files: Files): string {
+function textOf(files: SourceFiles): string {
   let text = texts.get(files);
   if (text === undefined) {
     text = JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -139,10 +144,10 @@ function textOf(files: Files): string {
   return text;
 }
 
-const sizeOf = ({ files }: Version) => textOf(files).length;
+const sizeOf = ({ files }: CodeVersion) => textOf(files).length;
 
 /** A total order, so that the result does not depend on the order of the versions. */
-function earlierFirst(a: Version, b: Version): number {
+function earlierFirst(a: CodeVersion, b: CodeVersion): number {
   return (
     a.at - b.at ||
     compare(textOf(a.files), textOf(b.files)) ||
@@ -151,6 +156,6 @@ function earlierFirst(a: Version, b: Version): number {
   );
 }
 
-const rest = ({ files: _, ...version }: Version) => JSON.stringify(Object.entries(version).sort());
+const rest = ({ files: _, ...version }: CodeVersion) => JSON.stringify(Object.entries(version).sort());
 
 const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);

@@ -1,37 +1,42 @@
-import { readAbout, readSolution, readStub, type About } from '../../grading/cli/catalogue.ts';
 import {
-  isLeftOpen,
-  readMistakes,
+  readExerciseMetadata,
+  readReferenceSolution,
+  readStub,
+  type ExerciseMetadata,
+} from '../../grading/cli/catalogue.ts';
+import {
+  isIncidentalVariant,
+  readBuggySolutions,
   readVariants,
-  type Mistake,
-  type Variant,
+  type BuggySolution,
+  type SolutionVariant,
 } from '../../grading/cli/solution-patches.ts';
-import { stagesOf } from '../../grading/verdict/hint.ts';
-import { withoutMarks } from '../../grading/verdict/stub.ts';
+import { hintLevelsOf } from '../../grading/verdict/hint.ts';
+import { withoutStubMarkers } from '../../grading/verdict/stub.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { blanksIn, functionIn, lineOf } from '../course/blanks.ts';
-import { testsOfPoints } from '../course/task.ts';
+import { testsByRequirement } from '../course/task.ts';
 import { unifiedDiff } from '../progress/unified-diff.ts';
-import { wordsIn } from './guessing-baselines.ts';
-import { mistakeOf, type Card, type ReviewLine } from './card.ts';
-import { alsoBroken, unfair } from './excluded-cards.ts';
+import { countSharedWords } from './guessing-baselines.ts';
+import { bugIdOf, type ReviewCard, type ReviewLine } from './card.ts';
+import { excludedDistractors, excludedCards } from './excluded-cards.ts';
 
-/** A changed answer that makes no card, and why. */
-export interface LeftOut {
+/** A code change that doesn't make a usable card, and why. */
+export interface RejectedCandidate {
   readonly id: string;
   readonly why: string;
 }
 
-export interface Candidates {
-  readonly cards: readonly Card[];
-  readonly leftOut: readonly LeftOut[];
+export interface CardCandidates {
+  readonly cards: readonly ReviewCard[];
+  readonly leftOut: readonly RejectedCandidate[];
 }
 
-const most = { changed: 8, lines: 42, wrongChoices: 3 };
-const fewestWords = 6;
+const limits = { changed: 8, lines: 42, wrongChoices: 3 };
+const minExplanationWords = 6;
 
-/** How the names of tests begin that look at everything: no reader could say that one of the others is intact. */
-export const tooWide = [
+/** Name prefixes of catch-all tests. They name no specific guarantee, so they can't be offered as choices. */
+export const catchAllTestPrefixes = [
   'matches the reference solution',
   'in every case',
   'every bid',
@@ -39,46 +44,51 @@ export const tooWide = [
   'three members',
   'under the storm',
 ];
-const isTooWide = (test: string) => tooWide.some((beginning) => test.startsWith(beginning));
-/** No colleague writes this, so the reader need not think. */
+const isCatchAll = (test: string) => catchAllTestPrefixes.some((prefix) => test.startsWith(prefix));
+/** Code that nobody would write at work, which gives the answer away. */
 const givesAway =
   / as (?!const)|-readonly|somebody|nobody|void |\(false\)|= true;|\{ \.\.\.\{|slice\(0, 0\)| \| 0|\p{Script=Cyrillic}/u;
-/** Two numbers that are compared as text are a slip of JavaScript, not of the subject. */
+/** Comparing numbers as strings is a JavaScript pitfall, unrelated to the subject. */
 const comparesTexts = /`\$\{[^`]*\}` *[<>=]|String\([^)]*\) *[<>]/;
 
-/** A card for each changed answer to an exercise that a reader can judge from its text. */
-export function candidatesOf(exercise: ExerciseId, root: string): Candidates {
-  const about = readAbout(exercise, root);
-  const solution = withoutMarks(readSolution(exercise, root));
+/**
+ * Builds a card from each of an exercise's planted bugs, their fixes and its correct variants, if it can be
+ * judged by reading.
+ */
+export function candidatesOf(exercise: ExerciseId, root: string): CardCandidates {
+  const about = readExerciseMetadata(exercise, root);
+  const solution = withoutStubMarkers(readReferenceSolution(exercise, root));
   const names = blanksIn(readStub(exercise, root)).map(({ name }) => name);
-  const cards: Card[] = [];
-  const leftOut: LeftOut[] = [];
+  const cards: ReviewCard[] = [];
+  const leftOut: RejectedCandidate[] = [];
 
   function consider(
     id: string,
     before: string,
     after: string,
-    judge: (lines: readonly ReviewLine[]) => Omit<Card, 'id' | 'lines'> | string,
+    judge: (lines: readonly ReviewLine[]) => Omit<ReviewCard, 'id' | 'lines'> | string,
   ) {
-    const lines = unfair.get(mistakeOf(id)) ?? pullRequest(before, after, names);
+    const lines = excludedCards.get(bugIdOf(id)) ?? pullRequest(before, after, names);
     const verdict = typeof lines === 'string' ? lines : judge(lines);
     if (typeof verdict === 'string') leftOut.push({ id, why: verdict });
     else cards.push({ id, lines: lines as readonly ReviewLine[], ...verdict });
   }
 
-  for (const mistake of readMistakes(exercise, root)) {
-    const text = withoutMarks(mistake.text);
-    const id = `${exercise}#${mistake.name}`;
-    consider(id, solution, text, (lines) => wrong(mistake, about, lines, alsoBroken[id]));
-    // The same change, the other way round, repairs the code.
-    consider(`${id}/repaired`, text, solution, () => repaired(mistake, about));
+  for (const bug of readBuggySolutions(exercise, root)) {
+    const text = withoutStubMarkers(bug.text);
+    const id = `${exercise}#${bug.name}`;
+    consider(id, solution, text, (lines) => buggyCard(bug, about, lines, excludedDistractors[id]));
+    // The same change in reverse fixes the bug.
+    consider(`${id}/repaired`, text, solution, () => fixCard(bug, about));
   }
   for (const variant of readVariants(exercise, root))
-    consider(`${exercise}#${variant.name}`, solution, withoutMarks(variant.text), () => right(variant));
+    consider(`${exercise}#${variant.name}`, solution, withoutStubMarkers(variant.text), () =>
+      variantCard(variant),
+    );
   return { cards, leftOut };
 }
 
-/** @returns a sentence if the change is no pull request of a few lines */
+/** The diff of the changed functions, or the reason why it doesn't make a small pull request. */
 function pullRequest(
   before: string,
   after: string,
@@ -95,14 +105,14 @@ function pullRequest(
     linesOf(withoutComments(before), withoutComments(after)).filter(({ kind }) => kind !== 'same').length
   )
     return 'It also changes code that the exercise provides.';
-  if (count > most.changed) return `It changes ${count} lines, but the limit is ${most.changed}.`;
-  const lines = changed.flatMap((name, nth) => [
-    ...(nth > 0 ? [same('')] : []),
+  if (count > limits.changed) return `It changes ${count} lines, but the limit is ${limits.changed}.`;
+  const lines = changed.flatMap((name, index) => [
+    ...(index > 0 ? [same('')] : []),
     ...docOf(before, name).map(same),
-    ...inFunctions[nth]!,
+    ...inFunctions[index]!,
   ]);
-  if (lines.length > most.lines)
-    return `Its functions have ${lines.length} lines, but the limit is ${most.lines}.`;
+  if (lines.length > limits.lines)
+    return `Its functions have ${lines.length} lines, but the limit is ${limits.lines}.`;
   const texts = lines.filter(({ kind }) => kind !== 'same').map(({ text }) => text);
   if (texts.some((text) => givesAway.test(text))) return 'A cast or a name gives the answer away.';
   if (texts.some((text) => comparesTexts.test(text)))
@@ -115,11 +125,11 @@ const same = (text: string): ReviewLine => ({ kind: 'same', text });
 const linesOf = (before: string, after: string): readonly ReviewLine[] =>
   unifiedDiff(before, after, Infinity).flatMap((line) => (line.kind === 'skipped' ? [] : [line]));
 
-/** A comment beside a changed line would say what its author had in mind. */
+/** A comment next to a changed line would give away its intent. */
 const withoutComments = (code: string): string =>
   code.replace(/^ *\/\*[\s\S]*?\*\/\n/gm, '').replace(/^ *\/\/.*\n/gm, '');
 
-/** The comment above a function, which says what it promises. */
+/** A function's doc comment, which states its contract. */
 function docOf(code: string, name: string): readonly string[] {
   const above = code.split('\n').slice(0, lineOf(code, name)! - 1);
   const begin = above.findLastIndex((line) => line.trim().startsWith('/**'));
@@ -127,48 +137,55 @@ function docOf(code: string, name: string): readonly string[] {
   return isAbove ? above.slice(begin).map((line) => line.replace(/^ {2}(?=\/| \*)/, '')) : [];
 }
 
-function wrong(
-  { caughtBy }: Mistake,
-  about: About,
+function buggyCard(
+  { caughtBy }: BuggySolution,
+  about: ExerciseMetadata,
   lines: readonly ReviewLine[],
   others: readonly string[] = [],
-): Omit<Card, 'id' | 'lines'> | string {
-  const because = stagesOf(about.hints[caughtBy]!).join(' ');
-  if (isTooWide(caughtBy))
+): Omit<ReviewCard, 'id' | 'lines'> | string {
+  const because = hintLevelsOf(about.hints[caughtBy]!).join(' ');
+  if (isCatchAll(caughtBy))
     return 'The test that catches it checks everything, and names no specific guarantee.';
   const tests = Object.keys(about.hints);
-  const points = testsOfPoints(about.rules ?? [], tests);
-  const own = new Set(points.filter((nths) => nths.includes(tests.indexOf(caughtBy))).flat());
-  /** How far a promise is from the broken one in its length, and in how much it seems to be about this code. */
-  const distance = (promise: string) =>
-    Math.abs(promise.length - promiseOf(caughtBy).length) / 40 - wordsIn(lines, promise);
+  const points = testsByRequirement(about.rules ?? [], tests);
+  const own = new Set(points.filter((indexes) => indexes.includes(tests.indexOf(caughtBy))).flat());
+  /**
+   * Lower for a better distractor: similar in length to the violated guarantee, and sharing words with the
+   * code.
+   */
+  const distance = (guarantee: string) =>
+    Math.abs(guarantee.length - guaranteeOf(caughtBy).length) / 40 - countSharedWords(lines, guarantee);
   const keeps = tests
-    // A promise of the same point is about the same thing, and a reader could defend it.
-    .filter((test, nth) => !own.has(nth) && groupOf(test) !== groupOf(caughtBy) && !isTooWide(test))
-    .map(promiseOf)
-    .filter((promise) => !others.some((beginning) => promise.startsWith(beginning)))
+    // Another guarantee from the same requirement could be defended as the answer.
+    .filter((test, index) => !own.has(index) && groupOf(test) !== groupOf(caughtBy) && !isCatchAll(test))
+    .map(guaranteeOf)
+    .filter((guarantee) => !others.some((prefix) => guarantee.startsWith(prefix)))
     .toSorted((a, b) => distance(a) - distance(b))
-    .slice(0, most.wrongChoices);
+    .slice(0, limits.wrongChoices);
   if (keeps.length < 2) return 'The task has too few other guarantees.';
-  return { breaks: { promise: promiseOf(caughtBy), keeps }, because };
+  return { breaks: { promise: guaranteeOf(caughtBy), keeps }, because };
 }
 
-function repaired({ caughtBy }: Mistake, about: About): Omit<Card, 'id' | 'lines'> | string {
-  if (isTooWide(caughtBy))
+function fixCard(
+  { caughtBy }: BuggySolution,
+  about: ExerciseMetadata,
+): Omit<ReviewCard, 'id' | 'lines'> | string {
+  if (isCatchAll(caughtBy))
     return 'The test that catches it checks everything, and names no specific guarantee.';
   return {
-    because: `It fixes a bug. The old code violated this guarantee: ${promiseOf(caughtBy)}. ${stagesOf(about.hints[caughtBy]!).join(' ')}`,
+    because: `It fixes a bug. The old code violated this guarantee: ${guaranteeOf(caughtBy)}. ${hintLevelsOf(about.hints[caughtBy]!).join(' ')}`,
   };
 }
 
-function right(variant: Variant): Omit<Card, 'id' | 'lines'> | string {
-  if (isLeftOpen(variant)) return 'It’s correct only because the task leaves the behavior unspecified.';
-  if (variant.because.split(' ').length < fewestWords) return 'Its explanation is too short.';
+function variantCard(variant: SolutionVariant): Omit<ReviewCard, 'id' | 'lines'> | string {
+  if (isIncidentalVariant(variant))
+    return 'It’s correct only because the task leaves the behavior unspecified.';
+  if (variant.because.split(' ').length < minExplanationWords) return 'Its explanation is too short.';
   return { because: sentence(variant.because) };
 }
 
 const groupOf = (test: string) => (test.includes(' › ') ? test.split(' › ')[0] : test);
-const promiseOf = (test: string) =>
+const guaranteeOf = (test: string) =>
   test.replace(/ › (?=(but|not|only|even)\b)/g, ', ').replaceAll(' › ', ' ');
 const sentence = (text: string) =>
   text.replace(/^[a-z]/, (letter) => letter.toUpperCase()).replace(/\.?$/, '.');

@@ -1,67 +1,76 @@
-/** A line of a pull request. */
+/** A line of a card's diff: unchanged, removed (`gone`) or added (`come`). */
 export interface ReviewLine {
   readonly kind: 'same' | 'gone' | 'come';
   readonly text: string;
 }
 
-/** A pull request of a few lines to a function that the learner has met. */
-export interface Card {
-  /** `raft/grant-vote#keeps-its-vote`. Results are stored under it, so it never changes its meaning. */
+/** A review card: a small pull request against a function from an exercise. */
+export interface ReviewCard {
+  /**
+   * For example, `raft/grant-vote#keeps-its-vote`. Results are stored under it, so its meaning must never
+   * change.
+   */
   readonly id: string;
-  /** The whole of each function that changes. */
+  /** The full text of each changed function. */
   readonly lines: readonly ReviewLine[];
-  /** Absent if the change is right. */
+  /** The guarantee that the change violates. Absent if the change is correct. */
   readonly breaks?: {
     readonly promise: string;
-    /** Promises that the changed code keeps, as the suite has proved. */
+    /** Distractors: guarantees whose tests the changed code still passes. */
     readonly keeps: readonly string[];
   };
-  /** Why the change is wrong, or right. */
+  /** Why the change is correct or incorrect. */
   readonly because: string;
 }
 
 /** The cards of one exercise. */
-export interface Deck {
+export interface ReviewDeck {
   readonly exercise: string;
   readonly title: string;
   readonly summary: string;
-  /** What the functions promise: the points of the task, in HTML. */
+  /** The task's requirements, as HTML. */
   readonly points: readonly string[];
   readonly lesson: { readonly title: string; readonly to: string };
-  readonly cards: readonly Card[];
+  readonly cards: readonly ReviewCard[];
 }
 
 export const exerciseOf = (card: string): string => card.split('#')[0]!;
 
-/** A mistake and its repair have the same lines, in two directions. */
-export const mistakeOf = (card: string): string => card.replace('/repaired', '');
+/**
+ * The ID of the planted bug that a card is based on. A bug and its fix are the same diff in opposite
+ * directions.
+ */
+export const bugIdOf = (card: string): string => card.replace('/repaired', '');
 
-/** Whether it is a question with other numbers each time: see questions.ts. */
+/** Whether the card is a generated question: see questions.ts. */
 export const isQuestion = (card: string): boolean => card.includes('#?');
 
-const hashName = '#card=';
-export const hasCard = (hash: string): boolean => hash.startsWith(hashName);
+const hashPrefix = '#card=';
+export const isCardHash = (hash: string): boolean => hash.startsWith(hashPrefix);
 
-/** The end of a card's address: `#card=raft/grant-vote/keeps-its-vote`. The seed gives a question its numbers. */
+/**
+ * A card's URL hash, such as `#card=raft/grant-vote/keeps-its-vote`. The seed determines a generated
+ * question's numbers.
+ */
 export const hashOf = (card: string, seed?: number): string =>
-  hashName + card.replace('#', '/') + (seed === undefined ? '' : `.${seed}`);
+  hashPrefix + card.replace('#', '/') + (seed === undefined ? '' : `.${seed}`);
 
-/** The card that an address names, if this edition has it. */
+/** The card that a URL hash names, if it's among `cards`. */
 export function cardIn(
   hash: string,
   cards: readonly string[],
 ): { readonly card: string; readonly seed?: number } | undefined {
-  const [, address, seed] = /^(.*?)(?:\.(\d{1,9}))?$/.exec(hash)!;
-  const card = cards.find((card) => hashOf(card) === address);
+  const [, cardHash, seed] = /^(.*?)(?:\.(\d{1,9}))?$/.exec(hash)!;
+  const card = cards.find((card) => hashOf(card) === cardHash);
   return card === undefined ? undefined : { card, ...(seed !== undefined && { seed: Number(seed) }) };
 }
 
-/** All answers to “Which promise does it break?”, in an order that tells nothing. */
-export const promisesOf = ({ id, breaks }: Card): readonly string[] =>
-  breaks ? [breaks.promise, ...breaks.keeps].toSorted((a, b) => shuffled(id + a) - shuffled(id + b)) : [];
+/** The choices for which guarantee the change violates, in a stable pseudorandom order. */
+export const guaranteeChoices = ({ id, breaks }: ReviewCard): readonly string[] =>
+  breaks ? [breaks.promise, ...breaks.keeps].toSorted((a, b) => shuffleKey(id + a) - shuffleKey(id + b)) : [];
 
-/** A number that has nothing to do with the text, and is the same each time. */
-export function shuffled(text: string): number {
+/** A deterministic pseudorandom sort key: FNV-1a with a final mixing step. */
+export function shuffleKey(text: string): number {
   let hash = 2_166_136_261;
   for (const letter of text) hash = Math.imul(hash ^ letter.codePointAt(0)!, 16_777_619);
   return Math.imul(hash ^ (hash >>> 15), 2_246_822_519) >>> 0;

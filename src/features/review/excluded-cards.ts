@@ -1,6 +1,6 @@
 /**
- * Changes that make no fair card, by their ids, and why. All cards were judged from their text alone before anybody looked at the
- * answers: these are the ones that the text did not decide, or for which a second promise could be defended.
+ * IDs of changes that would make unfair cards, by reason. They come from a blind review of all cards, in
+ * which these were undecidable from the text or had a second defensible answer.
  */
 const reasons: Readonly<Record<string, readonly string[]>> = {
   'Nobody would ask to merge this.': [
@@ -71,16 +71,16 @@ const reasons: Readonly<Record<string, readonly string[]>> = {
   'It duplicates another card.': ['aeron-cluster/auction-service#takes-anything-below-1-for-a-refusal'],
 };
 
-/** What is unfair as a mistake is unfair as its repair, too. */
-export const unfair: ReadonlyMap<string, string> = new Map(
+/** Bug ID → reason. It excludes both the bug and its fix. */
+export const excludedCards: ReadonlyMap<string, string> = new Map(
   Object.entries(reasons).flatMap(([why, ids]) => ids.map((id) => [id, why] as const)),
 );
 
 /**
- * Card → how promises begin that a reader could also call broken, although the suite finds them kept: its tests begin in a state that
- * the mistake would not lead to.
+ * Card ID → prefixes of guarantees that mustn't be used as distractors. Their tests pass, but only because
+ * they start from a state that the buggy code wouldn't reach.
  */
-export const alsoBroken: Readonly<Record<string, readonly string[]>> = {
+export const excludedDistractors: Readonly<Record<string, readonly string[]>> = {
   'aeron-cluster/auction-service#renews-the-time-at-an-equal-bid': [
     'a response has the best bid’s log timestamp',
   ],

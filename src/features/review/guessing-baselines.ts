@@ -1,23 +1,27 @@
-import { promisesOf, type Card } from './card.ts';
+import { guaranteeChoices, type ReviewCard } from './card.ts';
 
-/** Judges a card without knowing anything of the subject. */
-export interface BlindRule {
+/**
+ * A heuristic that guesses a card's answer without understanding the subject. Cards are chosen so that these
+ * don't beat chance.
+ */
+export interface GuessingRule {
   readonly name: string;
-  /** Whether it takes the change for wrong. */
-  readonly suspects: (card: Card) => boolean;
+  /** Whether it guesses that the change is buggy. */
+  readonly suspects: (card: ReviewCard) => boolean;
 }
 
 const comparison = /[<>]=?(?= )|[!=]==/g;
 const check = /&&|\|\||\?(?= )|\b(if|filter|find|some|every|includes|has|min|max)\b|[<>]=?(?= )|[!=]==/g;
 
-const textOf = ({ lines }: Card, kind: 'gone' | 'come') =>
+const textOf = ({ lines }: ReviewCard, kind: 'gone' | 'come') =>
   lines
     .filter((line) => line.kind === kind)
     .map(({ text }) => text.replaceAll('=>', ''))
     .join('\n');
-const found = (card: Card, kind: 'gone' | 'come', pattern: RegExp) => textOf(card, kind).match(pattern) ?? [];
+const found = (card: ReviewCard, kind: 'gone' | 'come', pattern: RegExp) =>
+  textOf(card, kind).match(pattern) ?? [];
 
-export const blindRules: readonly BlindRule[] = [
+export const guessingRules: readonly GuessingRule[] = [
   {
     name: 'a removed check is wrong',
     suspects: (card) => found(card, 'gone', check).length > found(card, 'come', check).length,
@@ -33,30 +37,33 @@ export const blindRules: readonly BlindRule[] = [
   },
 ];
 
-/** The share of the cards that a rule judges rightly. */
-export const shareRight = ({ suspects }: BlindRule, cards: readonly Card[]): number =>
+/** The fraction of the cards that a rule gets right. */
+export const ruleAccuracy = ({ suspects }: GuessingRule, cards: readonly ReviewCard[]): number =>
   cards.filter((card) => suspects(card) === (card.breaks !== undefined)).length / cards.length;
 
-/** How many words of a promise are in the code. */
-export function wordsIn(lines: Card['lines'], promise: string): number {
+/** How many words of a guarantee appear in the code. */
+export function countSharedWords(lines: ReviewCard['lines'], guarantee: string): number {
   const code = lines.map(({ text }) => text.toLowerCase()).join('\n');
-  const words = promise.toLowerCase().split(/\W+/);
+  const words = guarantee.toLowerCase().split(/\W+/);
   return words.filter((word) => word.length > 3 && code.includes(word)).length;
 }
 
-/** The share of the broken promises that a reader finds who chooses the answer with the most of something. */
-function shareOfMost(cards: readonly Card[], countOf: (card: Card, promise: string) => number): number {
+/** The accuracy on buggy cards of always choosing the guarantee with the highest `countOf`. */
+function accuracyOfMax(
+  cards: readonly ReviewCard[],
+  countOf: (card: ReviewCard, guarantee: string) => number,
+): number {
   const wrong = cards.filter(({ breaks }) => breaks);
   const found = wrong.filter((card) => {
-    const counts = promisesOf(card).map((promise) => countOf(card, promise));
-    return promisesOf(card)[counts.indexOf(Math.max(...counts))] === card.breaks!.promise;
+    const counts = guaranteeChoices(card).map((guarantee) => countOf(card, guarantee));
+    return guaranteeChoices(card)[counts.indexOf(Math.max(...counts))] === card.breaks!.promise;
   });
   return found.length / wrong.length;
 }
 
-export const shareLongest = (cards: readonly Card[]): number =>
-  shareOfMost(cards, (_, promise) => promise.length);
+export const longestChoiceAccuracy = (cards: readonly ReviewCard[]): number =>
+  accuracyOfMax(cards, (_, guarantee) => guarantee.length);
 
-/** Who understands nothing may choose the promise that sounds most like the code. */
-export const shareMostLikeCode = (cards: readonly Card[]): number =>
-  shareOfMost(cards, ({ lines }, promise) => wordsIn(lines, promise));
+/** The accuracy of choosing the guarantee that shares the most words with the code. */
+export const wordOverlapAccuracy = (cards: readonly ReviewCard[]): number =>
+  accuracyOfMax(cards, ({ lines }, guarantee) => countSharedWords(lines, guarantee));

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { questionOf } from './question.ts';
-import { questionKinds } from './questions.ts';
+import { generateQuestion } from './question.ts';
+import { questionGenerators } from './questions.ts';
 
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 
-describe.each(questionKinds)('$id', (kind) => {
-  const questions = seeds.map((seed) => questionOf(kind, seed));
+describe.each(questionGenerators)('$id', (kind) => {
+  const questions = seeds.map((seed) => generateQuestion(kind, seed));
 
   it('has one right answer among two to four', () => {
     for (const { answers, right } of questions) {
@@ -17,14 +17,14 @@ describe.each(questionKinds)('$id', (kind) => {
   });
 
   it('has other numbers with another seed, and the same ones with the same', () => {
-    expect(questions).toEqual(seeds.map((seed) => questionOf(kind, seed)));
+    expect(questions).toEqual(seeds.map((seed) => generateQuestion(kind, seed)));
     expect(new Set(questions.map(({ facts }) => JSON.stringify(facts))).size).toBeGreaterThanOrEqual(10);
   });
 
-  it('is not answered by a place in the list, nor by the answer of last time', () => {
-    const most = (keys: readonly (string | number)[]) =>
+  it('cannot be guessed from the position in the list or from an earlier answer', () => {
+    const maxShare = (keys: readonly (string | number)[]) =>
       Math.max(...[...new Set(keys)].map((key) => keys.filter((each) => each === key).length)) / keys.length;
-    expect(most(questions.map(({ answers, right }) => answers.indexOf(right)))).toBeLessThanOrEqual(0.75);
-    expect(most(questions.map(({ right }) => right))).toBeLessThanOrEqual(0.75);
+    expect(maxShare(questions.map(({ answers, right }) => answers.indexOf(right)))).toBeLessThanOrEqual(0.75);
+    expect(maxShare(questions.map(({ right }) => right))).toBeLessThanOrEqual(0.75);
   });
 });

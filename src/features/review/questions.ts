@@ -16,92 +16,92 @@ import { commitPosition } from '#solution/total-ordering/quorum-commit';
 import { newSequencer, onRequest } from '#solution/total-ordering/sequencer';
 import type { Random } from '../../sim/random.ts';
 import {
-  between,
+  randomBetween,
   list,
   servers,
-  someTerms,
-  twoLogs,
-  type Question,
+  randomTerms,
+  randomLogPair,
+  type GeneratedQuestion,
   type QuestionGenerator,
 } from './question.ts';
 
 const entries = (terms: readonly number[]) => terms.map((term, at) => ({ term, command: `c${at + 1}` }));
-const logInWords = (terms: readonly number[]) =>
+const describeLog = (terms: readonly number[]) =>
   terms.length === 1 ? `one entry from term ${terms[0]}` : `entries with terms ${list(terms)}`;
 const entriesUpTo = (index: number) =>
   index === 0 ? 'nothing' : index === 1 ? 'entry 1' : `entries 1 to ${index}`;
 
-/** Numbers to choose from, with a neighbour if most of the others are right. */
+/** Numeric choices. Adds `right + 1` if there are fewer than two distinct distractors. */
 function numbers(right: number, others: readonly number[]) {
   const isFew = new Set(others.filter((other) => other !== right)).size < 2;
   return { right: String(right), wrong: [...others, ...(isFew ? [right + 1] : [])].map(String) };
 }
 
-const obstacles = {
+const voteRejections = {
   term: 'No: the request is from an older term',
   vote: 'No: it has already voted for another candidate',
   log: 'No: its own log is more up to date',
 } as const;
 
-function wouldVote(random: Random): Question | undefined {
-  const { one, other } = twoLogs(random);
+function voteQuestion(random: Random): GeneratedQuestion | undefined {
+  const { one, other } = randomLogPair(random);
   const [own, theirs] = random.chance(0.5) ? [one, other] : [other, one];
   const voter: Voter = {
-    currentTerm: between(random, 4, 6),
+    currentTerm: randomBetween(random, 4, 6),
     votedFor: random.pick([null, null, 'n1', 'n2']),
     log: entries(own),
     commitIndex: 0,
   };
   const request: RequestVote = {
-    term: between(random, 4, 7),
+    term: randomBetween(random, 4, 7),
     lastLogIndex: theirs.length,
     lastLogTerm: theirs.at(-1)!,
   };
   const isGranted = (voter: Voter, request: RequestVote) =>
     handleRequestVote(voter, 'n1', request).reply.voteGranted;
-  // What alone stands in the way is the reason. If two things do, there is no single right answer.
+  // Find each rule that blocks the vote by itself. If two rules do, there is no single correct answer.
   const reasons = [
     isGranted(voter, request) && 'Yes',
-    isGranted(voter, { ...request, term: Math.max(request.term, voter.currentTerm) }) && obstacles.term,
-    isGranted({ ...voter, votedFor: null }, request) && obstacles.vote,
-    isGranted({ ...voter, log: [] }, request) && obstacles.log,
+    isGranted(voter, { ...request, term: Math.max(request.term, voter.currentTerm) }) && voteRejections.term,
+    isGranted({ ...voter, votedFor: null }, request) && voteRejections.vote,
+    isGranted({ ...voter, log: [] }, request) && voteRejections.log,
   ].filter((reason) => reason !== false);
   const [right] = reasons;
   if (right === undefined || (right !== 'Yes' && reasons.length > 1)) return undefined;
   return {
     facts: [
-      ['n3', `is in term ${voter.currentTerm} and has ${logInWords(own)}`],
+      ['n3', `is in term ${voter.currentTerm} and has ${describeLog(own)}`],
       [
         'n3’s vote',
         voter.votedFor === null ? 'not yet cast in this term' : `cast for ${voter.votedFor} in this term`,
       ],
-      ['n1', `requests a vote in term ${request.term} and has ${logInWords(theirs)}`],
+      ['n1', `requests a vote in term ${request.term} and has ${describeLog(theirs)}`],
     ],
     ask: 'Does n3 grant n1 its vote?',
     right,
-    wrong: ['Yes', ...Object.values(obstacles)],
+    wrong: ['Yes', ...Object.values(voteRejections)],
     because:
       'A server votes at most once per term and rejects requests from older terms. The candidate’s log must also be at least as up to date as its own: compare the last terms first, and then the lengths.',
   };
 }
 
-function whatIsCommitted(random: Random): Question {
-  const terms = someTerms(random, between(random, 4, 7), 3);
+function commitIndexQuestion(random: Random): GeneratedQuestion {
+  const terms = randomTerms(random, randomBetween(random, 4, 7), 3);
   const [self, ...others] = servers;
-  const matchIndex = Object.fromEntries(others.map((each) => [each, between(random, 0, terms.length)]));
+  const matchIndex = Object.fromEntries(others.map((each) => [each, randomBetween(random, 0, terms.length)]));
   const leader = {
     self,
     members: servers,
     currentTerm: 3,
     log: entries(terms),
     matchIndex,
-    commitIndex: between(random, 0, 1),
+    commitIndex: randomBetween(random, 0, 1),
   };
   const majority = majorityIndex(leader);
   const right = advanceCommitIndex(leader);
   return {
     facts: [
-      ['n1', `is the leader in term 3 and has ${logInWords(terms)}`],
+      ['n1', `is the leader in term 3 and has ${describeLog(terms)}`],
       ['followers', others.map((each) => `${each} has ${entriesUpTo(matchIndex[each]!)}`).join('; ')],
       ['committed', leader.commitIndex === 0 ? 'nothing yet' : 'entry 1'],
     ],
@@ -116,19 +116,19 @@ function whatIsCommitted(random: Random): Question {
   };
 }
 
-function whatTheFollowerHas(random: Random): Question {
-  const { one: own, other: leader } = twoLogs(random);
-  const prevLogIndex = between(random, 0, leader.length - 1);
+function appendEntriesQuestion(random: Random): GeneratedQuestion {
+  const { one: own, other: leader } = randomLogPair(random);
+  const prevLogIndex = randomBetween(random, 0, leader.length - 1);
   const prevLogTerm = leader[prevLogIndex - 1] ?? 0;
-  const sent = leader.slice(prevLogIndex, prevLogIndex + between(random, 1, 2));
+  const sent = leader.slice(prevLogIndex, prevLogIndex + randomBetween(random, 1, 2));
   const follower = { currentTerm: 4, votedFor: null, log: entries(own), commitIndex: 0 };
   const request = { term: 4, prevLogIndex, prevLogTerm, entries: entries(sent), leaderCommit: 0 };
   const { follower: after, reply } = handleAppendEntries(follower, request);
   const inTerms = (terms: readonly number[]) => terms.join(' ');
   return {
     facts: [
-      ['follower', `has ${logInWords(own)}`],
-      ['leader', `sends ${logInWords(sent)}`],
+      ['follower', `has ${describeLog(own)}`],
+      ['leader', `sends ${describeLog(sent)}`],
       ['preceding entry', prevLogIndex === 0 ? 'none' : `index ${prevLogIndex}, term ${prevLogTerm}`],
     ],
     ask: 'What are the terms of the entries in the follower’s log afterward?',
@@ -145,15 +145,15 @@ function whatTheFollowerHas(random: Random): Question {
   };
 }
 
-function whereTheLeaderGoesOn(random: Random): Question | undefined {
-  const { one: follower, other: leader } = twoLogs(random);
+function logRepairQuestion(random: Random): GeneratedQuestion | undefined {
+  const { one: follower, other: leader } = randomLogPair(random);
   const prevLogIndex = leader.length;
   if (isConsistent(entries(follower), prevLogIndex, leader.at(-1)!)) return undefined;
   const conflict = conflictAt(entries(follower), prevLogIndex);
   return {
     facts: [
-      ['leader', `has ${logInWords(leader)}`],
-      ['follower', `has ${logInWords(follower)}`],
+      ['leader', `has ${describeLog(leader)}`],
+      ['follower', `has ${describeLog(follower)}`],
       [
         'heartbeat',
         `has prevLogIndex ${prevLogIndex} and prevLogTerm ${leader.at(-1)}, and the follower rejects it`,
@@ -174,8 +174,8 @@ function whereTheLeaderGoesOn(random: Random): Question | undefined {
   };
 }
 
-function whatTheClientSees(random: Random): Question {
-  const [first, second] = [between(random, 1, 9) * 10, between(random, 1, 9) * 10];
+function clientSessionQuestion(random: Random): GeneratedQuestion {
+  const [first, second] = [randomBetween(random, 1, 9) * 10, randomBetween(random, 1, 9) * 10];
   const command = (request: number, cents: number): Entry => ({
     kind: 'command',
     client: 1,
@@ -217,8 +217,8 @@ function whatTheClientSees(random: Random): Question {
   };
 }
 
-function whatTimeItIs(random: Random): Question {
-  const [own, sent] = [between(random, 1, 20), between(random, 1, 20)];
+function lamportClockQuestion(random: Random): GeneratedQuestion {
+  const [own, sent] = [randomBetween(random, 1, 20), randomBetween(random, 1, 20)];
   return {
     facts: [
       ['p', `has a Lamport clock at ${own}`],
@@ -237,11 +237,13 @@ function whatTimeItIs(random: Random): Question {
   };
 }
 
-function whichPositionIsCommitted(random: Random): Question {
+function quorumCommitQuestion(random: Random): GeneratedQuestion {
   const members = servers.slice(0, random.pick([3, 4, 5]));
-  const positions = members.map(() => between(random, 1, 9) * 10);
+  const positions = members.map(() => randomBetween(random, 1, 9) * 10);
   const end = Math.max(...positions);
-  const acknowledged = Object.fromEntries(members.slice(1).map((each, nth) => [each, positions[nth + 1]!]));
+  const acknowledged = Object.fromEntries(
+    members.slice(1).map((each, index) => [each, positions[index + 1]!]),
+  );
   const sorted = [end, ...positions.slice(1)].toSorted((one, other) => other - one);
   return {
     facts: [
@@ -266,8 +268,8 @@ function whichPositionIsCommitted(random: Random): Question {
   };
 }
 
-function whatIsDelivered(random: Random): Question | undefined {
-  const next = between(random, 3, 9);
+function deliveryQuestion(random: Random): GeneratedQuestion | undefined {
+  const next = randomBetween(random, 3, 9);
   const waiting = [next + 1, next + 2, next + 3, next + 4].filter(() => random.chance(0.5));
   const arrives = random.pick([next, next, next + 1, next - 1]);
   if (waiting.length === 0 || waiting.includes(arrives)) return undefined;
@@ -295,10 +297,10 @@ function whatIsDelivered(random: Random): Question | undefined {
   };
 }
 
-function whichNumber(random: Random): Question {
-  const requests = Array.from({ length: between(random, 3, 5) }, () => ({
+function sequencerQuestion(random: Random): GeneratedQuestion {
+  const requests = Array.from({ length: randomBetween(random, 3, 5) }, () => ({
     client: random.pick(['ana', 'bo']),
-    id: between(random, 1, 2),
+    id: randomBetween(random, 1, 2),
     command: '',
   }));
   let sequencer = newSequencer;
@@ -321,11 +323,11 @@ function whichNumber(random: Random): Question {
   };
 }
 
-function whatConsumersSee(random: Random): Question {
+function highWatermarkQuestion(random: Random): GeneratedQuestion {
   const [leader, ...followers] = ['b1', 'b2', 'b3', 'b4'];
-  const ends = Object.fromEntries(followers.map((each) => [each, between(random, 1, 8)]));
+  const ends = Object.fromEntries(followers.map((each) => [each, randomBetween(random, 1, 8)]));
   const isr = [leader!, ...followers.filter(() => random.chance(0.6))];
-  const length = between(random, 8, 10);
+  const length = randomBetween(random, 8, 10);
   const records = Array.from({ length }, () => ({ key: '', value: '' }));
   const sorted = [length, ...Object.values(ends)].toSorted((one, other) => one - other);
   return {
@@ -341,7 +343,7 @@ function whatConsumersSee(random: Random): Question {
   };
 }
 
-function whoIsSuspect(random: Random): Question {
+function faultyReplicaQuestion(random: Random): GeneratedQuestion {
   const reports = [1, 2, 3, 4, 5].map((replica) => ({
     replica,
     position: random.pick([70, 70, 70, 60]),
@@ -351,7 +353,7 @@ function whoIsSuspect(random: Random): Question {
   const differ = reports.filter(({ state }) => state.ana !== 10).map(({ replica }) => replica);
   const behind = reports.filter(({ position }) => position < 70).map(({ replica }) => replica);
   const none = 'No replica';
-  const inWords = (replicas: readonly number[]) => (replicas.length === 0 ? none : list(replicas));
+  const describe = (replicas: readonly number[]) => (replicas.length === 0 ? none : list(replicas));
   const open = 'Unknown: no state has a majority';
   return {
     facts: reports.map(({ replica, position, state }) => [
@@ -359,39 +361,46 @@ function whoIsSuspect(random: Random): Question {
       `at position ${position}, Ana’s balance is ${state.ana}`,
     ]),
     ask: 'Which replicas does the vote identify as faulty?',
-    right: decision.outcome === 'agreed' ? inWords(decision.suspects) : open,
-    wrong: [open, inWords(differ), inWords(behind), none],
+    right: decision.outcome === 'agreed' ? describe(decision.suspects) : open,
+    wrong: [open, describe(differ), describe(behind), none],
     because:
       'A majority of all replicas must report the same state at the same position. A replica with a different state at that position is faulty. A replica at another position can’t be compared.',
   };
 }
 
-function whatTheDatabaseDoes(random: Random): Question {
-  const tokens = Array.from({ length: 3 }, () => between(random, 2, 6));
+function fencingQuestion(random: Random): GeneratedQuestion {
+  const tokens = Array.from({ length: 3 }, () => randomBetween(random, 2, 6));
   const kinds = tokens.map(() => random.pick(['read', 'write'] as const));
   let stored = { token: 1, values: {} as Readonly<Record<string, string>> };
-  let isRefused = false;
-  tokens.forEach((token, nth) => {
-    const request = { token, key: 'rate', value: `v${nth}`, kind: kinds[nth]! };
+  let isRejected = false;
+  tokens.forEach((token, index) => {
+    const request = { token, key: 'rate', value: `v${index}`, kind: kinds[index]! };
     for (const effect of handle(stored, request)) {
       if (effect.kind === 'save') stored = { ...stored, ...effect.fields };
-      else isRefused = effect.reply.kind === 'refused';
+      else isRejected = effect.reply.kind === 'refused';
     }
   });
   return {
-    facts: tokens.map((token, nth) => [`request ${nth + 1}`, `a ${kinds[nth]} with fencing token ${token}`]),
+    facts: tokens.map((token, index) => [
+      `request ${index + 1}`,
+      `a ${kinds[index]} with fencing token ${token}`,
+    ]),
     ask: 'What does the database do with request 3?',
-    right: isRefused ? 'It rejects it' : 'It executes it',
+    right: isRejected ? 'It rejects it' : 'It executes it',
     wrong: ['It rejects it', 'It executes it'],
     because:
       'The database remembers the highest token it has seen in any read or write, and rejects every request with a lower one.',
   };
 }
 
-function whatTheGateDoes(random: Random): Question {
-  const [shown, wanted, patience] = [between(random, 3, 6), between(random, 3, 7), random.pick([0, 500])];
+function readYourWritesQuestion(random: Random): GeneratedQuestion {
+  const [shown, wanted, timeoutMs] = [
+    randomBetween(random, 3, 6),
+    randomBetween(random, 3, 7),
+    random.pick([0, 500]),
+  ];
   const gate = { ...newGate, versions: { ana: shown } };
-  const [reply] = askGate(gate, { id: 'q', stream: 'ana', version: wanted, patience }).replies;
+  const [reply] = askGate(gate, { id: 'q', stream: 'ana', version: wanted, patience: timeoutMs }).replies;
   const answers = {
     answer: 'It returns the data immediately',
     'not-yet': 'It responds “not yet” immediately',
@@ -400,7 +409,7 @@ function whatTheGateDoes(random: Random): Question {
   return {
     facts: [
       ['read model', `is at version ${shown} of Ana’s account`],
-      ['query', `requires version ${wanted} or newer, with a timeout of ${patience} ms`],
+      ['query', `requires version ${wanted} or newer, with a timeout of ${timeoutMs} ms`],
     ],
     ask: 'How does the read side handle the query?',
     right: answers[reply?.kind ?? 'waits'],
@@ -410,23 +419,23 @@ function whatTheGateDoes(random: Random): Question {
   };
 }
 
-function whetherItStands(random: Random): Question {
+function nominationQuestion(random: Random): GeneratedQuestion {
   const end = (): LogEnd => ({
-    logLeadershipTermId: between(random, 2, 3),
-    logPosition: between(random, 6, 8) * 64,
+    logLeadershipTermId: randomBetween(random, 2, 3),
+    logPosition: randomBetween(random, 6, 8) * 64,
   });
   const own = end();
   const others = [random.chance(0.3) ? null : end(), random.chance(0.3) ? null : end()];
   const isOver = random.chance(0.5);
-  const inWords = (log: LogEnd | null) =>
+  const describe = (log: LogEnd | null) =>
     log ? `term ${log.logLeadershipTermId}, position ${log.logPosition}` : 'hasn’t reported its log';
   const better = others.filter((log) => log && compareLog(log, own) > 0).length;
   const answers = { NOMINATE: 'It nominates itself', CANVASS: 'It keeps canvassing' };
   return {
     facts: [
-      ['member 0', inWords(own)],
-      ['member 1', inWords(others[0]!)],
-      ['member 2', inWords(others[1]!)],
+      ['member 0', describe(own)],
+      ['member 1', describe(others[0]!)],
+      ['member 2', describe(others[1]!)],
       ['canvass timeout', isOver ? 'expired' : 'not expired yet'],
     ],
     ask: 'What does member 0 do?',
@@ -436,13 +445,13 @@ function whetherItStands(random: Random): Question {
   };
 }
 
-const refusals = {
+const changeRejections = {
   'more-than-one-server': 'No: it changes more than one server',
   'latest-not-committed': 'No: the previous change isn’t committed',
   'nothing-committed-in-term': 'No: the leader hasn’t committed an entry in its term',
 } as const;
 
-function whetherMembersChange(random: Random): Question | undefined {
+function membershipQuestion(random: Random): GeneratedQuestion | undefined {
   const fourth = random.pick(['n4', 'n5', 'n6']);
   const members = ['n1', 'n2', 'n3'];
   const next = random.pick([
@@ -451,8 +460,8 @@ function whetherMembersChange(random: Random): Question | undefined {
     ['n1', 'n2', fourth],
     [...members, fourth, 'n7'],
   ]);
-  const currentTerm = between(random, 4, 7);
-  const commitIndex = between(random, 1, 3);
+  const currentTerm = randomBetween(random, 4, 7);
+  const commitIndex = randomBetween(random, 1, 3);
   const leader = {
     self: 'n1',
     currentTerm,
@@ -465,7 +474,7 @@ function whetherMembersChange(random: Random): Question | undefined {
     initialMembers: ['n1', 'n2'],
   };
   const decision = decideChange(leader, next);
-  // Two reasons at once would make two right answers.
+  // Two reasons to reject would make two answers correct.
   const isTooMuch = decideChange({ ...leader, commitIndex: 3 }, next).kind === 'refused';
   if (decision.kind === 'unchanged' || (isTooMuch && commitIndex < 3)) return undefined;
   return {
@@ -478,18 +487,18 @@ function whetherMembersChange(random: Random): Question | undefined {
       ['operator', `wants to change the members to ${list(next)}`],
     ],
     ask: 'Can n1 append this change now?',
-    right: decision.kind === 'allowed' ? 'Yes' : refusals[decision.why],
-    wrong: ['Yes', ...Object.values(refusals)],
+    right: decision.kind === 'allowed' ? 'Yes' : changeRejections[decision.why],
+    wrong: ['Yes', ...Object.values(changeRejections)],
     because:
       'A change can add or remove only one server. The previous change must be committed first, and so must an entry from the leader’s current term.',
   };
 }
 
-function whatAReadWaitsFor(random: Random): Question | undefined {
-  const terms = someTerms(random, between(random, 5, 8), 4);
+function readIndexQuestion(random: Random): GeneratedQuestion | undefined {
+  const terms = randomTerms(random, randomBetween(random, 5, 8), 4);
   const firstOfTerm = terms.indexOf(4) + 1;
   if (firstOfTerm === 0) return undefined;
-  const [commitIndex, lastApplied] = [between(random, 2, terms.length), between(random, 1, 2)];
+  const [commitIndex, lastApplied] = [randomBetween(random, 2, terms.length), randomBetween(random, 1, 2)];
   const leader = {
     self: 'n1',
     members: servers,
@@ -504,7 +513,7 @@ function whatAReadWaitsFor(random: Random): Question | undefined {
   };
   return {
     facts: [
-      ['n1', `is the leader in term 4 and has ${logInWords(terms)}`],
+      ['n1', `is the leader in term 4 and has ${describeLog(terms)}`],
       ['committed', `up to entry ${commitIndex}, as far as n1 knows`],
       ['applied', `up to entry ${lastApplied}`],
     ],
@@ -514,22 +523,22 @@ function whatAReadWaitsFor(random: Random): Question | undefined {
   };
 }
 
-/** All kinds, in the order of the lessons. The name of one never changes, because results are stored under it. */
-export const questionKinds: readonly QuestionGenerator[] = [
-  { id: 'state-machines/majority-vote#?suspect', make: whoIsSuspect },
-  { id: 'total-ordering/lamport-clock#?time', make: whatTimeItIs },
-  { id: 'total-ordering/in-order-delivery#?delivered', make: whatIsDelivered },
-  { id: 'total-ordering/sequencer#?number', make: whichNumber },
-  { id: 'total-ordering/partitioned-log#?readable', make: whatConsumersSee },
-  { id: 'total-ordering/quorum-commit#?position', make: whichPositionIsCommitted },
-  { id: 'raft/grant-vote#?vote', make: wouldVote },
-  { id: 'raft/append-entries#?log', make: whatTheFollowerHas },
-  { id: 'raft/repair-log#?next', make: whereTheLeaderGoesOn },
-  { id: 'raft/advance-commit#?committed', make: whatIsCommitted },
-  { id: 'raft/exactly-once#?answer', make: whatTheClientSees },
-  { id: 'raft/read-index#?index', make: whatAReadWaitsFor },
-  { id: 'raft/change-members#?allowed', make: whetherMembersChange },
-  { id: 'aeron-cluster/ballot#?nominates', make: whetherItStands },
-  { id: 'events/read-your-writes#?gate', make: whatTheGateDoes },
-  { id: 'in-production/fencing#?refused', make: whatTheDatabaseDoes },
+/** All question generators, in lesson order. An ID must never change, because results are stored under it. */
+export const questionGenerators: readonly QuestionGenerator[] = [
+  { id: 'state-machines/majority-vote#?suspect', make: faultyReplicaQuestion },
+  { id: 'total-ordering/lamport-clock#?time', make: lamportClockQuestion },
+  { id: 'total-ordering/in-order-delivery#?delivered', make: deliveryQuestion },
+  { id: 'total-ordering/sequencer#?number', make: sequencerQuestion },
+  { id: 'total-ordering/partitioned-log#?readable', make: highWatermarkQuestion },
+  { id: 'total-ordering/quorum-commit#?position', make: quorumCommitQuestion },
+  { id: 'raft/grant-vote#?vote', make: voteQuestion },
+  { id: 'raft/append-entries#?log', make: appendEntriesQuestion },
+  { id: 'raft/repair-log#?next', make: logRepairQuestion },
+  { id: 'raft/advance-commit#?committed', make: commitIndexQuestion },
+  { id: 'raft/exactly-once#?answer', make: clientSessionQuestion },
+  { id: 'raft/read-index#?index', make: readIndexQuestion },
+  { id: 'raft/change-members#?allowed', make: membershipQuestion },
+  { id: 'aeron-cluster/ballot#?nominates', make: nominationQuestion },
+  { id: 'events/read-your-writes#?gate', make: readYourWritesQuestion },
+  { id: 'in-production/fencing#?refused', make: fencingQuestion },
 ];

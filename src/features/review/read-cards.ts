@@ -46,7 +46,7 @@ export function readDecks(root: string): readonly ReviewDeck[] {
  *
  * @param cards by default, those whose bug shows in a simulated run
  */
-export function readWrongAnswers(
+export function readCardSolutions(
   root: string,
   cards: readonly string[] = brokenByRun,
 ): Readonly<Record<string, string>> {

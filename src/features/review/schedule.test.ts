@@ -4,13 +4,13 @@ import { createProgress } from '../progress/progress.ts';
 import { readReviews, saveReview } from '../progress/reviews.ts';
 import { memoryStorage } from '../progress/storage.ts';
 import { tabs } from '../progress/testing.ts';
-import { cardsFor, dueAt, ideasOf, type Reviews } from './schedule.ts';
+import { pickSessionCards, dueAt, recallByTopic, type ReviewHistory } from './schedule.ts';
 
 const day = 86_400_000;
 const monday = Date.UTC(2027, 0, 4, 18);
 const days = (at: number) => Math.round((at - monday) / day);
 const chapters = ['state-machines', 'raft', 'events', 'capstone'];
-const met = chapters.flatMap((chapter) =>
+const available = chapters.flatMap((chapter) =>
   ['a', 'b', 'c'].flatMap((exercise) => ['x', 'y', 'z'].map((card) => `${chapter}/${exercise}#${card}`)),
 );
 
@@ -26,7 +26,7 @@ describe('a card', () => {
     expect(dueAt(known, at)! - at).toBeGreaterThan(14 * day);
   });
 
-  it('that is judged again at once counts once: the answer was still on the screen', () => {
+  it('that is attempted again immediately counts once: the answer was still on the screen', () => {
     const first = { right: false, at: monday };
     expect(dueAt([first, { right: true, at: monday + 60_000 }], monday + 60_000)).toBe(
       dueAt([first], monday),
@@ -43,44 +43,46 @@ describe('a card', () => {
   });
 });
 
-describe('the cards for now', () => {
-  it('are five, from all chapters that one has met', () => {
-    const cards = cardsFor(met, {}, monday);
+describe('the cards for a session', () => {
+  it('are five, from all chapters that the learner has covered', () => {
+    const cards = pickSessionCards(available, {}, monday);
     expect(cards).toHaveLength(5);
     expect(new Set(cards.map((card) => card.split('/')[0])).size).toBe(4);
     expect(new Set(cards.map((card) => card.split('#')[0])).size).toBe(5);
-    expect(cardsFor(met.slice(0, 2), {}, monday)).toHaveLength(2);
+    expect(pickSessionCards(available.slice(0, 2), {}, monday)).toHaveLength(2);
   });
 
   it('are still five after a month away, and begin with what is nearly forgotten', () => {
-    const reviews: Reviews = Object.fromEntries(
-      met.map((card, nth) => [card, [{ right: nth % 9 !== 0, at: monday }]]),
+    const reviews: ReviewHistory = Object.fromEntries(
+      available.map((card, index) => [card, [{ right: index % 9 !== 0, at: monday }]]),
     );
-    const cards = cardsFor(met, reviews, monday + 31 * day);
+    const cards = pickSessionCards(available, reviews, monday + 31 * day);
     expect(cards).toHaveLength(5);
     expect(reviews[cards[0]!]![0]!.right).toBe(false);
-    expect(cardsFor(met, reviews, monday + day / 4)).toEqual([]);
+    expect(pickSessionCards(available, reviews, monday + day / 4)).toEqual([]);
   });
 
   it('begin with what was misjudged on the evening before', () => {
     const reviews = { 'raft/a#x': [{ right: false, at: monday }], 'raft/a#y': [{ right: true, at: monday }] };
-    const cards = cardsFor(met, reviews, monday + 0.6 * day);
+    const cards = pickSessionCards(available, reviews, monday + 0.6 * day);
     expect(cards[0]).toBe('raft/a#x');
     expect(cards).not.toContain('raft/a#y');
   });
 
-  it('leave out what a new edition no longer has', () => {
+  it('leave out cards that the course no longer has', () => {
     const reviews = { 'raft/gone#x': [{ right: false, at: monday }] };
-    expect(cardsFor(met, reviews, monday + 2 * day)).toEqual(cardsFor(met, {}, monday));
+    expect(pickSessionCards(available, reviews, monday + 2 * day)).toEqual(
+      pickSessionCards(available, {}, monday),
+    );
   });
 });
 
-it('tells what is remembered from what is slipping', () => {
+it('distinguishes remembered topics from fading ones', () => {
   const reviews = {
     'raft/a#x': [{ right: true, at: monday }],
     'raft/b#x': [{ right: false, at: monday }],
   };
-  const remembered = (now: number) => ideasOf(reviews, now).map(({ isRemembered }) => isRemembered);
+  const remembered = (now: number) => recallByTopic(reviews, now).map(({ isRemembered }) => isRemembered);
   expect(remembered(monday + day)).toEqual([true, false]);
   expect(remembered(monday + 200 * day)).toEqual([false, false]);
 });

@@ -1,65 +1,66 @@
+/** Spaced repetition for the review cards, using the FSRS algorithm (ts-fsrs). */
 import { createEmptyCard, fsrs, Rating, type Card as Memory } from 'ts-fsrs';
-import type { Review } from '../progress/progress-file.ts';
-import { exerciseOf, isQuestion, shuffled } from './card.ts';
+import type { ReviewAttempt } from '../progress/progress-file.ts';
+import { exerciseOf, isQuestion, shuffleKey } from './card.ts';
 
-export type Reviews = Readonly<Record<string, readonly Review[]>>;
+export type ReviewHistory = Readonly<Record<string, readonly ReviewAttempt[]>>;
 
 const hour = 3_600_000;
 const day = 24 * hour;
-/** No card is older than the course, so an earlier time is that of a wrong clock. */
-const firstEdition = Date.UTC(2026, 0, 1);
-/** After this time without a look at it, nobody still has the answer before their eyes. */
-const restMs = 8 * hour;
+/** A timestamp from before the course existed comes from a wrong clock. */
+const courseStart = Date.UTC(2026, 0, 1);
+/** Attempts closer together than this count once, because the answer is still fresh. */
+const minIntervalMs = 8 * hour;
 /**
- * A day begins at midnight: who judged a card on Monday at half past eleven in the evening finds it on Tuesday at half past seven.
+ * A card is due from local midnight on its due date, but no sooner than `minIntervalMs` after the last
+ * attempt.
  */
 const isDue = ({ due, last_review: last }: Memory, now: number): boolean =>
-  new Date(due).setHours(0, 0, 0, 0) <= now && (last?.getTime() ?? 0) + restMs <= now;
+  new Date(due).setHours(0, 0, 0, 0) <= now && (last?.getTime() ?? 0) + minIntervalMs <= now;
 
-/** Whole days, and no chance: the same reviews give the same schedule on every machine. */
+/** Whole days and no fuzzing, so that the same attempts give the same schedule on every machine. */
 const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false, maximum_interval: 180 });
 
 /**
- * What the learner remembers of a card; undefined if it was never judged. It is calculated from the reviews each time, so it does
- * not matter which tab or machine they come from, and when.
+ * A card's FSRS state, or undefined if it was never attempted. It's recomputed from the attempts each time,
+ * so their origin and arrival order don't matter.
  */
-function memoryOf(reviews: readonly Review[] = [], now: number): Memory | undefined {
+function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): Memory | undefined {
   let memory: Memory | undefined;
   let last = -Infinity;
   for (const { right, at } of reviews.toSorted((one, other) => one.at - other.at)) {
-    // Another machine may be a little ahead. A time beyond that says nothing: the card comes back.
-    const isPlausible = at >= firstEdition && at <= now + day;
-    if (!isPlausible || at < last + restMs) continue;
+    // Allow a day of clock skew, and ignore later timestamps.
+    const isPlausible = at >= courseStart && at <= now + day;
+    if (!isPlausible || at < last + minIntervalMs) continue;
     memory = scheduler.next(memory ?? createEmptyCard(at), at, right ? Rating.Good : Rating.Again).card;
     last = at;
   }
   return memory;
 }
 
-/** When the card comes back, in milliseconds since 1970; undefined if it was never judged. */
-export const dueAt = (reviews: readonly Review[] | undefined, now: number): number | undefined =>
+/** When the card is due, in milliseconds since 1970. Undefined if it was never attempted. */
+export const dueAt = (reviews: readonly ReviewAttempt[] | undefined, now: number): number | undefined =>
   memoryOf(reviews, now)?.due.getTime();
 
-/** The cards that the learner has judged before, and that have come back. */
-export const cameBack = (reviews: Reviews, now: number): readonly string[] =>
+/** The IDs of previously attempted cards that are due. */
+export const dueCards = (reviews: ReviewHistory, now: number): readonly string[] =>
   Object.keys(reviews).filter((card) => {
     const memory = memoryOf(reviews[card], now);
     return memory !== undefined && isDue(memory, now);
   });
 
 /**
- * The cards for now. Those that are due come first, and of them the ones that the learner has nearly forgotten. The others
- * are new. However many have waited, there are only as many as fit into three minutes.
+ * Picks up to `count` cards for a session: due cards first, least remembered first, and then new ones.
  *
- * @param met the ids of all cards about what the learner has met
+ * @param available the IDs of the cards on topics that the learner has covered
  */
-export function cardsFor(
-  met: readonly string[],
-  reviews: Reviews,
+export function pickSessionCards(
+  available: readonly string[],
+  reviews: ReviewHistory,
   now: number,
   count = 5,
 ): readonly string[] {
-  const waiting = met
+  const waiting = available
     .map((id) => ({ id, memory: memoryOf(reviews[id], now) }))
     .filter(({ memory }) => !memory || isDue(memory, now))
     .map(({ id, memory }) => ({
@@ -67,18 +68,18 @@ export function cardsFor(
       isNew: memory === undefined,
       rank: memory
         ? scheduler.get_retrievability(memory, now, false)
-        : // There are fewer questions, so they come earlier.
-          shuffled(id) / (isQuestion(id) ? 4 : 1),
+        : // There are fewer generated questions than diffs, so they get priority.
+          shuffleKey(id) / (isQuestion(id) ? 4 : 1),
     }))
     .toSorted((one, other) => Number(one.isNew) - Number(other.isNew) || one.rank - other.rank);
   const chosen: string[] = [];
   while (chosen.length < count && waiting.length > 0) {
-    // Mixed from all chapters: a chapter has its second card when each of the others has had one.
-    const met = (id: string) =>
+    // Interleave topics: prefer the chapters and exercises with the fewest cards chosen so far.
+    const repetition = (id: string) =>
       chosen.filter((other) => chapterOf(other) === chapterOf(id)).length +
       10 * chosen.filter((other) => exerciseOf(other) === exerciseOf(id)).length;
     const next = waiting.reduce((best, each) =>
-      each.isNew === best.isNew && met(each.id) < met(best.id) ? each : best,
+      each.isNew === best.isNew && repetition(each.id) < repetition(best.id) ? each : best,
     );
     chosen.push(next.id);
     waiting.splice(waiting.indexOf(next), 1);
@@ -88,20 +89,20 @@ export function cardsFor(
 
 const chapterOf = (card: string) => card.split('/')[0];
 
-export interface Idea {
-  /** An exercise. Its cards ask for the same idea. */
+export interface TopicRecall {
+  /** An exercise ID. All of an exercise's cards test the same topic. */
   readonly id: string;
-  /** Whether the learner would probably judge its cards rightly today. */
+  /** Whether the learner would probably answer its cards correctly today. */
   readonly isRemembered: boolean;
 }
 
-/** What the learner remembers, and what is slipping, of all that the cards have asked for. */
-export function ideasOf(reviews: Reviews, now: number): readonly Idea[] {
+/** Estimates which of the reviewed topics the learner still remembers. */
+export function recallByTopic(reviews: ReviewHistory, now: number): readonly TopicRecall[] {
   const recalls = new Map<string, number[]>();
-  for (const [card, those] of Object.entries(reviews)) {
-    const memory = memoryOf(those, now);
+  for (const [card, attempts] of Object.entries(reviews)) {
+    const memory = memoryOf(attempts, now);
     if (!memory) continue;
-    const isRight = those.toSorted((one, other) => one.at - other.at).at(-1)!.right;
+    const isRight = attempts.toSorted((one, other) => one.at - other.at).at(-1)!.right;
     const recall = isRight ? scheduler.get_retrievability(memory, now, false) : 0;
     recalls.set(exerciseOf(card), [...(recalls.get(exerciseOf(card)) ?? []), recall]);
   }

@@ -1,34 +1,36 @@
 import type { ShopReply, ShopRequest } from '../../systems/shop/protocol.ts';
 import type { NodeId, Time, Trace } from '../../sim/index.ts';
 
-/** A request by a client of the story, and the answer. */
-export interface Asked {
+/** A client's request in the workload, with its response. */
+export interface ShopClientRequest {
   readonly client: string;
   readonly request: ShopRequest;
   readonly to: NodeId;
   readonly at: Time;
-  /** How often the client sent it in total: without an answer, it asks again. */
-  readonly times: number;
-  /** Null until an answer arrives. */
-  readonly heard: { readonly at: Time; readonly reply: ShopReply } | null;
+  /** How many times the client sent it, including retries. */
+  readonly attempts: number;
+  /** Null until the response arrives. */
+  readonly response: { readonly at: Time; readonly reply: ShopReply } | null;
 }
 
-/** All requests up to an event, in the order in which they were made; for null, those of the whole run. */
-export function askedBy({ events }: Trace, event: number | null): readonly Asked[] {
-  const asked = new Map<string, Asked>();
+/**
+ * The requests up to and including an event, in the order they were made. A null event means the whole run.
+ */
+export function requestsUpTo({ events }: Trace, event: number | null): readonly ShopClientRequest[] {
+  const requests = new Map<string, ShopClientRequest>();
   for (const each of event === null ? events : events.slice(0, event + 1)) {
     if (each.kind !== 'invoke' && each.kind !== 'retry' && each.kind !== 'return') continue;
     const { at, node: client, request: number } = each;
     const key = `${client} ${number}`;
-    const before = asked.get(key);
+    const before = requests.get(key);
     if (each.kind === 'invoke') {
       const request = each.command as ShopRequest;
-      asked.set(key, { client, request, to: each.to, at, times: 1, heard: null });
+      requests.set(key, { client, request, to: each.to, at, attempts: 1, response: null });
     } else if (before && each.kind === 'retry') {
-      asked.set(key, { ...before, times: before.times + 1 });
+      requests.set(key, { ...before, attempts: before.attempts + 1 });
     } else if (before && each.kind === 'return') {
-      asked.set(key, { ...before, heard: { at, reply: each.reply as ShopReply } });
+      requests.set(key, { ...before, response: { at, reply: each.reply as ShopReply } });
     }
   }
-  return [...asked.values()];
+  return [...requests.values()];
 }

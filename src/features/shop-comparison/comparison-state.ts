@@ -1,8 +1,8 @@
-import { architectures, type ArchitectureName, type FaultSwitch } from '../../systems/shop/architecture.ts';
+import { architectures, type ArchitectureName, type ShopFault } from '../../systems/shop/architecture.ts';
 import type { Time } from '../../sim/index.ts';
 
-/** Everything that the reader can set. The same setting always gives the same run. */
-export interface Setting {
+/** Everything that the learner can configure. The same settings always give the same run. */
+export interface ShopSettings {
   readonly architecture: ArchitectureName;
   readonly faults: readonly FaultId[];
   readonly seed: number;
@@ -14,13 +14,13 @@ interface FaultChoice {
   readonly words: string;
   /** When the fault happens, and how severe it is. */
   readonly about: string;
-  readonly does: FaultSwitch;
+  readonly does: ShopFault;
 }
 
-/** Network faults end when every request of the story has been made. */
-const storyEnd = 1500;
+/** Network faults end when the workload's last request has been made. */
+const workloadEnd = 1500;
 
-/** The faults that the reader can switch on. Each happens when it affects the standard story. */
+/** The faults that the learner can turn on, each timed to affect the standard workload. */
 export const faultChoices = {
   'orders-down': {
     words: 'order service is down',
@@ -45,30 +45,30 @@ export const faultChoices = {
   loss: {
     words: 'messages get lost',
     about: 'one in ten, until 1500 ms',
-    does: { kind: 'network', loss: 0.1, until: storyEnd },
+    does: { kind: 'network', loss: 0.1, until: workloadEnd },
   },
   duplicates: {
     words: 'messages are duplicated',
     about: 'one in five, until 1500 ms',
-    does: { kind: 'network', duplication: 0.2, until: storyEnd },
+    does: { kind: 'network', duplication: 0.2, until: workloadEnd },
   },
   reordering: {
     words: 'messages are reordered',
     about: 'one in four is delayed, until 1500 ms',
-    does: { kind: 'network', reordering: 0.25, until: storyEnd },
+    does: { kind: 'network', reordering: 0.25, until: workloadEnd },
   },
 } as const satisfies Readonly<Record<string, FaultChoice>>;
 
 export type FaultId = keyof typeof faultChoices;
 export const faultIds = Object.keys(faultChoices) as readonly FaultId[];
 
-/** At this time, the first payment is on its way to the services that act on it. */
-export const defaultSetting: Setting = { architecture: 'notification', faults: [], seed: 1, at: 487 };
+/** At 487 ms, the first payment is in flight to the services that act on it. */
+export const defaultSetting: ShopSettings = { architecture: 'notification', faults: [], seed: 1, at: 487 };
 
-/** The comparison opens with it, and asks which parcels wait. */
+/** The fault that the comparison opens with, for its question about delayed parcels. */
 export const firstFault: FaultId = 'users-down';
 
-export const toggle = (setting: Setting, fault: FaultId): Setting => {
+export const toggleFault = (setting: ShopSettings, fault: FaultId): ShopSettings => {
   const isOn = setting.faults.includes(fault);
   return {
     ...setting,
@@ -77,11 +77,11 @@ export const toggle = (setting: Setting, fault: FaultId): Setting => {
 };
 
 /** Combines all network faults into one, because each of them would reset the others. */
-export function switchesOf(faults: readonly FaultId[]): readonly FaultSwitch[] {
-  const all = faults.map((id): FaultSwitch => faultChoices[id].does);
+export function switchesOf(faults: readonly FaultId[]): readonly ShopFault[] {
+  const all = faults.map((id): ShopFault => faultChoices[id].does);
   const network = all.filter((each) => each.kind === 'network');
   const rest = all.filter((each) => each.kind !== 'network');
-  return network.length === 0 ? rest : [...rest, Object.assign({}, ...network) as FaultSwitch];
+  return network.length === 0 ? rest : [...rest, Object.assign({}, ...network) as ShopFault];
 }
 
 export const isArchitecture = (name: string): name is ArchitectureName =>

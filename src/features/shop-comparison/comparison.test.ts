@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { runShop } from '../../systems/shop/run.ts';
 import { allShops } from '../../systems/shop/shops.ts';
-import { compare } from './comparison.ts';
-import { faultIds, defaultSetting, switchesOf, toggle } from './comparison-state.ts';
+import { compareArchitectures } from './comparison.ts';
+import { faultIds, defaultSetting, switchesOf, toggleFault } from './comparison-state.ts';
 
-/** Lets the test decide when the next turn runs. */
-function byHand() {
+/** A scheduler that the test steps manually. */
+function manualScheduler() {
   const waiting: (() => void)[] = [];
   return {
     turn: () => waiting.shift()?.(),
-    later(then: () => void) {
+    schedule(then: () => void) {
       waiting.push(then);
       return () => void waiting.splice(waiting.indexOf(then), 1);
     },
@@ -19,40 +19,46 @@ function byHand() {
 describe('the comparison', () => {
   const inputs = { faults: ['loss'], seed: 4 } as const;
 
-  it('runs every architecture once, each in its own turn, starting with the selected one', () => {
-    const turns = byHand();
-    const told: string[] = [];
-    compare(allShops, inputs, 'event-sourcing', ({ run }) => told.push(run.architecture.name), turns);
-    turns.turn();
-    expect(told).toEqual(['event-sourcing']);
-    for (const _ of allShops) turns.turn();
-    expect([...told].sort()).toEqual(allShops.map(({ name }) => name).sort());
+  it('runs every architecture once, each in its own time slice, starting with the selected one', () => {
+    const scheduler = manualScheduler();
+    const finished: string[] = [];
+    compareArchitectures(
+      allShops,
+      inputs,
+      'event-sourcing',
+      ({ run }) => finished.push(run.architecture.name),
+      scheduler,
+    );
+    scheduler.turn();
+    expect(finished).toEqual(['event-sourcing']);
+    for (const _ of allShops) scheduler.turn();
+    expect([...finished].sort()).toEqual(allShops.map(({ name }) => name).sort());
   });
 
   it('uses the faults and the seed of the setting for each', () => {
-    const turns = byHand();
+    const scheduler = manualScheduler();
     let trace: unknown;
-    compare(allShops, inputs, allShops[0]!.name, ({ run }) => (trace ??= run.trace), turns);
-    turns.turn();
+    compareArchitectures(allShops, inputs, allShops[0]!.name, ({ run }) => (trace ??= run.trace), scheduler);
+    scheduler.turn();
     expect(trace).toEqual(runShop(allShops[0]!, { seed: 4, faults: switchesOf(['loss']) }).trace);
   });
 
   it('stops when it is cancelled', () => {
-    const turns = byHand();
+    const scheduler = manualScheduler();
     let runs = 0;
-    const giveUp = compare(allShops, inputs, 'notification', () => (runs += 1), turns);
-    turns.turn();
-    giveUp();
-    for (const _ of allShops) turns.turn();
+    const cancel = compareArchitectures(allShops, inputs, 'notification', () => (runs += 1), scheduler);
+    scheduler.turn();
+    cancel();
+    for (const _ of allShops) scheduler.turn();
     expect(runs).toBe(1);
   });
 });
 
 describe('the faults of a setting', () => {
   it('are switched on and off, and stay in one order', () => {
-    const both = toggle(toggle(defaultSetting, 'loss'), 'orders-down');
+    const both = toggleFault(toggleFault(defaultSetting, 'loss'), 'orders-down');
     expect(both.faults).toEqual(['orders-down', 'loss']);
-    expect(toggle(both, 'orders-down').faults).toEqual(['loss']);
+    expect(toggleFault(both, 'orders-down').faults).toEqual(['loss']);
   });
 
   it('configure the network in one line, so that none resets another', () => {

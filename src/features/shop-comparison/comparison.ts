@@ -1,47 +1,47 @@
-import type { Architecture, ArchitectureName } from '../../systems/shop/architecture.ts';
+import type { ShopArchitecture, ArchitectureName } from '../../systems/shop/architecture.ts';
 import { runShop, type ShopRun } from '../../systems/shop/run.ts';
-import type { Turns } from '../cluster-lab/engine.ts';
-import { measures, type Measured } from './measures.ts';
-import { switchesOf, type Setting } from './comparison-state.ts';
+import type { SliceScheduler } from '../cluster-lab/engine.ts';
+import { shopMetrics, type MetricValue } from './metrics.ts';
+import { switchesOf, type ShopSettings } from './comparison-state.ts';
 
-/** The part of a setting that determines the runs. It is the same for all architectures. */
-export type Inputs = Pick<Setting, 'faults' | 'seed'>;
+/** The settings that determine the runs. They're the same for all architectures. */
+export type ComparisonInputs = Pick<ShopSettings, 'faults' | 'seed'>;
 
-/** A run and its measurements, in the order of the table. */
-export interface Compared {
+/** A run and its measurements, in the order of the table's rows. */
+export interface MeasuredRun {
   readonly run: ShopRun;
-  readonly answers: readonly Measured[];
+  readonly answers: readonly MetricValue[];
 }
 
-export type Runs = ReadonlyMap<ArchitectureName, Compared>;
+export type RunsByArchitecture = ReadonlyMap<ArchitectureName, MeasuredRun>;
 
-export const comparedBy = (run: ShopRun): Compared => ({
+export const measureRun = (run: ShopRun): MeasuredRun => ({
   run,
-  answers: measures.map((measure) => (run.failure ? brokeOff : measure.answer(run))),
+  answers: shopMetrics.map((measure) => (run.failure ? runFailed : measure.compute(run))),
 });
 
-const brokeOff: Measured = { text: 'the run failed', isBad: true };
+const runFailed: MetricValue = { text: 'the run failed', isBad: true };
 
 /**
- * Runs one architecture after another, starting with the selected one. Each run has its own turn, so that the
- * comparison can be cancelled between two runs.
+ * Runs each architecture in turn, starting with the selected one. It yields between runs, so that it can be
+ * canceled.
  *
  * @returns a function that cancels the comparison
  */
-export function compare(
-  shops: readonly Architecture[],
-  { faults, seed }: Inputs,
+export function compareArchitectures(
+  shops: readonly ShopArchitecture[],
+  { faults, seed }: ComparisonInputs,
   first: ArchitectureName,
-  tell: (compared: Compared) => void,
-  { later }: Pick<Turns, 'later'>,
+  onRun: (compared: MeasuredRun) => void,
+  { schedule }: Pick<SliceScheduler, 'schedule'>,
 ): () => void {
   const waiting = [...shops].sort((one, other) => Number(other.name === first) - Number(one.name === first));
-  let callOff = later(next);
+  let cancel = schedule(next);
   function next() {
     const shop = waiting.shift();
     if (!shop) return;
-    callOff = later(next);
-    tell(comparedBy(runShop(shop, { seed, faults: switchesOf(faults) })));
+    cancel = schedule(next);
+    onRun(measureRun(runShop(shop, { seed, faults: switchesOf(faults) })));
   }
-  return () => callOff();
+  return () => cancel();
 }

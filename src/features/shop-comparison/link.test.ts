@@ -1,13 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { architectures } from '../../systems/shop/architecture.ts';
 import { readShopHash, shopHash } from './link.ts';
-import { faultIds, defaultSetting, type Setting } from './comparison-state.ts';
+import { faultIds, defaultSetting, type ShopSettings } from './comparison-state.ts';
 
 describe('a link to a setting of the shop', () => {
-  it.each<Setting>([
+  it.each<ShopSettings>([
     defaultSetting,
     { architecture: 'cqrs', faults: ['loss', 'cut'], seed: 7, at: 620 },
-    ...architectures.map((architecture): Setting => ({ architecture, faults: faultIds, seed: 0, at: 0 })),
+    ...architectures.map((architecture): ShopSettings => ({
+      architecture,
+      faults: faultIds,
+      seed: 0,
+      at: 0,
+    })),
   ])('restores all of it: %j', (setting) => {
     expect(readShopHash(shopHash(setting))).toEqual(setting);
   });
@@ -27,7 +32,7 @@ describe('a link to a setting of the shop', () => {
     ['#shop=cqrs&seed=1e3', '“1e3” is not a seed'],
     ['#shop=cqrs&at=99999999999999999999', '“99999999999999999999” is not a time'],
     ['#shop=cqrs&speed=3', '“speed=3” is not a setting'],
-  ])('that reads %s is refused with a sentence', (hash, why) => {
+  ])('that reads %s is rejected with a message', (hash, why) => {
     expect(() => readShopHash(hash)).toThrow(
       `The setting in this link was not opened: ${why}. Ask for the link again, and copy all of it.`,
     );

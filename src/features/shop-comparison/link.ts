@@ -1,8 +1,8 @@
-import { shopHashPrefix } from './link-name.ts';
-import { isArchitecture, isFault, defaultSetting, type Setting } from './comparison-state.ts';
+import { shopHashPrefix } from './link-prefix.ts';
+import { isArchitecture, isFault, defaultSetting, type ShopSettings } from './comparison-state.ts';
 
 /** `#shop=cqrs&faults=loss+cut&seed=7&at=620`: short enough for people to read. */
-export function shopHash({ architecture, faults, seed, at }: Setting): string {
+export function shopHash({ architecture, faults, seed, at }: ShopSettings): string {
   const parts = [
     architecture,
     ...(faults.length > 0 ? [`faults=${faults.join('+')}`] : []),
@@ -12,20 +12,20 @@ export function shopHash({ architecture, faults, seed, at }: Setting): string {
   return shopHashPrefix + parts.join('&');
 }
 
-/** @throws Error with a sentence as its message, when the link names something unknown */
-export function readShopHash(hash: string): Setting {
+/** @throws Error with a message for the learner if the link contains an unknown name or an invalid number */
+export function readShopHash(hash: string): ShopSettings {
   const [architecture = '', ...rest] = hash.slice(shopHashPrefix.length).split('&');
-  if (!isArchitecture(architecture)) throw notOpened(`“${shorten(architecture)}” is not an architecture`);
+  if (!isArchitecture(architecture)) throw linkError(`“${shorten(architecture)}” is not an architecture`);
   return rest.reduce((setting, part) => read(setting, part), { ...defaultSetting, architecture });
 }
 
-function read(setting: Setting, part: string): Setting {
+function read(setting: ShopSettings, part: string): ShopSettings {
   const [key, value = ''] = part.split('=', 2) as [string, string?];
   switch (key) {
     case 'faults': {
       const names = value.split('+');
       const unknown = names.find((name) => !isFault(name));
-      if (unknown !== undefined) throw notOpened(`“${shorten(unknown)}” is not a fault`);
+      if (unknown !== undefined) throw linkError(`“${shorten(unknown)}” is not a fault`);
       return { ...setting, faults: names.filter(isFault) };
     }
     case 'seed':
@@ -33,17 +33,17 @@ function read(setting: Setting, part: string): Setting {
     case 'at':
       return { ...setting, at: readCount(value, 'time') };
     default:
-      throw notOpened(`“${shorten(part)}” is not a setting`);
+      throw linkError(`“${shorten(part)}” is not a setting`);
   }
 }
 
-function readCount(words: string, what: string): number {
-  const count = /^\d+$/.test(words) ? Number(words) : NaN;
-  if (!Number.isSafeInteger(count)) throw notOpened(`“${shorten(words)}” is not a ${what}`);
+function readCount(text: string, what: string): number {
+  const count = /^\d+$/.test(text) ? Number(text) : NaN;
+  if (!Number.isSafeInteger(count)) throw linkError(`“${shorten(text)}” is not a ${what}`);
   return count;
 }
 
-const shorten = (words: string): string => (words.length <= 40 ? words : `${words.slice(0, 39)}…`);
+const shorten = (text: string): string => (text.length <= 40 ? text : `${text.slice(0, 39)}…`);
 
-const notOpened = (why: string) =>
+const linkError = (why: string) =>
   new Error(`The setting in this link was not opened: ${why}. Ask for the link again, and copy all of it.`);

@@ -1,17 +1,17 @@
 import type { ArchitectureName } from '../../systems/shop/architecture.ts';
 import type { ShopRun } from '../../systems/shop/run.ts';
-import type { Compared, Inputs } from './comparison.ts';
+import type { MeasuredRun, ComparisonInputs } from './comparison.ts';
 
 /** The page's request to the worker that runs the shops. */
-export interface Ask {
+export interface ComparisonRequest {
   readonly number: number;
-  readonly inputs: Inputs;
+  readonly inputs: ComparisonInputs;
   /** Which run to do first. */
   readonly first: ArchitectureName;
 }
 
-/** One run of the request with this number. */
-export interface Told extends Pick<Compared, 'answers'> {
+/** The result of one run. `number` identifies the request. */
+export interface ComparisonResponse extends Pick<MeasuredRun, 'answers'> {
   readonly number: number;
   readonly name: ArchitectureName;
   readonly run: Omit<ShopRun, 'architecture'>;

@@ -1,5 +1,5 @@
 import { diffLists } from '../../lib/data/diff.ts';
-import type { Architecture, StoreKind, StoreView } from '../../systems/shop/architecture.ts';
+import type { ShopArchitecture, StoreKind, StoreView } from '../../systems/shop/architecture.ts';
 import type { NodeId, Time, Trace } from '../../sim/index.ts';
 import { beginsStep } from '../../sim/trace/steps.ts';
 
@@ -41,9 +41,12 @@ interface Version {
   })[];
 }
 
-type Reader = Pick<Architecture, 'stores'>;
+type Reader = Pick<ShopArchitecture, 'stores'>;
 
-/** Reads a run once, and returns a function that tells what was stored at any moment of it. Null means its end. */
+/**
+ * Indexes a run, and returns a function that gives each node's stores as of an event. A null event means the
+ * end of the run.
+ */
 export function storeHistory(
   architecture: Reader,
   trace: Trace,
@@ -103,7 +106,7 @@ function historiesOf(architecture: Reader, trace: Trace): ReadonlyMap<NodeId, re
   return histories;
 }
 
-/** Rows about things are overwritten; rows of a log or a queue are added and removed. */
+/** In these stores, a changed row is an update. In a log or a queue, rows are only added and removed. */
 const overwrites: ReadonlySet<StoreKind> = new Set(['table', 'copy', 'view']);
 
 function written(last: Version | undefined, { rows: texts, ...store }: StoreView, event: number, at: Time) {

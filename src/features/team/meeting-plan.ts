@@ -1,8 +1,8 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { answerId } from '../progress/answer-id.ts';
-import type { Member } from './member.ts';
+import { answerId } from '../progress/prediction-answer-id.ts';
+import type { TeamMember } from './member.ts';
 
-/** A question to which a lesson keeps the reader's answer. */
+/** A prediction question in a lesson, whose answer is stored. */
 export interface CourseQuestion {
   /** `chapter/lesson#id`, as in a progress file. */
   readonly name: string;
@@ -10,11 +10,11 @@ export interface CourseQuestion {
   /** The ID of each answer, in the same order as `answers`. */
   readonly ids: readonly string[];
   readonly answers: readonly string[];
-  /** The place of the right one. */
+  /** The index of the correct answer. */
   readonly right: number;
 }
 
-/** What a team's hour needs to know of this edition. */
+/** The course data that planning a team meeting needs. */
 export interface CourseData {
   readonly questions: readonly CourseQuestion[];
   /** The names of the tests of each exercise. */
@@ -22,43 +22,43 @@ export interface CourseData {
 }
 
 /** A question, and how many people chose each answer. */
-export interface Split {
+export interface AnswerDistribution {
   readonly question: CourseQuestion;
   readonly counts: readonly number[];
 }
 
-/** A test of an exercise at which people stop. */
-export interface Stop {
+/** A failing test, and how many people are stuck on it. */
+export interface BlockingTest {
   readonly exercise: ExerciseId;
   readonly test: string;
   readonly people: number;
 }
 
-export interface Plan {
-  /** The questions that are most worth a talk come first. */
-  readonly splits: readonly Split[];
-  /** Where most people stop comes first. */
-  readonly stops: readonly Stop[];
+export interface MeetingPlan {
+  /** The questions most worth discussing come first. */
+  readonly splits: readonly AnswerDistribution[];
+  /** The tests that block the most people come first. */
+  readonly stops: readonly BlockingTest[];
 }
 
 const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + count, 0);
-const rightIn = ({ question, counts }: Split): number => counts[question.right]!;
+const correctCount = ({ question, counts }: AnswerDistribution): number => counts[question.right]!;
 
-/** What a team can talk about. Answers and tests that this edition does not have are left out. */
-export function planHour(members: readonly Member[], { questions, tests }: CourseData): Plan {
+/** Finds what a team should discuss. Answers and tests that this version of the course lacks are ignored. */
+export function planMeeting(members: readonly TeamMember[], { questions, tests }: CourseData): MeetingPlan {
   const splits = questions
-    .map((question): Split => ({
+    .map((question): AnswerDistribution => ({
       question,
       counts: question.ids.map(
         (id) => members.filter(({ answers }) => answerId(answers[question.name] ?? '') === id).length,
       ),
     }))
     .filter((split) => {
-      const asked = sum(split.counts);
-      return asked >= Math.max(2, members.length / 2) && rightIn(split) < asked;
+      const total = sum(split.counts);
+      return total >= Math.max(2, members.length / 2) && correctCount(split) < total;
     })
-    .toSorted((one, other) => worth(other) - worth(one));
-  const stops = new Map<string, Stop>();
+    .toSorted((one, other) => discussionValue(other) - discussionValue(one));
+  const stops = new Map<string, BlockingTest>();
   for (const { stops: own } of members)
     for (const [exercise, names] of Object.entries(own))
       for (const test of names) {
@@ -69,8 +69,8 @@ export function planHour(members: readonly Member[], { questions, tests }: Cours
   return { splits, stops: [...stops.values()].toSorted((one, other) => other.people - one.people) };
 }
 
-/** A talk helps most if some know the answer, and a few more do not. */
-const worth = (split: Split): number => {
-  const asked = sum(split.counts);
-  return asked * (1 - Math.abs((asked - rightIn(split)) / asked - 0.55));
+/** Discussion helps most when slightly more than half of the answers are wrong. */
+const discussionValue = (split: AnswerDistribution): number => {
+  const total = sum(split.counts);
+  return total * (1 - Math.abs((total - correctCount(split)) / total - 0.55));
 };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { progressFile, type ProgressData } from '../progress/progress-file.ts';
-import { planHour, type CourseData } from './meeting-plan.ts';
-import { addMember, fileNameOf, memberOf, teamFile, type Member } from './member.ts';
-import { pathIn } from './path.ts';
+import { planMeeting, type CourseData } from './meeting-plan.ts';
+import { addMember, fileNameOf, memberOf, teamFile, type TeamMember } from './member.ts';
+import { readPathHash } from './learning-path.ts';
 import { readMember } from './read-member.ts';
-import { namesIn } from './vote.ts';
+import { questionNamesIn } from './vote-link.ts';
 
 const at = Date.UTC(2026, 11, 22, 23);
 const verdict = (exercise: string, failed: readonly string[]) => ({
@@ -44,7 +44,7 @@ const kept: ProgressData = {
   },
 };
 
-it('tells a team what somebody has solved and answered, but no code, no attempt and no time', () => {
+it('exports what a member has solved and answered, without code, attempts or timestamps', () => {
   const file = teamFile(memberOf('Ana K.', kept), new Date(at));
   expect(file).toEqual({
     format: 'lockstep-team',
@@ -71,7 +71,7 @@ it('reads a whole progress file, too, and says what is wrong with others', () =>
   expect(read('{}')).toThrow('not a Lockstep progress file');
 });
 
-it('plans an hour from what people disagree on, and leaves out what this edition does not have', () => {
+it('plans a meeting from what people disagree on, and ignores what the course no longer has', () => {
   const course: CourseData = {
     questions: [
       { name: 'raft/safety#split', question: '?', ids: ['yes', 'no'], answers: ['Yes', 'No'], right: 0 },
@@ -79,7 +79,7 @@ it('plans an hour from what people disagree on, and leaves out what this edition
     ],
     tests: { 'raft/grant-vote': ['a newer term is adopted'] },
   };
-  const member = (name: string, answer: string, ...stops: string[]): Member => ({
+  const member = (name: string, answer: string, ...stops: string[]): TeamMember => ({
     name,
     solved: [],
     stops: { 'raft/grant-vote': stops, 'raft/gone': ['x'], toString: ['x'] },
@@ -92,19 +92,19 @@ it('plans an hour from what people disagree on, and leaves out what this edition
     member('b', 'no', now, 'a test of yesterday'),
     member('c', 'A third answer'),
   ];
-  const { splits, stops } = planHour(members, course);
+  const { splits, stops } = planMeeting(members, course);
   expect(splits).toEqual([{ question: course.questions[0], counts: [1, 1] }]);
   expect(stops).toEqual([{ exercise: 'raft/grant-vote', test: now, people: 2 }]);
-  expect(planHour([], course)).toEqual({ splits: [], stops: [] });
+  expect(planMeeting([], course)).toEqual({ splits: [], stops: [] });
 });
 
 it('keeps two people who have one name, and takes a file only once', () => {
   const [ana, other] = [memberOf('Ana', kept), { ...memberOf('Ana', kept), solved: [] }];
-  const members = [ana, other, ana, other].reduce<readonly Member[]>(addMember, []);
+  const members = [ana, other, ana, other].reduce<readonly TeamMember[]>(addMember, []);
   expect(members).toEqual([ana, { ...other, name: 'Ana (2)' }]);
 });
 
-it('reads a list in a link as a messenger has changed it, and says what is missing', () => {
+it('reads a list in a link that a chat app has changed, and counts unknown lessons', () => {
   const all = ['raft/client-sessions', 'events/cqrs'].map((name) => ({
     path: `/${name}/`,
     title: name,
@@ -115,16 +115,16 @@ it('reads a list in a link as a messenger has changed it, and says what is missi
     'raft%2Fclients%2Cevents/cqrs.',
     'raft/client-sessions,events/cqrs&utm_source=x',
   ])
-    expect(pathIn(`#path=${sent}`, all)).toEqual({
+    expect(readPathHash(`#path=${sent}`, all)).toEqual({
       known: ['raft/client-sessions', 'events/cqrs'],
       missing: 0,
     });
-  expect(pathIn('#path=raft/client-sessions,events/cq', all)).toEqual({
+  expect(readPathHash('#path=raft/client-sessions,events/cq', all)).toEqual({
     known: ['raft/client-sessions'],
     missing: 1,
   });
-  expect(pathIn('#hour', all)).toBeUndefined();
-  expect(namesIn('#hour=raft/safety.can-n5-win%2Cevents/cqrs.one-database')).toEqual([
+  expect(readPathHash('#hour', all)).toBeUndefined();
+  expect(questionNamesIn('#hour=raft/safety.can-n5-win%2Cevents/cqrs.one-database')).toEqual([
     'raft/safety#can-n5-win',
     'events/cqrs#one-database',
   ]);

@@ -1,30 +1,33 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { isSolved } from '../progress/graded.ts';
+import { isSolved } from '../progress/stored-verdict.ts';
 import type { ProgressData } from '../progress/progress-file.ts';
 
 export const maxNameLength = 60;
 
-/** What a team learns of one of its members: no code, no attempts, and no time but the day. */
-export interface Member {
+/**
+ * What a member shares with the team: no code and no history. The field names are part of the team file
+ * format.
+ */
+export interface TeamMember {
   readonly name: string;
   readonly solved: readonly ExerciseId[];
-  /** For each exercise that is begun, the tests that fail. */
+  /** The failing tests of each unsolved exercise. */
   readonly stops: Readonly<Record<ExerciseId, readonly string[]>>;
   /** `chapter/lesson#question` → the answer chosen. */
   readonly answers: Readonly<Record<string, string>>;
-  /** Card of `/review/` → whether it was last judged rightly. */
+  /** Review card ID → whether the last attempt was correct. */
   readonly cards: Readonly<Record<string, boolean>>;
 }
 
 /** The file that a member gives to the team. */
-export interface TeamFile extends Member {
+export interface TeamFile extends TeamMember {
   readonly format: 'lockstep-team';
   readonly version: 1;
   /** `2026-12-22` */
   readonly day: string;
 }
 
-export function memberOf(name: string, { exercises, predictions, reviews = {} }: ProgressData): Member {
+export function memberOf(name: string, { exercises, predictions, reviews = {} }: ProgressData): TeamMember {
   const graded = Object.entries(exercises).flatMap(([id, { graded }]) =>
     graded ? [[id, graded] as const] : [],
   );
@@ -49,24 +52,27 @@ export function memberOf(name: string, { exercises, predictions, reviews = {} }:
   };
 }
 
-/** Two people may have one name, and the same file may be chosen twice. */
-export function addMember(members: readonly Member[], member: Member): readonly Member[] {
-  const named = (nth: number) => (nth === 1 ? member.name : `${member.name} (${nth})`);
-  for (let nth = 1; ; nth++) {
-    const same = members.find(({ name }) => name === named(nth));
-    if (!same) return [...members, { ...member, name: named(nth) }];
+/** Adds a member, ignoring an exact duplicate and numbering a different person with the same name. */
+export function addMember(members: readonly TeamMember[], member: TeamMember): readonly TeamMember[] {
+  const named = (count: number) => (count === 1 ? member.name : `${member.name} (${count})`);
+  for (let count = 1; ; count++) {
+    const same = members.find(({ name }) => name === named(count));
+    if (!same) return [...members, { ...member, name: named(count) }];
     if (JSON.stringify({ ...same, name: member.name }) === JSON.stringify(member)) return members;
   }
 }
 
-export const teamFile = (member: Member, now: Date): TeamFile => ({
+export const teamFile = (member: TeamMember, now: Date): TeamFile => ({
   format: 'lockstep-team',
   version: 1,
   day: now.toISOString().slice(0, 10),
   ...member,
 });
 
-/** `lockstep-team-ana-2026-12-22.json`: in a shared folder, no file replaces that of somebody else. */
+/**
+ * For example, `lockstep-team-ana-2026-12-22.json`. It includes the name, so that files in a shared folder
+ * don't collide.
+ */
 export const fileNameOf = ({ name, day }: TeamFile): string =>
   `lockstep-team-${
     name

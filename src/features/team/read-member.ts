@@ -1,18 +1,20 @@
 import * as v from 'valibot';
 import { maxFileSize } from '../progress/max-file-size.ts';
-import { parseProgressFile, UnreadableProgress } from '../progress/progress-file.ts';
+import { parseProgressFile, InvalidProgressError } from '../progress/progress-file.ts';
 import { recordOf } from '../progress/record-of.ts';
-import { maxNameLength, memberOf, type Member } from './member.ts';
+import { maxNameLength, memberOf, type TeamMember } from './member.ts';
 
 /** @returns the member, or a message that says why the file can't be read */
-export async function readMemberFile(file: Pick<File, 'name' | 'size' | 'text'>): Promise<Member | string> {
+export async function readMemberFile(
+  file: Pick<File, 'name' | 'size' | 'text'>,
+): Promise<TeamMember | string> {
   if (file.size > maxFileSize)
     return `${file.name}: The file is larger than ${maxFileSize / 1e6} MB, so it isn’t a team file. Ask the sender to export it again.`;
   try {
     return readMember(file.name, await file.text());
   } catch (error) {
     const why =
-      error instanceof UnreadableProgress
+      error instanceof InvalidProgressError
         ? error.message
         : 'The browser couldn’t read it. Try selecting it again.';
     // The message can quote a key from the file.
@@ -21,30 +23,32 @@ export async function readMemberFile(file: Pick<File, 'name' | 'size' | 'text'>)
 }
 
 /**
- * Reads a team file, or a whole progress file, of which the rest is ignored.
+ * Parses a team file, or extracts the same data from a full progress file.
  *
- * @param file its name, from which a progress file gets the name of the person
- * @throws UnreadableProgress with a sentence
+ * @param file the file's name, which a progress file uses as the member's name
+ * @throws InvalidProgressError with a message for the learner
  */
-export function readMember(file: string, text: string): Member {
+export function readMember(file: string, text: string): TeamMember {
   if (!/"format":\s*"lockstep-team"/.test(text.slice(0, 200)))
     return memberOf(file.replace(/\.json$/i, '').slice(0, maxNameLength), parseProgressFile(text));
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    throw new UnreadableProgress('The file is incomplete. Ask the sender to export it again.');
+    throw new InvalidProgressError('The file is incomplete. Ask the sender to export it again.');
   }
   const read = v.safeParse(schema, value);
   if (read.success) return read.output;
   if ((value as { readonly version?: number }).version !== 1)
-    throw new UnreadableProgress('This file is from a newer version of the course. Open it in that version.');
+    throw new InvalidProgressError(
+      'This file is from a newer version of the course. Open it in that version.',
+    );
   if (read.issues[0].type === 'max_length')
-    throw new UnreadableProgress(
+    throw new InvalidProgressError(
       `The name is longer than ${maxNameLength} characters. Ask for a file with a shorter name.`,
     );
   const where = read.issues[0].path?.map(({ key }) => String(key)).join(' › ') ?? 'the top level';
-  throw new UnreadableProgress(`The file is damaged at ${where}. Ask the sender to export it again.`);
+  throw new InvalidProgressError(`The file is damaged at ${where}. Ask the sender to export it again.`);
 }
 
 const schema = v.object({
@@ -55,4 +59,4 @@ const schema = v.object({
   stops: recordOf(v.array(v.string())),
   answers: recordOf(v.string()),
   cards: recordOf(v.boolean()),
-}) satisfies v.GenericSchema<unknown, Member>;
+}) satisfies v.GenericSchema<unknown, TeamMember>;

@@ -1,6 +1,7 @@
 /**
- * Ten kinds of questions from `/review/`, once before a team begins and once eight weeks later, with other numbers. Everybody gets the same ones.
- * The answers are stored as predictions, `ten-questions/before#raft/grant-vote?vote` → `right`, so every progress file has them.
+ * A pretest and posttest: ten generated questions, taken before a team starts and again eight weeks later
+ * with different numbers. Everyone gets the same ones. Answers are stored as predictions
+ * (`ten-questions/before#raft/grant-vote?vote` → `right`), so progress files include them.
  */
 export const tenQuestions = [
   'state-machines/majority-vote#?suspect',
@@ -15,28 +16,32 @@ export const tenQuestions = [
   'in-production/fencing#?refused',
 ];
 
-/** The numbers of each time. */
+/** The seed of each round. */
 const seeds = { before: 1_000, after: 2_000 };
-export type Time = keyof typeof seeds;
+export type QuizRound = keyof typeof seeds;
 
-const begin = '#ten-questions=';
-export const hashOf = (time: Time): string => begin + time;
-/** Whether a link means these questions, even if it was cut short. */
-export const asksTen = (hash: string): boolean => hash.startsWith(begin);
+const hashPrefix = '#ten-questions=';
+export const hashOf = (round: QuizRound): string => hashPrefix + round;
+/** Whether a hash links to the quiz, even if it was truncated. */
+export const isQuizHash = (hash: string): boolean => hash.startsWith(hashPrefix);
 
-export function timeIn(hash: string): { readonly time: Time; readonly seed: number } | undefined {
-  const time = (Object.keys(seeds) as Time[]).find((time) => hash.split('&')[0] === hashOf(time));
-  return time && { time, seed: seeds[time] };
+export function readQuizHash(hash: string): { readonly time: QuizRound; readonly seed: number } | undefined {
+  const round = (Object.keys(seeds) as QuizRound[]).find((round) => hash.split('&')[0] === hashOf(round));
+  return round && { time: round, seed: seeds[round] };
 }
 
-/** The two parts of the name of a prediction. */
-export const placeOf = (time: Time, question: string): readonly [lesson: string, id: string] => [
-  `ten-questions/${time}`,
-  question.replace('#', ''),
-];
+/** The lesson and ID under which an answer is stored as a prediction. */
+export const predictionKeyOf = (
+  round: QuizRound,
+  question: string,
+): readonly [lesson: string, id: string] => [`ten-questions/${round}`, question.replace('#', '')];
 
-/** How many were answered rightly, and how many at all. @param answers `lesson#id` → the answer */
-export function countRight(answers: Readonly<Record<string, string>>, time: Time) {
-  const given = tenQuestions.flatMap((question) => answers[placeOf(time, question).join('#')] ?? []);
+/**
+ * Counts a round's correct answers, and all of its answers.
+ *
+ * @param answers `lesson#id` → the answer
+ */
+export function countRight(answers: Readonly<Record<string, string>>, round: QuizRound) {
+  const given = tenQuestions.flatMap((question) => answers[predictionKeyOf(round, question).join('#')] ?? []);
   return { right: given.filter((answer) => answer === 'right').length, of: given.length };
 }

@@ -3,7 +3,7 @@ import { maxFileSize } from '../progress/max-file-size.ts';
 import { emptyProgress, progressFile } from '../progress/progress-file.ts';
 import { maxNameLength, memberOf, teamFile } from './member.ts';
 import { readMemberFile } from './read-member.ts';
-import { namesIn, nextQuestions } from './vote.ts';
+import { questionNamesIn, nextQuestions } from './vote-link.ts';
 
 const fileOf = (content: object, name = 'team.json') => new File([JSON.stringify(content)], name);
 const team = (name: string) => teamFile(memberOf(name, emptyProgress), new Date(0));
@@ -18,7 +18,7 @@ it.each([
   'raft/safety',
   '',
 ])('drops "%s" from a vote link', (name) => {
-  expect(namesIn(`#hour=raft/safety.first,${name},events/cqrs.last`)).toEqual([
+  expect(questionNamesIn(`#hour=raft/safety.first,${name},events/cqrs.last`)).toEqual([
     'raft/safety#first',
     'events/cqrs#last',
   ]);
@@ -51,5 +51,5 @@ it('rejects a file that is too large without reading it', async () => {
 });
 
 it('ignores the end of an enormous link', () => {
-  expect(namesIn(`#hour=a/one.q,${','.repeat(1e6)}a/two.q`)).toEqual(['a/one#q']);
+  expect(questionNamesIn(`#hour=a/one.q,${','.repeat(1e6)}a/two.q`)).toEqual(['a/one#q']);
 });

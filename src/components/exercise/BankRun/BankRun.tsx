@@ -8,7 +8,7 @@ import { Boundary } from '../../ui/ErrorBoundary.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { PausedRuns, usePausedRuns } from '../../ui/PausedRuns.tsx';
-import { loadBank, type LoadedBank } from './loadBank.ts';
+import { loadBank, type BankSources } from './loadBank.ts';
 import { saveAsHtml } from './saveAsHtml.ts';
 import { StormReport } from './StormReport.tsx';
 import styles from './BankRun.module.css';
@@ -25,7 +25,7 @@ const parseSeed = (hash: string) => Number(/^#storm-(\d{1,6})$/.exec(hash)?.[1] 
  */
 export function BankRun() {
   const [seed, setSeed] = useState<number>();
-  const [bank, setBank] = useState<LoadedBank>();
+  const [bank, setBank] = useState<BankSources>();
   const [record, setRecord] = useState<StormRecord>();
   const [error, setError] = useState<string>();
   const article = useRef<HTMLElement>(null);

@@ -1,4 +1,4 @@
-import type { MemberRecord, StatusInterval } from '../../../systems/bank/index.ts';
+import type { MemberRecord, MemberStatusInterval } from '../../../systems/bank/index.ts';
 import styles from './BankRun.module.css';
 
 interface MemberTimelinesProps {
@@ -38,11 +38,11 @@ export function MemberTimelines({ members, durationMs }: MemberTimelinesProps) {
 function leaderlessPeriods(
   members: readonly MemberRecord[],
   durationMs: number,
-): readonly Pick<StatusInterval, 'from' | 'until'>[] {
+): readonly Pick<MemberStatusInterval, 'from' | 'until'>[] {
   const leaderPeriods = members
     .flatMap(({ stretches }) => stretches.filter(({ as }) => as === 'leader'))
     .sort((one, other) => one.from - other.from);
-  const gaps: Pick<StatusInterval, 'from' | 'until'>[] = [];
+  const gaps: Pick<MemberStatusInterval, 'from' | 'until'>[] = [];
   let coveredUntil = 0;
   for (const { from, until } of [...leaderPeriods, { from: durationMs, until: durationMs }]) {
     if (from > coveredUntil) gaps.push({ from: coveredUntil, until: from });

@@ -1,16 +1,16 @@
 import type { ReactNode, Ref } from 'react';
 import Link from '@docusaurus/Link';
 import type { AccountRecord, BankReport, Prevented, StormRecord } from '../../../systems/bank/index.ts';
-import { formatMoney } from '../../../systems/bank/line.ts';
+import { formatMoney } from '../../../systems/bank/commands-and-fees.ts';
 import { lineOf } from '../../../features/course/blanks.ts';
 import { exercisePath } from '../../../features/course/catalogue.ts';
 import { MemberTimelines } from './MemberTimelines.tsx';
-import type { LoadedBank } from './loadBank.ts';
+import type { BankSources } from './loadBank.ts';
 import styles from './BankRun.module.css';
 
 interface StormReportProps {
   readonly record: StormRecord;
-  readonly bank: LoadedBank;
+  readonly bank: BankSources;
   readonly ref: Ref<HTMLElement>;
 }
 
@@ -113,20 +113,20 @@ const Row = ({ name, children }: { readonly name: string; readonly children: Rea
 
 interface SafeguardLocationProps {
   readonly rule: Prevented;
-  readonly bank: LoadedBank;
+  readonly bank: BankSources;
   readonly report: BankReport;
 }
 
 /** Where a safeguard is implemented: in the learner's file, or in the reference solution. */
 function SafeguardLocation({
   rule: { exercise, function: name },
-  bank: { solutions: answers, fallbacks: lent },
+  bank: { solutions, fallbacks },
   report,
 }: SafeguardLocationProps) {
   // Servers that take snapshots (s1, s2, …) always run the course's code.
   const runsCourseServer =
     exercise === 'raft/raft-node' && report.members.every((member) => member.startsWith('s'));
-  const code = lent.includes(exercise) || runsCourseServer ? undefined : answers?.[exercise];
+  const code = fallbacks.includes(exercise) || runsCourseServer ? undefined : solutions?.[exercise];
   if (code === undefined)
     return (
       <>

@@ -1,12 +1,12 @@
-import { editorPath } from '../../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
 import type { SolutionSources } from '../../../features/exercise/run-in-sandbox.ts';
 import { bankExercise } from '../../../features/exercise/bank-run.ts';
-import { reading } from '../../../features/progress/read-progress.ts';
+import { progressReader } from '../../../features/progress/read-progress.ts';
 import { currentDependencies } from '../../../features/exercise/current-solutions.ts';
 
 /** The code that the capstone bank runs. */
-export interface LoadedBank {
+export interface BankSources {
   /**
    * The solutions that make up the bank. Undefined until the last capstone exercise is solved: the reference
    * bank runs instead.
@@ -21,9 +21,9 @@ export interface LoadedBank {
  *
  * @throws Error if the exercise files fail to load
  */
-export async function loadBank(): Promise<LoadedBank> {
-  if (reading().readVerdict(bankExercise)?.outcome !== 'solved') return { fallbacks: [] };
-  const text = reading().newest(`exercise:${bankExercise}`)?.files[editorPath(bankExercise)];
+export async function loadBank(): Promise<BankSources> {
+  if (progressReader().readVerdict(bankExercise)?.outcome !== 'solved') return { fallbacks: [] };
+  const text = progressReader().newest(`exercise:${bankExercise}`)?.files[editorPath(bankExercise)];
   if (text === undefined) return { fallbacks: [] };
   const { parts, lent } = await currentDependencies(bankExercise, text);
   return { solutions: { ...parts, [bankExercise]: text }, fallbacks: lent.map(({ part }) => part) };

@@ -1,5 +1,6 @@
 /**
- * The keys of the lab. They work while the focus is in the lab, but not in a field. The picture has further keys.
+ * The lab's keyboard shortcuts. They work while the focus is in the lab, except in a text field. The diagram
+ * has more of its own.
  */
 export const labKeys = [
   { keys: ['1', '…', '7'], words: 'Select a server', group: 'choose' },

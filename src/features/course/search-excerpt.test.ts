@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { excerptOf, piecesOf } from './excerpt.ts';
+import { excerptOf, highlightMatches } from './search-excerpt.ts';
 
 const isQuorum = (word: string) => word === 'quorum';
 
 it('marks words, and not the punctuation around them', () => {
-  expect(piecesOf('A quorum.', isQuorum).filter(({ text }) => text)).toEqual([
+  expect(highlightMatches('A quorum.', isQuorum).filter(({ text }) => text)).toEqual([
     { text: 'A', marked: false },
     { text: ' ', marked: false },
     { text: 'quorum', marked: true },

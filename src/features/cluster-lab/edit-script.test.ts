@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { printScript, type Intervention, type Recording, type Scenario } from '../../sim/index.ts';
-import { beginning, momentAfter, momentAt, type Moment } from '../../figures/playhead.ts';
-import { settled } from './moment.ts';
-import { amend, branch, byTimeAlone } from './script.ts';
+import { startOfRun, playheadAfter, playheadAt, type Playhead } from '../../figures/playhead.ts';
+import { roundUpToStep } from './moment.ts';
+import { amendScenario, branchScenario, withTimesOnly } from './edit-script.ts';
 import { record, scenarioOf } from './testing.ts';
 
 const text = `seed 3
@@ -17,7 +17,7 @@ const recording = record(scenario);
 const crash: readonly Intervention[] = [{ kind: 'crash', node: 'n1' }];
 
 /** Every event up to the moment is unchanged, and the action follows. */
-function expectDoneAt(before: Recording, moment: Moment, after: Recording): void {
+function expectDoneAt(before: Recording, moment: Playhead, after: Recording): void {
   expect(after.trace.events.slice(0, moment.event)).toEqual(before.trace.events.slice(0, moment.event));
   expect(after.trace.events[moment.event]).toMatchObject({ kind: 'crash', node: 'n1' });
   expect(after.trace.events[moment.event]!.at).toBe(Math.floor(moment.time));
@@ -28,43 +28,43 @@ const lines = ({ script }: Scenario) => printScript(script);
 describe('a manual action', () => {
   it('leaves all earlier events unchanged, at any moment of the run', () => {
     for (let at = 1; at < 600; at += 7) {
-      const moment = momentAt(recording, at + (at % 3) / 4);
+      const moment = playheadAt(recording, at + (at % 3) / 4);
       for (const scenarioAfter of [
-        branch({ scenario, recording, moment }, crash),
-        amend({ scenario, recording, moment }, crash),
+        branchScenario({ scenario, recording, moment }, crash),
+        amendScenario({ scenario, recording, moment }, crash),
       ])
         expectDoneAt(recording, moment, record(scenarioAfter));
     }
   });
 
   it('leaves all earlier events unchanged at every single step', () => {
-    let moment = beginning;
+    let moment = startOfRun;
     for (let step = 0; step < 90; step++) {
-      moment = settled(recording, momentAfter(recording, moment.event + 1));
+      moment = roundUpToStep(recording, playheadAfter(recording, moment.event + 1));
       if (moment.time === 0) continue;
-      expectDoneAt(recording, moment, record(branch({ scenario, recording, moment }, crash)));
+      expectDoneAt(recording, moment, record(branchScenario({ scenario, recording, moment }, crash)));
     }
   });
 
-  it('replaces the planned lines of the script if it starts another future', () => {
-    const moment = momentAt(recording, 230);
-    const { script } = branch({ scenario, recording, moment }, crash);
+  it('replaces the planned lines of the script if it forks the run', () => {
+    const moment = playheadAt(recording, 230);
+    const { script } = branchScenario({ scenario, recording, moment }, crash);
     expect(script.slice(0, -1).map(({ at }) => at)).toEqual([0, 40, 120, 200]);
     expect(script.at(-1)).toMatchObject({ at: 230, do: crash[0] });
   });
 
   it('keeps the planned lines at the latest moment that the reader has seen', () => {
-    const moment = momentAt(recording, 230);
-    const done = lines(amend({ scenario, recording, moment }, crash));
+    const moment = playheadAt(recording, 230);
+    const done = lines(amendScenario({ scenario, recording, moment }, crash));
     expect(done.slice(-2)).toEqual(['at 260ms resume n2', 'at 400ms client A sends y to n1']);
     expect(done.at(-3)).toMatch(/^at 230ms after event \d+ crash n1$/);
   });
 
   it('can come twice between the same two events, in order', () => {
-    const moment = momentAt(recording, 230);
-    const first = amend({ scenario, recording, moment }, crash);
+    const moment = playheadAt(recording, 230);
+    const first = amendScenario({ scenario, recording, moment }, crash);
     const then = record(first);
-    const second = amend(
+    const second = amendScenario(
       { scenario: first, recording: then, moment: { ...moment, event: moment.event + 1 } },
       [{ kind: 'restart', node: 'n1' }],
     );
@@ -73,17 +73,17 @@ describe('a manual action', () => {
   });
 
   it('is removed when the reader goes back before it and does something else', () => {
-    const moment = momentAt(recording, 230);
-    const first = amend({ scenario, recording, moment }, crash);
+    const moment = playheadAt(recording, 230);
+    const first = amendScenario({ scenario, recording, moment }, crash);
     const other: Intervention = { kind: 'stop', node: 'n3' };
-    const second = branch({ scenario: first, recording: record(first), moment }, [other]);
+    const second = branchScenario({ scenario: first, recording: record(first), moment }, [other]);
     expect(lines(second).filter((line) => /crash n1/.test(line))).toEqual([]);
     expect(second.script.at(-1)!.do).toEqual(other);
   });
 
   it('keeps its time when the seed or the rules change', () => {
-    const moment = momentAt(recording, 230);
-    const script = byTimeAlone(amend({ scenario, recording, moment }, crash).script);
+    const moment = playheadAt(recording, 230);
+    const script = withTimesOnly(amendScenario({ scenario, recording, moment }, crash).script);
     expect(script.every((line) => line.event === undefined)).toBe(true);
     expect(script.map(({ at }) => at)).toEqual([0, 40, 120, 200, 230, 260, 400]);
   });

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { momentAt } from '../../figures/playhead.ts';
+import { playheadAt } from '../../figures/playhead.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
-import { findDivergence } from './compare.ts';
-import { branch } from './script.ts';
+import { findDivergence } from './divergence.ts';
+import { branchScenario } from './edit-script.ts';
 import { record, scenarioOf } from './testing.ts';
 
 const scenario = scenarioOf('seed 3\nat 40ms client A sends x to n1');
 const recording = record(scenario);
 const frames = indexTrace(recording.trace);
 
-describe('two futures', () => {
+describe('two branches', () => {
   it('differ from the event at which one of them was changed', () => {
-    const moment = momentAt(recording, 100);
-    const other = record(branch({ scenario, recording, moment }, [{ kind: 'crash', node: 'n1' }]));
-    const parting = findDivergence(frames, indexTrace(other.trace));
-    expect(parting?.event).toBe(moment.event);
-    expect(parting?.sentence).toMatch(/^Original run, 1\d\d ms: .+\. Changed run, 100 ms: n1 crashes\.$/);
-    expect(findDivergence(frames, indexTrace(other.trace), moment.event)).toEqual(parting);
+    const moment = playheadAt(recording, 100);
+    const other = record(branchScenario({ scenario, recording, moment }, [{ kind: 'crash', node: 'n1' }]));
+    const divergence = findDivergence(frames, indexTrace(other.trace));
+    expect(divergence?.event).toBe(moment.event);
+    expect(divergence?.sentence).toMatch(/^Original run, 1\d\d ms: .+\. Changed run, 100 ms: n1 crashes\.$/);
+    expect(findDivergence(frames, indexTrace(other.trace), moment.event)).toEqual(divergence);
   });
 
   it('do not differ if they are the same as far as they are known', () => {

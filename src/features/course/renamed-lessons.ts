@@ -1,7 +1,7 @@
 /**
- * Lessons whose folder was renamed: first name → current name, both as `chapter/lesson`. The old address redirects to the
- * new one. Progress files, team files and vote links keep using the first name, so they work in every edition. A name is
- * never reused for another lesson.
+ * Lessons whose folder was renamed: original name → current name, both as `chapter/lesson`. The old URL
+ * redirects to the new one. Progress files, team files and vote links keep the original name, so they work in
+ * every version. Never reuse a name for another lesson.
  */
 export const renamedLessons: ReadonlyMap<string, string> = new Map([
   ['state-machines/definite-deterministic-fault-tolerant', 'state-machines/idempotent-commands'],
@@ -21,14 +21,14 @@ export const renamedLessons: ReadonlyMap<string, string> = new Map([
   ['events/choosing', 'events/choosing-an-event-architecture'],
 ]);
 
-/** The name in a lesson's address today. Any other text is returned unchanged. */
+/** The name in a lesson's current URL. Any other text is returned unchanged. */
 export const currentLessonName = (name: string): string => renamedLessons.get(name) ?? name;
 
 /** The name under which a learner's work in a lesson is stored: the first one that the lesson had. */
 export const storedLessonName = (name: string): string =>
   [...renamedLessons].find(([, current]) => current === name)?.[0] ?? name;
 
-/** Every page that has moved, with paths below the base path. */
+/** Every page that has moved, with paths relative to the base URL. */
 export const redirects = (): readonly { readonly from: string; readonly to: string }[] => [
   ...[...renamedLessons].map(([from, to]) => ({ from: `/${from}/`, to: `/${to}/` })),
   {

@@ -14,7 +14,7 @@ function open(now = 1_000) {
   const progress = createProgress(createVersionedStore(memoryStorage()), { now: () => now, session: 'me' });
   return {
     ...progress,
-    /** As the page does after a check. */
+    /** Saves what the page saves after a check. */
     check(answer: string, suite: string | undefined, verdict: typeof solved) {
       progress.saveVerdict(id, verdict, suite === undefined ? undefined : { suite, answer });
       const mark = verdict === solved ? 'solved' : 'edited';
@@ -25,7 +25,7 @@ function open(now = 1_000) {
 }
 
 describe('a solved exercise stays solved', () => {
-  it('when another answer fails', () => {
+  it('when different code fails', () => {
     const progress = open();
     progress.check('right', 'one', solved);
     progress.check('wrong', 'one', failed);
@@ -34,7 +34,7 @@ describe('a solved exercise stays solved', () => {
     expect(progress.onMap()).toBe('solved');
   });
 
-  it.each(['one', undefined])('when a later suite refuses the answer that suite %s accepted', (suite) => {
+  it.each(['one', undefined])('when a later suite rejects the code that suite %s accepted', (suite) => {
     const progress = open();
     progress.check('right until now', suite, solved);
     progress.check('right until now', 'two', failed);

@@ -1,20 +1,23 @@
 import { expect, it } from 'vitest';
-import { restOf, shownLines } from './shown-lines.ts';
+import { foldedRange, shownLines } from './example-folding.ts';
 
 const part = (lines: number) => `const part = [\n${'  1,\n'.repeat(lines - 2)}];\n`;
 
 it('shows a short program whole', () => {
   expect(shownLines(`${part(10)}\n${part(15)}`)).toBe(26);
-  expect(restOf(part(70))).toBeUndefined();
+  expect(foldedRange(part(70))).toBeUndefined();
 });
 
 it('folds a long one between two parts', () => {
   const code = [part(5), part(14), part(20), part(9)].join('\n');
   expect(shownLines(code)).toBe(20);
-  expect(restOf(code)).toEqual({ from: 22, to: 51 });
+  expect(foldedRange(code)).toEqual({ from: 22, to: 51 });
   expect(code.split('\n')[21]).toBe('const part = [');
 });
 
 it('does not cut a part at an empty line within it', () => {
-  expect(restOf(`${part(5)}\nconst story = \`\n${'  a\n\n'.repeat(20)}\`;\n`)).toEqual({ from: 7, to: 48 });
+  expect(foldedRange(`${part(5)}\nconst story = \`\n${'  a\n\n'.repeat(20)}\`;\n`)).toEqual({
+    from: 7,
+    to: 48,
+  });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lessonsOf, placeOf } from './course.ts';
+import { lessonsOf, findLessonWithNeighbors } from './sidebar-lessons.ts';
 
 const link = (label: string) =>
   ({ type: 'link', label, href: `/base/${label}/`, docId: `${label}/index` }) as const;
@@ -20,17 +20,17 @@ describe('the course', () => {
   });
 
   it('leads from a chapter’s last lesson to the next chapter’s first, and back', () => {
-    expect(placeOf(lessons, '/base/b/').next?.title).toBe('c');
-    expect(placeOf(lessons, '/base/c/').previous?.title).toBe('b');
+    expect(findLessonWithNeighbors(lessons, '/base/b/').next?.title).toBe('c');
+    expect(findLessonWithNeighbors(lessons, '/base/c/').previous?.title).toBe('b');
   });
 
   it('has no lesson after the last one', () => {
-    expect(placeOf(lessons, '/base/c/').next).toBeUndefined();
-    expect(placeOf(lessons, '/base/a/').previous).toBeUndefined();
+    expect(findLessonWithNeighbors(lessons, '/base/c/').next).toBeUndefined();
+    expect(findLessonWithNeighbors(lessons, '/base/a/').previous).toBeUndefined();
   });
 
-  it('finds a lesson with or without the final slash, and nothing at other addresses', () => {
-    expect(placeOf(lessons, '/base/a').lesson?.title).toBe('a');
-    expect(placeOf(lessons, '/base/elsewhere/')).toEqual({});
+  it('finds a lesson with or without the final slash, and nothing at other URLs', () => {
+    expect(findLessonWithNeighbors(lessons, '/base/a').lesson?.title).toBe('a');
+    expect(findLessonWithNeighbors(lessons, '/base/elsewhere/')).toEqual({});
   });
 });

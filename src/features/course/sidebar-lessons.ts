@@ -11,7 +11,7 @@ interface SidebarLink {
   readonly docId?: string;
 }
 
-export interface Lesson {
+export interface SidebarLesson {
   readonly title: string;
   /** Includes the base path; begins and ends with a slash. */
   readonly href: string;
@@ -19,7 +19,7 @@ export interface Lesson {
 }
 
 /** The lessons in order, without the chapters' own pages. Their titles begin with their numbers. */
-export const lessonsOf = (sidebar: readonly SidebarItem[]): Lesson[] =>
+export const lessonsOf = (sidebar: readonly SidebarItem[]): SidebarLesson[] =>
   sidebar.flatMap((item) =>
     item.type !== 'category'
       ? []
@@ -31,13 +31,13 @@ export const lessonsOf = (sidebar: readonly SidebarItem[]): Lesson[] =>
   );
 
 /**
- * The lesson at `href` and its neighbours, which may be in another chapter. All are undefined if `href` is not a
- * lesson.
+ * The lesson at `href` and its neighbors, which can be in another chapter. All are undefined if `href` isn't
+ * a lesson.
  */
-export function placeOf(
-  lessons: readonly Lesson[],
+export function findLessonWithNeighbors(
+  lessons: readonly SidebarLesson[],
   href: string,
-): { readonly lesson?: Lesson; readonly previous?: Lesson; readonly next?: Lesson } {
+): { readonly lesson?: SidebarLesson; readonly previous?: SidebarLesson; readonly next?: SidebarLesson } {
   const at = lessons.findIndex((lesson) => trimmed(lesson.href) === trimmed(href));
   return at < 0 ? {} : { lesson: lessons[at]!, previous: lessons[at - 1], next: lessons[at + 1] };
 }

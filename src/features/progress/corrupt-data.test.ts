@@ -4,14 +4,17 @@ import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { extractLink, failureLabel, verdictSentence } from '../../grading/verdict/messages.ts';
 import { createVersionedStore } from './versioned-store.ts';
-import { drawMap, nextStep, standingInWords } from '../course/progress-overview.ts';
+import { buildOverview, nextStep, describeStatus } from '../course/progress-overview.ts';
 import { createProgress } from './progress.ts';
-import { lastTime, parseProgressFile } from './progress-file.ts';
+import { maxTimestamp, parseProgressFile } from './progress-file.ts';
 import { relativeTime } from '../course/relative-time.ts';
-import { memoryStorage, type Storage } from './storage.ts';
+import { memoryStorage, type KeyValueStorage } from './storage.ts';
 import { itemsOf } from './testing.ts';
 
-/** What a page makes of stored work. Whatever that is, the page must be able to show it, and the learner to export it. */
+/**
+ * Fuzzes stored and imported data. Whatever it contains, the page must be able to show it, and the learner to
+ * export it.
+ */
 
 const id = 'c/e';
 const subject = `exercise:${id}` as const;
@@ -19,10 +22,10 @@ const stub = { '/e.ts': 'stub' };
 const now = Date.UTC(2026, 11, 24);
 const chapters = [{ id: 'c', title: 'C', exercises: [{ id, title: 'E', tests: 2, lesson: '/c/l/' }] }];
 
-const open = (storage: Storage) =>
+const open = (storage: KeyValueStorage) =>
   createProgress(createVersionedStore(storage), { now: () => now, session: 'me' });
 
-/** A learner's work with something of every kind. */
+/** Progress with every kind of entry. */
 function work() {
   const progress = open(memoryStorage());
   progress.save(subject, stub, { '/e.ts': 'mine' }, { what: 'edited' });
@@ -40,13 +43,13 @@ function work() {
   return { ...progress.exportProgress(), reviews: { [`${id}#1`]: [{ right: true, at: now }] } };
 }
 
-/** All that the pages read. */
-function show(storage: Storage): void {
+/** Reads everything that the pages read. */
+function show(storage: KeyValueStorage): void {
   const progress = open(storage);
-  const map = drawMap(chapters, progress.readProgress());
+  const map = buildOverview(chapters, progress.readProgress());
   nextStep(map);
-  for (const { standing, touchedAt } of map[0]!.exercises) {
-    standingInWords(standing);
+  for (const { status: standing, touchedAt } of map[0]!.exercises) {
+    describeStatus(standing);
     if (touchedAt !== undefined) showTime(touchedAt);
   }
   for (const subject of [`exercise:${id}`, 'example:c/l#a.ts'] as const) {
@@ -67,18 +70,18 @@ function show(storage: Storage): void {
 }
 
 function showTime(at: number): void {
-  new Date(Math.min(at, lastTime)).toISOString();
+  new Date(Math.min(at, maxTimestamp)).toISOString();
   relativeTime(at, now);
 }
 
 const extreme = fc.record({
-  number: fc.constantFrom(0, -1, 0.5, 1e300, 1_000, lastTime, lastTime + 1, Number.MAX_SAFE_INTEGER),
+  number: fc.constantFrom(0, -1, 0.5, 1e300, 1_000, maxTimestamp, maxTimestamp + 1, Number.MAX_SAFE_INTEGER),
   text: fc.constantFrom('', 'solved', 'original', '__proto__', '\n', '\uD800', '<img src=x>', '\nx: /lab/#x'),
   other: fc.constantFrom<unknown>(null, true, [], {}, [null], { at: 1 }, 'x'.repeat(100_000)),
 });
 type Extreme = typeof extreme extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** Replaces one part of plain data, which the numbers choose, usually by one of the same type. */
+/** Replaces the value at a path of child indexes, usually with one of the same type. */
 function replaceIn(data: unknown, [first, ...rest]: readonly number[], by: Extreme): unknown {
   if (typeof data === 'number') return by.number;
   if (typeof data === 'string') return by.text;
@@ -91,8 +94,8 @@ function replaceIn(data: unknown, [first, ...rest]: readonly number[], by: Extre
 
 const path = fc.array(fc.nat(20), { minLength: 2, maxLength: 12, size: 'max' });
 
-/** The page works, the learner can type, and a file has all of it. */
-function expectUsable(storage: Storage): void {
+/** The page renders, the learner can type, and an export contains the edit. */
+function expectUsable(storage: KeyValueStorage): void {
   show(storage);
   open(storage).save(subject, stub, { '/e.ts': 'typed later' }, { what: 'edited' });
   show(storage);
@@ -128,8 +131,8 @@ describe('a page stays usable, and its work can be exported,', () => {
     open(storage).importProgress(JSON.stringify(work()));
     const items = Object.entries(itemsOf(storage));
     fc.assert(
-      fc.property(fc.nat(items.length - 1), path, extreme, (nth, path, value) => {
-        const [key, text] = items[nth]!;
+      fc.property(fc.nat(items.length - 1), path, extreme, (index, path, value) => {
+        const [key, text] = items[index]!;
         const stored = JSON.stringify(replaceIn(JSON.parse(text), path, value));
         expectUsable(memoryStorage({ ...Object.fromEntries(items), [key]: stored }));
       }),
@@ -137,7 +140,7 @@ describe('a page stays usable, and its work can be exported,', () => {
     );
   });
 
-  it('after an early edition has imported a time that no calendar has', () => {
+  it('after an early version imported an out-of-range timestamp', () => {
     const at = Number.MAX_SAFE_INTEGER;
     const keys = (name: string) => `lockstep:v2:${name}@${at.toString(36)}-import`;
     const theirs = { what: 'imported', files: { '/e.ts': 'theirs' }, at };
@@ -154,9 +157,9 @@ describe('a page stays usable, and its work can be exported,', () => {
   });
 });
 
-it('a file with such a time is refused', () => {
+it('a file with an out-of-range timestamp is rejected', () => {
   const file = work();
-  for (const at of [lastTime + 1, Number.MAX_SAFE_INTEGER, 1e300]) {
+  for (const at of [maxTimestamp + 1, Number.MAX_SAFE_INTEGER, 1e300]) {
     const { sentence } = open(memoryStorage()).importProgress(
       JSON.stringify({ ...file, predictions: { 'c/l#q': { answer: 'yes', at } } }),
     );

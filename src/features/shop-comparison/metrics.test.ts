@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runShop, type ShopRun } from '../../systems/shop/run.ts';
 import { allShops } from '../../systems/shop/shops.ts';
-import { measures } from './measures.ts';
+import { shopMetrics } from './metrics.ts';
 import { faultIds, switchesOf, type FaultId } from './comparison-state.ts';
 
 const settings: readonly (readonly FaultId[])[] = [[], ...faultIds.map((fault) => [fault]), faultIds];
@@ -13,7 +13,7 @@ const runs = allShops.flatMap((shop) =>
   })),
 );
 
-/** Counts again from the data on disk, without any code that the table uses. */
+/** An independent oracle: counts the disk writes without using the table's code. */
 function written({ trace }: ShopRun, key: string): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   for (const event of trace.events) {
@@ -25,41 +25,42 @@ function written({ trace }: ShopRun, key: string): ReadonlyMap<number, number> {
 }
 
 const paidIn = ({ trace }: ShopRun): ReadonlySet<number> => {
-  const asked = new Map<string, number>();
+  const payments = new Map<string, number>();
   const paid = new Set<number>();
   for (const event of trace.events) {
     if (event.kind !== 'invoke' && event.kind !== 'return') continue;
     const key = `${event.node} ${event.request}`;
     if (event.kind === 'invoke') {
       const command = event.command as { readonly kind: string; readonly order: number };
-      if (command.kind === 'pay-order') asked.set(key, command.order);
-    } else if ((event.reply as { readonly kind: string }).kind === 'done' && asked.has(key)) {
-      paid.add(asked.get(key)!);
+      if (command.kind === 'pay-order') payments.set(key, command.order);
+    } else if ((event.reply as { readonly kind: string }).kind === 'done' && payments.has(key)) {
+      paid.add(payments.get(key)!);
     }
   }
   return paid;
 };
 
-const answerTo = (asks: string, run: ShopRun) => measures.find((each) => each.asks === asks)!.answer(run);
+const measurementOf = (label: string, run: ShopRun) =>
+  shopMetrics.find((each) => each.label === label)!.compute(run);
 
 describe.each(runs)('the table is right about $name', ({ run }) => {
   it('for orders that were shipped and billed', () => {
     const [parcels, invoices, paid] = [written(run, 'parcels'), written(run, 'invoices'), paidIn(run)];
     const done = [...paid].filter((order) => parcels.has(order) && invoices.has(order));
-    expect(answerTo('Paid orders that were shipped and billed', run)).toEqual({
+    expect(measurementOf('Paid orders that were shipped and billed', run)).toEqual({
       text: `${done.length} of ${paid.size}`,
       isBad: done.length < paid.size,
     });
   });
 
   it('for orders that were shipped or billed twice', () => {
-    const counts = [written(run, 'parcels'), written(run, 'invoices')].flatMap((deeds) => [...deeds]);
+    const counts = [written(run, 'parcels'), written(run, 'invoices')].flatMap((writes) => [...writes]);
     const twice = new Set(counts.filter(([, times]) => times > 1).map(([order]) => order));
-    const { text } = answerTo('Shipped or billed twice', run);
+    const { text } = measurementOf('Shipped or billed twice', run);
     expect(text.match(/\d+/g)?.map(Number) ?? []).toEqual([...twice].sort((a, b) => a - b));
   });
 
-  it('for the longest wait for an answer', () => {
+  it('for the longest response time', () => {
     const waits = run.trace.events.flatMap((event, index) => {
       if (event.kind !== 'invoke') return [];
       const end = run.trace.events
@@ -68,7 +69,7 @@ describe.each(runs)('the table is right about $name', ({ run }) => {
       return [end ? end.at - event.at : Infinity];
     });
     const longest = Math.max(...waits);
-    expect(answerTo('Longest response time', run).text).toBe(
+    expect(measurementOf('Longest response time', run).text).toBe(
       longest === Infinity ? 'forever' : `${longest} ms`,
     );
   });
@@ -86,20 +87,23 @@ describe('a fault', () => {
 });
 
 describe('the causes of deletions', () => {
-  const told = (name: string) =>
-    answerTo('Deletions with a recorded cause', runs.find(({ run }) => run.architecture.name === name)!.run);
+  const causes = (name: string) =>
+    measurementOf(
+      'Deletions with a recorded cause',
+      runs.find(({ run }) => run.architecture.name === name)!.run,
+    );
 
   it('are lost if only the row is stored, and known if the event or the request is', () => {
-    expect(told('notification')).toEqual({ text: '0 of 2', isBad: true });
-    expect(told('event-sourcing')).toEqual({ text: '2 of 2', detail: 'users: events', isBad: false });
-    expect(told('command-sourcing')).toEqual({ text: '2 of 2', detail: 'users: journal', isBad: false });
+    expect(causes('notification')).toEqual({ text: '0 of 2', isBad: true });
+    expect(causes('event-sourcing')).toEqual({ text: '2 of 2', detail: 'users: events', isBad: false });
+    expect(causes('command-sourcing')).toEqual({ text: '2 of 2', detail: 'users: journal', isBad: false });
   });
 });
 
-describe('refused requests', () => {
+describe('rejected requests', () => {
   const kept = (name: string) => {
     const { run } = runs.find(({ run }) => run.architecture.name === name)!;
-    return answerTo('Rejected commands that were recorded', run).text;
+    return measurementOf('Rejected commands that were recorded', run).text;
   };
 
   it('appear only in the journal of commands', () => {

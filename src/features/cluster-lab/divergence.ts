@@ -1,0 +1,27 @@
+import { describeEvent } from '../../figures/describe-event.ts';
+import type { IndexedTrace } from '../../figures/trace-index.ts';
+import { sameState } from '../../systems/voting/index.ts';
+
+/** The first difference between the original run and a changed one. */
+export interface RunDivergence {
+  /** The index of the first event that differs. */
+  readonly event: number;
+  readonly sentence: string;
+}
+
+/**
+ * Returns null if the traces agree up to the end of the shorter one.
+ *
+ * @param from the number of leading events that are known to be equal
+ */
+export function findDivergence(first: IndexedTrace, second: IndexedTrace, from = 0): RunDivergence | null {
+  const [one, other] = [first.trace.events, second.trace.events];
+  const both = Math.min(one.length, other.length);
+  // `from` can come from a link, so it may be out of range.
+  let event = Math.min(from, both);
+  while (event < both && sameState(one[event], other[event])) event += 1;
+  if (event === both) return null;
+  const describe = (frames: IndexedTrace) =>
+    `${frames.trace.events[event]!.at} ms: ${describeEvent(frames, event)}`;
+  return { event, sentence: `Original run, ${describe(first)} Changed run, ${describe(second)}` };
+}

@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest';
+import type { Intervention, Recording } from '../../sim/index.ts';
+import { playheadAt } from '../../figures/playhead.ts';
+import {
+  applyAction,
+  completeSeek,
+  wouldFork,
+  keepShown,
+  showMoment,
+  openLab,
+  rerunWith,
+  scenarioOf,
+  showBranch,
+  openAt,
+  type ClusterLabState,
+} from './lab-state.ts';
+import { record, scenarioOf as read } from './testing.ts';
+
+const text = 'seed 3\nat 40ms client A sends x to n1\nat 400ms client A sends y to n1';
+const crash: Intervention = { kind: 'crash', node: 'n1' };
+const runOf = (lab: ClusterLabState): Recording => record(scenarioOf(lab));
+const at = (lab: ClusterLabState, time: number): ClusterLabState =>
+  showMoment(lab, playheadAt(runOf(lab), time));
+const doing = (lab: ClusterLabState, what: Intervention): ClusterLabState => {
+  const done = applyAction(lab, runOf(lab), [what]);
+  return completeSeek(done, runOf(done));
+};
+
+describe('the lab', () => {
+  it('amends the run if the learner acts at the latest moment that they have seen', () => {
+    const lab = doing(at(openLab(read(text)), 100), crash);
+    expect(lab.branches.kind).toBe('one');
+    expect(runOf(lab).trace.events[lab.moment.event - 1]).toMatchObject({ kind: 'crash', at: 100 });
+    // The client's second command is still scheduled.
+    expect(scenarioOf(lab).script.at(-1)).toMatchObject({ at: 400 });
+  });
+
+  it('opens at the given moment, once the run has reached it', () => {
+    const lab = openAt(read(text), 100);
+    expect(lab.moment.event).toBe(0);
+    const { moment } = completeSeek(lab, runOf(lab));
+    expect(moment).toEqual(playheadAt(runOf(lab), 100));
+  });
+
+  it('forks the run when the learner changes the past', () => {
+    const seen = at(at(openLab(read(text)), 300), 100);
+    expect(wouldFork(seen)).toBe(true);
+    const lab = doing(seen, crash);
+    expect(lab.branches).toMatchObject({ kind: 'two', shown: 'second', from: seen.moment });
+    expect(lab.branches.first).toEqual(read(text));
+    expect(wouldFork(lab)).toBe(false);
+    const [first, second] = ['first', 'second'].map((which) => record(lab.branches[which as 'first']));
+    const { event } = seen.moment;
+    expect(second!.trace.events.slice(0, event)).toEqual(first!.trace.events.slice(0, event));
+    expect(second!.trace.events[event]).toMatchObject({ kind: 'crash' });
+  });
+
+  it('lets the learner change the second branch, and go back in it', () => {
+    const forked = doing(at(at(openLab(read(text)), 300), 100), crash);
+    const more = doing(at(forked, 200), { kind: 'restart', node: 'n1' });
+    expect(more.branches).toMatchObject({ kind: 'two', from: { time: 100 } });
+    expect(runOf(more).trace.events[more.moment.event]!.at).toBeGreaterThanOrEqual(200);
+
+    // A change before the fork moves the fork there. A change after it does not move the fork.
+    const before = doing(at(more, 50), { kind: 'pause', node: 'n2' });
+    expect(before.branches).toMatchObject({ kind: 'two', from: { time: 50 } });
+    const behind = doing(at(at(more, 300), 150), { kind: 'pause', node: 'n2' });
+    expect(behind.branches).toMatchObject({ kind: 'two', from: { time: 100 } });
+    expect(behind.branches.first).toEqual(read(text));
+  });
+
+  it('shows the other branch at the same time, and can keep only one of them', () => {
+    const forked = at(doing(at(at(openLab(read(text)), 300), 100), crash), 180);
+    const first = showBranch(forked, 'first');
+    const there = completeSeek(first, runOf(first));
+    expect(there.moment.time).toBe(180);
+    expect(there.moment).toEqual(playheadAt(record(read(text)), 180));
+    expect(keepShown(there).branches).toEqual({ kind: 'one', first: read(text) });
+    expect(keepShown(forked).branches).toMatchObject({ kind: 'one', first: { script: { length: 2 } } });
+  });
+
+  it('runs the same script at the same times with another seed, and stays at its time', () => {
+    const lab = doing(at(openLab(read(text)), 100), crash);
+    const other = rerunWith(lab, { seed: 8 });
+    const there = completeSeek(other, runOf(other));
+    expect(there.moment.time).toBe(100);
+    expect(runOf(there).trace.events.find(({ kind }) => kind === 'crash')).toMatchObject({ at: 100 });
+  });
+
+  it('does not move until the run has reached the moment', () => {
+    const lab = applyAction(at(openLab(read(text)), 100), record(read(text)), [crash]);
+    expect(completeSeek(lab, record(scenarioOf(lab), 50))).toBe(lab);
+    expect(completeSeek(lab, record(scenarioOf(lab), 100)).pendingSeek).toBeNull();
+  });
+
+  it.each<Intervention>([
+    { kind: 'restart', node: 'n1' },
+    { kind: 'fire', node: 'n2', timer: 'patience' },
+    { kind: 'request', client: 'B', to: 'n2', command: 'z' },
+    { kind: 'partition', groups: [['n1'], ['n2', 'n3']] },
+    { kind: 'pause', node: 'n3' },
+    { kind: 'network', faults: { loss: 0.5 } },
+    { kind: 'lose', from: 'n1', to: 'n2', nth: 9_999 },
+  ])('moves to just after the action: %j', (what) => {
+    const before = at(openLab(read(text)), 100);
+    const lab = doing(before, what);
+    const { events } = runOf(lab).trace;
+    const made = events.slice(before.moment.event, lab.moment.event);
+    expect(made.every((event) => event.at === 100)).toBe(true);
+    expect(made.length > 0).toBe(!['restart', 'fire', 'lose'].includes(what.kind));
+    expect(events[lab.moment.event]!.at).toBeGreaterThanOrEqual(100);
+  });
+});

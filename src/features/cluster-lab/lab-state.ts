@@ -1,0 +1,165 @@
+import { startOfRun, playheadAfter, playheadAt, type Playhead } from '../../figures/playhead.ts';
+import type { Intervention, Recording, Scenario, Time } from '../../sim/index.ts';
+import { afterAction, roundUpToStep } from './moment.ts';
+import { amendScenario, branchScenario, withTimesOnly } from './edit-script.ts';
+
+/**
+ * The state of the cluster lab: one run, or two branches that diverge at some moment, and the moment that is
+ * shown.
+ */
+export interface ClusterLabState {
+  readonly branches: LabBranches;
+  readonly moment: Playhead;
+  /** How many events of the shown run the learner has seen. An action before that point forks the run. */
+  readonly seen: number;
+  /** Where to go as soon as the new run gets there, or null. */
+  readonly pendingSeek: SeekTarget | null;
+}
+
+export type LabBranches = SingleBranch | ForkedBranches;
+
+export interface SingleBranch {
+  readonly kind: 'one';
+  readonly first: Scenario;
+}
+
+export interface ForkedBranches {
+  readonly kind: 'two';
+  readonly first: Scenario;
+  readonly second: Scenario;
+  /** The moment at which the branches diverge. */
+  readonly from: Playhead;
+  readonly shown: BranchName;
+}
+
+export type BranchName = 'first' | 'second';
+
+export type SeekTarget =
+  | { readonly to: 'time'; readonly time: Time }
+  /** After this many events, and not before `time`. */
+  | { readonly to: 'event'; readonly event: number; readonly time: Time }
+  /** Immediately after the learner's last action. */
+  | { readonly to: 'action'; readonly what: Intervention };
+
+export const shownBranchOf = ({ branches }: ClusterLabState): BranchName =>
+  branches.kind === 'two' ? branches.shown : 'first';
+
+export const scenarioOf = ({ branches }: ClusterLabState): Scenario =>
+  branches.kind === 'two' ? branches[branches.shown] : branches.first;
+
+export function openLab(first: Scenario, moment: Playhead = startOfRun): ClusterLabState {
+  return { branches: { kind: 'one', first }, moment, seen: moment.event, pendingSeek: null };
+}
+
+/** Opens a scenario, and shows a time as soon as the run has reached it. */
+export const openAt = (first: Scenario, time: Time): ClusterLabState => ({
+  ...openLab(first),
+  pendingSeek: { to: 'time', time },
+});
+
+/** Shows a moment of the current run. */
+export const showMoment = (lab: ClusterLabState, moment: Playhead): ClusterLabState => ({
+  ...lab,
+  moment,
+  seen: Math.max(lab.seen, moment.event),
+  pendingSeek: null,
+});
+
+/** Moves to the pending seek target if the run has reached it. Otherwise, returns `lab` unchanged. */
+export function completeSeek(lab: ClusterLabState, recording: Recording): ClusterLabState {
+  const { pendingSeek, moment } = lab;
+  if (pendingSeek === null || !reaches(recording, pendingSeek, moment)) return lab;
+  switch (pendingSeek.to) {
+    case 'time':
+      return showMoment(lab, playheadAt(recording, pendingSeek.time));
+    case 'event':
+      return showMoment(lab, notBefore(playheadAfter(recording, pendingSeek.event), pendingSeek.time));
+    case 'action':
+      return showMoment(lab, afterAction(recording, moment, pendingSeek.what));
+  }
+}
+
+const notBefore = (moment: Playhead, time: Time): Playhead => ({
+  ...moment,
+  time: Math.max(moment.time, time),
+});
+
+export function reaches(
+  { trace, until, halted }: Recording,
+  pendingSeek: SeekTarget,
+  moment: Playhead,
+): boolean {
+  if (halted) return true;
+  switch (pendingSeek.to) {
+    case 'time':
+      return until >= pendingSeek.time;
+    case 'event':
+      return trace.events.length >= pendingSeek.event && until >= pendingSeek.time;
+    case 'action':
+      return until >= moment.time && trace.events.length >= moment.event;
+  }
+}
+
+/** Whether an action now would fork the run. */
+export const wouldFork = ({ moment, seen }: ClusterLabState): boolean => moment.event < seen;
+
+/** Changes the shown run at the shown moment, with one intervention or several of the same kind. */
+export function applyAction(
+  lab: ClusterLabState,
+  recording: Recording,
+  interventions: readonly Intervention[],
+): ClusterLabState {
+  const moment = roundUpToStep(recording, lab.moment);
+  const point = { scenario: scenarioOf(lab), recording, moment };
+  const branches = wouldFork(lab)
+    ? fork(lab.branches, branchScenario(point, interventions), moment)
+    : replaceShown(lab.branches, amendScenario(point, interventions));
+  return { branches, moment, seen: moment.event, pendingSeek: { to: 'action', what: interventions[0]! } };
+}
+
+/** Keeps the first branch, and replaces the second. They diverge at the earliest moment that was changed. */
+function fork(branches: LabBranches, second: Scenario, moment: Playhead): LabBranches {
+  const from =
+    branches.kind === 'two' && branches.shown === 'second' ? earlier(branches.from, moment) : moment;
+  return { kind: 'two', first: branches.first, second, from, shown: 'second' };
+}
+
+const earlier = (one: Playhead, other: Playhead): Playhead => (other.event < one.event ? other : one);
+
+const replaceShown = (branches: LabBranches, scenario: Scenario): LabBranches =>
+  branches.kind === 'one' ? { kind: 'one', first: scenario } : { ...branches, [branches.shown]: scenario };
+
+/** Switches to a branch, at the same simulated time. */
+export const showBranch = (lab: ClusterLabState, which: BranchName): ClusterLabState =>
+  lab.branches.kind === 'one' || lab.branches.shown === which
+    ? lab
+    : {
+        ...lab,
+        branches: { ...lab.branches, shown: which },
+        seen: lab.branches.from.event,
+        pendingSeek: { to: 'time', time: lab.moment.time },
+      };
+
+/** Discards the branch that isn't shown. */
+export const keepShown = (lab: ClusterLabState): ClusterLabState => ({
+  ...lab,
+  branches: { kind: 'one', first: scenarioOf(lab) },
+});
+
+/** Opens another run at the same time. */
+export const reopen = (lab: ClusterLabState, scenario: Scenario): ClusterLabState => ({
+  ...openLab(scenario),
+  pendingSeek: { to: 'time', time: lab.moment.time },
+});
+
+/**
+ * Reruns the script with different nodes, seed or rules. Its lines keep only their times, because the events
+ * will differ.
+ */
+export const rerunWith = (
+  lab: ClusterLabState,
+  change: Partial<Omit<Scenario, 'script'>>,
+): ClusterLabState => {
+  const scenario = scenarioOf(lab);
+  return reopen(lab, { ...scenario, ...change, script: withTimesOnly(scenario.script) });
+};

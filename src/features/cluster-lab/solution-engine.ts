@@ -1,0 +1,129 @@
+import { printScenario, type StepMark, type Recording, type Scenario, type Time } from '../../sim/index.ts';
+import { traceBounds } from '../../sim/trace/read.ts';
+import {
+  exitedEarlyMessage,
+  parseTrace,
+  runInSandbox,
+  type SolutionSources,
+  type RunProgram,
+  type SandboxResult,
+} from '../exercise/run-in-sandbox.ts';
+import type { SimulationEngine, EngineListener, SliceScheduler } from './engine.ts';
+import { createInvariantMonitor } from './invariant-monitor.ts';
+
+const nodeFile = '/raft-node.ts';
+
+/**
+ * Generates the sandbox's entry file, which runs the learner's Raft server on every node and reports the
+ * recording. It yields regularly, so that a long run isn't mistaken for an infinite loop.
+ */
+const entrySource = (scenario: Scenario, until: Time): string => `
+import { tell } from '#course/page';
+import { parseScenario, watchScenario } from '#course/sim';
+import { raftSystem } from '#course/raft';
+import * as own from '.${nodeFile}';
+
+const { scenario, until } = ${JSON.stringify({ scenario: printScenario(scenario), until })};
+const { raftNode } = own;
+if (typeof raftNode?.step !== 'function' || typeof raftNode.init !== 'function')
+  throw new Error('This file doesn’t export a raftNode with init and step. Add: export const raftNode = { init, step };');
+const system = { ...raftSystem(), program: () => raftNode };
+const watched = watchScenario(system, parseScenario(scenario, system), ${traceBounds.events});
+let left = ${stepsPerYield};
+while (!watched.goOn(until, () => --left <= 0)) {
+  left = ${stepsPerYield};
+  await new Promise((resolve) => setTimeout(resolve));
+}
+tell(watched.recording());
+`;
+
+/** The number of simulation steps between two yields. */
+const stepsPerYield = 200;
+
+/**
+ * How far past the requested time a run goes, in simulated milliseconds, because extending a run means
+ * restarting it.
+ */
+const lookaheadMs = 1_500;
+
+/**
+ * An engine that runs scenarios with the learner's Raft server, in the sandbox.
+ *
+ * @param load returns the server's source and its dependencies
+ */
+export function createSolutionEngine(
+  load: () => Promise<SolutionSources>,
+  run: RunProgram,
+  onRun: EngineListener,
+  scheduler: SliceScheduler,
+): SimulationEngine {
+  let current: { readonly scenario: Scenario; readonly until: Time } | undefined;
+  let stop = () => {};
+
+  function start(scenario: Scenario, until: Time): void {
+    const fail = (message: string) => onRun({ scenario, sentence: message });
+    let isStopped = false;
+    stop = () => (isStopped = true);
+    load().then(
+      (solutions) => isStopped || begin(solutions, scenario, until, fail),
+      (error: Error) => isStopped || fail(error.message),
+    );
+  }
+
+  function begin(
+    solutions: SolutionSources,
+    scenario: Scenario,
+    until: Time,
+    fail: (message: string) => void,
+  ): void {
+    let recording: Recording | undefined;
+    const onResult = (result: SandboxResult) => (recording = parseRecording(result, until));
+    stop = runInSandbox(solutions, entrySource(scenario, until), run, onResult, (message) => {
+      stop = () => {};
+      if (message === undefined && recording) checkInvariants(scenario, recording);
+      else fail(message ?? exitedEarlyMessage);
+    });
+  }
+
+  function checkInvariants(scenario: Scenario, recording: Recording): void {
+    const monitor = createInvariantMonitor();
+    const checkInvariants = () => {
+      const began = scheduler.now();
+      const done = monitor.check(recording.trace, () => scheduler.now() - began > 8);
+      if (done) return onRun({ scenario, recording, judged: monitor.statuses(), running: false });
+      stop = scheduler.schedule(checkInvariants);
+    };
+    checkInvariants();
+  }
+
+  return {
+    runUntil(scenario, until) {
+      if (current?.scenario === scenario && current.until >= until) return;
+      stop();
+      current = { scenario, until: until + lookaheadMs };
+      start(scenario, current.until);
+    },
+    close: () => stop(),
+  };
+}
+
+/** Validates a recording. The learner's code runs in the same worker, so the result is untrusted. */
+function parseRecording({ marks, halted, ...result }: SandboxResult, until: Time): Recording | undefined {
+  const trace = parseTrace(result['trace']);
+  if (!trace) return undefined;
+  const events = trace.events.length;
+  const ends = halted === true || trace.omitted > 0;
+  return {
+    trace,
+    marks: isMarks(marks) ? marks.filter((mark) => mark.events <= events) : [{ at: 0, events: 0 }],
+    until: ends ? (trace.events.at(-1)?.at ?? 0) : until,
+    halted: ends,
+  };
+}
+
+const isMarks = (value: unknown): value is readonly StepMark[] =>
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every(
+    (mark: Partial<StepMark> | null) => typeof mark?.at === 'number' && typeof mark.events === 'number',
+  );

@@ -1,0 +1,79 @@
+import { explainFailure } from '../../grading/verdict/explain-failure.ts';
+import type { Verdict } from '../../grading/verdict/verdict.ts';
+import { hash32 } from '../../lib/data/fnv1a.ts';
+
+/** A stored verdict. The field names and values are part of the progress file format. */
+export interface StoredVerdict {
+  readonly verdict: Verdict;
+  /** When it was recorded, in milliseconds since 1970. */
+  readonly at: number;
+  /**
+   * The suite's fingerprint (`ExerciseSource.suite`). Absent for the CLI and for early versions of the
+   * course.
+   */
+  readonly suite?: string;
+  /** The hash of the graded code (`hashOfText`). Absent in the same cases. */
+  readonly text?: string;
+  /** Set if the exercise was solved earlier: with different code, or with this code and an earlier suite. */
+  readonly solvedBefore?: 'another answer' | 'an earlier suite';
+}
+
+/** A solved exercise stays solved, even if a later check fails. */
+export const isSolved = (graded: StoredVerdict | undefined): boolean =>
+  graded?.verdict.outcome === 'solved' || graded?.solvedBefore !== undefined;
+
+export const hashOfText = (text: string): string => hash32(text).toString(36);
+
+/**
+ * Whether a record shows that this code solved the exercise. The history isn't enough, because a later check
+ * relabels the version.
+ */
+export const hasAccepted = (graded: StoredVerdict | undefined, text: string): boolean =>
+  graded?.text === hashOfText(text) &&
+  (graded.verdict.outcome === 'solved' || graded.solvedBefore === 'an earlier suite');
+
+/** The suite's fingerprint and the code that a verdict is for. */
+export interface VerdictInputs {
+  readonly suite: string;
+  readonly answer: string;
+}
+
+/**
+ * Builds the record for a new verdict, carrying over that the exercise was solved.
+ *
+ * @param before the previous record
+ * @param by absent for the CLI
+ * @param wasAccepted whether the same code once solved the exercise
+ */
+export function toStoredVerdict(
+  before: StoredVerdict | undefined,
+  verdict: Verdict,
+  at: number,
+  by?: VerdictInputs,
+  wasAccepted = false,
+): StoredVerdict {
+  const mark = by && { suite: by.suite, text: hashOfText(by.answer) };
+  const graded = { verdict: compactVerdict(verdict), at, ...mark };
+  // The type check finishes after the tests, and can correct the verdict for the same code.
+  const isCorrection = mark && before?.suite === mark.suite && before.text === mark.text;
+  if (verdict.outcome === 'solved' || !(isCorrection ? before.solvedBefore : isSolved(before))) return graded;
+  const isStricter =
+    (wasAccepted || (by && hasAccepted(before, by.answer))) &&
+    (!by || before!.suite !== by.suite || before!.solvedBefore === 'an earlier suite');
+  return { ...graded, solvedBefore: isStricter ? 'an earlier suite' : 'another answer' };
+}
+
+/**
+ * Shrinks a verdict for storage. Only the first failed test keeps its recorded calls, for the figure. The
+ * others keep their explanation as text.
+ */
+export function compactVerdict(verdict: Verdict): Verdict {
+  const first = verdict.tests.find(({ failure }) => failure?.calls);
+  const tests = verdict.tests.map((test) => {
+    if (test === first || !test.failure?.calls) return test;
+    const { calls: _, differences: _differences, moreDifferences: _more, ...failure } = test.failure;
+    // A name with a space marks the message as a complete sentence. This value is stored.
+    return { ...test, failure: { ...failure, name: 'Told call', message: explainFailure(test.failure) } };
+  });
+  return { ...verdict, tests };
+}
