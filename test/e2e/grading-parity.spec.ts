@@ -89,9 +89,9 @@ async function bundleGrader(): Promise<Record<string, string>> {
           const { verdict, stop } = runner.grade(request);
           return { ...joinTypes(verdict, types.then((found) => found[path]), request.answer), stop };
         };
-        const memory = { readPlain: () => null, writePlain() {} };
+        const cache = { readPlain: () => null, writePlain() {} };
         window.gradeSubmission = ({ files, parts, ...request }) => {
-          const grader = { grade, load: async (exercise) => files[exercise], memory };
+          const grader = { grade, load: async (exercise) => files[exercise], cache };
           return gradeWithDependencies(request, files[request.exercise], parts, grader).typed;
         };`,
       resolveDir: root,
