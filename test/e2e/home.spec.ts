@@ -5,17 +5,22 @@ import { expect, rendered, smoke, test } from './support/fixtures.ts';
 
 const intro = (page: Page) => page.getByRole('region', { name: 'Interactive introduction' });
 const firstButton = (page: Page, name: RegExp) => page.getByRole('button', { name }).first();
-const focusedButtonText = (page: Page) =>
-  page.evaluate(() => (document.activeElement?.matches('button') ? document.activeElement.textContent : ''));
 
 const inputMethods = {
   mouse: (page: Page, name: RegExp) => firstButton(page, name).click(),
   touch: (page: Page, name: RegExp) => firstButton(page, name).tap(),
   async keyboard(page: Page, name: RegExp) {
-    await expect(firstButton(page, name)).toBeEnabled();
-    for (let tabs = 0; tabs < 30 && !name.test(await focusedButtonText(page)); tabs++)
-      await page.keyboard.press('Tab');
-    expect(await focusedButtonText(page)).toMatch(name);
+    const target = firstButton(page, name);
+    await expect(target).toBeEnabled();
+    // Some buttons, such as Crash, come before the one that has the focus.
+    const nextKey = () =>
+      target.evaluate((button) => {
+        const position = document.activeElement!.compareDocumentPosition(button);
+        if (position === 0) return undefined;
+        return position & Node.DOCUMENT_POSITION_PRECEDING ? 'Shift+Tab' : 'Tab';
+      });
+    for (let tabs = 0, key; tabs < 30 && (key = await nextKey()); tabs++) await page.keyboard.press(key);
+    await expect(target).toBeFocused();
     await page.keyboard.press('Enter');
   },
 };
@@ -66,7 +71,6 @@ for (const [method, activate] of Object.entries(inputMethods))
       await expect(headline).toHaveText('Your bank never pays twice.');
       await expect(intro(page).getByRole('link', { name: /^Next/ })).toBeVisible();
       expect(await axeViolations(page, 'main')).toEqual([]);
-      if (!isPhone) return;
       await press(/crashing the bank/, /^Deliver/, /^Lose/, /^Crash/, /^Deliver/);
       await expect(headline).toHaveText('The bank has paid twice.');
     });

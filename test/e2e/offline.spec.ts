@@ -3,8 +3,8 @@ import { appendFileSync, cpSync, mkdtempSync, renameSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { serveFolder } from '../../scripts/serve-folder.ts';
-import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
-import { isScenario } from '../../src/grading/verdict/answer-file.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { writeServiceWorker } from '../../src/plugins/offline.ts';
@@ -19,7 +19,14 @@ import {
 } from './support/actions.ts';
 import { test as base, expect, smoke } from './support/fixtures.ts';
 import { titleOf } from './support/lessons.ts';
-import { button, exerciseCard, liveExample, searchBox, searchResults } from './support/locators.ts';
+import {
+  button,
+  consoleOutput,
+  exerciseCard,
+  liveExample,
+  searchBox,
+  searchResults,
+} from './support/locators.ts';
 import { basePath, buildFolder, exercisePath, filesIn, lessonPath } from './support/paths.ts';
 
 const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
@@ -55,8 +62,10 @@ async function deployLesson({ folder }: Deployment, visitor: Page) {
   const needed = new Set(['404.html', 'index.html', 'manifest.webmanifest', `${lesson}index.html`]);
   visitor.on('request', (request) => needed.add(request.url().slice(origin.length)));
   await visitor.goto(origin + lesson);
-  await loadEditor(liveExample(visitor));
-  await expect(liveExample(visitor)).not.toContainText('Running…');
+  // An edit loads more scripts, the last of which try to start the type checker.
+  await replaceCode(await loadEditor(liveExample(visitor)), 'console.log("edited", 1);');
+  await expect(consoleOutput(liveExample(visitor))).toContainText('edited 1');
+  await expect(liveExample(visitor)).toContainText('The types were not checked.');
   await visitor.close();
   for (const file of filesIn(buildFolder))
     if (needed.has(file) || /^img\/|lockstep-offline/.test(file))
@@ -64,8 +73,11 @@ async function deployLesson({ folder }: Deployment, visitor: Page) {
   await writeServiceWorker(folder);
 }
 
+/** Caching the whole site is slow on a busy machine, so only the test's timeout limits this. */
 const waitUntilCached = (page: Page) =>
-  page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', undefined, {
+    timeout: 0,
+  });
 const updateNotice = (page: Page) => page.getByRole('complementary', { name: 'A new version of the course' });
 /** The page's HTML as the worker or the server sends it. */
 const servedHtml = (page: Page) =>
@@ -105,13 +117,13 @@ test(
     expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
 
     site.stop();
-    await solve(page, readSolution(firstExercise.id, root));
+    await solve(page, readReferenceSolution(firstExercise.id, root));
     await page.goto(lessonPath(lastExercise.lesson!));
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(titleOf(lastExercise.lesson!));
     await searchBox(page).fill(firstExercise.title);
     await expect(searchResults(page).first()).toBeVisible();
     await page.goto(exercisePath(lastExercise.id));
-    await solve(page, readSolution(lastExercise.id, root));
+    await solve(page, readReferenceSolution(lastExercise.id, root));
     await page.goto(lesson.replace(/\/$/, ''));
     await expect(exerciseCard(page, firstExercise.title)).toBeVisible();
     await page.goto('never-written/');
