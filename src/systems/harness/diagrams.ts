@@ -4,7 +4,7 @@ import { runScenario, type Scenario, type System, type Trace } from '../../sim/i
 import { receiverSolution } from '../ordering/index.ts';
 import { replicas, sequencedCounter } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
-import type { ExerciseSystem, SolutionExports } from './exercise-system.ts';
+import type { ExerciseSystem, LearnerExports } from './exercise-system.ts';
 import { isUnfinished, withResultDiagnostics, withReference } from './reference-fallback.ts';
 import { clusterOf } from './raft/cluster.ts';
 import { deliveryOrderViolation } from './total-ordering/sequenced-system.ts';
@@ -40,7 +40,7 @@ export interface DiagramRun {
  */
 export function runInDiagram(
   exercise: string,
-  learnerExports: SolutionExports,
+  learnerExports: LearnerExports,
   scenario: Scenario,
 ): DiagramRun {
   const unfinished = new Set<string>();

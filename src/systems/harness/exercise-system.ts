@@ -1,7 +1,7 @@
 import type { NodeId, System } from '../../sim/index.ts';
 
 /** What a learner's file exports, by name. */
-export type SolutionExports = Readonly<Record<string, unknown>>;
+export type LearnerExports = Readonly<Record<string, unknown>>;
 
 /** An `ExerciseSystem` with the ID of its exercise, as listed in the registry. */
 export interface RegisteredSystem extends ExerciseSystem {
@@ -33,7 +33,7 @@ export interface ExerciseSystem {
    * Builds the system. A function that the solution doesn't export, or that still calls `unfinished`, falls
    * back to the reference. `onFallback` receives its name the first time that happens.
    */
-  build(learnerExports: SolutionExports, onFallback: (name: string) => void): System;
+  build(learnerExports: LearnerExports, onFallback: (name: string) => void): System;
 }
 
 /** A fault that the learner can toggle in an exercise's simulation. */

@@ -24,13 +24,13 @@ export {
   /** @deprecated Use `ReferenceMismatch`. */
   type ReferenceMismatch as WrongCall,
 } from './reference-fallback.ts';
-import type { SolutionExports, RegisteredSystem } from './exercise-system.ts';
+import type { LearnerExports, RegisteredSystem } from './exercise-system.ts';
 import { systems } from './registry.generated.ts';
 
 export type {
-  SolutionExports,
-  /** @deprecated Use `SolutionExports`. */
-  SolutionExports as Exports,
+  LearnerExports,
+  /** @deprecated Use `LearnerExports`. */
+  LearnerExports as Exports,
   FaultToggle,
   /** @deprecated Use `FaultToggle`. */
   FaultToggle as FaultSwitch,
@@ -87,11 +87,11 @@ export const scenarioOf = ({ scenario, faults }: RegisteredSystem, on: readonly 
  */
 export const systemWith = (
   { build }: RegisteredSystem,
-  own: SolutionExports,
+  own: LearnerExports,
   lent: (name: string) => void,
 ): System => withResultDiagnostics(build(own, lent));
 
-export interface SolutionRun {
+export interface SolutionScenarioRun {
   readonly trace: Trace;
   readonly judgement: CheckResult<RunViolation>;
   /** The functions that fell back to the reference, because the solution doesn't implement them yet. */
@@ -99,7 +99,7 @@ export interface SolutionRun {
 }
 
 /** Runs a scenario with a learner's solution, or with the reference if `own` is empty. */
-export function runAnswer(exercise: string, own: SolutionExports, scenario: string): SolutionRun {
+export function runAnswer(exercise: string, own: LearnerExports, scenario: string): SolutionScenarioRun {
   const lent: string[] = [];
   const system = systemWith(exerciseSystemOf(exercise), own, (name) => lent.push(name));
   const { trace, judgement } = runScenario(system, parseScenario(scenario, system));
@@ -110,7 +110,7 @@ export function runAnswer(exercise: string, own: SolutionExports, scenario: stri
  * Runs the scenario without faults, and stops at the first call to an unimplemented function. If only the
  * default faults lead to such a call, returns the run with those faults instead.
  */
-export function runWithoutFaults(exercise: string, own: SolutionExports): SolutionRun {
+export function runWithoutFaults(exercise: string, own: LearnerExports): SolutionScenarioRun {
   const system = exerciseSystemOf(exercise);
   const faultFree = runUntilUnimplemented(system, own, scenarioOf(system, []));
   if (faultFree.lent.length > 0 || faultFree.judgement.kind !== 'kept') return faultFree;
@@ -120,9 +120,9 @@ export function runWithoutFaults(exercise: string, own: SolutionExports): Soluti
 
 function runUntilUnimplemented(
   own: RegisteredSystem,
-  answer: SolutionExports,
+  answer: LearnerExports,
   scenario: string,
-): SolutionRun {
+): SolutionScenarioRun {
   const missing: string[] = [];
   try {
     const system = systemWith(own, answer, (name) => {
@@ -150,7 +150,7 @@ export const defaultScenarioOf = (system: RegisteredSystem): string =>
   );
 
 /** A failing run, shrunk to a minimal one that violates the same property. */
-export interface ShortestRun extends SolutionRun {
+export interface ShortestRun extends SolutionScenarioRun {
   /** The steps that cause the failure: one sentence per script line. */
   readonly causes: readonly string[];
   /** The text of its scenario. */
@@ -167,7 +167,7 @@ const maxShrinkRuns = 200;
  */
 export function* shrinkSolutionRun(
   exercise: string,
-  own: SolutionExports,
+  own: LearnerExports,
   scenario: string,
 ): Steps<ShortestRun | null> {
   const lent: string[] = [];
@@ -200,8 +200,8 @@ export {
 };
 
 export type {
-  /** @deprecated Use `SolutionRun`. */
-  SolutionRun as AnswerRun,
+  /** @deprecated Use `SolutionScenarioRun`. */
+  SolutionScenarioRun as AnswerRun,
 };
 
 export {

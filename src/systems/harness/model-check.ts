@@ -10,7 +10,7 @@ import { runToCompletion, type Script, type Steps, type Time, type Trace } from 
 import { modelCheckSpecs } from './registry.generated.ts';
 import { onlyOnce } from './reference-fallback.ts';
 import type { ModelInstance, ModelCheckSpec } from './model-spec.ts';
-import type { SolutionExports } from './exercise-system.ts';
+import type { LearnerExports } from './exercise-system.ts';
 import { replayScript, replayPath } from './replay.ts';
 import { catchLearnerErrors } from './catch-learner-errors.ts';
 
@@ -69,18 +69,18 @@ function specOf(exercise: string): ModelCheckSpec {
  *
  * @throws Error if the exercise has no `model-check.ts`
  */
-export const modelCheck = (exercise: string, own: SolutionExports): ModelCheckResult =>
+export const modelCheck = (exercise: string, own: LearnerExports): ModelCheckResult =>
   runToCompletion(modelCheckInSteps(exercise, own));
 
 /** Replays a counterexample against a solution, which can differ from the one that produced it. */
 export const replayCounterexample = (
   exercise: string,
-  own: SolutionExports,
+  own: LearnerExports,
   { world, script, until }: CounterexamplePath,
 ): Trace => replayScript(specOf(exercise).worlds(own, () => {})[world]!.nodes, script, until).trace;
 
 /** `modelCheck` as a generator that yields regularly, for a thread that must stay responsive. */
-export function* modelCheckInSteps(exercise: string, own: SolutionExports): Steps<ModelCheckResult> {
+export function* modelCheckInSteps(exercise: string, own: LearnerExports): Steps<ModelCheckResult> {
   const { of, within, worlds } = specOf(exercise);
   const lent: string[] = [];
   let situations = 0;

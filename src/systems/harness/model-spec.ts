@@ -1,5 +1,5 @@
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
-import type { SolutionExports } from './exercise-system.ts';
+import type { LearnerExports } from './exercise-system.ts';
 
 export type { GlobalState };
 
@@ -22,7 +22,7 @@ export interface ExerciseModelCheck {
    * Builds the models, smallest first. Each one's `broken` returns a violation message: “n1 and n3 are both
    * leaders of term 1.” Unimplemented functions fall back to the reference, as in an `ExerciseSystem`.
    */
-  worlds(learnerExports: SolutionExports, onFallback: (name: string) => void): readonly ModelInstance[];
+  worlds(learnerExports: LearnerExports, onFallback: (name: string) => void): readonly ModelInstance[];
 }
 
 /** A bounded model in which every event is an explicit action, so that the simulator can replay any path. */

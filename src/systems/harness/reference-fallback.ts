@@ -6,7 +6,7 @@ import { describe } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
 import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
-import type { SolutionExports } from './exercise-system.ts';
+import type { LearnerExports } from './exercise-system.ts';
 
 /**
  * Wraps a learner's function. If it's missing or calls `unfinished`, the reference runs instead, and
@@ -42,7 +42,7 @@ const toPlainData = createPlainDataConverter();
  * They must be pure. Inputs are frozen, and reading the clock or a random number throws a `WorldError`.
  */
 export const withReference = <Parts extends object>(
-  own: SolutionExports,
+  own: LearnerExports,
   reference: Parts,
   onFallback: (name: string) => void,
 ): Parts =>

@@ -5,7 +5,7 @@ import type { ClusteredService } from '../../aeron/index.ts';
 import type { Protocol } from '../../aeron/client.ts';
 import { keptUnless, WorldError, type System, type Trace, type World } from '../../../sim/index.ts';
 import { withReferenceMethods, onlyOnce } from '../reference-fallback.ts';
-import type { SolutionExports } from '../exercise-system.ts';
+import type { LearnerExports } from '../exercise-system.ts';
 
 /**
  * Checks the reference service's fields after it has replayed the committed log. Returns a violation message,
@@ -29,7 +29,7 @@ interface ServiceExercise<Service extends ClusteredService> {
  * of a run, their responses are compared with the reference service's.
  */
 export function clusteredServiceSystem<Service extends ClusteredService>(
-  learnerExports: SolutionExports,
+  learnerExports: LearnerExports,
   { name, Reference, part, protocol, checkFinalState = () => undefined }: ServiceExercise<Service>,
   onFallback: (name: string) => void,
 ): System {

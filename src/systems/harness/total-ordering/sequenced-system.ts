@@ -6,7 +6,7 @@ import {
 } from '../../ordering/index.ts';
 import { keptUnless, type NodeId, type System, type Trace, type World } from '../../../sim/index.ts';
 import { withReference } from '../reference-fallback.ts';
-import type { SolutionExports } from '../exercise-system.ts';
+import type { LearnerExports } from '../exercise-system.ts';
 import { findUnansweredRequest } from '../liveness.ts';
 
 type FallbackListener = (name: string) => void;
@@ -16,7 +16,7 @@ type FallbackListener = (name: string) => void;
  * separately for each.
  */
 export function sequencedWith(
-  learnerExports: SolutionExports,
+  learnerExports: LearnerExports,
   onFallback: { readonly sequencer?: FallbackListener; readonly receiver?: FallbackListener },
   replicas: readonly NodeId[] = ['r1', 'r2', 'r3'],
 ): System {

@@ -7,7 +7,7 @@ import {
 } from '#solution/events/order-shipping';
 import { keptUnless, persist, reply, send, type Program, type System, type Trace } from '#course/sim';
 import { onlyOnce, withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem, SolutionExports } from '#systems/harness/exercise-system';
+import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import { eventSource, type EventSourceState } from '#systems/harness/events/event-source';
 
 export const system: ExerciseSystem = {
@@ -50,7 +50,7 @@ until 8s`,
   ],
   build(own, onFallback): System {
     const reportFallback = onlyOnce(onFallback);
-    const shipping = withReference((own['shipping'] ?? {}) as SolutionExports, reference, () =>
+    const shipping = withReference((own['shipping'] ?? {}) as LearnerExports, reference, () =>
       reportFallback('shipping'),
     );
     const programs: Readonly<Record<string, Program<unknown, unknown>>> = {

@@ -1,6 +1,6 @@
 import { handleAppendEntries } from '#solution/raft/append-entries';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem, SolutionExports } from '#systems/harness/exercise-system';
+import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   clusterOf,
@@ -56,7 +56,7 @@ at 700ms heal everything`,
 
 /** A Raft server that handles AppendEntries with the learner's code. A live diagram runs it, too. */
 export function followerWith(
-  own: SolutionExports,
+  own: LearnerExports,
   onFallback: (name: string) => void,
   timing?: RaftTiming,
 ): KeyValueRaftProgram {

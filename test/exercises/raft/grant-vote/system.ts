@@ -1,6 +1,6 @@
 import { handleRequestVote } from '#solution/raft/grant-vote';
 import { withReference } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem, SolutionExports } from '#systems/harness/exercise-system';
+import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   clusterOf,
@@ -57,7 +57,7 @@ fire election of n1`,
 
 /** A Raft server that handles RequestVote with the learner's code. A live diagram runs it, too. */
 export function voterWith(
-  own: SolutionExports,
+  own: LearnerExports,
   onFallback: (name: string) => void,
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
