@@ -207,7 +207,7 @@ const inChapters = (
     }));
     return mine.length === 0
       ? []
-      : [{ title, exercises: shown, ...(needsScenarioHelp && { words: scenarioCommands }) }];
+      : [{ title, exercises: shown, ...(needsScenarioHelp && { scenarioCommands }) }];
   });
 
 /**

@@ -46,7 +46,7 @@ describe('the pure folders refuse', () => {
 
 describe('an import', () => {
   const planted = {
-    'src/sim/upwards.ts': ["import type { Files } from '../grading/sandbox/runner.ts';", 'upwards'],
+    'src/sim/upwards.ts': ["import type { Files } from '../grading/sandbox/runner-types.ts';", 'upwards'],
     'src/features/upwards.ts': ["import { Exercise } from '../components/exercise/Exercise.tsx';", 'upwards'],
     'src/components/ui/upwards.ts': ["import { Exercise } from '../exercise/Exercise.tsx';", 'upwards'],
     'src/grading/model.ts': ["import { raftServer } from '../systems/raft/index.ts';", 'model-in-grader'],
@@ -63,7 +63,7 @@ describe('an import', () => {
     'src/systems/aeron/below.ts': ["import { seededRandom } from '../../sim/index.ts';", undefined],
     'src/sim/index.ts': ['', undefined],
     'src/systems/raft/index.ts': ['', undefined],
-    'src/grading/sandbox/runner.ts': ['', undefined],
+    'src/grading/sandbox/runner-types.ts': ['', undefined],
     'src/components/exercise/Exercise.tsx': ['', undefined],
   } as const;
   let broken: ReadonlyMap<string, string>;

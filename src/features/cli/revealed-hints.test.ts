@@ -26,18 +26,21 @@ it('reveals one more hint per request, and remembers the revealed ones', () => {
 });
 
 it('stops after the last hint, and hides the hints of passing tests', () => {
-  for (let index = 0; index < 4; index++) expect(loadHints(root, wrong, hints, true).refusal).toBeUndefined();
-  expect(loadHints(root, wrong, hints, true).refusal).toMatch(/^There are no more hints/);
+  for (let index = 0; index < 4; index++)
+    expect(loadHints(root, wrong, hints, true).unavailableReason).toBeUndefined();
+  expect(loadHints(root, wrong, hints, true).unavailableReason).toMatch(/^There are no more hints/);
   const halfSolved = hunt({ name: 'breaks', state: 'passed' }, { name: 'keeps', state: 'failed', failure });
   expect(loadHints(root, halfSolved, hints)).toEqual({ hints: [{ test: 'keeps', says: ['Send less.'] }] });
 });
 
 it('reveals no hint while the file has a syntax error', () => {
   const typo = hunt({ name: 'breaks', state: 'failed', failure: { ...failure, line: 3 } });
-  expect(loadHints(root, typo, hints, true)).toEqual({ refusal: expect.stringContaining('No hint yet') });
+  expect(loadHints(root, typo, hints, true)).toEqual({
+    unavailableReason: expect.stringContaining('No hint yet'),
+  });
   const noProgram = concludeVerdict('raft/grant-vote', [], { ...failure, kind: 'does-not-compile' });
   expect(loadHints(root, noProgram, hints, true)).toEqual({
-    refusal: expect.stringContaining('No hint yet'),
+    unavailableReason: expect.stringContaining('No hint yet'),
   });
   expect(loadHints(root, wrong, hints)).toEqual({ hints: [] });
 });

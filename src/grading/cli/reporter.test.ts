@@ -136,7 +136,10 @@ it('ends the first failure with a simulated run of the solution', () => {
 it('prints the hints that were asked for, and says how to ask', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
   const failed = row('majority-vote', [{ name: 'agrees', state: 'failed', failure }]);
-  const help = { hints: [{ test: 'agrees', says: ['Count.', 'Twice.'] }], refusal: 'There is no other.' };
+  const help = {
+    hints: [{ test: 'agrees', says: ['Count.', 'Twice.'] }],
+    unavailableReason: 'There is no other.',
+  };
   const text = formatScoreboard([{ title: 'State machines', exercises: [{ ...failed, help }] }], style);
   expect(text).toContain(`
       ? agrees

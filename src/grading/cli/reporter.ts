@@ -78,11 +78,12 @@ export function formatScoreboard(
   const chapters = escapeControlCharacters(given);
   const out: string[] = [''];
   const all = chapters.flatMap(({ exercises }) => exercises.map(({ verdict }) => verdict));
+  const titleWidth = Math.max(...chapters.map(({ title }) => title.length)) + 1;
   for (const chapter of chapters) {
     if (chapter.collapsesIfUntouched && chapter.exercises.every(isUntouched)) {
       const count = chapter.exercises.length;
       const summary = `${count} ${count === 1 ? 'exercise' : 'exercises'}, not started`;
-      out.push(`${style.strong(chapter.title.padEnd(28))} ${style.quiet(summary)}`);
+      out.push(`${style.strong(chapter.title.padEnd(titleWidth))} ${style.quiet(summary)}`);
       continue;
     }
     if (out.at(-1) !== '') out.push('');
