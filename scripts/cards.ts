@@ -4,14 +4,14 @@
  */
 import { writeFileSync } from 'node:fs';
 import {
-  blindRules,
-  shareLongest,
-  shareMostLikeCode,
-  shareRight,
+  guessingRules,
+  longestChoiceAccuracy,
+  wordOverlapAccuracy,
+  ruleAccuracy,
 } from '../src/features/review/guessing-baselines.ts';
-import { choose } from '../src/features/review/choose.ts';
+import { chooseCards } from '../src/features/review/choose-cards.ts';
 import chosen from '../src/features/review/chosen.json' with { type: 'json' };
-import { readCandidates, readWrongAnswers } from '../src/features/review/read-cards.ts';
+import { readCandidates, readCardSolutions } from '../src/features/review/read-cards.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
@@ -28,7 +28,7 @@ const usage = {
 const { why } = parseCommandLine(usage, () => readArguments(usage)).values;
 
 const { cards, leftOut } = readCandidates(root);
-const next = choose(cards, cardCount, chosen);
+const next = chooseCards(cards, cardCount, chosen);
 writeFileSync(
   `${root}/src/features/review/chosen.json`,
   `${JSON.stringify(
@@ -43,7 +43,7 @@ writeFileSync(
  */
 const withCounterexample: string[] = [];
 for (const answer of Object.entries(
-  readWrongAnswers(
+  readCardSolutions(
     root,
     next.map(({ id }) => id),
   ),
@@ -61,13 +61,13 @@ printLine(
 );
 
 const formatPercent = (share: number) => `${Math.round(share * 100)} %`;
-for (const rule of blindRules)
-  printLine(`The heuristic “${rule.name}” gets ${formatPercent(shareRight(rule, next))} right.`);
+for (const rule of guessingRules)
+  printLine(`The heuristic “${rule.name}” gets ${formatPercent(ruleAccuracy(rule, next))} right.`);
 printLine(
-  `The violated guarantee is the longest option on ${formatPercent(shareLongest(next))} of the cards.`,
+  `The violated guarantee is the longest option on ${formatPercent(longestChoiceAccuracy(next))} of the cards.`,
 );
 
-printLine(`It’s the option most similar to the code on ${formatPercent(shareMostLikeCode(next))}.`);
+printLine(`It’s the option most similar to the code on ${formatPercent(wordOverlapAccuracy(next))}.`);
 
 const others = [
   ...leftOut,

@@ -6,7 +6,7 @@
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { root } from '../src/lib/node/repo-root.ts';
-import { proveCourse } from './unit-tests.ts';
+import { runUnitTests } from './unit-tests.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 
 /** A failure and how to fix it, or undefined if the check passed. */
@@ -39,7 +39,7 @@ async function runStaticChecks(): Promise<CheckFailure[]> {
     await tool('Types', 'typescript-7/bin/tsc', ['-p', '.'], 'npx tsc -p . after each fix.'),
     process.argv.includes('--skip-unit-tests')
       ? undefined
-      : await proveCourse({ fresh }).then(({ holds, sentence }) => {
+      : await runUnitTests({ fresh }).then(({ passed: holds, sentence }) => {
           if (holds) printLine(sentence);
           return holds ? undefined : sentence;
         }),

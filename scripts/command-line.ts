@@ -2,24 +2,24 @@ import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { helpOf, type Command } from '../src/lib/node/arguments.ts';
-import { refusalInWords } from '../src/lib/node/fs-error.ts';
-import { columns, warn } from '../src/lib/node/terminal.ts';
+import { formatHelp, type CliCommand } from '../src/lib/node/arguments.ts';
+import { describeFsError } from '../src/lib/node/fs-error.ts';
+import { terminalWidth, warn } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 
 /**
  * Prints the help and exits for `--help`. Otherwise returns the result of `parse`. If that throws, prints the
  * error's message and exits with code 2.
  */
-export function parseCommandLine<Parsed>(command: Command, parse: () => Parsed): Parsed {
+export function parseCommandLine<Parsed>(command: CliCommand, parse: () => Parsed): Parsed {
   if (process.argv.some((arg) => arg === '--help' || arg === '-h')) {
-    console.log(helpOf(command, columns()));
+    console.log(formatHelp(command, terminalWidth()));
     process.exit(0);
   }
   try {
     return parse();
   } catch (error) {
-    exitWithUsageError(refusalInWords(error) ?? (error as Error).message);
+    exitWithUsageError(describeFsError(error) ?? (error as Error).message);
   }
 }
 
@@ -65,7 +65,7 @@ export async function confirm(question: string): Promise<boolean> {
 process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
   // The reader of a pipe, such as `head`, closed it early.
   if (error.code === 'EPIPE') process.exit();
-  const message = refusalInWords(error);
+  const message = describeFsError(error);
   if (message !== undefined) exitWithUsageError(message);
   console.error(error);
   process.exit(1);

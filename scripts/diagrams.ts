@@ -8,11 +8,11 @@ import { dirname } from 'node:path';
 import type { Mermaid } from 'mermaid';
 import { root } from '../src/lib/node/repo-root.ts';
 import { filesUnder } from '../src/grading/cli/catalogue.ts';
-import { readDiagrams, readDrawing, widest } from '../src/plugins/diagrams.ts';
+import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const all = readDiagrams();
-const outdated = all.filter(({ file, hash }) => readDrawing(file, hash) === undefined);
+const outdated = all.filter(({ file, hash }) => readRenderedSvg(file, hash) === undefined);
 for (const file of filesUnder(`${root}/docs`, '.svg').map((file) => `docs/${file}`)) {
   if (all.some((diagram) => diagram.file === file)) continue;
   rmSync(`${root}/${file}`);
@@ -83,9 +83,9 @@ async function render() {
       [id, source],
     );
     const width = Number(/ width="(\d+)"/.exec(svg)![1]);
-    if (width > widest)
+    if (width > maxDiagramWidthPx)
       throw new Error(
-        `"${title}" is ${width} pixels wide, too wide to read in a lesson: the limit is ${widest}. Draw it from top to bottom, or use fewer words.`,
+        `"${title}" is ${width} pixels wide, too wide to read in a lesson: the limit is ${maxDiagramWidthPx}. Draw it from top to bottom, or use fewer words.`,
       );
     mkdirSync(dirname(`${root}/${file}`), { recursive: true });
     writeFileSync(`${root}/${file}`, `${svg.replace('<svg ', `<svg data-fence="${hash}" `)}\n`);

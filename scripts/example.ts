@@ -1,13 +1,13 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
-import { inProse } from '../src/lib/text/value-in-prose.ts';
-import { sentenceOf } from '../src/figures/describe-event.ts';
+import { formatAsProse } from '../src/lib/text/value-in-prose.ts';
+import { describeEvent } from '../src/figures/describe-event.ts';
 import { indexTrace } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
-import { columns } from '../src/lib/node/terminal.ts';
+import { findUnambiguousExercises } from '../src/grading/cli/exercise-names.ts';
+import { terminalWidth } from '../src/lib/node/terminal.ts';
 import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
-import { inColumns } from '../src/lib/text/word-wrap.ts';
+import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { transcript } from '../src/grading/sandbox/transcript.ts';
 import { readExamples, type Example } from '../test/course/examples.ts';
 import { parseCommandLine } from './command-line.ts';
@@ -24,7 +24,7 @@ const command = {
 /** The time and description of each step, as in the page's event list. */
 function stepsOf(trace: Trace): readonly (readonly [string, string])[] {
   const frames = indexTrace(trace);
-  return frames.steps.map(({ at, start, end }) => [`${at} ms`, sentenceOf(frames, start, end, inProse)]);
+  return frames.steps.map(({ at, start, end }) => [`${at} ms`, describeEvent(frames, start, end, formatAsProse)]);
 }
 
 /** This many steps fit on a screen together with the program's output. */
@@ -39,15 +39,15 @@ const examples = new Map(
 );
 const { chosen, full } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
-  const names = findOneByOne(positionals.map(nameOf), [...examples.keys()], 'example');
+  const names = findUnambiguousExercises(positionals.map(nameOf), [...examples.keys()], 'example');
   return { chosen: names, full: values.full };
 });
 
 if (chosen.length === 0)
   console.log(
-    inColumns(
+    formatColumns(
       [...examples].map(([name, { title }]) => [name, title]),
-      columns(),
+      terminalWidth(),
     ),
   );
 
@@ -63,7 +63,7 @@ for (const name of chosen) {
   for (const message of messages) {
     if (message.say !== 'trace') continue;
     const steps = stepsOf(message.trace);
-    console.log(`\n${inColumns(full ? steps : steps.slice(0, maxSteps), columns())}`);
+    console.log(`\n${formatColumns(full ? steps : steps.slice(0, maxSteps), terminalWidth())}`);
     if (!full && steps.length > maxSteps)
       console.log(`… and ${steps.length - maxSteps} more steps. Add --full to see them all.`);
   }

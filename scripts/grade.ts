@@ -33,7 +33,7 @@ import {
   type Verdict,
 } from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/file-sync/changes.ts';
-import { exerciseFiles } from '../src/plugins/file-sync/files.ts';
+import { createExerciseFileStore } from '../src/plugins/file-sync/files.ts';
 import { loadHints } from '../src/features/cli/revealed-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
 import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
@@ -217,7 +217,7 @@ const inChapters = (
 export async function watch(options: GradeCommandOptions): Promise<never> {
   const saved = new Set<string>();
   let wake = () => {};
-  const changes = watchFiles(exerciseFiles(`${root}/exercises`).signature);
+  const changes = watchFiles(createExerciseFileStore(`${root}/exercises`).signature);
   for (const id of options.exercises ?? exerciseIds(root)) await changes.include(id);
   changes.subscribe((id) => {
     saved.add(id);

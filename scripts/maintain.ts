@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../src/lib/node/repo-root.ts';
-import { columns, printLine } from '../src/lib/node/terminal.ts';
-import { inColumns } from '../src/lib/text/word-wrap.ts';
+import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
+import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { exitWithUsageError } from './command-line.ts';
 import { maintainerTasks } from './maintainer-tasks.ts';
 
@@ -21,7 +21,7 @@ if (selected) {
 } else {
   printLine('Tasks for maintainers. To run one: npm run maintain -- <task> [arguments]\n');
   const rows = Object.entries(maintainerTasks).map(([name, { about }]) => [name, about] as const);
-  console.log(inColumns(rows, columns()));
+  console.log(formatColumns(rows, terminalWidth()));
   if (args.length > 0 && args[0] !== '--help' && args[0] !== '-h')
     exitWithUsageError(`\nThere is no task “${args.join(' ')}”. Choose one from the list above.`);
 }

@@ -4,12 +4,12 @@
  * mutant. An equivalent mutant belongs in the exercise's `variants.diff`, with the reason.
  */
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
+import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
 import { findExercises } from '../src/grading/cli/exercise-names.ts';
-import { gradeAnswers } from '../src/grading/cli/grade.ts';
+import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import type { Verdict } from '../src/grading/verdict/verdict.ts';
-import { readVariants, sameCode } from '../src/grading/cli/solution-patches.ts';
+import { readVariants, isSameCode } from '../src/grading/cli/solution-patches.ts';
 import { mutantsOf, programs } from '../test/course/mutants.ts';
 import { parseCommandLine } from './command-line.ts';
 
@@ -35,17 +35,17 @@ const { ids, most } = parseCommandLine(command, () => {
 let mutantCount = 0;
 let killedCount = 0;
 for (const exercise of ids) {
-  const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
+  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
   const known = readVariants(exercise, root);
   const all = mutantsOf(exercise).filter(
-    ({ text }) => !known.some((variant) => sameCode(variant.text, text)),
+    ({ text }) => !known.some((variant) => isSameCode(variant.text, text)),
   );
   const step = Math.max(1, all.length / most);
   const chosen = Array.from(
     { length: Math.min(all.length, most) },
     (_, index) => all[Math.floor(index * step)]!,
   );
-  const graded = await gradeAnswers(chosen.map(({ text }) => ({ exercise, text, parts })));
+  const graded = await gradeSubmissions(chosen.map(({ text }) => ({ exercise, text, parts })));
   const survivors = chosen.filter((_, index) => passesAllTests(graded[index]!.verdict));
   mutantCount += chosen.length;
   killedCount += chosen.length - survivors.length;

@@ -1,11 +1,11 @@
 /** `npm run progress`: shows the learner's progress, or exports or imports it in the progress page's file format. */
 import { existsSync } from 'node:fs';
 import { readCatalogue } from '../src/grading/cli/catalogue.ts';
-import { answerFile } from '../src/grading/verdict/answer-file.ts';
+import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { columns, printLine } from '../src/lib/node/terminal.ts';
+import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import { changesOnDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
 import { progressSummary } from '../src/features/cli/progress-summary.ts';
@@ -48,7 +48,7 @@ else exitWithUsageError(`There is no command “${command}”. Use npm run progr
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
   const { verdicts } = await grade({});
-  console.log(progressSummary(readCatalogue(root), verdicts, columns()));
+  console.log(progressSummary(readCatalogue(root), verdicts, terminalWidth()));
 }
 
 function exportTo(file: string): void {
@@ -70,7 +70,7 @@ async function importFrom(file: string): Promise<void> {
   if (report.kind === 'refused') exitWithUsageError(report.sentence);
   printLine(report.sentence);
   for (const id of written)
-    printLine(`exercises/${answerFile(id)} now has the imported code, which is newer.`);
+    printLine(`exercises/${learnerFile(id)} now has the imported code, which is newer.`);
   for (const path of older)
     printLine(`The imported code is older than yours. It is saved as ${path.slice(root.length + 1)}.`);
   for (const path of saved) printLine(`Your previous code is saved as ${path.slice(root.length + 1)}.`);
@@ -78,7 +78,7 @@ async function importFrom(file: string): Promise<void> {
 
 /** A progress file can contain someone else's code, which `npm test` would run. */
 async function confirmImport(changes: readonly ExerciseId[], file: string): Promise<boolean> {
-  const files = changes.map((id) => `  exercises/${answerFile(id)}`).join('\n');
+  const files = changes.map((id) => `  exercises/${learnerFile(id)}`).join('\n');
   printLine(`${file} contains different code for:\n${files}`);
   if (!process.stdin.isTTY)
     exitWithUsageError(

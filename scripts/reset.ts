@@ -1,8 +1,8 @@
 /** `npm run reset`: restores the starter code of exercises. `npm run maintain -- stubs` runs it with `--all`. */
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { exerciseIds, listOfExercises } from '../src/grading/cli/catalogue.ts';
-import { findOneByOne } from '../src/grading/cli/exercise-names.ts';
-import { answerFile } from '../src/grading/verdict/answer-file.ts';
+import { exerciseIds, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
+import { findUnambiguousExercises } from '../src/grading/cli/exercise-names.ts';
+import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
@@ -36,10 +36,10 @@ const { exercises, all, yes } = parseCommandLine(command, () => {
     );
   if (!values.all && positionals.length === 0)
     throw new Error('Name an exercise. For example: npm run reset -- raft/grant-vote');
-  return { ...values, exercises: values.all ? ids : [...new Set(findOneByOne(positionals, ids))] };
+  return { ...values, exercises: values.all ? ids : [...new Set(findUnambiguousExercises(positionals, ids))] };
 });
 
-const pathOf = (id: ExerciseId) => `exercises/${answerFile(id)}`;
+const pathOf = (id: ExerciseId) => `exercises/${learnerFile(id)}`;
 
 const edited = exercises.filter((id) => isEdited(id, root));
 if (edited.length > 1 && !yes) {
@@ -53,7 +53,7 @@ if (edited.length > 1 && !yes) {
   }
 }
 
-replaceFiles([listOfExercises(root)]);
+replaceFiles([generateExerciseRegistry(root)]);
 let changed = 0;
 for (const id of exercises) {
   const result = resetExercise(id, root);

@@ -1,21 +1,21 @@
 /** `npm run review`: the spaced-repetition cards of the review page, in the terminal. */
 import { createInterface } from 'node:readline';
 import colors from 'picocolors';
-import { exerciseOf, promisesOf, type Card } from '../src/features/review/card.ts';
-import { questionOf } from '../src/features/review/question.ts';
-import { questionKinds } from '../src/features/review/questions.ts';
+import { exerciseOf, guaranteeChoices, type ReviewCard } from '../src/features/review/card.ts';
+import { generateQuestion } from '../src/features/review/question.ts';
+import { questionGenerators } from '../src/features/review/questions.ts';
 import { readDecks } from '../src/features/review/read-cards.ts';
-import { cardsFor } from '../src/features/review/schedule.ts';
+import { pickSessionCards } from '../src/features/review/schedule.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
-import { readMistakes } from '../src/grading/cli/solution-patches.ts';
-import { gradeAnswers } from '../src/grading/cli/grade.ts';
+import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { readBuggySolutions } from '../src/grading/cli/solution-patches.ts';
+import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { columns, printLine } from '../src/lib/node/terminal.ts';
+import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
-import { inColumns, wrap } from '../src/lib/text/word-wrap.ts';
+import { formatColumns, wrap } from '../src/lib/text/word-wrap.ts';
 import { exportFromDisk, recordReview } from '../src/features/cli/disk-progress.ts';
-import { isSolved } from '../src/features/progress/graded.ts';
+import { isSolved } from '../src/features/progress/stored-verdict.ts';
 import { parseCommandLine } from './command-line.ts';
 
 const usage = {
@@ -39,9 +39,9 @@ const decks = readDecks(root).filter(({ exercise }) => exercises[exercise]);
 // code.
 const unlocked = decks.flatMap(({ exercise, cards }) => [
   ...(isSolved(exercises[exercise]?.graded) ? cards.map(({ id }) => id) : []),
-  ...questionKinds.map(({ id }) => id).filter((id) => exerciseOf(id) === exercise),
+  ...questionGenerators.map(({ id }) => id).filter((id) => exerciseOf(id) === exercise),
 ]);
-const chosen = cardsFor(unlocked, reviews, Date.now());
+const chosen = pickSessionCards(unlocked, reviews, Date.now());
 if (unlocked.length === 0)
   printLine('There’s nothing to review yet. Solve an exercise and run npm test to unlock its cards.');
 else if (chosen.length === 0) printLine('No cards are due today.');
@@ -89,7 +89,7 @@ interface CardResult {
   readonly why: string;
 }
 
-async function reviewCard(card: Card): Promise<CardResult> {
+async function reviewCard(card: ReviewCard): Promise<CardResult> {
   const { lines, breaks, because } = card;
   // Grade in the background while the learner reads the diff.
   const failure = breaks && failureOf(card);
@@ -98,33 +98,33 @@ async function reviewCard(card: Card): Promise<CardResult> {
     (await ask('\nApprove (a), or request changes (r)?', ['approve', 'request changes'])) === 'approve';
   if (!breaks) return { isRight: isApproved, why: because };
   const isRight =
-    !isApproved && (await choose('Which guarantee does it violate?', promisesOf(card))) === breaks.promise;
+    !isApproved && (await choose('Which guarantee does it violate?', guaranteeChoices(card))) === breaks.promise;
   return { isRight, why: `It violates this guarantee: ${breaks.promise}.\n${(await failure) ?? because}` };
 }
 
 /** Comments wrap to the terminal's width, but code doesn't. */
-function formatDiffLine(kind: Card['lines'][number]['kind'], text: string): string {
+function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string): string {
   if (kind === 'gone') return colors.red(`-${text}`);
   if (kind === 'come') return colors.green(`+${text}`);
-  return /^ *(\/\*\*|\*)/.test(text) ? wrap(` ${text}`, columns()) : ` ${text}`;
+  return /^ *(\/\*\*|\*)/.test(text) ? wrap(` ${text}`, terminalWidth()) : ` ${text}`;
 }
 
 /**
  * Describes the call that exposes the card's bug. That's more specific than the card's own explanation, which
  * covers the guarantee in general.
  */
-async function failureOf({ id }: Card): Promise<string | undefined> {
+async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
   const exercise = exerciseOf(id);
-  const bug = readMistakes(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
-  const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
-  const [graded] = await gradeAnswers([{ exercise, text: bug.text, parts, checkTypes: false }]);
+  const bug = readBuggySolutions(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
+  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+  const [graded] = await gradeSubmissions([{ exercise, text: bug.text, parts, checkTypes: false }]);
   const { failure } = graded!.verdict.tests.find(({ name }) => name === bug.caughtBy) ?? {};
   return failure && explainFailure(failure);
 }
 
 async function answer(id: string): Promise<CardResult> {
-  const kind = questionKinds.find((kind) => kind.id === id)!;
-  const { facts, ask, answers, right, because } = questionOf(kind, Date.now() % 1_000_000);
+  const kind = questionGenerators.find((kind) => kind.id === id)!;
+  const { facts, ask, answers, right, because } = generateQuestion(kind, Date.now() % 1_000_000);
   for (const [who, what] of facts) printLine(`${colors.dim(who)}  ${what}`);
   return { isRight: (await choose(`\n${ask}`, answers)) === right, why: `${right}. ${because}` };
 }
@@ -132,9 +132,9 @@ async function answer(id: string): Promise<CardResult> {
 async function choose(question: string, answers: readonly string[]): Promise<string> {
   printLine(question);
   console.log(
-    inColumns(
+    formatColumns(
       answers.map((answer, index) => [String(index + 1), answer]),
-      columns(),
+      terminalWidth(),
     ),
   );
   const numbers = answers.map((_, index) => String(index + 1));

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import compression from 'compression';
 import express, { type ErrorRequestHandler, type RequestHandler } from 'express';
-import { refuseRebinding } from '../src/plugins/file-sync/authorize.ts';
+import { rejectDnsRebinding } from '../src/plugins/file-sync/authorize.ts';
 import { HttpError } from '../src/plugins/file-sync/http-error.ts';
 
 export interface StaticServer {
@@ -84,7 +84,7 @@ export async function serveFolder(
 }
 
 const checkRequest: RequestHandler = (request, _response, next) => {
-  refuseRebinding(request);
+  rejectDnsRebinding(request);
   // The redirect for a directory repeats the URL, and a browser reads `//host` or `/\host` as another site.
   if (!/^\/(?![/\\])/.test(request.url)) throw new HttpError(400, 'The path must begin with a single slash.');
   next();

@@ -1,7 +1,7 @@
 /** Serves the output of `npm run build`, under the same LOCKSTEP_BASE_URL: `npm run serve -- --help`. */
 import { existsSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
-import { keepOneAddress } from '../src/plugins/canonical-origin.ts';
+import { redirectToLocalhost } from '../src/plugins/canonical-origin.ts';
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
@@ -31,7 +31,7 @@ const base = process.env['LOCKSTEP_BASE_URL'] ?? '/';
 await serveFolder(`${root}/build`, {
   base,
   port,
-  first: keepOneAddress,
+  first: redirectToLocalhost,
   ...(lan && { host: '0.0.0.0' }),
 }).catch((error: NodeJS.ErrnoException) =>
   exitWithUsageError(

@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { readArguments } from '../src/lib/node/arguments.ts';
-import { partsOf, readSolution } from '../src/grading/cli/catalogue.ts';
-import { readMistakes, readVariants } from '../src/grading/cli/solution-patches.ts';
+import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { readBuggySolutions, readVariants } from '../src/grading/cli/solution-patches.ts';
 import { findExercises } from '../src/grading/cli/exercise-names.ts';
-import { gradeAnswers } from '../src/grading/cli/grade.ts';
+import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { failureLabel } from '../src/grading/verdict/messages.ts';
@@ -32,16 +32,16 @@ const { ids, files } = parseCommandLine(command, () => {
 });
 
 for (const exercise of ids) {
-  const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
+  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
     files.length > 0
       ? files.map((name) => ({ name, text: readFileSync(resolveUserPath(name), 'utf8') }))
       : [
-          { name: 'the solution', text: readSolution(exercise, root) },
+          { name: 'the solution', text: readReferenceSolution(exercise, root) },
           ...readVariants(exercise, root),
-          ...readMistakes(exercise, root),
+          ...readBuggySolutions(exercise, root),
         ];
-  const graded = await gradeAnswers(
+  const graded = await gradeSubmissions(
     answers.map(({ text }) => ({ exercise, text, parts, checkTypes: false })),
     root,
     { reuse: true },

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import * as v from 'valibot';
-import { printable } from '../lib/text/escape-control.ts';
+import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { filesOf, readSolution } from '../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readReferenceSolution } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { parseUntrusted, withSolution, type CompiledSolution } from './sandboxed-solution.ts';
@@ -65,7 +65,7 @@ export async function auditInSandbox(
   const response = await withSolution(machine, (bank) =>
     bank.call('audit', log, 'Its audit takes', timeoutMs),
   );
-  return printable(parseUntrusted(auditResultSchema, response));
+  return escapeControlCharacters(parseUntrusted(auditResultSchema, response));
 }
 
 /**
@@ -77,10 +77,10 @@ async function chooseSolution(
   exercise: ExerciseId,
   commands: readonly unknown[],
 ): Promise<Pick<LabWorkload, 'owner' | 'why' | 'machine'>> {
-  const { answer } = filesOf(exercise, root);
+  const { answer } = exerciseFilePaths(exercise, root);
   const name = `exercises/${exercise}.ts`;
   const reference = async (reason: string) => {
-    const { answer: machine, why } = await compileWithDependencies(exercise, readSolution(exercise, root));
+    const { answer: machine, why } = await compileWithDependencies(exercise, readReferenceSolution(exercise, root));
     return { owner: 'reference' as const, machine, why: [`${name} ${reason}`, ...why] };
   };
   if (!existsSync(answer))

@@ -1,15 +1,15 @@
-import { lentInWords } from '../grading/verdict/reference-fallback.ts';
+import { formatFallback } from '../grading/verdict/reference-fallback.ts';
 import { limits } from '../grading/verdict/limits.ts';
-import type { Imports, Parts } from '../grading/verdict/dependencies.ts';
+import type { AllowedImports, DependencySources } from '../grading/verdict/dependencies.ts';
 import { precheck } from '../grading/verdict/precheck.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { importsOf } from '../grading/cli/catalogue.ts';
-import { lendFromDisk } from '../grading/cli/grade.ts';
+import { allowedImportsOf } from '../grading/cli/catalogue.ts';
+import { resolveDependenciesOnDisk } from '../grading/cli/grade.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { withTimeLimit } from '../grading/cli/time-limit.ts';
-import { sandboxCode } from '../grading/sandbox/process/sandbox-code.ts';
-import { answerProgram } from '../grading/sandbox/prepare.ts';
-import { compileTimedOut } from '../grading/sandbox/slow-compile.ts';
+import { buildSandboxCode } from '../grading/sandbox/process/sandbox-code.ts';
+import { compileSolutionProgram } from '../grading/sandbox/prepare.ts';
+import { compileTimedOut } from '../grading/sandbox/compile-timeout.ts';
 import type { CompiledSolution } from './sandboxed-solution.ts';
 
 /** The exports that the labs need from each solution. */
@@ -27,17 +27,17 @@ const requiredExports: Readonly<Record<ExerciseId, readonly string[]>> = {
 export async function compileSolution(
   exercise: ExerciseId,
   text: string,
-  parts: Parts = {},
-  mayImport: Imports = importsOf(exercise, root),
+  parts: DependencySources = {},
+  mayImport: AllowedImports = allowedImportsOf(exercise, root),
 ): Promise<CompiledSolution> {
   const program = withTimeLimit(limits.compile, () => {
-    const failure = precheck(exercise, text, { wanted: requiredExports[exercise]!, mayImport }, parts);
+    const failure = precheck(exercise, text, { requiredExports: requiredExports[exercise]!, mayImport }, parts);
     if (failure)
       throw new Error(`${failure.line === undefined ? '' : `Line ${failure.line}: `}${failure.message}`);
-    return answerProgram({ exercise, answer: text, parts }, { mayImport });
+    return compileSolutionProgram({ exercise, answer: text, parts }, { mayImport });
   });
   if (!program) throw new Error(compileTimedOut.message);
-  return { exercise, program, code: await sandboxCode('lab', 'src/labs/sandbox.entry.ts') };
+  return { exercise, program, code: await buildSandboxCode('lab', 'src/labs/sandbox.entry.ts') };
 }
 
 /**
@@ -50,6 +50,6 @@ export async function compileWithDependencies(
   exercise: ExerciseId,
   text: string,
 ): Promise<{ readonly answer: CompiledSolution; readonly why: readonly string[] }> {
-  const { parts, lent } = await lendFromDisk(exercise, text);
-  return { answer: await compileSolution(exercise, text, parts), why: lent.map(lentInWords) };
+  const { parts, lent } = await resolveDependenciesOnDisk(exercise, text);
+  return { answer: await compileSolution(exercise, text, parts), why: lent.map(formatFallback) };
 }

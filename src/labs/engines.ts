@@ -1,4 +1,4 @@
-import { inColumns, wrap } from '../lib/text/word-wrap.ts';
+import { formatColumns, wrap } from '../lib/text/word-wrap.ts';
 import {
   aeronJar,
   etcdServer,
@@ -79,7 +79,7 @@ export const listEngines = (columns: number): string =>
       const state = missing.length === 0 ? 'ready' : 'missing';
       return [
         '',
-        inColumns([[`${name.padEnd(6)} ${state.padEnd(7)}`, `${title}, ${about}`]], columns),
+        formatColumns([[`${name.padEnd(6)} ${state.padEnd(7)}`, `${title}, ${about}`]], columns),
         ...missing.map(installInstructions),
       ];
     }),

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
-import { unlessRefused, writeWhole } from '../lib/node/cache-file.ts';
-import { siteAddress } from '../grading/cli/site.ts';
+import { ignoringFsErrors, writeAtomically } from '../lib/node/cache-file.ts';
+import { devServerUrl } from '../grading/cli/dev-server.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
 import type { AuditResult } from './bank/audit.ts';
 import { servers, type EngineModule, type RunEnvironment } from './engine.ts';
@@ -55,7 +55,7 @@ export async function runLab(lab: LabConfig, print: (line: string) => void): Pro
     ...measureRun(finished),
     trace: traceOf(finished),
   };
-  unlessRefused(() => writeWhole(`${folder}/${engine.name}.json`, JSON.stringify(report)));
+  ignoringFsErrors(() => writeAtomically(`${folder}/${engine.name}.json`, JSON.stringify(report)));
   const audit = verdict.difference
     ? undefined
     : await workload.audit?.(finished.histories[0]!.steps.map(({ id }) => id));
@@ -132,7 +132,7 @@ function formatResult(
         ]
       : []),
     ...(audit?.messages ?? []),
-    `To see this run on a timeline (needs npm start): ${siteAddress()}/in-production/which-engine-to-take/${labRunHashPrefix}${engine}`,
+    `To see this run on a timeline (needs npm start): ${devServerUrl()}/in-production/which-engine-to-take/${labRunHashPrefix}${engine}`,
     summaryLine(engine, acknowledged, verdict),
   ];
 }

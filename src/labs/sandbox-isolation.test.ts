@@ -3,7 +3,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { partsOf, readSolution } from '../grading/cli/catalogue.ts';
+import { dependenciesOf, readReferenceSolution } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
@@ -29,9 +29,9 @@ const attacks = {
 
 /** The lab's error message for a reference solution with `attack` inserted before `place`. */
 async function tryMachine(exercise: string, place: string, attack: string, commands: readonly unknown[]) {
-  const text = readSolution(exercise, root);
+  const text = readReferenceSolution(exercise, root);
   expect(text).toContain(place);
-  const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
+  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
   const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), parts);
   return dryRun(answer, commands).then(String, ({ message }: Error) => message);
 }
@@ -42,7 +42,7 @@ const labs: Readonly<Record<string, (attack: string) => Promise<string>>> = {
   'a whole bank': (attack) =>
     tryMachine('capstone/under-the-storm', 'export const parts', attack, ['a1 on day 1: open Ana']),
   'a Raft server': async (attack) =>
-    (await chooseRaft(`${attack};${readSolution('raft/raft-node', root)}`)).message,
+    (await chooseRaft(`${attack};${readReferenceSolution('raft/raft-node', root)}`)).message,
 };
 
 describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
@@ -54,7 +54,7 @@ describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
 });
 
 it('says which modules a Raft server may import', async () => {
-  const { message, answer } = await chooseRaft(`import 'node:fs';\n${readSolution('raft/raft-node', root)}`);
+  const { message, answer } = await chooseRaft(`import 'node:fs';\n${readReferenceSolution('raft/raft-node', root)}`);
   expect(message).toMatch(
     /^Each server runs the course’s Raft, because exercises\/raft\/raft-node\.ts cannot run\. Line 1: This file imports 'node:fs', a Node module\./,
   );

@@ -4,10 +4,10 @@ import { limits } from '../grading/verdict/limits.ts';
 import { isUnfinished, unfinished } from '../grading/verdict/unfinished.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import type { SandboxEntry } from '../grading/sandbox/process/sandbox-code.ts';
-import { confine } from '../grading/compiler/restrict-globals.ts';
-import { createGuard } from '../grading/compiler/loop-guard.ts';
-import { asError } from '../grading/compiler/to-error.ts';
-import { asModule, createModules } from '../grading/sandbox/worker/modules.ts';
+import { restrictGlobals } from '../grading/compiler/restrict-globals.ts';
+import { createLoopGuard } from '../grading/compiler/loop-guard.ts';
+import { toError } from '../grading/compiler/to-error.ts';
+import { asModule, createModuleLoader } from '../grading/sandbox/worker/modules.ts';
 import { accountHandlers } from './account-handlers.ts';
 import type { CompiledSolution, LoadedSolution, RpcHandlers, SandboxResponse } from './sandboxed-solution.ts';
 import { bankHandlers } from './bank/handlers.ts';
@@ -21,9 +21,9 @@ const handlersByExercise: Readonly<Record<ExerciseId, (solution: LoadedSolution)
 
 const open: SandboxEntry = (send, course, workedMs) => {
   const builtins = { ...course, '#course/unfinished': () => asModule({ unfinished }) };
-  const guard = createGuard(limits.loop, { patienceMs: limits.slowLoop, workedMs });
+  const guard = createLoopGuard(limits.loop, { slowLimitMs: limits.slowLoop, cpuTimeMs: workedMs });
   const toLearnerError = (thrown: unknown, about = '') => {
-    const { name, message, stack } = asError(thrown, guard);
+    const { name, message, stack } = toError(thrown, guard);
     return new Error(`${locationIn(stack)}${name}: ${message.replace(/\.$/, '')}.${about}`);
   };
   const guarded: LoadedSolution['guarded'] = (run, about = () => '') => {
@@ -36,10 +36,10 @@ const open: SandboxEntry = (send, course, workedMs) => {
   };
   let handlers: RpcHandlers = {
     async load({ exercise, program }: Omit<CompiledSolution, 'code'>) {
-      confine(globalThis);
+      restrictGlobals(globalThis);
       globalThis.console = silentConsole;
       guard.begin();
-      const exports = await createModules(program, builtins, guard)
+      const exports = await createModuleLoader(program, builtins, guard)
         .load(program.entry)
         .catch((thrown: unknown) => {
           throw toLearnerError(thrown);

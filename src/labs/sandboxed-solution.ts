@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { printable } from '../lib/text/escape-control.ts';
+import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { carryOut } from '../grading/sandbox/process/execute.ts';
+import { executeInSandbox } from '../grading/sandbox/process/execute.ts';
 import { openSandbox, type SandboxCode } from '../grading/sandbox/process/sandbox.ts';
 import type { CompiledProgram } from '../grading/compiler/program.ts';
 
@@ -45,7 +45,7 @@ export async function startSolution({ code, ...solution }: CompiledSolution): Pr
   const call: RunningSolution['call'] = async (method, argument, label, timeoutMs = 30_000) => {
     let response: unknown;
     const limits = { blocked: timeoutMs, total: timeoutMs };
-    const ending = await carryOut(sandbox, [method, argument], limits, (message) => {
+    const ending = await executeInSandbox(sandbox, [method, argument], limits, (message) => {
       response = message;
       return true;
     });
@@ -54,8 +54,8 @@ export async function startSolution({ code, ...solution }: CompiledSolution): Pr
     if (ending !== 'completed') throw new Error(`${label} more than ${timeoutMs / 1000} seconds.`);
     const { value, error, isUnfinished } = parseUntrusted(responseSchema, response);
     if (isUnfinished)
-      throw new UnfinishedSolutionError(printable(error ?? 'Part of it isn’t implemented yet.'));
-    if (error !== undefined) throw new Error(printable(error));
+      throw new UnfinishedSolutionError(escapeControlCharacters(error ?? 'Part of it isn’t implemented yet.'));
+    if (error !== undefined) throw new Error(escapeControlCharacters(error));
     return value;
   };
   await call('load', solution, 'Loading it takes').catch((error: unknown) => {

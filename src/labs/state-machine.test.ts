@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { filesOf, readStub } from '../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { withSolution } from './sandboxed-solution.ts';
@@ -8,7 +8,7 @@ import { compileSolution } from './compile-solution.ts';
 import { stateMachineOf, dryRun as rehearseCompiled } from './state-machine.ts';
 
 const exercise = 'state-machines/bank-account';
-const solution = readText(filesOf(exercise, root).solution);
+const solution = readText(exerciseFilePaths(exercise, root).solution);
 const commands = accountCommands(200);
 const dryRunText = async (text: string, timeoutMs?: number) =>
   rehearseCompiled(await compileSolution(exercise, text), commands, timeoutMs);

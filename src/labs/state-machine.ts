@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { printable } from '../lib/text/escape-control.ts';
+import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import {
   parseUntrusted,
   UnfinishedSolutionError,
@@ -25,7 +25,7 @@ export const stateMachineOf =
   async (commands) => {
     const label = commands.length === 1 ? 'One command takes' : `${commands.length} commands take`;
     const response = await solution.call('apply', commands, label, timeoutMs);
-    return printable(
+    return escapeControlCharacters(
       parseUntrusted(v.pipe(v.array(commandResultSchema), v.length(commands.length)), response),
     );
   };

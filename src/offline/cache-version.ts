@@ -1,13 +1,18 @@
-/** One edition of the built site: src/plugins/offline.ts lists its files, and the service worker caches them. */
-export interface Edition {
-  /** Files that every reader gets in advance: pages, scripts, styles, fonts, the search index. */
-  readonly ahead: readonly { readonly url: string; readonly revision: string | null }[];
-  /** Files that are too large for that and are cached after their first use. Paths below the base path. */
-  readonly late: readonly string[];
+/**
+ * The files of one build of the site. src/plugins/offline.ts lists them, and the service worker caches them.
+ */
+export interface CacheManifest {
+  /** Files that are cached on installation: pages, scripts, styles, fonts and the search index. */
+  readonly precached: readonly { readonly url: string; readonly revision: string | null }[];
+  /**
+   * Files that are too large to precache, and are cached on first use. The paths are relative to the base
+   * path.
+   */
+  readonly cachedOnUse: readonly string[];
 }
 
-/** The message with which a page tells a waiting worker to take over now. */
-export const takeOver = 'take-over';
+/** The message that a page posts to activate a waiting service worker. */
+export const skipWaitingMessage = 'take-over';
 
 /**
  * The names of this site's caches begin with this. The scope at the end distinguishes them from the caches of another

@@ -1,63 +1,63 @@
 import siteConfig from '@generated/docusaurus.config';
 import { offerReload } from '../features/bootstrap/reload-notice.ts';
-import { cachePrefix, takeOver } from './cache-version.ts';
+import { cachePrefix, skipWaitingMessage } from './cache-version.ts';
 
-const script = `${siteConfig.baseUrl}sw.js`;
-const hour = 3_600_000;
+const scriptUrl = `${siteConfig.baseUrl}sw.js`;
+const hourMs = 3_600_000;
 
 /**
- * Registers the service worker, and tells the reader about a new edition. A page reloads only when the reader asks for
- * it.
+ * Registers the service worker, and notifies the reader of a new version. The page reloads only at the
+ * reader's request.
  */
 export async function registerServiceWorker(workers: ServiceWorkerContainer) {
-  // The very first worker takes over the page as well, but brings no new edition.
-  let isNews = workers.controller !== null;
-  let reloads = false;
+  // The first installation also fires `controllerchange`, but isn't an update.
+  let isUpdate = workers.controller !== null;
+  let reloadRequested = false;
   workers.addEventListener('controllerchange', () => {
-    if (reloads) location.reload();
-    else if (isNews) tell();
-    isNews = true;
+    if (reloadRequested) location.reload();
+    else if (isUpdate) notifyOfUpdate();
+    isUpdate = true;
   });
 
-  // A worker that has since removed itself gets no message.
+  // The controlling worker has unregistered itself, so don't register it again.
   if (workers.controller && !(await workers.getRegistration())) return;
-  const registration = await workers.register(script, { updateViaCache: 'none' });
-  const tellIfWaiting = () => {
+  const registration = await workers.register(scriptUrl, { updateViaCache: 'none' });
+  const notifyIfWaiting = () => {
     const { waiting } = registration;
     if (!waiting || !workers.controller) return;
-    tell(() => {
-      reloads = true;
-      waiting.postMessage(takeOver);
-      // The new worker may wait until the old one has finished something. A reader who pressed Reload should not have
-      // to wait.
+    notifyOfUpdate(() => {
+      reloadRequested = true;
+      waiting.postMessage(skipWaitingMessage);
+      // Activation can be delayed by the old worker's pending requests. Don't keep the reader waiting.
       setTimeout(() => location.reload(), 2_000);
     });
   };
-  tellIfWaiting();
+  notifyIfWaiting();
   registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', tellIfWaiting);
+    registration.installing?.addEventListener('statechange', notifyIfWaiting);
   });
 
-  let lastLook = 0;
-  const look = () => {
-    if (!workers.controller || document.hidden || Date.now() - lastLook < hour) return;
-    lastLook = Date.now();
-    // Without a network, the page cannot tell whether the site still has a worker, so it keeps this one.
-    registration.update().catch(() => leaveIfGone(registration).catch(() => {}));
+  let lastCheckAt = 0;
+  const checkForUpdate = () => {
+    if (!workers.controller || document.hidden || Date.now() - lastCheckAt < hourMs) return;
+    lastCheckAt = Date.now();
+    // Offline, we can't tell whether the site still has a worker, so we keep this one.
+    registration.update().catch(() => unregisterIfRemoved(registration).catch(() => {}));
   };
-  look();
-  document.addEventListener('visibilitychange', look);
+  checkForUpdate();
+  document.addEventListener('visibilitychange', checkForUpdate);
 }
 
-const tell = (reload?: () => void) => offerReload('A new version of the course is available.', reload);
+const notifyOfUpdate = (reload?: () => void) => offerReload('A new version of the course is available.', reload);
 
 /**
- * Removes the worker and its caches when the host no longer has a worker, or when another site now has this address.
+ * Removes the worker and its caches if the host no longer serves the worker's script, such as when another
+ * site now uses this URL.
  */
-async function leaveIfGone(registration: ServiceWorkerRegistration) {
-  const answer = await fetch(script, { cache: 'no-store' });
-  const isScript = answer.ok && /javascript/.test(answer.headers.get('content-type') ?? '');
-  if (isScript || answer.status >= 500) return;
+async function unregisterIfRemoved(registration: ServiceWorkerRegistration) {
+  const response = await fetch(scriptUrl, { cache: 'no-store' });
+  const isScript = response.ok && /javascript/.test(response.headers.get('content-type') ?? '');
+  if (isScript || response.status >= 500) return;
   await registration.unregister();
   for (const name of await caches.keys()) {
     if (name.startsWith(cachePrefix) && name.endsWith(registration.scope)) await caches.delete(name);

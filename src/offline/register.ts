@@ -1,13 +1,13 @@
 /**
- * Starts the part that looks after the service worker, once the page has finished loading. It has a chunk of its own,
- * because no page needs it to begin.
+ * A client module that registers the service worker after the page has loaded. The registration code is a
+ * separate chunk, because no page needs it to render.
  */
 if (process.env.NODE_ENV === 'production' && typeof window !== 'undefined' && 'serviceWorker' in navigator) {
   const whenIdle = () =>
     setTimeout(
       () =>
         void import(/* webpackChunkName: "lockstep-offline" */ './register-service-worker.ts')
-          .then(({ registerServiceWorker: keep }) => keep(navigator.serviceWorker))
+          .then(({ registerServiceWorker: register }) => register(navigator.serviceWorker))
           .catch(() => {}),
       1_000,
     );

@@ -2,38 +2,38 @@ import { clientsClaim, setCacheNameDetails } from 'workbox-core';
 import { matchPrecache, precacheAndRoute } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { CacheFirst } from 'workbox-strategies';
-import { cachePrefix, takeOver, type Edition } from './cache-version.ts';
+import { cachePrefix, skipWaitingMessage, type CacheManifest } from './cache-version.ts';
 
 /**
- * The service worker: caches one edition of the site completely, and answers from it. A new edition waits until a
- * reader asks for it, so that no page ever loads the scripts of another edition.
+ * The service worker. It caches one complete build of the site and serves requests from it. A new build
+ * activates only at the reader's request, so that a page never loads scripts from another build.
  */
-declare const EDITION: Edition;
+declare const EDITION: CacheManifest;
 declare const self: {
   readonly registration: { readonly scope: string };
   skipWaiting(): Promise<void>;
 };
 
 const { scope } = self.registration;
-const late = {
+const runtimeCache = {
   name: `${cachePrefix}-late-${scope}`,
-  urls: new Set(EDITION.late.map((path) => scope + path)),
+  urls: new Set(EDITION.cachedOnUse.map((path) => scope + path)),
 };
 
 setCacheNameDetails({ prefix: cachePrefix });
 clientsClaim(); // The reader may go offline before the first reload.
 
-precacheAndRoute([...EDITION.ahead], {
+precacheAndRoute([...EDITION.precached], {
   ignoreURLParametersMatching: [/./],
   directoryIndex: null as unknown as string,
   cleanURLs: false,
-  // A lesson's address without its final slash, which a host would redirect.
+  // Also match a lesson's URL without its trailing slash, which a host would redirect.
   urlManipulation: ({ url }) => [new URL(`${url.origin}${url.pathname}/`)],
 });
 
-registerRoute(({ url }) => late.urls.has(url.href), new CacheFirst({ cacheName: late.name }));
+registerRoute(({ url }) => runtimeCache.urls.has(url.href), new CacheFirst({ cacheName: runtimeCache.name }));
 
-// A page that this edition does not contain may belong to the next one, so ask the network.
+// A page that isn't in this build may be in a newer one, so try the network.
 registerRoute(
   ({ request }) => request.mode === 'navigate',
   ({ request }) =>
@@ -41,13 +41,13 @@ registerRoute(
 );
 
 addEventListener('message', ({ data }) => {
-  if (data === takeOver) void self.skipWaiting();
+  if (data === skipWaitingMessage) void self.skipWaiting();
 });
 
 addEventListener('activate', (event) => {
-  const forget = async () => {
-    const cache = await caches.open(late.name);
-    for (const request of await cache.keys()) if (!late.urls.has(request.url)) await cache.delete(request);
+  const deleteStaleEntries = async () => {
+    const cache = await caches.open(runtimeCache.name);
+    for (const request of await cache.keys()) if (!runtimeCache.urls.has(request.url)) await cache.delete(request);
   };
-  (event as Event & { waitUntil(promise: Promise<unknown>): void }).waitUntil(forget());
+  (event as Event & { waitUntil(promise: Promise<unknown>): void }).waitUntil(deleteStaleEntries());
 });

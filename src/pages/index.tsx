@@ -21,8 +21,8 @@ const hours = data as CourseHours;
 
 export default function Home() {
   const { siteConfig } = useDocusaurusContext();
-  const map = useMap();
-  const step = useNextStep(map);
+  const chapters = useMap();
+  const step = useNextStep(chapters);
   return (
     <Layout
       title={siteConfig.tagline}
@@ -31,7 +31,7 @@ export default function Home() {
       <main className={styles.page}>
         <div className={styles.top}>
           <Resume step={step} />
-          <FiveCards map={map} />
+          <FiveCards map={chapters} />
         </div>
         <InteractiveIntro />
         <section className={styles.core}>
@@ -53,7 +53,7 @@ export default function Home() {
             Nine chapters for backend engineers who can read TypeScript. With all exercises, the course takes
             about {hours.course} hours.
           </p>
-          <Syllabus chapters={map} />
+          <Syllabus chapters={chapters} />
         </section>
         <section className={styles.section}>
           <h2>See how each system works, then break it</h2>

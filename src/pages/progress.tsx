@@ -9,18 +9,21 @@ import { ForTeam } from '../components/progress/ForTeam.tsx';
 import { GoOn } from '../components/progress/ContinueLink.tsx';
 import { Transfer } from '../components/progress/Transfer.tsx';
 import { useMap, useNextStep } from '../components/progress/useMap.ts';
-import { countSolved, solvedInWords } from '../features/course/progress-overview.ts';
+import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
 import styles from '../components/progress/Progress.module.css';
 
-/** The schedule of the cards knows what one remembers. */
+/** Loaded lazily, because it imports the review scheduler. */
 const Ideas = late(() =>
   import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/Ideas.tsx').then(
     ({ Ideas }) => Ideas,
   ),
 );
 
-/** The export is outside of everything that reads the stored work: whatever that is, the learner can save it. */
+/**
+ * The export controls are outside the error boundary, so that the learner can export even data that can't be
+ * displayed.
+ */
 export default function Progress() {
   return (
     <Layout
@@ -29,7 +32,7 @@ export default function Progress() {
     >
       <main className={styles.page}>
         <h1>Progress</h1>
-        <ErrorBoundary fallback={unreadable}>
+        <ErrorBoundary fallback={errorFallback}>
           <Overview />
         </ErrorBoundary>
         <Transfer />
@@ -39,23 +42,23 @@ export default function Progress() {
   );
 }
 
-const unreadable = ({ error }: { readonly error: Error }) => (
+const errorFallback = ({ error }: { readonly error: Error }) => (
   <Notice role="alert">
     Some of your saved work can’t be displayed ({error.message}). You can still export all of it.
   </Notice>
 );
 
 function Overview() {
-  const map = useMap();
-  const step = useNextStep(map);
-  const exercises = map.flatMap((chapter) => chapter.exercises);
+  const chapters = useMap();
+  const step = useNextStep(chapters);
+  const exercises = chapters.flatMap((chapter) => chapter.exercises);
   const now = useNow();
   return (
     <>
       <p className={styles.whole}>
         {step.kind === 'begin'
           ? `You haven’t solved an exercise yet. The course has ${exercises.length} exercises, all listed here.`
-          : `${solvedInWords(exercises)}.`}
+          : `${describeSolvedCount(exercises)}.`}
       </p>
       <div className={styles.goOn}>
         {step.kind === 'done' ? (
@@ -72,13 +75,13 @@ function Overview() {
           this page only lists the exercises.
         </p>
       </noscript>
-      <Dots map={map} />
-      <ErrorBoundary fallback={unreadable}>
+      <Dots map={chapters} />
+      <ErrorBoundary fallback={errorFallback}>
         <Suspense fallback={null}>{countSolved(exercises) > 0 && <Ideas exercises={exercises} />}</Suspense>
       </ErrorBoundary>
       <details className={styles.names}>
         <summary>All exercises by name</summary>
-        {map.map((chapter) => (
+        {chapters.map((chapter) => (
           <Chapter key={chapter.id} chapter={chapter} now={now} />
         ))}
       </details>

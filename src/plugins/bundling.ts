@@ -19,7 +19,8 @@ export default function bundlingPlugin(codeHash: string): Plugin {
       resolve: {
         alias: {
           '@codesandbox/nodebox': false,
-          // The theme would load Prism on every page. Here, the server colours the code (src/components/editor/code).
+          // The theme would load Prism on every page. We highlight code on the server instead
+          // (src/components/editor/code).
           [join(theme, 'prism-include-languages')]: false,
         },
       },
@@ -29,7 +30,7 @@ export default function bundlingPlugin(codeHash: string): Plugin {
       },
       ...(isServer
         ? // If the server's bundle is treated as an ES module, it throws, and every page is rendered as that error.
-          { plugins: [{ apply: emitCommonJsMark as never }] }
+          { plugins: [{ apply: emitCommonJsPackageJson as never }] }
         : {
             optimization: {
               splitChunks: {
@@ -69,7 +70,7 @@ interface Compilation {
   emitAsset: (name: string, source: unknown) => void;
 }
 
-function emitCommonJsMark(compiler: Compiler) {
+function emitCommonJsPackageJson(compiler: Compiler) {
   const name = 'lockstep-commonjs-mark';
   compiler.hooks.thisCompilation.tap(name, (compilation) => {
     compilation.hooks.processAssets.tap(name, () => {

@@ -2,36 +2,36 @@ import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { bring, bringPath, itemsToBring } from '../features/progress/migrate-origin.ts';
+import { importMigratedWork, migrationPath, itemsToMigrate } from '../features/progress/migrate-origin.ts';
 import { createVersionedStore } from '../features/progress/versioned-store.ts';
 import { createProgress } from '../features/progress/progress.ts';
 import { memoryStorage } from '../features/progress/storage.ts';
 import { itemsOf, smallStorage } from '../features/progress/testing.ts';
-import { keepOneAddress } from './canonical-origin.ts';
+import { redirectToLocalhost } from './canonical-origin.ts';
 
 let server: Server;
 let port: number;
 
 beforeAll(async () => {
   server = createServer(
-    (request, response) => void keepOneAddress(request, response, () => response.end('the site')),
+    (request, response) => void redirectToLocalhost(request, response, () => response.end('the site')),
   );
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   ({ port } = server.address() as AddressInfo);
 });
 afterAll(() => void server.close());
 
-const ask = (method: string, path: string, headers: Record<string, string>, body?: string) =>
+const send = (method: string, path: string, headers: Record<string, string>, body?: string) =>
   new Promise<{ status: number; body: string }>((resolve, reject) => {
-    request({ port, host: '127.0.0.1', method, path, headers }, (answer) =>
-      text(answer).then((body) => resolve({ status: answer.statusCode!, body }), reject),
+    request({ port, host: '127.0.0.1', method, path, headers }, (response) =>
+      text(response).then((body) => resolve({ status: response.statusCode!, body }), reject),
     )
       .on('error', reject)
       .end(body);
   });
 
 it('leads only a browser away, and only from a number', async () => {
-  const open = (host: string, headers = {}) => ask('GET', '/lab/', { host: `${host}:${port}`, ...headers });
+  const open = (host: string, headers = {}) => send('GET', '/lab/', { host: `${host}:${port}`, ...headers });
   const navigates = { 'sec-fetch-dest': 'document' };
   for (const host of ['127.0.0.1', '[::1]']) {
     expect((await open(host, navigates)).body).toContain('<script>');
@@ -42,14 +42,14 @@ it('leads only a browser away, and only from a number', async () => {
 });
 
 it('takes work only from the same server, and as data', async () => {
-  const bring = (origin: string | undefined, host = `localhost:${port}`) =>
-    ask(
+  const migrateFrom = (origin: string | undefined, host = `localhost:${port}`) =>
+    send(
       'POST',
-      bringPath,
+      migrationPath,
       { host, ...(origin !== undefined && { origin }) },
       'brought={"path":"</script>"}\r\n',
     );
-  const { status, body } = await bring(`http://127.0.0.1:${port}`);
+  const { status, body } = await migrateFrom(`http://127.0.0.1:${port}`);
   expect(status).toBe(200);
   const [, brought] = /id="brought">(.*?)<\/script>/s.exec(body)!;
   expect(JSON.parse(brought!)).toEqual({ path: '</script>' });
@@ -60,14 +60,14 @@ it('takes work only from the same server, and as data', async () => {
     'http://127.0.0.1:1',
     `http://127.0.0.1.evil:${port}`,
   ])
-    expect((await bring(origin)).status, origin).toBe(403);
-  expect((await bring(`http://127.0.0.1:${port}`, `evil.example:${port}`)).status).toBe(403);
+    expect((await migrateFrom(origin)).status, origin).toBe(403);
+  expect((await migrateFrom(`http://127.0.0.1:${port}`, `evil.example:${port}`)).status).toBe(403);
 });
 
 it('rejects a body that is too large, before reading it', async () => {
   const headers = { host: `localhost:${port}`, origin: `http://127.0.0.1:${port}`, connection: 'close' };
-  expect((await ask('POST', bringPath, { ...headers, 'content-length': '4000000000' })).status).toBe(413);
-  expect((await ask('POST', bringPath, { ...headers, 'transfer-encoding': 'chunked' })).status).toBe(413);
+  expect((await send('POST', migrationPath, { ...headers, 'content-length': '4000000000' })).status).toBe(413);
+  expect((await send('POST', migrationPath, { ...headers, 'transfer-encoding': 'chunked' })).status).toBe(413);
 });
 
 it('brings all work along, and the work at localhost stays', () => {
@@ -76,24 +76,24 @@ it('brings all work along, and the work at localhost stays', () => {
     const journal = createVersionedStore(storage);
     return { storage, journal, progress: createProgress(journal) };
   };
-  const there = open();
-  there.progress.save(subject, { '/e.ts': 'stub' }, { '/e.ts': 'there' }, { what: 'solved' });
-  there.progress.savePrediction('c/l', 'q', 'yes');
-  there.progress.saveSetting('x', true);
-  there.progress.saveSetting('y', true);
-  const here = open();
-  here.progress.save('exercise:c/f', { '/f.ts': 'stub' }, { '/f.ts': 'here' }, { what: 'edited' });
-  here.progress.saveSetting('y', false);
-  const brought = { path: '/', items: itemsToBring(there.storage)! };
-  expect(bring(brought, here.journal)).toBeUndefined();
-  expect(here.progress.readFiles(subject, { '/e.ts': 'stub' })).toEqual({ '/e.ts': 'there' });
-  expect(here.progress.readFiles('exercise:c/f', { '/f.ts': 'stub' })).toEqual({ '/f.ts': 'here' });
-  expect(here.progress.readPrediction('c/l', 'q')).toBe('yes');
-  expect(['x', 'y'].map(here.progress.readSetting)).toEqual([true, false]);
-  const once = itemsOf(here.storage);
-  bring(brought, here.journal);
-  expect(itemsOf(here.storage)).toEqual(once);
-  expect(bring(brought, createVersionedStore(smallStorage(10)))).toEqual({
+  const source = open();
+  source.progress.save(subject, { '/e.ts': 'stub' }, { '/e.ts': 'there' }, { what: 'solved' });
+  source.progress.savePrediction('c/l', 'q', 'yes');
+  source.progress.saveSetting('x', true);
+  source.progress.saveSetting('y', true);
+  const target = open();
+  target.progress.save('exercise:c/f', { '/f.ts': 'stub' }, { '/f.ts': 'here' }, { what: 'edited' });
+  target.progress.saveSetting('y', false);
+  const brought = { path: '/', items: itemsToMigrate(source.storage)! };
+  expect(importMigratedWork(brought, target.journal)).toBeUndefined();
+  expect(target.progress.readFiles(subject, { '/e.ts': 'stub' })).toEqual({ '/e.ts': 'there' });
+  expect(target.progress.readFiles('exercise:c/f', { '/f.ts': 'stub' })).toEqual({ '/f.ts': 'here' });
+  expect(target.progress.readPrediction('c/l', 'q')).toBe('yes');
+  expect(['x', 'y'].map(target.progress.readSetting)).toEqual([true, false]);
+  const once = itemsOf(target.storage);
+  importMigratedWork(brought, target.journal);
+  expect(itemsOf(target.storage)).toEqual(once);
+  expect(importMigratedWork(brought, createVersionedStore(smallStorage(10)))).toEqual({
     file: expect.stringContaining('there'),
     why: expect.stringContaining('isn’t enough browser storage'),
   });
@@ -102,5 +102,5 @@ it('brings all work along, and the work at localhost stays', () => {
 it('brings nothing from a browser in which nobody has worked', () => {
   const storage = memoryStorage();
   createProgress(createVersionedStore(storage)).saveSetting('x', true);
-  expect([itemsToBring(storage), itemsToBring(undefined)]).toEqual([undefined, undefined]);
+  expect([itemsToMigrate(storage), itemsToMigrate(undefined)]).toEqual([undefined, undefined]);
 });

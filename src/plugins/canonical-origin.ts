@@ -2,35 +2,35 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { build } from 'esbuild';
 import { root } from '../lib/node/repo-root.ts';
-import { bringPath } from '../features/progress/migrate-origin.ts';
+import { migrationPath } from '../features/progress/migrate-origin.ts';
 
-/** A name of this machine that is a number, with its port. */
-const numbered = /^(?:127\.\d+\.\d+\.\d+|\[::1\])(:\d+)?$/;
+/** Matches a loopback IP address, and captures its port. */
+const loopbackHost = /^(?:127\.\d+\.\d+\.\d+|\[::1\])(:\d+)?$/;
 
 /** More than any browser's localStorage holds. */
 const maxBodyBytes = 32_000_000;
 
 /**
- * For a browser, http://127.0.0.1:3000 and http://localhost:3000 are two sites, each with a storage of its own. So a page
- * that is opened at the number leads to localhost, and the learner's work at the number comes along
- * (src/features/progress/migrate-origin.entry.ts). A program that is no browser gets what it asks for.
+ * Middleware that redirects browsers from a loopback IP address to localhost. http://127.0.0.1:3000 and
+ * http://localhost:3000 are different origins with separate storage, so the redirect also migrates the
+ * learner's work (src/features/progress/migrate-origin.entry.ts). Other HTTP clients aren't redirected.
  */
-export const keepOneAddress = (request: IncomingMessage, response: ServerResponse, next: () => void) =>
-  // The browser may go away while it sends.
-  answer(request, response, next).catch(() => response.destroy());
+export const redirectToLocalhost = (request: IncomingMessage, response: ServerResponse, next: () => void) =>
+  // The browser can disconnect in the middle of a request.
+  handle(request, response, next).catch(() => response.destroy());
 
-async function answer(request: IncomingMessage, response: ServerResponse, next: () => void): Promise<void> {
+async function handle(request: IncomingMessage, response: ServerResponse, next: () => void): Promise<void> {
   const { host = '', origin, 'sec-fetch-dest': destination } = request.headers;
-  if (request.method === 'GET' && numbered.test(host) && destination === 'document')
+  if (request.method === 'GET' && loopbackHost.test(host) && destination === 'document')
     return send(response, '');
-  if (request.method !== 'POST' || request.url !== bringPath) return next();
-  const sender = numbered.exec(origin?.replace('http://', '') ?? '');
-  // Any site could send code here, which would become the learner's.
+  if (request.method !== 'POST' || request.url !== migrationPath) return next();
+  const sender = loopbackHost.exec(origin?.replace('http://', '') ?? '');
+  // Without this check, any site could post code here, and it would be stored as the learner's.
   if (!sender || host !== `localhost${sender[1] ?? ''}`) return void response.writeHead(403).end();
   // Under `--lan`, any program in the network can forge both headers.
   if (!(Number(request.headers['content-length']) <= maxBodyBytes)) return void response.writeHead(413).end();
-  const brought = (await text(request)).replace(/^.*?=/, '').replaceAll('<', String.raw`\u003c`);
-  return send(response, `<script type="application/json" id="brought">${brought}</script>`);
+  const payload = (await text(request)).replace(/^.*?=/, '').replaceAll('<', String.raw`\u003c`);
+  return send(response, `<script type="application/json" id="brought">${payload}</script>`);
 }
 
 async function send(response: ServerResponse, data: string): Promise<void> {

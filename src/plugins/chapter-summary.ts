@@ -1,7 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { readLessons } from './glossary.ts';
+import { readLessonFiles } from './glossary.ts';
 
 /**
  * Replaces `<ChapterSummary />` on a chapter's page with the recaps of its lessons, as Markdown.
@@ -10,7 +10,7 @@ import { readLessons } from './glossary.ts';
  */
 export function withChapterSummary(text: string, path: string): string {
   return text.replace('<ChapterSummary />', () => {
-    const recaps = readLessons()
+    const recaps = readLessonFiles()
       .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))
       .flatMap(({ file, title }) => {
         const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(readText(`${root}/${file}`))?.[1];

@@ -1,12 +1,12 @@
 import type { Plugin } from '@docusaurus/types';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { presetIds, presetOf, type Preset } from '../features/cluster-lab/presets.ts';
+import { presetIds, presetOf, type LabPreset } from '../features/cluster-lab/presets.ts';
 import { readScenario } from '../features/cluster-lab/read-scenario.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 
 /** Makes the presets of the cluster lab available to its page. */
-export default function labPlugin(): Plugin<readonly Preset[]> {
+export default function clusterLabPresetsPlugin(): Plugin<readonly LabPreset[]> {
   return {
     name: 'lockstep-lab',
     loadContent: async () => presetIds.map(readPreset),
@@ -16,8 +16,12 @@ export default function labPlugin(): Plugin<readonly Preset[]> {
   };
 }
 
-/** @throws Error with a sentence if there is no such preset, or the lab cannot run it */
-export function readPreset(id: string): Preset {
+/**
+ * Reads and validates a preset's scenario.
+ *
+ * @throws Error if there is no such preset, or its scenario is invalid
+ */
+export function readPreset(id: string): LabPreset {
   const path = scenarioPath(id);
   if (path === undefined)
     throw new Error(`There is no preset “${id}”. The presets are ${presetIds.join(', ')}.`);

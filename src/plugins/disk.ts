@@ -5,27 +5,27 @@ import { exerciseIds } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
 import { devServerMeta } from '../features/progress/dev-server.ts';
-import { announceSite } from '../grading/cli/site.ts';
+import { registerDevServer } from '../grading/cli/dev-server.ts';
 import { isOwnSocket } from './file-sync/authorize.ts';
-import { createDiskHandler } from './file-sync/handler.ts';
-import { keepOneAddress } from './canonical-origin.ts';
+import { createFileSyncHandler } from './file-sync/handler.ts';
+import { redirectToLocalhost } from './canonical-origin.ts';
 
 /**
- * Under `npm start`, the editor of an exercise is connected to the file in `exercises/`: the dev server reads and
- * writes it for the page. The page can also read the runs of the labs. A build has neither the endpoint nor the token,
- * so its pages make no requests.
+ * Under `npm start`, syncs each exercise's editor with its file in `exercises/`, through endpoints on the dev
+ * server. The page can also read lab reports. A production build has neither the endpoints nor the token, so
+ * its pages make no such requests.
  */
-export default function diskPlugin({ baseUrl: base }: LoadContext): Plugin {
+export default function fileSyncPlugin({ baseUrl: base }: LoadContext): Plugin {
   const name = 'lockstep-disk';
   // Not NODE_ENV: `docusaurus build --dev` is a build too.
   if (!process.argv.includes('start')) return { name };
 
-  // A test uses its own folders, and does not touch the learner's.
+  // Tests use their own folders, to leave the learner's files alone.
   const folder = process.env['LOCKSTEP_EXERCISES'] ?? `${root}/exercises`;
   const labs = process.env['LOCKSTEP_LABS'] ?? workFolder('labs');
   const token = randomBytes(24).toString('base64url');
-  const place = createHash('sha256').update(folder).digest('hex').slice(0, 12);
-  const handle = createDiskHandler({
+  const folderHash = createHash('sha256').update(folder).digest('hex').slice(0, 12);
+  const handle = createFileSyncHandler({
     folder,
     labs,
     base,
@@ -38,7 +38,7 @@ export default function diskPlugin({ baseUrl: base }: LoadContext): Plugin {
       headTags: [
         {
           tagName: 'meta',
-          attributes: { name: devServerMeta, content: token, 'data-place': place, 'data-base': base },
+          attributes: { name: devServerMeta, content: token, 'data-place': folderHash, 'data-base': base },
         },
       ],
     }),
@@ -51,20 +51,22 @@ type Middleware = (request: IncomingMessage, response: ServerResponse, next: () 
 /** Docusaurus merges this into the options of webpack-dev-server, which also serves for Rspack. */
 const devServer = (middleware: Middleware, base: string): object => ({
   devServer: {
-    // Docusaurus says where the site is by the name that it listens to, and some systems know localhost only as ::1.
+    // Docusaurus prints the site's URL with the host that it listens on, and some systems resolve localhost
+    // only to ::1.
     ...(!process.argv.includes('--host') && { host: '127.0.0.1' }),
-    // Replaces Docusaurus's own `access-control-allow-origin: *`, which would let every site on the web read the dev
-    // server's answers. The HTML contains the token.
+    // Replaces Docusaurus's `access-control-allow-origin: *`, which would let any site read the dev server's
+    // responses. The HTML contains the token.
     headers: [{ key: 'cross-origin-resource-policy', value: 'same-origin' }],
     webSocketServer: { options: { verifyClient: ({ req }: { req: IncomingMessage }) => isOwnSocket(req) } },
     setupMiddlewares(all: object[], { options: { port } }: { options: { port: number } }) {
-      // A server for a test has its own files, and links in the terminal are about the learner's.
+      // Don't register a test's server: links in the terminal must open the learner's own files.
       if (process.env['LOCKSTEP_EXERCISES'] === undefined)
-        announceSite(`http://localhost:${port}${base.replace(/\/$/, '')}`);
+        registerDevServer(`http://localhost:${port}${base.replace(/\/$/, '')}`);
       // Put it first, so that no compression delays the stream of changes.
       all.unshift({ name: 'lockstep-disk', middleware });
-      all.unshift({ name: 'lockstep-one-address', middleware: keepOneAddress });
-      // Docusaurus also has a function with this name. The merge calls both, and joins their results.
+      all.unshift({ name: 'lockstep-one-address', middleware: redirectToLocalhost });
+      // Docusaurus sets this option too. Merging the configurations calls both functions and concatenates the
+      // results.
       return [];
     },
   },

@@ -1,10 +1,10 @@
-import { frontMatterIn, lessonFiles } from '../grading/cli/catalogue.ts';
+import { parseFrontMatter, lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours, type LessonSummary } from '../features/course/catalogue.ts';
 import { minutesOfCore, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
 
-/** The file of each lesson and bug hunt → its minutes, including its exercises. */
+/** Maps the file of each lesson and bug hunt to its estimated minutes, including its exercises. */
 export const minutesOfCourse = (): ReadonlyMap<string, number> =>
   new Map(
     lessonFiles(root)
@@ -26,7 +26,7 @@ export function readHours(minutes = minutesOfCourse()): CourseHours {
 /** Every lesson of the course, in order. */
 export const readLessons = (minutes = minutesOfCourse()): readonly LessonSummary[] =>
   [...minutes].flatMap(([file, minutes]) => {
-    const { title, term } = frontMatterIn(readText(`${root}/${file}`));
+    const { title, term } = parseFrontMatter(readText(`${root}/${file}`));
     return term === undefined ? [] : [{ path: lessonPath(file), title, minutes }];
   });
 

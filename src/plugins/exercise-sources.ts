@@ -28,11 +28,11 @@ import type { HuntBug, SuspectLine, ExerciseFiles } from '../features/exercise/l
 import type { ExerciseCardSource, ExerciseSource, PageLink } from '../features/exercise/page-data.ts';
 import { testsByRequirement } from '../features/course/task.ts';
 import { minutesOfExercise } from './reading-time.ts';
-import { otherAnswers } from './other-answers.ts';
-import { linesOf } from './marked-lines.ts';
+import { readAlternativeSolutions } from './other-answers.ts';
+import { extractMarkedLines } from './marked-lines.ts';
 
-/** What a lesson's card shows of an exercise. */
-export function readCard(id: ExerciseId): ExerciseCardSource {
+/** Reads the data for an exercise's card in a lesson. */
+export function readExerciseCard(id: ExerciseId): ExerciseCardSource {
   const { title, summary, hints } = readExerciseMetadata(id, root);
   return {
     title,
@@ -48,7 +48,7 @@ export function readExerciseSources(): readonly ExerciseSource[] {
   // A chapter's own page is not a lesson.
   const lessons = lessonFiles(root).filter((path) => path.split('/').length === 4);
   const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
-  const wayTo = (lesson: string): PageLink => ({
+  const linkTo = (lesson: string): PageLink => ({
     title: titleOf(`${root}/${lesson}`),
     to: lessonPath(lesson),
   });
@@ -62,12 +62,12 @@ export function readExerciseSources(): readonly ExerciseSource[] {
     const { hints, parts = [], rules = [], try: example, runsOnRequest } = readExerciseMetadata(id, root);
     const next = sibling
       ? { title: sibling.title, to: exercisePath(sibling.id) }
-      : nextLesson !== undefined && wayTo(nextLesson);
+      : nextLesson !== undefined && linkTo(nextLesson);
     return {
-      ...readCard(id),
+      ...readExerciseCard(id),
       id,
       rules: testsByRequirement(rules, Object.keys(hints)),
-      suite: nameOfSuite(id),
+      suite: suiteFingerprint(id),
       stub,
       blanks: blanksIn(stub),
       hasSystem: existsSync(exerciseFilePaths(id, root).system),
@@ -75,16 +75,16 @@ export function readExerciseSources(): readonly ExerciseSource[] {
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
       parts,
-      lesson: wayTo(lesson),
+      lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
-      ...readOnFrom(lesson, id),
+      ...headingAfter(lesson, id),
       ...(next && { next }),
     };
   });
 }
 
-/** The first heading after an exercise: there its lesson goes on. */
-function readOnFrom(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'readOn'> {
+/** Finds the first heading after an exercise, where the reader resumes the lesson. */
+function headingAfter(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'readOn'> {
   const [before, after = ''] = readText(`${root}/${lesson}`).split(`<Exercise id="${id}" />`);
   const headings = (text: string) => [...text.matchAll(/^#{2,3} (.+)$/gm)].map(([, heading]) => heading!);
   const [title] = headings(after);
@@ -94,13 +94,17 @@ function readOnFrom(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'readO
   return { readOn: { title, anchor: slugger.slug(title) } };
 }
 
-function nameOfSuite(id: ExerciseId): string {
+function suiteFingerprint(id: ExerciseId): string {
   const { suite, play, solution } = exerciseFilePaths(id, '.');
   const files = [suite, play, solution].filter((file) => existsSync(`${root}/${file}`));
   return fingerprint(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
 }
 
-/** What the page loads for the first check. @param course the folder that contains the exercise */
+/**
+ * Reads the data that an exercise page loads for its first check.
+ *
+ * @param course the root folder of the course
+ */
 export function readExerciseFiles(id: ExerciseId, course: string): ExerciseFiles {
   const { hints, lends, try: example } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readStubSource(id, course));
@@ -111,21 +115,21 @@ export function readExerciseFiles(id: ExerciseId, course: string): ExerciseFiles
     solution: isScenario(id)
       ? [{ name: editorPath(id).slice(1), code: solution }]
       : blanksIn(readStub(id, course)).map(({ name }) => ({ name, code: functionIn(solution, name) })),
-    others: otherAnswers(id, course),
+    others: readAlternativeSolutions(id, course),
     ...(example !== undefined && { reference: solution }),
-    ...(isScenario(id) && { bug: bugOf(id) }),
+    ...(isScenario(id) && { bug: readHuntBug(id) }),
     parts: textsOfParts(readStub),
     ...(lends && { references: textsOfParts(readReferenceSolution) }),
     hints,
   };
 }
 
-/** The wrong lines of a hunt’s cluster, and the lines among which the learner looks for the wrong one. */
-export function bugOf(id: ExerciseId): HuntBug {
+/** Reads a bug hunt's faulty lines, and the candidate lines from which the learner picks the bug. */
+export function readHuntBug(id: ExerciseId): HuntBug {
   const { name, bug } = huntNamed(id.split('/')[1]!);
   return {
     does: bug.name,
-    code: linesOf(readText(`${root}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
+    code: extractMarkedLines(readText(`${root}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
     decisions: JSON.parse(readText(`${root}/test/exercises/${id}/decisions.json`)) as readonly SuspectLine[],
   };
 }

@@ -21,16 +21,16 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
     async contentLoaded({ content, actions }) {
       for (const exercise of content.exercises) {
         const { id } = exercise;
-        await actions.createData(`${flat(id)}.lazy.json`, lazyDataPlaceholder(id));
+        await actions.createData(`${fileNameOf(id)}.lazy.json`, lazyDataPlaceholder(id));
         actions.addRoute({
           path: baseUrl + exercisePath(id).slice(1),
-          component: '@site/src/components/exercise/WorkbenchPage.tsx',
-          modules: { exercise: await actions.createData(`${flat(id)}.page.json`, JSON.stringify(exercise)) },
+          component: '@site/src/components/exercise/ExercisePage.tsx',
+          modules: { exercise: await actions.createData(`${fileNameOf(id)}.page.json`, JSON.stringify(exercise)) },
           exact: true,
         });
       }
       const loader = ({ id }: { id: string }) =>
-        `  ${JSON.stringify(id)}: () => import(/* webpackChunkName: "lockstep-exercise-${flat(id)}" */ './${flat(id)}.lazy.json'),`;
+        `  ${JSON.stringify(id)}: () => import(/* webpackChunkName: "lockstep-exercise-${fileNameOf(id)}" */ './${fileNameOf(id)}.lazy.json'),`;
       await actions.createData(
         'loaders.js',
         `export const loaders = {\n${content.exercises.map(loader).join('\n')}\n};\n`,
@@ -71,7 +71,10 @@ function readContentCached(): ExercisesContent {
   return content;
 }
 
-/** The lists of the course. An exercise without a lesson can be solved only on the command line. */
+/**
+ * The chapters and their exercises. An exercise without a lesson is omitted, and can be solved only on the
+ * command line.
+ */
 const summaries = (): readonly ChapterSummary[] =>
   readCatalogue(root)
     .map(({ id, title, exercises }) => ({
@@ -85,4 +88,4 @@ const summaries = (): readonly ChapterSummary[] =>
     }))
     .filter(({ exercises }) => exercises.length > 0);
 
-const flat = (id: string) => id.replaceAll('/', '--');
+const fileNameOf = (id: string) => id.replaceAll('/', '--');

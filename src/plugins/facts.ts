@@ -1,28 +1,31 @@
 import { facts, type Fact } from '../../docs/engines/facts.ts';
 
 /**
- * Prints what docs/engines/facts.ts says: `<Facts about="acknowledges a write when | a cluster-wide power failure loses" />` is a table
- * with a row for each engine, and `<Fact engine="etcd" about="acknowledges a write when" />` stands in a sentence.
+ * Expands tags with the sourced facts in docs/engines/facts.ts. `<Facts about="topic | another topic" />`
+ * becomes a table with a row for each engine, and `<Fact engine="etcd" about="topic" />` becomes an inline
+ * link to the source.
+ *
+ * @throws Error if a fact is missing
  */
 export const withFacts = (text: string): string =>
   text
-    .replace(/<Facts about="(.+?)" \/>/g, (_, heads: string) => tableOf(heads.split(' | ')))
+    .replace(/<Facts about="(.+?)" \/>/g, (_, topics: string) => tableOf(topics.split(' | ')))
     .replace(/<Fact engine="(.+?)" about="(.+?)" \/>/g, (_, engine: string, about: string) => {
       const fact = factOf(engine, about);
       return `[${fact.says}](${fact.source.url} "${engine}: ${versionOf(fact)}")`;
     });
 
-function tableOf(heads: readonly string[]): string {
-  const engines = Object.keys(facts[heads[0]!] ?? {});
+function tableOf(topics: readonly string[]): string {
+  const engines = Object.keys(facts[topics[0]!] ?? {});
   const rows = engines.map((engine) => {
-    const answers = heads.map((about) => factOf(engine, about));
+    const rowFacts = topics.map((about) => factOf(engine, about));
     const sources = new Set(
-      answers.map((fact) => `[${fact.source.title}](${fact.source.url}), ${versionOf(fact)}`),
+      rowFacts.map((fact) => `[${fact.source.title}](${fact.source.url}), ${versionOf(fact)}`),
     );
-    return [`**${engine}**`, ...answers.map(({ says }) => says), [...sources].join(', ')];
+    return [`**${engine}**`, ...rowFacts.map(({ says }) => says), [...sources].join(', ')];
   });
-  const days = engines.flatMap((engine) => heads.map((about) => factOf(engine, about).source.checked));
-  const head = [monthOf(days.toSorted()[0]!), ...heads, 'source'];
+  const days = engines.flatMap((engine) => topics.map((about) => factOf(engine, about).source.checked));
+  const head = [monthOf(days.toSorted()[0]!), ...topics, 'source'];
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 

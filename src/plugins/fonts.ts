@@ -15,11 +15,11 @@ const fonts = [
 type Font = (typeof fonts)[number];
 
 /**
- * Each font has two files. English text needs only the characters in one of them; the accents in the other would be
- * half of its size. A browser uses the last file that contains a character, and does not load files that it does not
- * need. When it has loaded a second one, it lays out the whole page again.
+ * Each font is split into two subsets by `unicode-range`. English text needs only one, and the accented
+ * characters would add half of its size. A browser downloads only the subsets that it needs, preferring the
+ * last one declared, and lays out the page again when it loads a second one.
  */
-const parts = {
+const subsets = {
   accents: [
     [0xa1, 0xff],
     [0x152, 0x153],
@@ -40,13 +40,13 @@ const parts = {
     [0x2190, 0x2265],
   ],
 } as const;
-type Part = keyof typeof parts;
+type Subset = keyof typeof subsets;
 
 /** The weights that the style sheets use, of all that these fonts have. */
 const weights = { min: 400, max: 700 };
 const features = ['ccmp', 'kern', 'liga', 'lnum', 'mark', 'mkmk', 'onum', 'pnum', 'tnum'];
 
-const name = ({ source, style }: Font, part: Part) => `${source}-${style}-${part}.woff2`;
+const name = ({ source, style }: Font, part: Subset) => `${source}-${style}-${part}.woff2`;
 
 /** A static folder with the fonts, which the plugin fills when it loads. */
 export function fontFolder(): string {
@@ -54,7 +54,7 @@ export function fontFolder(): string {
   return staticFolder;
 }
 
-async function writeFont(font: Font, part: Part): Promise<void> {
+async function writeFont(font: Font, part: Subset): Promise<void> {
   const file = `${staticFolder}/fonts/${name(font, part)}`;
   // The size does not matter on the reader's own machine.
   if (isDevServer) return writeFileSync(file, readFont(font));
@@ -70,10 +70,10 @@ const readFont = ({ source, style }: Font): Buffer =>
     ),
   );
 
-async function subsetOf(font: Font, part: Part): Promise<Buffer> {
+async function subsetOf(font: Font, part: Subset): Promise<Buffer> {
   // Imported here, so that the dev server doesn't load it.
   const { default: subset } = await import('subset-font');
-  const characters = parts[part].flatMap(([from, to]) =>
+  const characters = subsets[part].flatMap(([from, to]) =>
     Array.from({ length: to - from + 1 }, (_, index) => String.fromCodePoint(from + index)),
   );
   return subset(readFont(font), characters.join(''), {
@@ -88,11 +88,11 @@ async function subsetOf(font: Font, part: Part): Promise<Buffer> {
  * moves. They are declared in the head, because only there the base path is known.
  */
 export default function fontsPlugin({ baseUrl }: LoadContext): Plugin {
-  const url = (font: Font, part: Part) => `${baseUrl}fonts/${name(font, part)}`;
+  const url = (font: Font, part: Subset) => `${baseUrl}fonts/${name(font, part)}`;
   const hex = (code: number) => code.toString(16);
-  const face = (font: Font, part: Part) =>
+  const fontFaceRule = (font: Font, part: Subset) =>
     `@font-face{font-family:'${font.family}';font-style:${font.style};font-weight:${weights.min} ${weights.max};font-display:optional;` +
-    `src:url(${url(font, part)}) format('woff2');unicode-range:${parts[part].map(([from, to]) => `U+${hex(from)}-${hex(to)}`).join()}}`;
+    `src:url(${url(font, part)}) format('woff2');unicode-range:${subsets[part].map(([from, to]) => `U+${hex(from)}-${hex(to)}`).join()}}`;
   const preload = (font: Font) => ({
     tagName: 'link',
     attributes: {
@@ -103,10 +103,10 @@ export default function fontsPlugin({ baseUrl }: LoadContext): Plugin {
       crossorigin: 'anonymous',
     },
   });
-  const files = (Object.keys(parts) as Part[]).flatMap((part) => fonts.map((font) => [font, part] as const));
+  const files = (Object.keys(subsets) as Subset[]).flatMap((part) => fonts.map((font) => [font, part] as const));
   const headTags: HtmlTags = [
     ...fonts.filter(({ style }) => style === 'normal').map(preload),
-    { tagName: 'style', innerHTML: files.map(([font, part]) => face(font, part)).join('') },
+    { tagName: 'style', innerHTML: files.map(([font, part]) => fontFaceRule(font, part)).join('') },
   ];
   return {
     name: 'lockstep-fonts',

@@ -6,8 +6,8 @@ import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 import { readLessons } from './durations.ts';
 
-/** The page of the incident nights as a single file, which a team can send to each other and open without a server. */
-export async function buildOneFile(): Promise<string> {
+/** Builds the incident drill as one self-contained HTML file, which works without a server. */
+export async function buildStandaloneDrill(): Promise<string> {
   const worker = await bundle('src/features/incident-night/worker.entry.ts');
   const page = await bundle('src/components/incident-night/one-file.entry.tsx', {
     WORKER: JSON.stringify(worker.js),
@@ -46,11 +46,11 @@ async function bundle(
   return { js: textOf('.js'), css: textOf('.css') };
 }
 
-export default function oneFilePlugin({ baseUrl }: LoadContext): Plugin {
+export default function incidentNightBundlePlugin({ baseUrl }: LoadContext): Plugin {
   const folder = `${staticFolder}/one-file`;
   const write = async () => {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(`${folder}/incident-night.html`, await buildOneFile());
+    writeFileSync(`${folder}/incident-night.html`, await buildStandaloneDrill());
   };
   return {
     name: 'lockstep-one-file',

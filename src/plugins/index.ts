@@ -21,7 +21,7 @@ import sandboxBundlesPlugin from './sandbox-bundles.ts';
 import teamPlugin from './team.ts';
 import typecheckWorkerPlugin from './typecheck-worker.ts';
 
-export { redirects } from '../features/course/renamed.ts';
+export { redirects } from '../features/course/renamed-lessons.ts';
 export { fontFolder } from './fonts.ts';
 export { pageTemplate } from './page-template.ts';
 export { numberedSidebar } from './sidebar.ts';

@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { filesUnder } from '../grading/cli/catalogue.ts';
-import type { Edition } from '../offline/cache-version.ts';
-import { redirects } from '../features/course/renamed.ts';
+import type { CacheManifest } from '../offline/cache-version.ts';
+import { redirects } from '../features/course/renamed-lessons.ts';
 import { searchIndex } from '../features/course/search.ts';
 import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { writeSearchIndex } from './search.ts';
@@ -14,35 +14,35 @@ import { staticFolder } from './static-folder.ts';
 const source = (file: string) => fileURLToPath(new URL(`../offline/${file}`, import.meta.url));
 
 /** Files for hosts, crawlers and other sites, which readers of this site do not need. */
-const notForReaders = /^(sw\.js|sitemap\.xml|robots\.txt|img\/(card|screenshot)\.png)$/;
-/** Every reader gets smaller files in advance, the search index among them. Larger ones are kept when they are first used. */
-const largestAhead = 2.5 * 1024 * 1024;
+const uncachedFiles = /^(sw\.js|sitemap\.xml|robots\.txt|img\/(card|screenshot)\.png)$/;
+/** Files up to this size are precached, including the search index. Larger ones are cached on first use. */
+const maxPrecachedBytes = 2.5 * 1024 * 1024;
 
 /**
- * Lists the files of a built site for the service worker. Addresses are those that pages request: a folder, not its
- * index.
+ * Lists the files of a built site for the service worker, by the URLs that pages request: `folder/` rather
+ * than `folder/index.html`.
  */
-export function readEdition(folder: string): Edition {
-  // The redirect plugin may still be writing these. Offline, the page for unknown addresses redirects instead.
+export function readCacheManifest(folder: string): CacheManifest {
+  // The redirect plugin may still be writing these. Offline, the 404 page redirects instead.
   const redirected = new Set(redirects().map(({ from }) => `${from.slice(1)}index.html`));
   const files = filesUnder(folder, '').filter(
-    (file) => !notForReaders.test(file) && !redirected.has(file) && statSync(`${folder}/${file}`).isFile(),
+    (file) => !uncachedFiles.test(file) && !redirected.has(file) && statSync(`${folder}/${file}`).isFile(),
   );
-  const isLate = (file: string) => statSync(`${folder}/${file}`).size > largestAhead;
+  const isTooLarge = (file: string) => statSync(`${folder}/${file}`).size > maxPrecachedBytes;
   const revision = (file: string) =>
     createHash('sha256')
       .update(readFileSync(`${folder}/${file}`))
       .digest('hex')
       .slice(0, 16);
   return {
-    ahead: files
-      .filter((file) => !isLate(file))
+    precached: files
+      .filter((file) => !isTooLarge(file))
       .map((file) => ({
         url: file === 'index.html' ? './' : file.replace(/\/index\.html$/, '/'),
         // The name of an asset changes with its content.
         revision: file.startsWith('assets/') ? null : revision(file),
       })),
-    late: files.filter(isLate),
+    cachedOnUse: files.filter(isTooLarge),
   };
 }
 
@@ -56,7 +56,7 @@ export async function writeServiceWorker(folder: string): Promise<void> {
     target: 'es2022',
     legalComments: 'none',
     define: {
-      EDITION: JSON.stringify(readEdition(folder)),
+      EDITION: JSON.stringify(readCacheManifest(folder)),
       'process.env.NODE_ENV': '"production"',
     },
     write: false,
@@ -68,8 +68,9 @@ export async function writeServiceWorker(folder: string): Promise<void> {
 const reloadNotice = `<aside data-reload aria-labelledby="reload" hidden><p id="reload" role="status"></p><button type="button">Reload</button><button type="button">Later</button></aside>`;
 
 /**
- * One plugin for both search and offline reading: Docusaurus runs the last steps of all plugins at the same time, but
- * the worker's list must include the search index. A dev server writes the index when a page first asks for it.
+ * One plugin handles both search and offline support, because Docusaurus runs all `postBuild` hooks
+ * concurrently and the worker's manifest must include the search index. The dev server writes the index on
+ * the first request.
  */
 export default function offlinePlugin(context: LoadContext): Plugin {
   const link = (rel: string, href: string) => ({

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { exerciseIds, readSolution } from '../grading/cli/catalogue.ts';
+import { exerciseIds, readReferenceSolution } from '../grading/cli/catalogue.ts';
 import { readVariants } from '../grading/cli/solution-patches.ts';
-import { withoutMarks } from '../grading/verdict/stub.ts';
+import { withoutStubMarkers } from '../grading/verdict/stub.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { otherAnswers } from './other-answers.ts';
+import { readAlternativeSolutions } from './other-answers.ts';
 
-const shown = exerciseIds(root).map((id) => ({ id, others: otherAnswers(id, root) }));
+const shown = exerciseIds(root).map((id) => ({ id, others: readAlternativeSolutions(id, root) }));
 const linesOf = (code: string) => code.split('\n').map((line) => line.trim());
 
 describe('the other right answers beside the reference', () => {
@@ -31,12 +31,12 @@ describe('the other right answers beside the reference', () => {
   it.each(shown.filter(({ others }) => others.length > 0))(
     'of $id mark lines of a variant that the solution does not have there',
     ({ id, others }) => {
-      const solution = linesOf(withoutMarks(readSolution(id, root))).join('\n');
+      const solution = linesOf(withoutStubMarkers(readReferenceSolution(id, root))).join('\n');
       for (const { because, functions } of others) {
         const variant = readVariants(id, root).find((each) => `${each.because}.`.startsWith(because));
         for (const { code, changed } of functions) {
           const lines = linesOf(code);
-          expect(linesOf(withoutMarks(variant!.text)).join('\n')).toContain(lines.join('\n'));
+          expect(linesOf(withoutStubMarkers(variant!.text)).join('\n')).toContain(lines.join('\n'));
           expect(solution).not.toContain(lines.join('\n'));
           const rest = lines.filter((_, at) => !changed.includes(at + 1));
           for (const line of rest) expect(solution).toContain(line);

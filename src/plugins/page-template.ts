@@ -8,18 +8,19 @@ const end = '<%~ it.postBodyTags %>';
 if (!script.test(template.default) || !template.default.includes(end))
   throw new Error('Docusaurus has changed its template: adapt src/plugins/page-template.ts.');
 
-/** The attribute of a script that no lesson needs. */
-export const notInLessons = 'data-not-in-lessons';
+/** Marks an inline script that the template removes from lesson pages. */
+export const omitInLessonsAttribute = 'data-not-in-lessons';
 
 const isLesson = `it.htmlAttributes.includes('docs-doc-page')`;
 
 /**
- * Docusaurus's own template, except that src/features/bootstrap/deferred-hydration.ts decides when its scripts run. A lesson does not
- * fetch them before its text and fonts are there.
+ * Docusaurus's HTML template, with its script tags turned into links, so that
+ * src/features/bootstrap/deferred-hydration.ts decides when they run. A lesson doesn't fetch them until its
+ * text and fonts have loaded.
  */
 export const pageTemplate = template.default
   .replace(script, `<link <% if (!${isLesson}) { %>rel="preload"<% } %> as="script" href="$1" data-bundle>`)
   .replace(
     end,
-    `<%~ ${isLesson} ? it.postBodyTags.replace(/<script ${notInLessons}>.*?<\\/script>/s, '') : it.postBodyTags %>`,
+    `<%~ ${isLesson} ? it.postBodyTags.replace(/<script ${omitInLessonsAttribute}>.*?<\\/script>/s, '') : it.postBodyTags %>`,
   );

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { plainLesson, plainLessons } from './plain-lessons.ts';
+import { toPlainLesson, readPlainLessons } from './plain-lessons.ts';
 
 const about = () => ({ title: 'Count votes', summary: 'More than half & nothing less.' });
-const page = plainLesson(
+const page = toPlainLesson(
   `---
 title: Replicas
 description: What a voter learns.
@@ -55,6 +55,6 @@ it('keeps the front matter, and gives each heading the same anchor as the lesson
 });
 
 it('leaves no MDX syntax in any lesson of the course', () => {
-  for (const { path, parts } of plainLessons())
+  for (const { path, parts } of readPlainLessons())
     for (const { text } of parts) expect(text, path).not.toMatch(/<\/?[A-Z]|\*\*|className|^import /m);
 });

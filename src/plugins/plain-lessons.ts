@@ -1,9 +1,9 @@
 import GithubSlugger from 'github-slugger';
 import {
-  frontMatterIn,
+  parseFrontMatter,
   lessonFiles,
-  readAbout,
-  type About,
+  readExerciseMetadata,
+  type ExerciseMetadata,
   type FrontMatter,
 } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
@@ -12,39 +12,39 @@ import { anchorOf, lessonPath } from '../features/course/catalogue.ts';
 import { withFacts } from './facts.ts';
 import { withGlossary } from './glossary.ts';
 
-/** What a reader sees of a lesson, without its code, its figures and the answers to its questions. */
+/** A lesson as plain text, without its code, figures and answers. Used for search and for reading times. */
 export interface PlainLesson extends FrontMatter {
   /** The text before the first heading, then one part for each heading and exercise. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly LessonSection[];
 }
 
-export interface Part {
+export interface LessonSection {
   /** Begins with `#`; empty for the text before the first heading. */
   readonly anchor: string;
   readonly title: string;
   readonly text: string;
 }
 
-/** Each lesson, chapter and other page of `docs`, with its path below the base path. */
-export const plainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
+/** Converts every page in `docs` to plain text. `path` is relative to the site's base path. */
+export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
   lessonFiles(root).map((file) => ({
     path: lessonPath(file),
-    ...plainLesson(withFacts(withGlossary(readText(`${root}/${file}`))), (exercise) =>
-      readAbout(exercise, root),
+    ...toPlainLesson(withFacts(withGlossary(readText(`${root}/${file}`))), (exercise) =>
+      readExerciseMetadata(exercise, root),
     ),
   }));
 
 const inTag = String.raw`(?:"[^"]*"|[^">])*`;
 
-export function plainLesson(
+export function toPlainLesson(
   mdx: string,
-  about: (exercise: string) => Pick<About, 'title' | 'summary'>,
+  metadataOf: (exercise: string) => Pick<ExerciseMetadata, 'title' | 'summary'>,
 ): PlainLesson {
-  const frontMatter = frontMatterIn(mdx);
+  const frontMatter = parseFrontMatter(mdx);
   const slugger = new GithubSlugger();
   const parts = [{ anchor: '', title: frontMatter.title, text: '' }];
-  const exercises: Part[] = [];
-  const begin = (title: string, anchor = slugger.slug(title)) =>
+  const exercises: LessonSection[] = [];
+  const startSection = (title: string, anchor = slugger.slug(title)) =>
     void parts.push({ anchor: `#${anchor}`, title, text: '' });
   const blocks = mdx
     .replace(/^---[\s\S]*?\n---\n/, '')
@@ -57,14 +57,14 @@ export function plainLesson(
   for (const block of blocks) {
     const [, heading] = /^##+ (.+)$/.exec(block) ?? [];
     const [, exercise] = /^<Exercise\s+id="([^"]+)"/.exec(block) ?? [];
-    if (heading !== undefined) begin(prose(heading));
+    if (heading !== undefined) startSection(stripMarkup(heading));
     else if (exercise !== undefined) {
-      const { title, summary } = about(exercise);
+      const { title, summary } = metadataOf(exercise);
       exercises.push({ anchor: `#${anchorOf(exercise)}`, title, text: summary });
-    } else if (block === '<Recap>') begin('Recap', 'recap');
-    else if (block === '<Sources>') begin('Sources', 'sources');
+    } else if (block === '<Recap>') startSection('Recap', 'recap');
+    else if (block === '<Sources>') startSection('Sources', 'sources');
     else {
-      const text = prose(block);
+      const text = stripMarkup(block);
       if (text) parts.at(-1)!.text += `${text}\n`;
     }
   }
@@ -72,7 +72,7 @@ export function plainLesson(
 }
 
 /** Text without Markdown syntax; for an element, the text that it shows. */
-const prose = (markdown: string) =>
+const stripMarkup = (markdown: string) =>
   markdown
     .replace(new RegExp(`<[A-Z]\\w*(${inTag})>`, 'g'), (_, attributes: string) =>
       [...attributes.matchAll(/\b(?:question|answer|claim|title)="([^"]*)"/g)]

@@ -7,7 +7,7 @@ import { lessonPath } from '../features/course/catalogue.ts';
 import { lessonOf } from '../features/progress/read-progress.ts';
 import type { CourseQuestion } from '../features/team/meeting-plan.ts';
 
-/** Every question to which a lesson keeps the reader's answer: those in its text, and the bets on its pictures. */
+/** Reads every prediction question in the course, from `<Predict>` tags and from demos. */
 export async function readQuestions(): Promise<readonly CourseQuestion[]> {
   const demos = await loadDemos();
   return lessonFiles(root).flatMap((file) => {
@@ -43,7 +43,10 @@ export async function readQuestions(): Promise<readonly CourseQuestion[]> {
   });
 }
 
-/** Docusaurus cannot load them itself, because they import what package.json names. */
+/**
+ * Bundles the demos with esbuild, because Docusaurus's loader can't resolve their package.json subpath
+ * imports.
+ */
 async function loadDemos(): Promise<Readonly<Record<string, Demo>>> {
   const { outputFiles } = await build({
     entryPoints: [`${root}/src/demos/index.ts`],

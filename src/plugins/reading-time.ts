@@ -1,55 +1,59 @@
 import { dirname } from 'node:path';
-import { isScenario } from '../grading/verdict/answer-file.ts';
+import { isScenario } from '../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { exerciseIds, lessonFiles, readAbout, readStub, readWay } from '../grading/cli/catalogue.ts';
+import { exerciseIds, lessonFiles, readExerciseMetadata, readStub, readStubSource } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue.ts';
-import { coreExercises, coreLessons } from '../features/course/core.ts';
+import { coreExercises, coreLessons } from '../features/course/core-module.ts';
 import { corePath } from '../features/course/core-page.ts';
-import { shownLines } from '../features/course/shown-lines.ts';
-import { plainLesson } from './plain-lessons.ts';
+import { shownLines } from '../features/course/example-folding.ts';
+import { toPlainLesson } from './plain-lessons.ts';
 
 interface Work {
   readonly words?: number;
   readonly linesToRead?: number;
   readonly linesToWrite?: number;
-  /** Predictions, demos, scenes, runs, and what is to be recalled. */
+  /** The number of interactive elements: predictions, demos, scenes, live examples and collapsed boxes. */
   readonly questions?: number;
 }
 
-/** How long a reader needs, who thinks while reading. */
+/** Estimates the time that a careful reader needs. */
 const minutes = ({ words = 0, linesToRead = 0, linesToWrite = 0, questions = 0 }: Work) =>
   Math.ceil(words / 200 + linesToRead / 15 + linesToWrite / 2 + questions / 2);
 
-const wordsIn = (text: string) => text.match(/\S+/g)?.length ?? 0;
+const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0;
 
-/** How long a lesson takes without its exercises. @param file from the root of the repository */
+/**
+ * The estimated reading time of a lesson, without its exercises.
+ *
+ * @param file relative to the repository root
+ */
 export function minutesOfLesson(file: string): number {
   const text = readText(`${root}/${file}`).replace(/^<Exercise\s.*$/gm, '');
   const fences = text.match(/^```[\s\S]*?^```/gm) ?? [];
   const programs = [...text.matchAll(/<LiveExample\s[^>]*?files="([^\s,"]+)/g)].map(([, entry]) =>
     readText(`${root}/${dirname(file)}/${entry}`),
   );
-  const { parts } = plainLesson(text, (id) => readAbout(id, root));
+  const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, root));
   return minutes({
-    words: wordsIn(parts.map(({ title, text }) => `${title} ${text}`).join(' ')),
+    words: countWords(parts.map(({ title, text }) => `${title} ${text}`).join(' ')),
     linesToRead: [...fences, ...programs].reduce((lines, code) => lines + shownLines(code), 0),
     questions: text.match(/<(Predict|Demo|Scene|LiveExample|details)\b/g)?.length ?? 0,
   });
 }
 
 export function minutesOfExercise(id: ExerciseId): number {
-  const parts = [...readWay(id, root).matchAll(/BEGIN SOLUTION.*\n([\s\S]*?)\n.*END SOLUTION/g)];
+  const parts = [...readStubSource(id, root).matchAll(/BEGIN SOLUTION.*\n([\s\S]*?)\n.*END SOLUTION/g)];
   const written = parts.map(([, code]) => code!.replace(/^[\s\S]*\/\/ GIVEN.*/, ''));
   const lines = written.flatMap((code) => code.split('\n').filter((line) => line.trim() !== ''));
-  // A hunt asks for few lines, and each of them is a discovery.
+  // A bug hunt's solution is short, but each line takes much longer to find.
   const linesToWrite = lines.length * (isScenario(id) ? 6 : 1);
-  return 5 * Math.ceil(minutes({ words: wordsIn(readStub(id, root)), linesToWrite }) / 5);
+  return 5 * Math.ceil(minutes({ words: countWords(readStub(id, root)), linesToWrite }) / 5);
 }
 
-/** Each lesson, by its path, and each exercise, by its id. Both are below the path of their chapter. */
-export const minutesOf = (chapter: string): Readonly<Record<string, number>> =>
+/** The estimated minutes for a chapter's lessons, keyed by path, and its exercises, keyed by ID. */
+export const minutesOfChapter = (chapter: string): Readonly<Record<string, number>> =>
   Object.fromEntries(
     [
       ...lessonFiles(root)

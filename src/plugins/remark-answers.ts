@@ -12,10 +12,10 @@ interface MdxFile {
   fail(message: string, node: Node): never;
 }
 
-const pictures: readonly unknown[] = ['Architectures', 'ScenarioFigure', 'Figure', 'LiveExample', 'LogGrid'];
-/** They cover only a part of themselves: the output, or what happens next. */
-const half: readonly unknown[] = ['LiveExample', 'ScenarioFigure'];
-const tasks: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo'];
+const figureTags: readonly unknown[] = ['Architectures', 'ScenarioFigure', 'Figure', 'LiveExample', 'LogGrid'];
+/** These components hide only part of themselves: the output, or the rest of the run. */
+const selfHidingTags: readonly unknown[] = ['LiveExample', 'ScenarioFigure'];
+const taskTags: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo'];
 
 /**
  * Connects each prediction to its answer, which stays covered until the reader has chosen. An `<Answer>` belongs to the
@@ -24,24 +24,24 @@ const tasks: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo'];
  */
 export default function remarkAnswers() {
   return (tree: Parent, file: MdxFile) => {
-    let asked: unknown;
+    let predictionId: unknown;
     for (const [index, node] of (tree.children as Element[]).entries()) {
-      if (node.name === 'Predict') asked = attribute(node, 'id');
-      if (node.name === 'Demo') asked = predictionOf(String(attribute(node, 'name')));
+      if (node.name === 'Predict') predictionId = attribute(node, 'id');
+      if (node.name === 'Demo') predictionId = predictionOf(String(attribute(node, 'name')));
       if (node.name === 'Answer' && attribute(node, 'answers') === undefined) {
-        if (asked === undefined)
+        if (predictionId === undefined)
           file.fail(
             '<Answer> needs a <Predict>, or a <Demo> that asks a question, before it. Remove the tag, or add the question.',
             node,
           );
-        node.attributes!.push({ type: 'mdxJsxAttribute', name: 'answers', value: asked });
+        node.attributes!.push({ type: 'mdxJsxAttribute', name: 'answers', value: predictionId });
       }
       if (node.name !== 'Predict') continue;
       const after = tree.children.slice(index + 1) as Element[];
-      const end = after.findIndex(({ type, name }) => type === 'heading' || tasks.includes(name));
+      const end = after.findIndex(({ type, name }) => type === 'heading' || taskTags.includes(name));
       const text = end < 0 ? after : after.slice(0, end);
       const answer =
-        text.find(({ name, lang }) => pictures.includes(name) || lang === 'mermaid') ??
+        text.find(({ name, lang }) => figureTags.includes(name) || lang === 'mermaid') ??
         text.find(({ type, name }) => type === 'paragraph' || name === 'Answer') ??
         text.find(({ type }) => type === 'table');
       if (!answer)
@@ -49,7 +49,7 @@ export default function remarkAnswers() {
           'Nothing under this heading answers the prediction. Move the prediction to the heading that has the answer.',
           node,
         );
-      if (answer!.name !== 'Answer') cover(tree, answer!, asked);
+      if (answer!.name !== 'Answer') hideUntilAnswered(tree, answer!, predictionId);
     }
   };
 }
@@ -66,9 +66,9 @@ function predictionOf(demo: string): string | undefined {
   );
 }
 
-function cover(tree: Parent, answer: Element, id: unknown): void {
+function hideUntilAnswered(tree: Parent, answer: Element, id: unknown): void {
   const answers = { type: 'mdxJsxAttribute', name: 'answers', value: id };
-  if (half.includes(answer.name)) answer.attributes!.push(answers);
+  if (selfHidingTags.includes(answer.name)) answer.attributes!.push(answers);
   else
     tree.children[tree.children.indexOf(answer)] = {
       type: 'mdxJsxFlowElement',

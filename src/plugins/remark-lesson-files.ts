@@ -2,17 +2,17 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
-import { filesOf, type FrontMatter } from '../grading/cli/catalogue.ts';
+import { exerciseFilePaths, type FrontMatter } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { runText, errorMessages } from '../systems/registry.ts';
 import { hunts } from '../systems/raft/hunts/index.ts';
 import { compileProgram } from '../grading/compiler/program.ts';
 import { lessonPath } from '../features/course/catalogue.ts';
-import { exerciseOf, quietDay } from '../features/cluster-lab/hunt.ts';
+import { exerciseOf, faultFreeScenario } from '../features/cluster-lab/hunt.ts';
 import type { ExerciseCardSource, LiveExampleSource } from '../features/exercise/page-data.ts';
-import { readCard } from './exercise-sources.ts';
-import { minutesOf, minutesOfLesson } from './reading-time.ts';
+import { readExerciseCard } from './exercise-sources.ts';
+import { minutesOfChapter, minutesOfLesson } from './reading-time.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 import { numberOf } from './sidebar.ts';
 import { readPreset } from './cluster-lab-presets.ts';
@@ -29,15 +29,16 @@ interface MdxFile {
 }
 
 /**
- * Puts the files that a lesson shows into its page: those that `<LiveExample files="…">` names, with their expected
- * output, the scenario of each figure, and the task of `<Exercise id="…">`. So all of it is in the HTML before any script runs.
+ * Inlines the files that a lesson refers to, so that they're in the static HTML: the sources and expected
+ * output of each `<LiveExample files="…">`, the scenario of each figure, and the task of each `<Exercise
+ * id="…">`.
  */
 export default function remarkLessonFiles() {
   return (tree: Node, file: MdxFile) => {
     const titles = new Set<string>();
     const entries = new Set<string>();
     const page = relative(root, file.path).replaceAll('\\', '/');
-    let toWrite = 0;
+    let exerciseMinutes = 0;
     const { term } = file.data.frontMatter ?? {};
     let { task } = file.data.frontMatter ?? {};
     visit(tree, ['mdxJsxFlowElement', 'mdxJsxTextElement'], (node) => {
@@ -50,62 +51,62 @@ export default function remarkLessonFiles() {
           ? value
           : file.fail(`<${element.name}> needs ${name}="…".`, node);
       };
-      const give = (source: object) => {
+      const setSource = (source: object) => {
         element.attributes.push({ type: 'mdxJsxAttribute', name: 'source', value: JSON.stringify(source) });
       };
-      const refuse = (message: string) => file.fail(message, node);
+      const fail = (message: string) => file.fail(message, node);
       if (element.name === 'LiveExample') {
         const title = read('title');
-        if (titles.has(title)) refuse(`Two live examples are called "${title}". Give each its own title.`);
+        if (titles.has(title)) fail(`Two live examples are called "${title}". Give each its own title.`);
         titles.add(title);
-        const example = liveExample(dirname(file.path), read('files'), refuse);
+        const example = readLiveExample(dirname(file.path), read('files'), fail);
         const entry = example.entry.slice(1);
         if (entries.has(entry))
-          refuse(
+          fail(
             `Two live examples run ${entry}. A reader's code is stored under that name: give each example its own file.`,
           );
         entries.add(entry);
         const text = task && example.files[`/${task.file}`];
-        if (!task || text === undefined) return give(example);
+        if (!task || text === undefined) return setSource(example);
         const { file: name, change, goal, prints } = task;
         if (text.split(change).length !== 2 || change.includes('\n'))
-          refuse(`task: “${change}” must appear on exactly one line of ${name}.`);
-        give({ ...example, task: { file: name, change, goal, prints } });
+          fail(`task: “${change}” must appear on exactly one line of ${name}.`);
+        setSource({ ...example, task: { file: name, change, goal, prints } });
         task = undefined;
       }
       if (element.name === 'ScenarioFigure') {
         read('alt');
         const title = read('title');
         if (titles.has(title))
-          refuse(`"${title}" occurs twice. Give each figure and live example its own title.`);
+          fail(`"${title}" occurs twice. Give each figure and live example its own title.`);
         titles.add(title);
-        const value = scenario(read('scenario'), refuse);
+        const value = readScenarioText(read('scenario'), fail);
         element.attributes.push({ type: 'mdxJsxAttribute', name: 'source', value });
       }
       if (element.name === 'ClusterLab') {
         element.attributes.push({
           type: 'mdxJsxAttribute',
           name: 'about',
-          value: JSON.stringify(aboutPreset(read('preset'), refuse)),
+          value: JSON.stringify(describePreset(read('preset'), fail)),
         });
       }
       if (element.name === 'Exercise') {
-        const card = exercise(read('id'), refuse);
-        toWrite += card.minutes;
-        give(card);
+        const card = readCheckedCard(read('id'), fail);
+        exerciseMinutes += card.minutes;
+        setSource(card);
       }
-      if (element.name === 'Lessons') give(minutesOf(lessonPath(page).slice(1)));
+      if (element.name === 'Lessons') setSource(minutesOfChapter(lessonPath(page).slice(1)));
     });
-    if (term) (tree as Parent).children.unshift(firstLine(numberOf(page), minutesOfLesson(page), toWrite));
+    if (term) (tree as Parent).children.unshift(lessonByline(numberOf(page), minutesOfLesson(page), exerciseMinutes));
     if (task) file.fail(`task: no live example shows ${task.file}.`, tree);
   };
 }
 
-function liveExample(folder: string, files: string, refuse: (message: string) => never): LiveExampleSource {
+function readLiveExample(folder: string, files: string, fail: (message: string) => never): LiveExampleSource {
   const names = files.split(/[\s,]+/).filter(Boolean);
-  const text = (name: string, remedy: string) => {
+  const text = (name: string, advice: string) => {
     const path = join(folder, name);
-    return existsSync(path) ? readText(path) : refuse(`${name} is not in the lesson’s folder. ${remedy}`);
+    return existsSync(path) ? readText(path) : fail(`${name} is not in the lesson’s folder. ${advice}`);
   };
   const entry = `/${names[0]}`;
   const sources = Object.fromEntries(
@@ -120,28 +121,28 @@ function liveExample(folder: string, files: string, refuse: (message: string) =>
 }
 
 /**
- * The text of a scenario, by its name. It is run once, so that the build fails if its figure cannot be drawn. The name
- * of a hunt stands for a quiet day in its cluster.
+ * Reads a scenario by name, and runs it once so that an invalid one fails the build. A bug hunt's ID selects
+ * a fault-free run of its cluster.
  */
-function scenario(name: string, refuse: (message: string) => never): string {
+function readScenarioText(name: string, fail: (message: string) => never): string {
   const hunt = hunts.find((hunt) => exerciseOf(hunt) === name);
-  if (hunt) return quietDay(hunt);
+  if (hunt) return faultFreeScenario(hunt);
   const path = scenarioPath(name);
   if (path === undefined)
-    return refuse(
+    return fail(
       `There is no scenario "${name}": no ${name}.scenario is in ${scenarioFolders.join(' or ')}.`,
     );
   const text = readText(`${root}/${path}`);
   try {
     runText(text);
   } catch (error) {
-    refuse(`${path}: ${errorMessages(error).join(' ')}`);
+    fail(`${path}: ${errorMessages(error).join(' ')}`);
   }
   return text;
 }
 
-/** The first line of a lesson. */
-const firstLine = (number: string, toRead: number, toWrite: number): Node =>
+/** The line at the top of a lesson, with its number and estimated times. */
+const lessonByline = (number: string, readingMinutes: number, exerciseMinutes: number): Node =>
   ({
     type: 'mdxJsxFlowElement',
     name: 'p',
@@ -149,26 +150,26 @@ const firstLine = (number: string, toRead: number, toWrite: number): Node =>
     children: [
       {
         type: 'text',
-        value: `Lesson ${number} · ${toRead} minutes to read${toWrite > 0 ? `, about ${toWrite} for the exercises` : ''}`,
+        value: `Lesson ${number} · ${readingMinutes} minutes to read${exerciseMinutes > 0 ? `, about ${exerciseMinutes} for the exercises` : ''}`,
       },
     ],
   }) as Node;
 
 /** The description of a run in the cluster lab, shown until the lab has loaded, and without JavaScript. */
-function aboutPreset(id: string, refuse: (message: string) => never) {
+function describePreset(id: string, fail: (message: string) => never) {
   try {
     const { title, watch } = readPreset(id);
     return { title, watch };
   } catch (error) {
-    return refuse((error as Error).message);
+    return fail((error as Error).message);
   }
 }
 
-function exercise(id: string, refuse: (message: string) => never): ExerciseCardSource {
-  const { solution, about } = filesOf(id, root);
+function readCheckedCard(id: string, fail: (message: string) => never): ExerciseCardSource {
+  const { solution, about } = exerciseFilePaths(id, root);
   for (const path of [solution, about]) {
     if (!existsSync(path))
-      refuse(`There is no exercise "${id}": ${path.slice(root.length + 1)} does not exist.`);
+      fail(`There is no exercise "${id}": ${path.slice(root.length + 1)} does not exist.`);
   }
-  return readCard(id);
+  return readExerciseCard(id);
 }

@@ -2,22 +2,23 @@ import { dirname, relative } from 'node:path';
 import type { Code, Parent } from 'mdast';
 import { visit } from 'unist-util-visit';
 import { root } from '../lib/node/repo-root.ts';
-import { hashOf, parseMeta, readDrawing, slug } from './diagrams.ts';
+import { hashMermaidSource, parseFenceAttributes, readRenderedSvg, slug } from './diagrams.ts';
 
 /**
- * Replaces each Mermaid fence with the drawing made by `npm run maintain -- diagrams`, so that no page loads Mermaid. Under `npm
- * start`, the page draws a fence that has no drawing yet; a build refuses it.
+ * Replaces each Mermaid code block with the SVG from `npm run maintain -- diagrams`, so that no page loads
+ * Mermaid. If the SVG is missing or stale, the dev server renders the diagram in the browser, and a
+ * production build fails.
  */
 export default function remarkMermaid() {
   return (tree: Parent, file: { path: string; fail(message: string, node: Code): never }) => {
     visit(tree, 'code', (node: Code, index, parent: Parent | undefined) => {
       if (node.lang !== 'mermaid' || !parent || index === undefined) return;
-      const { title, alt } = parseMeta(node.meta ?? '');
+      const { title, alt } = parseFenceAttributes(node.meta ?? '');
       if (!title || !alt)
         file.fail('A figure needs a title and alt text: ```mermaid title="…" alt="…"', node);
-      const svg = readDrawing(
+      const svg = readRenderedSvg(
         `${relative(root, dirname(file.path))}/figures/${slug(title)}.svg`,
-        hashOf(node.value),
+        hashMermaidSource(node.value),
       );
       if (svg === undefined && process.env['NODE_ENV'] === 'production') {
         file.fail(

@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import type { Term } from '../../docs/glossary/terms.ts';
 import remarkTerms from './remark-terms.ts';
 
-const lessons = ['voting', 'clocks', 'elections'].map((name, nth) => ({
+const lessons = ['voting', 'clocks', 'elections'].map((name, index) => ({
   name: `course/${name}`,
-  file: `docs/01-course/0${nth + 1}-${name}/index.mdx`,
+  file: `docs/01-course/0${index + 1}-${name}/index.mdx`,
   title: `On ${name}`,
 }));
 const terms: readonly Term[] = [
@@ -24,7 +24,9 @@ interface Element extends Parent {
   readonly attributes?: readonly { readonly value: string }[];
 }
 
-/** The text of a lesson as it is read, with what is marked in square brackets; and the marks themselves. */
+/**
+ * Compiles a lesson, and returns its text with the marked terms in square brackets, and their `Term` nodes.
+ */
 async function marked(text: string, lesson = 'elections', options = { terms, lessons }) {
   const marks: Element[] = [];
   let read = '';
@@ -108,16 +110,16 @@ it('gives the meaning and a link to the lesson that teaches the term', async () 
 
 it('marks a dozen at most, those that were taught the longest time ago', async () => {
   const letters = [...'abcdefghijklmnop'];
-  const many = letters.map((letter, nth) => ({
+  const many = letters.map((letter, index) => ({
     term: `term-${letter}`,
     meaning: 'A letter.',
-    lesson: nth < 2 ? 'course/clocks' : 'course/voting',
+    lesson: index < 2 ? 'course/clocks' : 'course/voting',
   }));
   const { read } = await marked(letters.map((letter) => `term-${letter}`).join(' '), 'elections', {
     terms: many,
     lessons,
   });
   expect(read).toBe(
-    letters.map((letter, nth) => (nth >= 2 && nth < 14 ? `[term-${letter}]` : `term-${letter}`)).join(' '),
+    letters.map((letter, index) => (index >= 2 && index < 14 ? `[term-${letter}]` : `term-${letter}`)).join(' '),
   );
 });

@@ -2,52 +2,53 @@ import type { PhrasingContent, Text } from 'mdast';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { readLessons, termFinder, type Lesson, type Use } from './glossary.ts';
+import { readLessonFiles, createTermFinder, type LessonFile, type TermOccurrence } from './glossary.ts';
 
 interface Options {
   readonly terms: readonly Term[];
-  readonly lessons: readonly Lesson[];
+  readonly lessons: readonly LessonFile[];
 }
 
-interface Place extends Use {
+interface TermLocation extends TermOccurrence {
   readonly text: Text;
   readonly parent: Parent;
 }
 
-/** More would disturb the reader. */
-const mostInLesson = 12;
+/** More would be distracting. */
+const maxTermsPerLesson = 12;
 
-/** Running text. A lesson's story, questions, tables, summary and sources are left as they are. */
-const running: readonly unknown[] = ['paragraph', 'list', 'listItem', 'blockquote', 'emphasis'];
-const runningParts: readonly unknown[] = ['Answer', 'Correction'];
+/** Terms are marked only in body text, not in the hook, questions, tables, recap or sources. */
+const bodyNodeTypes: readonly unknown[] = ['paragraph', 'list', 'listItem', 'blockquote', 'emphasis'];
+const bodyTags: readonly unknown[] = ['Answer', 'Correction'];
 
 /**
- * Shows the meaning of a term of docs/glossary/terms.ts where a later lesson first uses it. Left out are terms that the lesson itself
- * explains, which it then prints bold. Where they are too many, those count that were taught the longest time ago.
+ * Adds a definition popover to a lesson's first use of each glossary term (docs/glossary/terms.ts) from an
+ * earlier lesson. Terms that the lesson defines itself, in bold, are skipped. If there are too many, those
+ * taught earliest are preferred.
  */
 export default function remarkTerms(
-  { terms, lessons }: Options = { terms: glossary, lessons: readLessons() },
+  { terms, lessons }: Options = { terms: glossary, lessons: readLessonFiles() },
 ) {
-  const find = termFinder(terms);
-  const placeOf = (name: string) => lessons.findIndex((lesson) => lesson.name === name);
+  const find = createTermFinder(terms);
+  const lessonIndexOf = (name: string) => lessons.findIndex((lesson) => lesson.name === name);
   return (tree: Parent, file: { readonly path: string }) => {
     const path = file.path.replaceAll('\\', '/');
-    const here = lessons.findIndex((lesson) => path.endsWith(lesson.file));
+    const currentIndex = lessons.findIndex((lesson) => path.endsWith(lesson.file));
     const explained = new Set(boldTexts(tree).flatMap((text) => find(text).map(({ term }) => term)));
-    const first = new Map<Term, Place>();
-    for (const { text, parent } of runningTexts(tree)) {
+    const first = new Map<Term, TermLocation>();
+    for (const { text, parent } of bodyTexts(tree)) {
       for (const use of find(text.value)) {
-        const isKnown = placeOf(use.term.lesson) < here && use.term.used !== 'everywhere';
+        const isKnown = lessonIndexOf(use.term.lesson) < currentIndex && use.term.used !== 'everywhere';
         if (isKnown && !explained.has(use.term) && !first.has(use.term))
           first.set(use.term, { ...use, text, parent });
       }
     }
     const chosen = [...first.values()]
-      .sort((a, b) => placeOf(a.term.lesson) - placeOf(b.term.lesson))
-      .slice(0, mostInLesson);
-    // From the end, so that the places before stay where they are.
+      .sort((a, b) => lessonIndexOf(a.term.lesson) - lessonIndexOf(b.term.lesson))
+      .slice(0, maxTermsPerLesson);
+    // Work backward, so that earlier offsets stay valid.
     for (const place of chosen.sort((a, b) => b.at - a.at))
-      mark(place, lessons[placeOf(place.term.lesson)]!.title);
+      mark(place, lessons[lessonIndexOf(place.term.lesson)]!.title);
   };
 }
 
@@ -59,16 +60,18 @@ function boldTexts(tree: Parent): string[] {
   return texts;
 }
 
-function* runningTexts(parent: Parent): Generator<{ readonly text: Text; readonly parent: Parent }> {
+function* bodyTexts(parent: Parent): Generator<{ readonly text: Text; readonly parent: Parent }> {
   for (const child of parent.children as (Node & { readonly name?: string })[]) {
     if (child.type === 'text') yield { text: child as Text, parent };
-    else if (running.includes(child.type) || runningParts.includes(child.name))
-      yield* runningTexts(child as Parent);
+    else if (bodyNodeTypes.includes(child.type) || bodyTags.includes(child.name))
+      yield* bodyTexts(child as Parent);
   }
 }
 
-/** Cuts the word out of its text, which keeps what stands before it. */
-function mark({ text, parent, word, at, term }: Place, lesson: string): void {
+/**
+ * Splits the text node at the word, and inserts a `<Term>` there. The original node keeps the text before it.
+ */
+function mark({ text, parent, word, at, term }: TermLocation, lesson: string): void {
   const after: Text = { type: 'text', value: text.value.slice(at + word.length) };
   const marked = {
     type: 'mdxJsxTextElement',
@@ -86,4 +89,4 @@ function mark({ text, parent, word, at, term }: Place, lesson: string): void {
 const withCode = (markdown: string): PhrasingContent[] =>
   markdown
     .split('`')
-    .map((value, nth) => (nth % 2 === 0 ? { type: 'text', value } : { type: 'inlineCode', value }));
+    .map((value, index) => (index % 2 === 0 ? { type: 'text', value } : { type: 'inlineCode', value }));

@@ -1,11 +1,11 @@
 import type { Plugin } from '@docusaurus/types';
-import { readDecks, readWrongAnswers } from '../features/review/read-cards.ts';
+import { readDecks, readCardSolutions } from '../features/review/read-cards.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
 
-const data = { decks: readDecks, 'wrong-answers': (root: string) => readWrongAnswers(root) } as const;
+const data = { decks: readDecks, 'wrong-answers': (root: string) => readCardSolutions(root) } as const;
 
-/** Makes the cards of `/review/`. Only that page loads them. */
+/** Generates the review cards, which only `/review/` loads. */
 export default function reviewPlugin(): Plugin {
   return {
     name: 'lockstep-review',

@@ -7,7 +7,7 @@ import { courseModules, type CourseModule } from '../grading/compiler/course-mod
 import { root } from '../lib/node/repo-root.ts';
 import type { ProgramModule } from '../grading/compiler/program.ts';
 import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
-import { notInLessons } from './page-template.ts';
+import { omitInLessonsAttribute } from './page-template.ts';
 
 const runner = fileURLToPath(new URL('../grading/sandbox/', import.meta.url));
 
@@ -18,20 +18,20 @@ const entries = {
   full: `${runner}worker/full.entry.ts`,
 };
 
-/** Builds the scripts that run and grade code outside the page, as text that the page gives to its frame. */
-export async function buildRuntime(part: keyof typeof entries): Promise<string> {
-  // Vitest prints the names of its own functions; the core does not.
+/** Bundles one of the sandbox's scripts, as text that the page passes to the sandbox iframe. */
+export async function buildSandboxScript(part: keyof typeof entries): Promise<string> {
+  // The full bundle keeps its identifiers, because Vitest prints the names of its own functions.
   return bundle(entries[part], { minifyIdentifiers: part !== 'full' });
 }
 
 /**
- * A module of the course, to be loaded beside a program's own files. Its imports of other course modules remain
- * imports, so that a program has only one instance of each.
+ * Bundles a `#course/*` module for the sandbox. Its imports of other course modules stay external, so that a
+ * program has one instance of each.
  */
 export async function buildCourseModule(name: CourseModule): Promise<ProgramModule> {
   const paths = new Map(courseModules.map((module) => [join(root, packageJson.imports[module]), module]));
   const imports: Record<string, string> = {};
-  const apart: esbuild.Plugin = {
+  const externalCourseModules: esbuild.Plugin = {
     name: 'lockstep-course-modules',
     setup({ onResolve }) {
       onResolve({ filter: /^#course\/|\/index\.ts$/ }, ({ path, resolveDir }) => {
@@ -40,7 +40,8 @@ export async function buildCourseModule(name: CourseModule): Promise<ProgramModu
         imports[module] = module;
         return { path: module, external: true };
       });
-      // The solution of the last chapter also exports a Raft server. The course’s bank has another one.
+      // The last chapter's solution also exports a Raft server, which the course's bank doesn't use. Let
+      // esbuild drop it.
       onResolve({ filter: /^#solution\// }, ({ path }) => ({
         path: join(root, packageJson.imports['#solution/*'].replace('*', path.slice('#solution/'.length))),
         sideEffects: false,
@@ -49,9 +50,9 @@ export async function buildCourseModule(name: CourseModule): Promise<ProgramModu
   };
   const code = await bundle(join(root, packageJson.imports[name]), {
     format: 'cjs',
-    // A program may print them.
+    // A program can print function and class names.
     minifyIdentifiers: false,
-    plugins: [apart],
+    plugins: [externalCourseModules],
   });
   return {
     body: `(function(require,exports){"use strict";const module={};${code};Object.defineProperties(exports,Object.getOwnPropertyDescriptors(module.exports))})\n//# sourceURL=${name.slice(1)}.js`,
@@ -59,7 +60,7 @@ export async function buildCourseModule(name: CourseModule): Promise<ProgramModu
   };
 }
 
-/** The few lines at the end of a page's HTML that run before any bundle has loaded. */
+/** Bundles the inline scripts at the end of a page's HTML, which run before any other script has loaded. */
 export async function buildEarlyScripts() {
   const early = async (entry: string, define: Record<string, string> = {}) =>
     (await bundle(`${root}/src/features/bootstrap/${entry}`, { define })).replaceAll(
@@ -69,7 +70,7 @@ export async function buildEarlyScripts() {
   return {
     all: await early('early.entry.ts'),
     exceptLessons: await early('early-frame.entry.ts', {
-      FRAME_SOURCE: JSON.stringify(await buildRuntime('frame')),
+      FRAME_SOURCE: JSON.stringify(await buildSandboxScript('frame')),
     }),
   };
 }
@@ -92,21 +93,21 @@ async function bundle(entry: string, options: esbuild.BuildOptions): Promise<str
   return outputFiles[0]!.text;
 }
 
-export default function runtimePlugin(): Plugin<Awaited<ReturnType<typeof buildEarlyScripts>>> {
+export default function sandboxBundlesPlugin(): Plugin<Awaited<ReturnType<typeof buildEarlyScripts>>> {
   return {
     name: 'lockstep-runtime',
     ...lazyData('lockstep-runtime', 'src/grading/sandbox', async (id) =>
       JSON.stringify(
         id.startsWith('#')
           ? await buildCourseModule(id as CourseModule)
-          : await buildRuntime(id as keyof typeof entries),
+          : await buildSandboxScript(id as keyof typeof entries),
       ),
     ),
     loadContent: buildEarlyScripts,
     injectHtmlTags: ({ content }) => ({
       postBodyTags: [
         { tagName: 'script', innerHTML: content.all },
-        { tagName: 'script', attributes: { [notInLessons]: true }, innerHTML: content.exceptLessons },
+        { tagName: 'script', attributes: { [omitInLessonsAttribute]: true }, innerHTML: content.exceptLessons },
       ],
     }),
     async contentLoaded({ actions }) {

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { slug } from 'github-slugger';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { searchIndex, type Place } from '../features/course/search.ts';
-import { plainLessons } from './plain-lessons.ts';
+import { searchIndex, type SearchEntry } from '../features/course/search.ts';
+import { readPlainLessons } from './plain-lessons.ts';
 
-/** Everything that a search can find. */
-export const readPlaces = (): readonly Place[] => [
+/** Builds the search entries for all glossary terms, pages and sections. */
+export const readSearchEntries = (): readonly SearchEntry[] => [
   ...glossary.map(({ term, forms = [], keywords = [], meaning }) => ({
     path: `/glossary/#${slug(term)}`,
     title: term,
@@ -14,17 +14,17 @@ export const readPlaces = (): readonly Place[] => [
     asked: keywords,
     text: meaning.replaceAll('`', ''),
   })),
-  ...plainLessons().flatMap(({ path, title, term, description, keywords = [], parts }) => {
+  ...readPlainLessons().flatMap(({ path, title, term, description, keywords = [], parts }) => {
     const [top, ...others] = path === '/glossary/' ? parts.slice(0, 1) : parts;
     const page = [term, ...parts.map((part) => `${part.title} ${part.text}`)].join(' ').toLowerCase();
-    const isSaid = (keyword: string) => page.includes(keyword.toLowerCase());
+    const appearsOnPage = (keyword: string) => page.includes(keyword.toLowerCase());
     return [
       {
         path,
         title,
         names: term?.split(/, | and /),
-        keywords: keywords.filter(isSaid),
-        asked: keywords.filter((keyword) => !isSaid(keyword)),
+        keywords: keywords.filter(appearsOnPage),
+        asked: keywords.filter((keyword) => !appearsOnPage(keyword)),
         text: `${description}\n${top!.text}`,
       },
       ...others.map(({ anchor, ...part }) => ({ path: path + anchor, below: title, ...part })),
@@ -34,4 +34,4 @@ export const readPlaces = (): readonly Place[] => [
 
 /** Writes the file that the search box loads (src/components/ui/Search). */
 export const writeSearchIndex = (folder: string): void =>
-  writeFileSync(`${folder}/${searchIndex}`, JSON.stringify(readPlaces()));
+  writeFileSync(`${folder}/${searchIndex}`, JSON.stringify(readSearchEntries()));

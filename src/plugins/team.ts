@@ -1,5 +1,5 @@
 import type { Plugin } from '@docusaurus/types';
-import { exerciseIds, readAbout } from '../grading/cli/catalogue.ts';
+import { exerciseIds, readExerciseMetadata } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import type { CourseData } from '../features/team/meeting-plan.ts';
 import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
@@ -7,7 +7,7 @@ import { readQuestions } from './questions.ts';
 
 const readCourse = async (): Promise<CourseData> => ({
   questions: await readQuestions(),
-  tests: Object.fromEntries(exerciseIds(root).map((id) => [id, Object.keys(readAbout(id, root).hints)])),
+  tests: Object.fromEntries(exerciseIds(root).map((id) => [id, Object.keys(readExerciseMetadata(id, root).hints)])),
 });
 
 /** The questions and tests of the whole course, which only `/team/` loads. */

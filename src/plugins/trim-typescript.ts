@@ -16,11 +16,11 @@ import { parse, type Node } from 'acorn';
 export function trimTypeScript(source: string, names: readonly string[]): string {
   const text = withoutWrapper(source);
   const pieces = readPieces(text);
-  const { kept, renamed } = reach(pieces, names.map(pieces.exported));
-  const written = writer(text, renamed);
+  const { kept, renamed } = findReachable(pieces, names.map(pieces.exported));
+  const printNode = createPrinter(text, renamed);
   const body = [...kept].sort(([a], [b]) => a.node.start - b.node.start);
   const object = names.map((name) => `${name}: ${pieces.exported(name)}`);
-  return `${body.map(([piece, used]) => print(piece, used, written)).join('\n')}\nexport default { ${object.join(', ')} };\n`;
+  return `${body.map(([piece, used]) => print(piece, used, printNode)).join('\n')}\nexport default { ${object.join(', ')} };\n`;
 }
 
 /** Every name that lib/typescript.js exports. */
@@ -30,8 +30,8 @@ export function exportedNames(source: string): Set<string> {
 }
 
 /**
- * Services that an editor never uses: emitting, building, correcting, refactoring. A function becomes one that
- * throws, a namespace an empty one.
+ * Services that our editor never uses: emit, build, code fixes and refactoring. Each function is replaced by
+ * one that throws, and each namespace by an empty one.
  */
 const unused = new Set([
   'emitFiles', 'transformNodes', 'getTransformers', 'transformDeclarations', 'parseJsonConfigFileContentWorker',
@@ -45,37 +45,37 @@ const unused = new Set([
   'ts_preparePasteEdits_exports',
 ]); // oxfmt-ignore
 
-/** Called for the type of a completion, but not shown: the further changes that the completion would make. */
-const asked = 'getCompletionEntryCodeActionsAndSourceDisplay';
+/**
+ * Computes a completion's additional edits. It's called for completion details, but we don't show its result.
+ */
+const stubbedFunction = 'getCompletionEntryCodeActionsAndSourceDisplay';
 
 /**
  * Node's file system, which does not exist here. TypeScript checks whether `sys` exists before it uses the others.
  */
-const absent = 'sys';
+const undefinedVariable = 'sys';
 
 const isLeftOut = (name: string | undefined) =>
-  name !== undefined && (name === absent || name === asked || unused.has(name));
+  name !== undefined && (name === undefinedVariable || name === stubbedFunction || unused.has(name));
 
 function withoutWrapper(source: string): string {
   const begin = 'var ts = {}; ((module) => {\n"use strict";\n';
   const end = '\n// Annotate the CommonJS export names for ESM import in node:';
-  if (!source.includes(begin) || !source.includes(end)) throw changed('its wrapper is not found');
+  if (!source.includes(begin) || !source.includes(end)) throw structureError('its wrapper is not found');
   return source.slice(source.indexOf(begin) + begin.length, source.indexOf(end));
 }
 
-const changed = (what: string) =>
+const structureError = (what: string) =>
   new Error(
     `lib/typescript.js doesn’t have the structure that src/plugins/trim-typescript.ts expects: ${what}.`,
   );
 
 type AnyNode = Node & Record<string, unknown>;
 
-/** A function, a class, one variable, or a statement that fills one: anything at the top level. */
+/** A top-level function, class or variable, or a statement that initializes one. */
 interface Piece {
   readonly node: AnyNode;
-  /**
-   * The name that it declares or fills. A statement that fills nothing in particular is part of the general setup.
-   */
+  /** The name that it declares or initializes. Undefined for general setup code, which is always kept. */
   readonly name: string | undefined;
   /** Entries that are kept or removed individually: the exports of a namespace, or the messages. */
   readonly table?: ReadonlyMap<string, AnyNode>;
@@ -83,7 +83,7 @@ interface Piece {
 
 interface Pieces {
   readonly all: readonly Piece[];
-  readonly making: ReadonlyMap<string, readonly Piece[]>;
+  readonly byName: ReadonlyMap<string, readonly Piece[]>;
   /** Export → its name inside the file. */
   exported(name: string): string;
 }
@@ -99,11 +99,11 @@ function readPieces(text: string): Pieces {
   }
   return {
     all,
-    making,
+    byName: making,
     exported(name) {
       const getter = tableOf(making, 'typescript_exports')?.get(name)?.value as AnyNode | undefined;
       const inside = nameOf(getter?.body);
-      if (inside === undefined) throw changed(`it does not export ${name}`);
+      if (inside === undefined) throw structureError(`it does not export ${name}`);
       return inside;
     },
   };
@@ -117,7 +117,7 @@ function piecesOf(node: AnyNode): Piece[] {
     case 'VariableDeclaration':
       return (node.declarations as AnyNode[]).map((declarator) => {
         const name = nameOf(declarator.id);
-        if (name === undefined) throw changed('a pattern is declared at the top level');
+        if (name === undefined) throw structureError('a pattern is declared at the top level');
         return { node: declarator, name, ...(name === messages && { table: entries(declarator.init) }) };
       });
     case 'ExpressionStatement': {
@@ -125,7 +125,7 @@ function piecesOf(node: AnyNode): Piece[] {
       if (/^register(CodeFix|Refactor)$/.test(nameOf(callee) ?? '')) return [];
       return nameOf(callee) === '__export'
         ? [{ node, name: nameOf(values![0]), table: entries(values![1]) }]
-        : [{ node, name: filledBy(node.expression as AnyNode) }];
+        : [{ node, name: initializedBy(node.expression as AnyNode) }];
     }
     default:
       return []; // conditional statements are only for debugging
@@ -140,11 +140,13 @@ function entries(object: unknown): Map<string, AnyNode> {
   return new Map(properties.map((entry) => [nameOf(entry.key)!, entry]));
 }
 
-const tableOf = (making: Pieces['making'], name: string) =>
+const tableOf = (making: Pieces['byName'], name: string) =>
   making.get(name)?.find(({ table }) => table)?.table;
 
-/** `((Debug2) => …)(Debug || (Debug = {}))` fills Debug, and `_Version.zero = …` fills _Version. */
-function filledBy(expression: AnyNode): string | undefined {
+/**
+ * `((Debug2) => …)(Debug || (Debug = {}))` initializes Debug, and `_Version.zero = …` initializes _Version.
+ */
+function initializedBy(expression: AnyNode): string | undefined {
   if (expression.type === 'CallExpression')
     return nameOf(((expression.arguments as AnyNode[])[0] as { left?: unknown } | undefined)?.left);
   let target = expression.left as AnyNode | undefined;
@@ -152,25 +154,25 @@ function filledBy(expression: AnyNode): string | undefined {
   return nameOf(target);
 }
 
-interface Reached {
+interface Reachability {
   /** With the entries that are used, if the piece is a table. */
   readonly kept: ReadonlyMap<Piece, ReadonlySet<string>>;
-  /** Where a message is named, and its new short name. */
+  /** Maps each reference to a diagnostic message to its new, short name. */
   readonly renamed: ReadonlyMap<AnyNode, string>;
 }
 
-function reach({ all, making }: Pieces, wanted: readonly string[]): Reached {
+function findReachable({ all, byName: making }: Pieces, wanted: readonly string[]): Reachability {
   const kept = new Map<Piece, Set<string>>();
   const renamed = new Map<AnyNode, string>();
   const short = new Map<string, string>();
-  const waiting: AnyNode[] = [];
+  const worklist: AnyNode[] = [];
   const keep = (piece: Piece) => {
     if (kept.has(piece)) return;
     kept.set(piece, new Set());
-    if (!piece.table && !isLeftOut(piece.name)) waiting.push(piece.node);
+    if (!piece.table && !isLeftOut(piece.name)) worklist.push(piece.node);
   };
   const use = (name: string) => {
-    if (tableOf(making, name)) throw changed(`${name} is used as a whole`);
+    if (tableOf(making, name)) throw structureError(`${name} is used as a whole`);
     making.get(name)?.forEach(keep);
   };
   const useEntry = (name: string, entry: string) => {
@@ -179,7 +181,7 @@ function reach({ all, making }: Pieces, wanted: readonly string[]): Reached {
       const node = piece.table?.get(entry);
       if (!node || kept.get(piece)!.has(entry) || isLeftOut(name)) continue;
       kept.get(piece)!.add(entry);
-      waiting.push(node.value as AnyNode);
+      worklist.push(node.value as AnyNode);
       if (name === messages) rename(node.key as AnyNode, entry);
     }
   };
@@ -191,7 +193,7 @@ function reach({ all, making }: Pieces, wanted: readonly string[]): Reached {
 
   all.filter(({ name }) => name === undefined).forEach(keep);
   ['__export', ...wanted].forEach(use);
-  for (let node = waiting.pop(); node; node = waiting.pop()) visit(node);
+  for (let node = worklist.pop(); node; node = worklist.pop()) visit(node);
   return { kept, renamed };
 
   function visit(node: AnyNode): void {
@@ -215,9 +217,9 @@ function reach({ all, making }: Pieces, wanted: readonly string[]): Reached {
   }
 }
 
-type Written = (node: AnyNode) => string;
+type NodePrinter = (node: AnyNode) => string;
 
-function writer(text: string, renamed: Reached['renamed']): Written {
+function createPrinter(text: string, renamed: Reachability['renamed']): NodePrinter {
   const edits = [...renamed].sort(([a], [b]) => a.start - b.start);
   return ({ start, end }) => {
     let out = '';
@@ -231,26 +233,26 @@ function writer(text: string, renamed: Reached['renamed']): Written {
   };
 }
 
-function print({ node, name, table }: Piece, used: ReadonlySet<string>, written: Written): string {
+function print({ node, name, table }: Piece, used: ReadonlySet<string>, printNode: NodePrinter): string {
   if (table) {
     const lines = [...table].filter(([entry]) => used.has(entry)).map(([, each]) => each);
     return name === messages
-      ? `var ${name} = {\n${lines.map((each) => message(each, written)).join(',\n')}\n};`
-      : `__export(${name}, {\n${lines.map(written).join(',\n')}\n});`;
+      ? `var ${name} = {\n${lines.map((each) => message(each, printNode)).join(',\n')}\n};`
+      : `__export(${name}, {\n${lines.map(printNode).join(',\n')}\n});`;
   }
-  if (isLeftOut(name)) return node.type === 'ExpressionStatement' ? '' : leftOut(name!);
-  return node.type === 'VariableDeclarator' ? `var ${written(node)};` : written(node);
+  if (isLeftOut(name)) return node.type === 'ExpressionStatement' ? '' : stubFor(name!);
+  return node.type === 'VariableDeclarator' ? `var ${printNode(node)};` : printNode(node);
 }
 
-function leftOut(name: string): string {
-  if (name === absent) return `var ${name};`;
-  if (name === asked) return `function ${name}() { return {}; }`;
+function stubFor(name: string): string {
+  if (name === undefinedVariable) return `var ${name};`;
+  if (name === stubbedFunction) return `function ${name}() { return {}; }`;
   return `function ${name}() { throw new Error('${name} is left out of this TypeScript.'); }`;
 }
 
 /** The third argument of a message repeats its text, for translations, which are not included. */
-function message(entry: AnyNode, written: Written): string {
+function message(entry: AnyNode, printNode: NodePrinter): string {
   const values = (entry.value as unknown as { arguments: AnyNode[] }).arguments;
-  const all = values.map((value, index) => (index === 2 ? "''" : written(value)));
-  return `${written(entry.key as AnyNode)}: diag(${all.join(', ')})`;
+  const all = values.map((value, index) => (index === 2 ? "''" : printNode(value)));
+  return `${printNode(entry.key as AnyNode)}: diag(${all.join(', ')})`;
 }

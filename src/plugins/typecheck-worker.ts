@@ -7,7 +7,7 @@ import { build, type Plugin as EsbuildPlugin } from 'esbuild';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { courseModules } from '../grading/compiler/course-modules.ts';
 import { buildCache } from '../grading/cli/build-cache.ts';
-import { readLibrary } from '../grading/cli/library.ts';
+import { readTypeLibrary } from '../grading/cli/type-library.ts';
 import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { staticFolder } from './static-folder.ts';
 import { exportedNames, trimTypeScript } from './trim-typescript.ts';
@@ -19,11 +19,13 @@ const source = fileURLToPath(new URL('../grading/typecheck/', import.meta.url));
 const notice =
   '/*! With TypeScript (Apache License 2.0, © Microsoft) and declarations of Vitest (MIT License). */';
 
-/** The complete script of the language worker: the reduced TypeScript, the libraries, and src/grading/typecheck. */
-export async function buildLanguageWorker(): Promise<string> {
+/**
+ * Bundles the type checker's worker: the trimmed TypeScript, the type libraries, and src/grading/typecheck.
+ */
+export async function buildTypecheckWorker(): Promise<string> {
   const cache = workerCache();
-  const before = cache.read();
-  if (before !== undefined) return before;
+  const cached = cache.read();
+  if (cached !== undefined) return cached;
   const { outputFiles } = await build({
     entryPoints: [`${source}worker.entry.ts`],
     bundle: true,
@@ -61,7 +63,7 @@ const withLibrary: EsbuildPlugin = {
   setup(esbuild) {
     esbuild.onResolve({ filter: /^lockstep:library$/ }, ({ path }) => ({ path, namespace: 'lockstep' }));
     esbuild.onLoad({ filter: /.*/, namespace: 'lockstep' }, async () => ({
-      contents: JSON.stringify(await readLibrary()),
+      contents: JSON.stringify(await readTypeLibrary()),
       loader: 'json',
     }));
   },
@@ -92,13 +94,16 @@ function namesUsed(exported: ReadonlySet<string>): string[] {
   return [...new Set(used)].filter((name) => exported.has(name));
 }
 
-/** Puts the script beside the fonts, and gives the page its address, which in a build changes with its content. */
-export default function languagePlugin({ baseUrl }: LoadContext): Plugin {
+/**
+ * Writes the worker's script to the static folder, and gives the page its URL. In a build, the URL has a
+ * content hash.
+ */
+export default function typecheckWorkerPlugin({ baseUrl }: LoadContext): Plugin {
   let name = 'lockstep-language.js';
   const write = async () => {
     const script = isDevServer
       ? (workerCache().read() ?? (await buildInChildProcess()))
-      : await buildLanguageWorker();
+      : await buildTypecheckWorker();
     if (!isDevServer)
       name = `lockstep-language.${createHash('sha256').update(script).digest('hex').slice(0, 10)}.js`;
     const folder = `${staticFolder}/language`;

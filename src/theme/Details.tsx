@@ -1,6 +1,6 @@
 import type { Props } from '@theme/Details';
 
-/** The browser's own, in the style of the page (src/css/custom.css). */
+/** Replaces the theme's collapsible with the native `<details>`, styled in src/css/custom.css. */
 export default function Details({ summary, children, ...props }: Props) {
   return (
     <details {...props}>

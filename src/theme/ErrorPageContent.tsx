@@ -8,7 +8,7 @@ const Rescue = late(() =>
   ),
 );
 
-/** What remains when a page has crashed, with a way to the learner's work. */
+/** The theme's crash page, plus a button that exports the learner's work. */
 export default function ErrorPageContent(props: ComponentProps<typeof Original>) {
   return (
     <>

@@ -18,7 +18,9 @@ import { Puzzle } from '../components/lessons/Puzzle/Puzzle.tsx';
 import { ScenarioFigure } from '../components/lessons/ScenarioFigure/ScenarioFigure.tsx';
 import { Scene } from '../components/lessons/Scene/Scene.tsx';
 
-/** Docusaurus ends each address of its own with a slash, but a file beside a lesson, such as `./fees.sh`, has none. */
+/**
+ * Docusaurus adds a trailing slash to internal links, which would break a link to a file such as `./fees.sh`.
+ */
 const Link = (props: ComponentProps<'a'>) =>
   'data-noBrokenLinkCheck' in props ? (
     <a href={props.href} target="_blank">
@@ -28,7 +30,10 @@ const Link = (props: ComponentProps<'a'>) =>
     <MDXComponents.a {...props} />
   );
 
-/** The components that lessons use. A lesson imports one that no other lesson has, and the others do not load it. */
+/**
+ * The components that every lesson can use. A lesson imports a one-off component itself, so that other
+ * lessons don't load it.
+ */
 export default {
   ...MDXComponents,
   Answer,

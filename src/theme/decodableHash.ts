@@ -1,7 +1,6 @@
 /**
- * Docusaurus decodes the hash of each address to which an open page navigates, and the page would crash on one that
- * cannot be decoded, such as a link that was edited by hand. This is a client module because it must see the hash
- * before the router does.
+ * Escapes a malformed URL hash, such as one that was edited by hand. Docusaurus decodes the hash on every
+ * navigation, and would crash. This is a client module because it must run before the router.
  */
 if (typeof window !== 'undefined') {
   addEventListener('popstate', () => {

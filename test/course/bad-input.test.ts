@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isTypeError } from '../../src/grading/verdict/type-problems.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
@@ -10,7 +10,7 @@ const verdicts = new Map<BadInput, Verdict>();
 
 beforeAll(async () => {
   const answers = badInputs.map(({ answer }) => ({ exercise, text: answer }));
-  const graded = await gradeAnswers(answers, `${root}/test/course/fixture`);
+  const graded = await gradeSubmissions(answers, `${root}/test/course/fixture`);
   badInputs.forEach((input, index) => verdicts.set(input, graded[index]!.verdict));
 }, 600_000);
 
@@ -36,7 +36,7 @@ it.each(badInputs)('given $name, the grader says what is wrong and continues', (
 it('continues after a call during which no thread can be stopped', async () => {
   const endless = `${rightAnswer}new Array(2 ** 32 - 1).fill(0);\n`;
   const answers = [endless, rightAnswer, `${rightAnswer}\n`].map((text) => ({ exercise, text }));
-  const graded = await gradeAnswers(answers, `${root}/test/course/fixture`, { fresh: true });
+  const graded = await gradeSubmissions(answers, `${root}/test/course/fixture`, { fresh: true });
   expect(graded.map(({ verdict }) => verdict.outcome)).toEqual(['failed', 'solved', 'solved']);
   expect(graded[0]!.verdict.failure?.kind).toBe('timed-out');
 });

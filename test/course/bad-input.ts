@@ -1,4 +1,4 @@
-import type { FailureKind, Outcome, TestState } from '../../src/grading/verdict/verdict.ts';
+import type { FailureKind, ExerciseOutcome, TestState } from '../../src/grading/verdict/verdict.ts';
 
 /**
  * Answers that a grader must survive and explain, both in the page and on the command line. Each is the correct
@@ -26,7 +26,7 @@ export function later<T>(value: T): Promise<T> {
 export interface BadInput {
   readonly name: string;
   readonly answer: string;
-  readonly outcome: Outcome;
+  readonly outcome: ExerciseOutcome;
   /** The first failure of a test or, if no test could run, of the file. */
   readonly kind?: FailureKind;
   readonly says?: RegExp;

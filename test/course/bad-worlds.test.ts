@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { badWorlds } from './bad-worlds.ts';
 
@@ -7,7 +7,7 @@ import { badWorlds } from './bad-worlds.ts';
  * Mistakes that a learner can make with the simulated world, run in the same way as in the page. Each must be
  * reported in a sentence that names the line or the node.
  */
-let workers: Workers;
+let workers: WorkerPool;
 beforeAll(async () => {
   workers = await openWorkers();
 });

@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
 import type { StormRecord } from '../../src/systems/bank/index.ts';
-import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { Answers } from '../../src/features/exercise/answers.ts';
-import { bankExercise, startStorm } from '../../src/features/exercise/bank-run.ts';
+import type { SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
+import { bankExercise, startBankStorm } from '../../src/features/exercise/bank-run.ts';
 import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 const run = await openRunner();
 
 /** The program that the page of the learner’s own run gives to a worker. */
-const storm = (answers: Answers | undefined) =>
-  new Promise<StormRecord | string>((tell) => startStorm(answers, 17, run, tell));
+const storm = (answers: SolutionSources | undefined) =>
+  new Promise<StormRecord | string>((tell) => startBankStorm(answers, 17, run, tell));
 
-const solved: Answers = Object.fromEntries(
-  [bankExercise, ...partsOf(bankExercise, root)].map((id) => [id, readSolution(id, root)]),
+const solved: SolutionSources = Object.fromEntries(
+  [bankExercise, ...dependenciesOf(bankExercise, root)].map((id) => [id, readReferenceSolution(id, root)]),
 );
 
 /** Solved on 22 December 2026. What a learner has solved stays solved, so these files never change. */
-const solvedLongAgo: Answers = {
+const solvedLongAgo: SolutionSources = {
   ...solved,
   ...Object.fromEntries(
     Object.keys(solved)

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { editorPath } from '../../src/grading/verdict/answer-file.ts';
+import { editorPath } from '../../src/grading/verdict/solution-paths.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { emptyProgress, progressFile } from '../../src/features/progress/progress-file.ts';

@@ -5,7 +5,7 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { minutesOfCore } from '../../src/plugins/reading-time.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
-import { coreExercises, coreLessons, coreSections } from '../../src/features/course/core.ts';
+import { coreExercises, coreLessons, coreSections } from '../../src/features/course/core-module.ts';
 
 it('the core module follows the order of the course', () => {
   const all = lessonFiles(root).map((file) => lessonPath(file).slice(1, -1));

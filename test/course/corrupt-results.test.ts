@@ -1,12 +1,12 @@
-import { tellJudgement } from '../../src/sim/index.ts';
+import { formatCheckResult } from '../../src/sim/index.ts';
 import { describe, expect, it } from 'vitest';
-import { answerSystemOf, runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
-import { startAnswer, type AnswerRuns } from '../../src/features/exercise/run.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
-import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { exerciseSystemOf, runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
+import { runScenarioInSandbox, type ScenarioRunResult } from '../../src/features/exercise/run-scenario.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { brokenRun } from '../../src/features/exercise/counterexample.ts';
-import { readStageHash } from '../../src/features/exercise/run-link.ts';
+import { describeCounterexample } from '../../src/features/exercise/counterexample.ts';
+import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { exportsOf } from './own.ts';
 import { pathsIn, replaceable, spoil, type Path } from './own-results.ts';
 import { cachedTest } from './cached.ts';
@@ -76,32 +76,32 @@ it('an answer that never ends is stopped in the worker, and the run names its lo
   const exercise = 'state-machines/majority-vote';
   const answers = { [exercise]: 'export function vote() {\n  for (;;);\n}\n' };
   const run = await openRunner();
-  const told = await new Promise<AnswerRuns | string>((resolve) =>
-    startAnswer(exercise, answers, scenarioOf(answerSystemOf(exercise), []), run, resolve),
+  const told = await new Promise<ScenarioRunResult | string>((resolve) =>
+    runScenarioInSandbox(exercise, answers, scenarioOf(exerciseSystemOf(exercise), []), run, resolve),
   );
-  expect(tellJudgement((told as AnswerRuns).run.judgement)).toMatch(
+  expect(formatCheckResult((told as ScenarioRunResult).run.judgement)).toMatch(
     /^Broken: voter threw .* The loop on line 2 ran for more than 1 second without finishing\.$/,
   );
 });
 
 describe('a wrong answer on the command line', () => {
   const exercise = 'raft/grant-vote';
-  const wrong = readMistakes(exercise, root).find(({ name }) => name === 'votes-for-every-good-log')!.text;
+  const wrong = readBuggySolutions(exercise, root).find(({ name }) => name === 'votes-for-every-good-log')!.text;
 
   it('is told as its shortest run, with a link to this run', async () => {
-    const told = await brokenRun(exercise, { [exercise]: wrong }, await openRunner());
+    const told = await describeCounterexample(exercise, { [exercise]: wrong }, await openRunner());
     const [text, hash] = told!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
     expect(text).toBe(`In the simulation: n2 voted twice in term 1: for n2, and for n1.
 Minimal reproduction:
   n1’s election timer fires
   n2’s election timer fires`);
-    const { scenario } = await readStageHash(hash!);
+    const { scenario } = await readRunHash(hash!);
     expect(runAnswer(exercise, await exportsOf(wrong), scenario!).judgement.kind).toBe('broken');
   });
 
   it('has no run if its system keeps the promise, or if it does not compile', async () => {
     const run = await openRunner();
-    for (const text of [readSolution(exercise, root), 'export function {'])
-      expect(await brokenRun(exercise, { [exercise]: text }, run)).toBeUndefined();
+    for (const text of [readReferenceSolution(exercise, root), 'export function {'])
+      expect(await describeCounterexample(exercise, { [exercise]: text }, run)).toBeUndefined();
   });
 });

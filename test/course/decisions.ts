@@ -3,7 +3,7 @@ import type * as Hunts from '../../src/systems/raft/hunts/index.ts';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { Decision } from '../../src/features/exercise/load-exercise.ts';
+import type { SuspectLine } from '../../src/features/exercise/load-exercise.ts';
 
 /** The text of the servers of Raft, file by file. */
 const sources = new Map(
@@ -17,7 +17,7 @@ export const timesInServers = (code: string): number =>
   [...sources.values()].reduce((sum, text) => sum + text.split(code).length - 1, 0);
 
 /** The hunts, on servers that make these decisions instead of the correct ones. */
-export async function huntsWith(decisions: readonly Decision[]): Promise<typeof Hunts> {
+export async function huntsWith(decisions: readonly SuspectLine[]): Promise<typeof Hunts> {
   const change = (text: string) =>
     decisions.reduce((changed, { correct = '', code }) => changed.replace(correct, () => code), text);
   const { outputFiles } = await build({

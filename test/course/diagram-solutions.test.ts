@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
-import { actionsIn, scenarioOf, traceOf, type Fault } from '../../src/figures/diagram/run.ts';
+import { actionsIn, scenarioOf, traceOf, type InjectedFault } from '../../src/figures/diagram/run.ts';
 import { stepsOf, withAction } from '../../src/figures/diagram/steps.ts';
-import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { readMistakes, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { runInDiagram } from '../../src/systems/harness/index.ts';
-import type { RunProgram } from '../../src/features/exercise/answers.ts';
-import { runSolution, type SolutionResult } from '../../src/features/exercise/diagram.ts';
+import type { RunProgram } from '../../src/features/exercise/run-in-sandbox.ts';
+import { runSolution, type SolutionResult } from '../../src/features/exercise/run-in-diagram.ts';
 import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 /** "Run with my solution", in the same sandbox as in a page. */
@@ -20,7 +20,7 @@ function run(
   name: string,
   code: string | undefined,
   scenario = 'Normal case',
-  faults: readonly Fault[] = [],
+  faults: readonly InjectedFault[] = [],
 ) {
   const diagram = diagramNamed(name);
   const of = diagram.cases.find((each) => each.name === scenario)!;
@@ -61,8 +61,8 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
     const faults = [
       actions.find(({ kind }) => kind === 'drop')!,
       actions.findLast(({ kind }) => kind === 'crash')!,
-    ].map((action): Fault => ({ ...action, at: step.actsAt }));
-    const steps = stepsIn(await run(name, readSolution(exercise, root), of.name, faults));
+    ].map((action): InjectedFault => ({ ...action, at: step.actsAt }));
+    const steps = stepsIn(await run(name, readReferenceSolution(exercise, root), of.name, faults));
     const { kind, text } = stepsOf(diagram, of, faults).at(-1)!.outcome!;
     expect(steps.at(-1)!.outcome).toEqual({
       kind,
@@ -123,7 +123,7 @@ it.each([
     /, and Server 1 has applied it.* different result.* Server 3 have applied it/,
   ],
 ])('%s, %s: describes the mistake %s', async (name, scenario, mistake, kind, text) => {
-  const { text: answer } = readMistakes(diagramNamed(name).solution!.exercise, root).find(
+  const { text: answer } = readBuggySolutions(diagramNamed(name).solution!.exercise, root).find(
     (each) => each.name === mistake,
   )!;
   expect(stepsIn(await run(name, answer, scenario)).at(-1)!.outcome).toEqual({

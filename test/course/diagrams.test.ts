@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { readDiagrams, readDrawing, widest } from '../../src/plugins/diagrams.ts';
+import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../../src/plugins/diagrams.ts';
 
 const diagrams = readDiagrams();
 
 describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) => {
   it('is drawn from its current fence', () => {
     expect(
-      readDrawing(file, hash),
+      readRenderedSvg(file, hash),
       `${file} is missing or older than its fence. Run: npm run maintain -- diagrams`,
     ).toBeDefined();
   });
@@ -21,11 +21,11 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
   });
 
   it('is readable at the width of a lesson', () => {
-    expect(Number(/ width="(\d+)"/.exec(readDrawing(file, hash) ?? '')?.[1])).toBeLessThanOrEqual(widest);
+    expect(Number(/ width="(\d+)"/.exec(readRenderedSvg(file, hash) ?? '')?.[1])).toBeLessThanOrEqual(maxDiagramWidthPx);
   });
 
   it('contains no colours of its own', () => {
-    expect(readDrawing(file, hash) ?? '').not.toMatch(/<style|style="[^"]*(fill|stroke):\s*#/);
+    expect(readRenderedSvg(file, hash) ?? '').not.toMatch(/<style|style="[^"]*(fill|stroke):\s*#/);
   });
 });
 

@@ -3,13 +3,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { lineToChange } from '../../src/features/course/example-task.ts';
-import { shownLines } from '../../src/features/course/shown-lines.ts';
+import { shownLines } from '../../src/features/course/example-folding.ts';
 import { readExamples } from './examples.ts';
 import { cachedTest } from './cached.ts';
-import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
-let workers: Workers;
+let workers: WorkerPool;
 beforeAll(async () => {
   workers = await openWorkers();
 });

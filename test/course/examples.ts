@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { frontMatterIn, lessonFiles, type FrontMatter } from '../../src/grading/cli/catalogue.ts';
+import { parseFrontMatter, lessonFiles, type FrontMatter } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -22,7 +22,7 @@ export interface Example {
 export function readExamples(lessons: readonly string[] = lessonFiles(root)): Example[] {
   return lessons.flatMap((lesson) => {
     const text = readText(`${root}/${lesson}`);
-    const { task } = frontMatterIn(text);
+    const { task } = parseFrontMatter(text);
     return [...text.matchAll(/<LiveExample\s([\s\S]*?)\/>/g)].map(([, attributes]) => {
       const attribute = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(attributes!)?.[1] ?? '';
       const names = attribute('files')

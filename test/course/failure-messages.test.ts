@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { exerciseIds, partsOf, readAbout, readSolution } from '../../src/grading/cli/catalogue.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { exerciseIds, dependenciesOf, readExerciseMetadata, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { isScenario } from '../../src/grading/verdict/answer-file.ts';
+import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
 import { drawFailure } from '../../src/figures/failed-call.ts';
 import { failureFeedback } from '../../src/features/exercise/feedback.ts';
 import { cachedTest } from './cached.ts';
@@ -16,17 +16,17 @@ describe.each(exerciseIds(root).filter((id) => !isScenario(id)))('a failure in %
     cachedTest(
       `one story of ${exercise}`,
       [
-        ...[exercise, ...partsOf(exercise, root)].map((id) => `test/exercises/${id}`),
+        ...[exercise, ...dependenciesOf(exercise, root)].map((id) => `test/exercises/${id}`),
         'src/grading/sandbox/worker/sandbox.entry.ts',
       ],
       async () => {
         const parts = Object.fromEntries(
-          partsOf(exercise, root).map((part) => [part, readSolution(part, root)]),
+          dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
         );
-        const mistakes = readMistakes(exercise, root).slice(0, each);
+        const mistakes = readBuggySolutions(exercise, root).slice(0, each);
         const answers = mistakes.map(({ text }) => ({ exercise, text, parts, checkTypes: false }));
-        const graded = await gradeAnswers(answers, root);
-        const names = Object.keys(readAbout(exercise, root).hints);
+        const graded = await gradeSubmissions(answers, root);
+        const names = Object.keys(readExerciseMetadata(exercise, root).hints);
         graded.forEach(({ verdict }, nth) => {
           const told = failureFeedback(verdict);
           const failure = verdict.tests.find(({ name }) => name === told?.test)?.failure;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
-import { bugOf } from '../../src/plugins/exercise-sources.ts';
+import { readHuntBug } from '../../src/plugins/exercise-sources.ts';
 import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { huntsWith, timesInServers } from './decisions.ts';
@@ -40,7 +40,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
   });
 
   it('asks which decision was wrong, and the wrong line alone breaks the promise', async () => {
-    const { decisions } = bugOf(`hunts/${hunt.name}`);
+    const { decisions } = readHuntBug(`hunts/${hunt.name}`);
     const changed = decisions.filter(({ correct }) => correct !== undefined);
     const right = decisions.filter(({ because }) => because !== undefined);
     const [wrong, ...others] = decisions.filter((each) => !right.includes(each));

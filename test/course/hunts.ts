@@ -1,10 +1,10 @@
 import { hunts, isSolved, runHunt, type Hunt } from '../../src/systems/raft/hunts/index.ts';
 import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
-import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, seededRandom, type Random } from '../../src/sim/index.ts';
 
-export const solutionOf = ({ name }: Hunt): string => readSolution(`hunts/${name}`, root);
+export const solutionOf = ({ name }: Hunt): string => readReferenceSolution(`hunts/${name}`, root);
 
 /** Whether a scenario solves a hunt: only the cluster with the bug breaks a promise. */
 export function solves(hunt: Hunt, text: string): boolean {

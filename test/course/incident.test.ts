@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { nights } from '../../src/systems/incident/index.ts';
+import { incidents } from '../../src/systems/incident/index.ts';
 import { simulateIncident } from '../../src/systems/incident/simulate.ts';
-import { decisions, roles, type Cause, type Decision } from '../../src/systems/incident/incident.ts';
-import { lostIn, rounds } from '../../src/systems/incident/sample.ts';
-import { viewOf } from '../../src/systems/incident/views.ts';
+import { decisions, roles, type IncidentCause, type IncidentDecision } from '../../src/systems/incident/incident.ts';
+import { countFailedPayments, rounds } from '../../src/systems/incident/sample.ts';
+import { dashboardOf } from '../../src/systems/incident/views.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
 import { cachedTest } from './cached.ts';
 
 const sources = ['test/course/incident.test.ts', 'src/systems/incident', 'src/systems/raft', 'src/sim'];
 
-const lost = (cause: Cause, ...decided: Decision[]) =>
-  lostIn(simulateIncident(cause, decided, rounds).seconds);
+const lost = (cause: IncidentCause, ...decided: IncidentDecision[]) =>
+  countFailedPayments(simulateIncident(cause, decided, rounds).seconds);
 
-describe.each(nights.map((night) => [night.id, night] as const))('the night “%s”', (id, night) => {
+describe.each(incidents.map((night) => [night.id, night] as const))('the night “%s”', (id, night) => {
   it('can be ended by one decision but not by waiting, and no role alone sees its cause', () =>
     cachedTest(`incident-${id}`, sources, () => {
       const waiting = lost(night);
@@ -25,8 +25,8 @@ describe.each(nights.map((night) => [night.id, night] as const))('the night “%
       expect(fewest, 'No decision ends this night.').toBeLessThan(waiting / 4);
       for (const role of roles) {
         const sign = night.signs.find((each) => each.role === role);
-        const other: Cause = { ...night, ...(sign?.same ?? { faults: '' }) };
-        const seen = (cause: Cause) => viewOf(role, night, simulateIncident(cause, []).seconds, []);
+        const other: IncidentCause = { ...night, ...(sign?.same ?? { faults: '' }) };
+        const seen = (cause: IncidentCause) => dashboardOf(role, night, simulateIncident(cause, []).seconds, []);
         const instead = sign ? 'the night in `same`' : 'a quiet night';
         expect(seen(other), `${role} can tell this night from ${instead}.`).toEqual(seen(night));
         expect(lost(other, best), `“${best}” also helps in ${instead}.`).toBeGreaterThanOrEqual(
@@ -41,7 +41,7 @@ describe.each(nights.map((night) => [night.id, night] as const))('the night “%
 });
 
 it('names the state of a cluster after its decisions', () => {
-  const [night] = nights;
+  const [night] = incidents;
   expect(simulateIncident(night!, ['lead n2'])).toEqual(simulateIncident(night!, ['lead n2']));
   const names = decisions.map((decision) => simulateIncident(night!, [decision]).state);
   expect(new Set(names).size).toBe(decisions.length);

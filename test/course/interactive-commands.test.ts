@@ -4,8 +4,8 @@ import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, wr
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { replaceFiles } from '../../src/features/cli/replace-file.ts';
-import { coreExercises } from '../../src/features/course/core.ts';
-import { exerciseIds, filesOf, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { coreExercises } from '../../src/features/course/core-module.ts';
+import { exerciseIds, exerciseFilePaths, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';
@@ -13,11 +13,11 @@ import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';
 const course = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-terminal-`));
 const ids = exerciseIds(root);
 const [account, vote] = ['state-machines/bank-account', 'state-machines/majority-vote'];
-const solution = readSolution(vote, root);
+const solution = readReferenceSolution(vote, root);
 const buggy = solution.replace('Math.floor(replicas / 2) + 1', 'Math.ceil(replicas / 2)');
 const keys = { down: '\u001b[B', enter: '\r', ctrlC: '\u0003' };
 
-const pathOf = (id: string) => filesOf(id, course).answer;
+const pathOf = (id: string) => exerciseFilePaths(id, course).answer;
 /** Saves as many editors do, by renaming a temporary file over the old one. */
 const save = (id: string, text: string) => replaceFiles([{ path: pathOf(id), text }]);
 const backups = () =>

@@ -1,12 +1,12 @@
 import { Worker } from 'node:worker_threads';
-import { createLanguage, type Language, type LanguageWorker } from '../../src/grading/typecheck/language.ts';
-import type { WorkerMessage } from '../../src/grading/typecheck/protocol.ts';
-import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
+import { createLanguageClient, type LanguageClient, type LanguageWorker } from '../../src/grading/typecheck/language-client.ts';
+import type { LanguageWorkerMessage } from '../../src/grading/typecheck/protocol.ts';
+import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
 
 /** The page's own language worker, the same script that the site serves, in a Node worker thread. */
-export async function openLanguageHost(): Promise<Language> {
-  const script = await buildLanguageWorker();
-  return createLanguage(() => {
+export async function openLanguageHost(): Promise<LanguageClient> {
+  const script = await buildTypecheckWorker();
+  return createLanguageClient(() => {
     const thread = new Worker(asInBrowser + script, { eval: true });
     thread.unref();
     const worker: LanguageWorker = {
@@ -15,7 +15,7 @@ export async function openLanguageHost(): Promise<Language> {
       postMessage: (message) => thread.postMessage(message),
       terminate: () => void thread.terminate(),
     };
-    thread.on('message', (data: WorkerMessage) => worker.onmessage?.({ data }));
+    thread.on('message', (data: LanguageWorkerMessage) => worker.onmessage?.({ data }));
     thread.on('error', (error) => worker.onerror?.(error));
     return worker;
   });

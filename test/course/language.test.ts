@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { exerciseIds, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { editorPath, isScenario } from '../../src/grading/verdict/answer-file.ts';
-import type { Language } from '../../src/grading/typecheck/language.ts';
+import { editorPath, isScenario } from '../../src/grading/verdict/solution-paths.ts';
+import type { LanguageClient } from '../../src/grading/typecheck/language-client.ts';
 import { createChecker } from '../../src/grading/typecheck/checker.ts';
-import { readLibrary } from '../../src/grading/cli/library.ts';
-import { answer, type Kind, type Questions } from '../../src/grading/typecheck/protocol.ts';
-import type { Files } from '../../src/grading/sandbox/runner.ts';
+import { readTypeLibrary } from '../../src/grading/cli/type-library.ts';
+import { handleRequest, type LanguageRequestKind, type LanguageRequestParams } from '../../src/grading/typecheck/protocol.ts';
+import type { SourceFiles } from '../../src/grading/sandbox/runner-types.ts';
 import { exportedNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { badInputs } from './bad-input.ts';
@@ -17,17 +17,17 @@ import { openLanguageHost } from './language-host.ts';
 import { cachedTest } from './cached.ts';
 
 /** The page's worker has a reduced TypeScript, Node the complete one. Their answers must be the same. */
-let worker: Language;
-const complete = createChecker(await readLibrary());
+let worker: LanguageClient;
+const complete = createChecker(await readTypeLibrary());
 beforeAll(async () => {
   worker = await openLanguageHost();
 });
 
-const same = async <K extends Kind>(ask: K, question: Questions[K]) =>
+const same = async <K extends LanguageRequestKind>(ask: K, question: LanguageRequestParams[K]) =>
   expect(
-    await worker.ask(ask, question),
+    await worker.request(ask, question),
     `${ask} ${JSON.stringify({ ...question, files: undefined })}`,
-  ).toEqual(answer(complete, { id: 0, ask, question } as Parameters<typeof answer>[1]));
+  ).toEqual(handleRequest(complete, { id: 0, ask, question } as Parameters<typeof handleRequest>[1]));
 
 /** Everything in the worker, apart from the packages. */
 const language = [
@@ -37,13 +37,13 @@ const language = [
   ...Object.keys(packageJson.imports).filter((name) => name.startsWith('#course/')),
 ];
 
-const programs: { name: string; files: Files; sources: readonly string[] }[] = [
+const programs: { name: string; files: SourceFiles; sources: readonly string[] }[] = [
   ...readExamples().map(({ title, files, sources }) => ({ name: title, files, sources })),
   ...exerciseIds(root)
     .filter((id) => !isScenario(id))
     .map((id) => ({
       name: id,
-      files: { [editorPath(id)]: readSolution(id, root) },
+      files: { [editorPath(id)]: readReferenceSolution(id, root) },
       sources: [`test/exercises/${id}/solution.ts`],
     })),
 ];

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { exerciseIds, partsOf, readAbout, readSolution } from '../../src/grading/cli/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { exerciseIds, dependenciesOf, readExerciseMetadata, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import type { Parts } from '../../src/grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
 import { lending, lendingCases } from './lending.ts';
 
 const course = `${root}/test/course/fixture`;
 
-const gradeBill = async (text: string, parts: Parts) => {
-  const [graded] = await gradeAnswers([{ exercise: lending, text, parts }], course);
+const gradeBill = async (text: string, parts: DependencySources) => {
+  const [graded] = await gradeSubmissions([{ exercise: lending, text, parts }], course);
   return graded!.verdict;
 };
 
 it.each(lendingCases)('an exercise that lends is solved with $name', async ({ parts, lent }) => {
-  const verdict = await gradeBill(readSolution(lending, course), parts);
+  const verdict = await gradeBill(readReferenceSolution(lending, course), parts);
   expect(verdict).toMatchObject({ outcome: 'solved', passed: 1 });
   expect(verdict.lent ?? []).toEqual(lent);
 });
@@ -24,7 +24,7 @@ it('names no part that the answer does not import', async () => {
 });
 
 it('an exercise that lends is not one of its own parts', () => {
-  for (const id of exerciseIds(root).filter((id) => readAbout(id, root).lends))
-    for (const part of partsOf(id, root))
-      expect(partsOf(part, root), `"parts" in test/exercises/${part}/about.json`).not.toContain(id);
+  for (const id of exerciseIds(root).filter((id) => readExerciseMetadata(id, root).lends))
+    for (const part of dependenciesOf(id, root))
+      expect(dependenciesOf(part, root), `"parts" in test/exercises/${part}/about.json`).not.toContain(id);
 });

@@ -1,5 +1,5 @@
-import type { Parts } from '../../src/grading/verdict/dependencies.ts';
-import type { Lent } from '../../src/grading/verdict/verdict.ts';
+import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
+import type { ReferenceFallback } from '../../src/grading/verdict/verdict.ts';
 
 /** An exercise that lends: its answer imports a price, which imports a rate. */
 export const lending = 'fixture/bill';
@@ -10,13 +10,13 @@ const price = `import { rate } from '#exercise/fixture/rate';
 export const price = (net: number): number => net + rate(net);
 `;
 const own = { 'fixture/price': price, 'fixture/rate': rate };
-const priceThat = (why: string): readonly Lent[] => [{ part: 'fixture/price', why }];
+const priceThat = (why: string): readonly ReferenceFallback[] => [{ part: 'fixture/price', why }];
 
 interface LendingCase {
   readonly name: string;
-  readonly parts: Parts;
+  readonly parts: DependencySources;
   /** The bill is solved with them, and these are not the learner's. */
-  readonly lent: readonly Lent[];
+  readonly lent: readonly ReferenceFallback[];
 }
 
 /** What the learner's parts can be like. The page and the command line must judge them alike. */

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../src/grading/sandbox/protocol.ts';
 import { hashTrace } from '../../src/sim/index.ts';
-import { openIn, readShareHash, shareHash } from '../../src/features/progress/share.ts';
+import { applySharedCode, readShareHash, shareHash } from '../../src/features/progress/share.ts';
 import { readExamples } from './examples.ts';
-import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
 
 /**
  * A link to a live example contains its code, including seed and script, so everyone who opens it sees the same run.
@@ -13,7 +13,7 @@ const drawing = readExamples()
   .filter(({ files, entry }) => /console\.log\((world\.)?trace/.test(files[entry]!))
   .slice(0, 5);
 
-let workers: Workers;
+let workers: WorkerPool;
 beforeAll(async () => {
   workers = await openWorkers();
 });
@@ -30,7 +30,7 @@ describe.each(drawing)('a link to “$title”', ({ title, files, entry }) => {
     expect(code).not.toBe(files[entry]);
     const edited = { ...files, [entry]: code };
     const shared = await readShareHash(await shareHash({ example: title, files: edited }));
-    const opened = openIn(new Map([[title, files]]), shared);
+    const opened = applySharedCode(new Map([[title, files]]), shared);
     const mine = tracesIn(await workers.run(edited, entry));
     expect(mine).toHaveLength(1);
     expect(tracesIn(await workers.run(opened, entry))).toEqual(mine);

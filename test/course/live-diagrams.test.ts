@@ -5,32 +5,32 @@ import { describeFrame, itemsOf, messageText } from '../../src/figures/diagram/d
 import {
   architectureOf,
   layouts,
-  type Case,
+  type DiagramCase,
   type Diagram,
   type Rect,
 } from '../../src/figures/diagram/diagram.ts';
-import { frameOf, type Frame } from '../../src/figures/diagram/frame.ts';
-import { along, around, contains, overlap } from '../../src/figures/diagram/geometry.ts';
-import { layOut, type Text } from '../../src/figures/diagram/layout.ts';
-import { actionsIn, scenarioOf, traceOf, type Fault } from '../../src/figures/diagram/run.ts';
+import { frameOf, type DiagramFrame } from '../../src/figures/diagram/frame.ts';
+import { pointAlong, rectAround, contains, overlap } from '../../src/figures/diagram/geometry.ts';
+import { layOut, type DrawnText } from '../../src/figures/diagram/layout.ts';
+import { actionsIn, scenarioOf, traceOf, type InjectedFault } from '../../src/figures/diagram/run.ts';
 import { snapshotAt } from '../../src/figures/diagram/snapshot.ts';
 import { stepsOf, withAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 
 /** The texts in a box, or on a link such as `n1>n2`. */
-function textsAt({ boxes, messages }: Frame, place: string): readonly string[] {
+function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly string[] {
   const ends = place.split('>').map((id) => boxes.find((box) => box.id === id));
   if (ends.includes(undefined)) throw new Error(`"${place}" names a box that the diagram doesn't have.`);
   if (ends.length === 2) return messages.filter(({ from, to }) => `${from}>${to}` === place).map(messageText);
   return [ends[0]!.status ?? '', ...ends[0]!.sections.flatMap(itemsOf)];
 }
 
-function layoutProblems(frame: Frame): string[] {
+function layoutProblems(frame: DiagramFrame): string[] {
   return layouts.flatMap((layout) => {
     const { width, height, boxes, groups, links, messages } = layOut(frame, layout);
     const problems: string[] = [];
-    type Part = Pick<Text, 'text' | 'rect'>;
+    type Part = Pick<DrawnText, 'text' | 'rect'>;
     const check = (parts: readonly (Part | undefined)[], where: string, outer: Rect) =>
       parts
         .filter((part) => part !== undefined)
@@ -58,8 +58,8 @@ function layoutProblems(frame: Frame): string[] {
         for (const item of items) check(item.texts, `its row in ${box.name}`, item.rect);
       }
       for (const { from, to, path } of links) {
-        const points = Array.from({ length: 50 }, (_, index) => along(path, index / 49).point);
-        if (points.some((point) => overlap(around(point, 1, 1), rect)))
+        const points = Array.from({ length: 50 }, (_, index) => pointAlong(path, index / 49).point);
+        if (points.some((point) => overlap(rectAround(point, 1, 1), rect)))
           problems.push(`the line from ${from} to ${to} crosses ${box.name}: move a box or add a route`);
       }
     }
@@ -67,7 +67,7 @@ function layoutProblems(frame: Frame): string[] {
   });
 }
 
-const legendProblems = ({ legend }: Diagram, { boxes, messages }: Frame): string[] =>
+const legendProblems = ({ legend }: Diagram, { boxes, messages }: DiagramFrame): string[] =>
   [
     ...messages.map(({ kind }) => kind).filter((kind) => kind !== 'disk'),
     ...boxes.flatMap(({ timeLeft }) => (timeLeft === undefined ? [] : ['timer' as const])),
@@ -78,13 +78,13 @@ const legendProblems = ({ legend }: Diagram, { boxes, messages }: Frame): string
 
 interface Attempt {
   readonly name: string;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly InjectedFault[];
   readonly steps: readonly DiagramStep[];
 }
 
 /** Every single action in every step. Each crash is also followed by a restart: immediately, and at the end. */
-function attemptsOn(diagram: Diagram, of: Case): Attempt[] {
-  const attempt = (name: string, faults: readonly Fault[]) => ({
+function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
+  const attempt = (name: string, faults: readonly InjectedFault[]) => ({
     name,
     faults,
     steps: stepsOf(diagram, of, faults),

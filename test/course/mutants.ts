@@ -1,8 +1,8 @@
 import ts from 'typescript';
-import { exerciseIds, filesOf } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, exerciseFilePaths } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { isScenario } from '../../src/grading/verdict/answer-file.ts';
-import { options } from '../../src/grading/typecheck/options.ts';
+import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
+import { learnerCompilerOptions } from '../../src/grading/typecheck/options.ts';
 
 /** A solution with one small fault. */
 export interface Mutant {
@@ -26,10 +26,10 @@ export const programs = exerciseIds(root).filter((id) => !isScenario(id));
 /** Every small fault that can be planted in the part of this exercise that the learner writes. */
 export function mutantsOf(exercise: string): Mutant[] {
   program ??= ts.createProgram({
-    rootNames: programs.map((id) => filesOf(id, root).solution),
-    options: { ...options, noEmit: true },
+    rootNames: programs.map((id) => exerciseFilePaths(id, root).solution),
+    options: { ...learnerCompilerOptions, noEmit: true },
   });
-  const source = program.getSourceFile(filesOf(exercise, root).solution)!;
+  const source = program.getSourceFile(exerciseFilePaths(exercise, root).solution)!;
   const checker = program.getTypeChecker();
   const solution = source.text;
   const isLearners = learnersPart(solution);

@@ -3,7 +3,7 @@ import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
 import { readQuestions } from '../../src/plugins/questions.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
-import { answerId } from '../../src/features/progress/answer-id.ts';
+import { answerId } from '../../src/features/progress/prediction-answer-id.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { lessonOf } from '../../src/features/progress/read-progress.ts';

@@ -1,5 +1,5 @@
-import type { Exports, AnswerSystem } from '../../src/systems/harness/exercise-system.ts';
-import { readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import type { LearnerExports, RegisteredSystem } from '../../src/systems/harness/exercise-system.ts';
+import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { WorldError } from '../../src/sim/index.ts';
 import { exportsOf, firstFaultsOf, tryOut } from './own.ts';
@@ -16,8 +16,8 @@ export interface Replaceable {
   sentenceWith(part: string, replace: Replace): string | null;
 }
 
-export async function replaceable(own: AnswerSystem): Promise<Replaceable> {
-  const solution = await exportsOf(readSolution(own.exercise, root));
+export async function replaceable(own: RegisteredSystem): Promise<Replaceable> {
+  const solution = await exportsOf(readReferenceSolution(own.exercise, root));
   return {
     parts: tryOut(own, await exportsOf(readStub(own.exercise, root)), own.faults, 1).lent,
     sentenceWith(part, replace) {
@@ -32,7 +32,7 @@ export async function replaceable(own: AnswerSystem): Promise<Replaceable> {
   };
 }
 
-function withPart(answer: Exports, name: string, instead: Replace): Exports {
+function withPart(answer: LearnerExports, name: string, instead: Replace): LearnerExports {
   const replace = (right: Part): Part =>
     function (...inputs) {
       return instead(() => right.apply(this, inputs));

@@ -1,21 +1,21 @@
 import { pathToFileURL } from 'node:url';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { Exports, FaultSwitch, AnswerSystem } from '../../src/systems/harness/exercise-system.ts';
-import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import type { LearnerExports, FaultToggle, RegisteredSystem } from '../../src/systems/harness/exercise-system.ts';
+import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { systemWith } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
 
 /** Evaluates the text of an answer, as the page does. The answers that it imports are the reference solutions. */
-export async function exportsOf(text: string, loop?: () => void): Promise<Exports> {
+export async function exportsOf(text: string, loop?: () => void): Promise<LearnerExports> {
   const modules: Record<string, unknown> = {};
   for (const [, name, part] of text.matchAll(/'(#exercise\/([\w-]+\/[\w-]+))'/g))
-    modules[name!] ??= await exportsOf(readSolution(part!, root));
+    modules[name!] ??= await exportsOf(readReferenceSolution(part!, root));
   for (const [name, path] of Object.entries(packageJson.imports as unknown as Record<string, string>))
     if (text.includes(`'${name}'`))
       modules[name] = await import(/* @vite-ignore */ pathToFileURL(`${root}/${path}`).href);
-  const exports: Exports = {};
+  const exports: LearnerExports = {};
   const path = '/answer.ts';
   globalThis.eval(wrapModule(compile(text, path, { guarded: loop !== undefined }), path))(
     (name: string) => modules[name],
@@ -26,10 +26,10 @@ export async function exportsOf(text: string, loop?: () => void): Promise<Export
 }
 
 /** Every way to set the switches. */
-export const combinationsOf = ({ faults }: AnswerSystem): FaultSwitch[][] =>
-  faults.reduce<FaultSwitch[][]>((sets, fault) => [...sets, ...sets.map((set) => [...set, fault])], [[]]);
+export const combinationsOf = ({ faults }: RegisteredSystem): FaultToggle[][] =>
+  faults.reduce<FaultToggle[][]>((sets, fault) => [...sets, ...sets.map((set) => [...set, fault])], [[]]);
 
-export const firstFaultsOf = ({ faults }: AnswerSystem): FaultSwitch[] => faults.filter(({ on }) => on);
+export const firstFaultsOf = ({ faults }: RegisteredSystem): FaultToggle[] => faults.filter(({ on }) => on);
 
 export interface Tried {
   /** What the run broke, or why it is not known; null if the answer kept its promise. */
@@ -41,9 +41,9 @@ export interface Tried {
 }
 
 export function tryOut(
-  own: AnswerSystem,
-  answer: Exports,
-  faults: readonly FaultSwitch[],
+  own: RegisteredSystem,
+  answer: LearnerExports,
+  faults: readonly FaultToggle[],
   seed?: number,
 ): Tried {
   const lent: string[] = [];

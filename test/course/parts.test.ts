@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { partsOf, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { dependenciesOf, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readVariants } from '../../src/grading/cli/solution-patches.ts';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 
 /** An answer may import answers to other exercises: here, the comparison of two logs. */
 const exercise = 'raft/pre-vote';
-const solutionTo = (id: string) => readSolution(id, root);
+const solutionTo = (id: string) => readReferenceSolution(id, root);
 const fromParts = readVariants(exercise, root).find(
   ({ name }) => name === 'imports-the-comparison-of-logs',
 )!.text;
@@ -16,10 +16,10 @@ const importLine = fromParts.slice(0, fromParts.lastIndexOf('#exercise/')).split
 type Change = Readonly<Record<string, string>>;
 
 const partsWith = (change: Change) =>
-  Object.fromEntries(partsOf(exercise, root).map((id) => [id, change[id] ?? solutionTo(id)]));
+  Object.fromEntries(dependenciesOf(exercise, root).map((id) => [id, change[id] ?? solutionTo(id)]));
 
 async function grade(change: Change = {}): Promise<Verdict> {
-  const [graded] = await gradeAnswers([{ exercise, text: fromParts, parts: partsWith(change) }]);
+  const [graded] = await gradeSubmissions([{ exercise, text: fromParts, parts: partsWith(change) }]);
   return graded!.verdict;
 }
 
@@ -91,7 +91,7 @@ export const invoice = (prices: readonly number[]): number =>
   async function gradeOrder(change: Change = {}): Promise<Verdict> {
     const parts = { 'fixture/invoice': invoice, 'fixture/calculator': calculator, ...change };
     const answer = { exercise: 'fixture/order', text: order, parts };
-    const [graded] = await gradeAnswers([answer], `${root}/test/course/fixture`);
+    const [graded] = await gradeSubmissions([answer], `${root}/test/course/fixture`);
     return graded!.verdict;
   }
 

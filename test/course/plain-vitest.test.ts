@@ -7,13 +7,13 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonTestResults } from 'vitest/reporters';
 import WebSocket from 'ws';
-import { exerciseIds, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { answerFile } from '../../src/grading/verdict/answer-file.ts';
+import { exerciseIds, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { learnerFile } from '../../src/grading/verdict/solution-paths.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { cachedTest } from './cached.ts';
 
 const ids = exerciseIds(root);
-const solution = (id: string) => readSolution(id, root);
+const solution = (id: string) => readReferenceSolution(id, root);
 const stub = (id: string) => readStub(id, root);
 const lineOf = (text: string, part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
 
@@ -23,7 +23,7 @@ function createExercises(textOf: (id: string) => string): string {
   const folder = mkdtempSync(`${root}/.lockstep/exercises-`);
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const id of ids) {
-    const path = `${folder}/${answerFile(id)}`;
+    const path = `${folder}/${learnerFile(id)}`;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, textOf(id));
   }

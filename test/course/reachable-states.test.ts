@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
 
@@ -70,9 +70,9 @@ function asserting(solution: string, invariant: string): string {
 
 describe('the grader passes only reachable states', () => {
   it.each(Object.entries(invariants))('to %s', async (exercise, invariant) => {
-    const text = asserting(readSolution(exercise, root), invariant);
-    const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, readSolution(part, root)]));
-    const [graded] = await gradeAnswers([{ exercise, text, parts, checkTypes: false }], root, {
+    const text = asserting(readReferenceSolution(exercise, root), invariant);
+    const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+    const [graded] = await gradeSubmissions([{ exercise, text, parts, checkTypes: false }], root, {
       reuse: true,
     });
     const { failure, tests, outcome } = graded!.verdict;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { exerciseIds, lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { exercisePath, lessonPath } from '../../src/features/course/catalogue.ts';
-import { redirects } from '../../src/features/course/renamed.ts';
+import { redirects } from '../../src/features/course/renamed-lessons.ts';
 import publishedPages from './published-pages.json' with { type: 'json' };
 
 const pages = [...exerciseIds(root).map(exercisePath), ...lessonFiles(root).map(lessonPath)];
@@ -11,7 +11,7 @@ it('every page of an earlier edition still exists, or redirects', () => {
   const known = new Set([...pages, ...redirects().map(({ from }) => from)]);
   expect(
     publishedPages.filter((page) => !known.has(page)),
-    'Add these to src/features/course/renamed.ts',
+    'Add these to src/features/course/renamed-lessons.ts',
   ).toEqual([]);
 });
 

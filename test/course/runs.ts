@@ -1,6 +1,6 @@
 import { runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
-import { readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { runText } from '../../src/systems/registry.ts';
@@ -20,7 +20,7 @@ export const storedRuns = (): readonly (readonly [name: string, run: () => Drawn
   ...readScenarios()
     .filter(({ path }) => !path.includes('demo'))
     .map(({ path, text }) => [path, () => runOf(text)] as const),
-  ...hunts.map((hunt) => [exerciseOf(hunt), () => runOf(readSolution(exerciseOf(hunt), root))] as const),
+  ...hunts.map((hunt) => [exerciseOf(hunt), () => runOf(readReferenceSolution(exerciseOf(hunt), root))] as const),
   ...systems.map((own) => {
     const all = own.faults.map(() => true);
     return [

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { readLessons } from '../../src/plugins/glossary.ts';
-import { readPlaces } from '../../src/plugins/search.ts';
+import { readLessonFiles } from '../../src/plugins/glossary.ts';
+import { readSearchEntries } from '../../src/plugins/search.ts';
 import { createSearch } from '../../src/features/course/search.ts';
 import searches from './searches.json' with { type: 'json' };
 
-const lessons = readLessons().filter(({ name }) => !name.startsWith('hunts/'));
+const lessons = readLessonFiles().filter(({ name }) => !name.startsWith('hunts/'));
 
 describe('the terms of the lessons', () => {
   it.each(lessons)('$name has one', ({ term = '' }) => {
@@ -24,7 +24,7 @@ describe('the terms of the lessons', () => {
  */
 describe('a search', () => {
   const { add, find } = createSearch();
-  beforeAll(() => add(readPlaces()));
+  beforeAll(() => add(readSearchEntries()));
 
   const lessonOf = (path: string, title: string) =>
     path.startsWith('/glossary/#')

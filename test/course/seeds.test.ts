@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';
-const { text } = readMistakes(exercise, root).find(({ name }) => name === 'reads-without-the-log')!;
+const { text } = readBuggySolutions(exercise, root).find(({ name }) => name === 'reads-without-the-log')!;
 
 it('a named seed is the only one, and fails as it did among others', async () => {
-  const [among] = await gradeAnswers([{ exercise, text }]);
-  const [alone] = await gradeAnswers([{ exercise, text, seed: 7 }]);
+  const [among] = await gradeSubmissions([{ exercise, text }]);
+  const [alone] = await gradeSubmissions([{ exercise, text, seed: 7 }]);
   const storyIn = (graded: typeof alone) =>
     graded!.verdict.tests.find(({ state }) => state === 'failed')!.failure!.message;
   expect(storyIn(among)).toMatch(/^With seed 1: /);
@@ -19,8 +19,8 @@ it('a named seed is the only one, and fails as it did among others', async () =>
 });
 
 it('the link to a failed run is whole, however long its story is', async () => {
-  const long = readMistakes(exercise, root).find(({ name }) => name === 'commits-older-terms-by-counting')!;
-  const [graded] = await gradeAnswers([{ exercise, text: long.text }]);
+  const long = readBuggySolutions(exercise, root).find(({ name }) => name === 'commits-older-terms-by-counting')!;
+  const [graded] = await gradeSubmissions([{ exercise, text: long.text }]);
   const { message } = graded!.verdict.tests.find(({ state }) => state === 'failed')!.failure!;
   expect(message.length).toBeGreaterThan(2_000);
   expect(message).toMatch(/\nOpen in the cluster lab: \/lab\/#lab=[^\s…]+$/);

@@ -15,7 +15,7 @@ import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { keepOneAddress } from '../../src/plugins/canonical-origin.ts';
+import { redirectToLocalhost } from '../../src/plugins/canonical-origin.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-serve-'));
 const build = join(home, 'build');
@@ -39,7 +39,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 describe.each(['/', '/lockstep/'])('the static server under %s', (base) => {
   let served: StaticServer;
   beforeAll(async () => {
-    served = await serveFolder(build, { base, without: ['sw.js'], first: keepOneAddress });
+    served = await serveFolder(build, { base, without: ['sw.js'], first: redirectToLocalhost });
   });
   afterAll(() => served.close());
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../src/sim/index.ts';
-import type { Architecture, FaultSwitch } from '../../src/systems/shop/architecture.ts';
+import type { ShopArchitecture, ShopFault } from '../../src/systems/shop/architecture.ts';
 import { runShop } from '../../src/systems/shop/run.ts';
 import { allShops } from '../../src/systems/shop/shops.ts';
-import { crashEverywhere, flawsOf, shortStory, storm } from '../../src/systems/shop/testing.ts';
+import { crashEverywhere, violationsOf, shortWorkload, storm } from '../../src/systems/shop/testing.ts';
 
 const seeds = [1, 2, 3, 4, 5, 6];
 
@@ -25,17 +25,17 @@ describe.each(allShops)('The shop by $name', (shop) => {
     { kind: 'network', duplication: 0.4, until: 2500 },
     { kind: 'network', reordering: 0.4, until: 2500 },
     { kind: 'network', loss: 0.2, duplication: 0.2, reordering: 0.2, until: 2500 },
-  ] as const satisfies readonly FaultSwitch[])('keeps its invariants on a bad network: %o', (fault) =>
+  ] as const satisfies readonly ShopFault[])('keeps its invariants on a bad network: %o', (fault) =>
     holdUnder(shop, () => [fault]),
   );
 
   it('loses nothing and repeats nothing when any node crashes between any two effects', () => {
-    expect(crashEverywhere(shop, { story: shortStory })).toEqual([]);
+    expect(crashEverywhere(shop, { story: shortWorkload })).toEqual([]);
   });
 
   it('keeps its invariants under random crashes, cuts and network faults', () => {
     for (let seed = 1; seed <= 20; seed++)
-      expect(flawsOf(runShop(shop, { seed, script: storm(nodes, 2_000) })), `seed ${seed}`).toEqual([]);
+      expect(violationsOf(runShop(shop, { seed, script: storm(nodes, 2_000) })), `seed ${seed}`).toEqual([]);
   });
 
   it('keeps its invariants under random switches', () => {
@@ -43,17 +43,17 @@ describe.each(allShops)('The shop by $name', (shop) => {
   });
 });
 
-function holdUnder(shop: Architecture, faults: (seed: number) => readonly FaultSwitch[]): void {
+function holdUnder(shop: ShopArchitecture, faults: (seed: number) => readonly ShopFault[]): void {
   for (const seed of seeds) hold(shop, seed, faults(seed));
 }
 
-function hold(shop: Architecture, seed: number, faults: readonly FaultSwitch[]): void {
-  expect(flawsOf(runShop(shop, { seed, faults })), `seed ${seed}, ${JSON.stringify(faults)}`).toEqual([]);
+function hold(shop: ShopArchitecture, seed: number, faults: readonly ShopFault[]): void {
+  expect(violationsOf(runShop(shop, { seed, faults })), `seed ${seed}, ${JSON.stringify(faults)}`).toEqual([]);
 }
 
-function drawFaults(seed: number, nodes: readonly string[]): FaultSwitch[] {
+function drawFaults(seed: number, nodes: readonly string[]): ShopFault[] {
   const random = seededRandom(seed);
-  const strokes = Array.from({ length: 1 + random.integer(5) }, (): FaultSwitch => {
+  const strokes = Array.from({ length: 1 + random.integer(5) }, (): ShopFault => {
     const from = random.integer(1400);
     const until = from + 30 + random.integer(900);
     return { kind: random.chance(0.6) ? 'down' : 'cut', node: random.pick(nodes), from, until };

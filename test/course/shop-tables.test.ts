@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { openWorkers, type Workers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
 
 /** The last lesson of chapter 5 has a table that was typed by hand from what its example prints. */
@@ -10,7 +10,7 @@ const rows = [...readText(`${folder}/index.mdx`).matchAll(/^\|(.*)\|$/gm)].map((
   row!.split('|').map((cell) => cell.replaceAll('**', '').trim()),
 );
 
-let workers: Workers;
+let workers: WorkerPool;
 beforeAll(async () => {
   workers = await openWorkers();
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
-import { compileTimedOut } from '../../src/grading/sandbox/slow-compile.ts';
+import { compileTimedOut } from '../../src/grading/sandbox/compile-timeout.ts';
 import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { limits } from '../../src/grading/verdict/limits.ts';
 import { compileSolution } from '../../src/labs/compile-solution.ts';

@@ -2,13 +2,13 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { readAbout, readStub } from '../../src/grading/cli/catalogue.ts';
-import { gradeAnswers } from '../../src/grading/cli/grade.ts';
+import { readExerciseMetadata, readStub } from '../../src/grading/cli/catalogue.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { editorPath } from '../../src/grading/verdict/answer-file.ts';
-import { scoreboard } from '../../src/grading/cli/reporter.ts';
-import { concludeVerdict, staysSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
-import { nameOfText } from '../../src/features/progress/graded.ts';
+import { editorPath } from '../../src/grading/verdict/solution-paths.ts';
+import { formatScoreboard } from '../../src/grading/cli/reporter.ts';
+import { concludeVerdict, markSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
+import { hashOfText } from '../../src/features/progress/stored-verdict.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgress } from '../../src/features/progress/progress.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
@@ -41,13 +41,13 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
       predictions: {},
     });
   const olderFiles = [
-    { from: 'the page', file: olderFile({ suite: 'earlier', text: nameOfText(text) }) },
+    { from: 'the page', file: olderFile({ suite: 'earlier', text: hashOfText(text) }) },
     { from: 'the command line', file: olderFile({}) },
   ];
 
   let verdict: Verdict;
   beforeAll(async () => {
-    verdict = (await gradeAnswers([{ exercise: id, text }], root, { reuse: true }))[0]!.verdict;
+    verdict = (await gradeSubmissions([{ exercise: id, text }], root, { reuse: true }))[0]!.verdict;
   });
 
   let disk: string;
@@ -82,10 +82,10 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
 
     const same = (words: string) => words;
     const paint = { good: same, bad: same, doing: same, quiet: same, strong: same };
-    const shown = staysSolved(verdict);
-    const help = loadHints(disk, shown, readAbout(id, root).hints!, true);
+    const shown = markSolved(verdict);
+    const help = loadHints(disk, shown, readExerciseMetadata(id, root).hints!, true);
     const row = { verdict: shown, total: verdict.total, help };
-    const output = scoreboard([{ title: 'Chapter', exercises: [row] }], paint, 1_000);
+    const output = formatScoreboard([{ title: 'Chapter', exercises: [row] }], paint, 1_000);
     for (const part of ['stays solved', `! ${failed[0]}`, 'hint: ', '1 of 1 exercise solved'])
       expect(output).toContain(part);
     expect(help.hints).toHaveLength(1);

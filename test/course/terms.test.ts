@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { readLessons, termFinder, withGlossary } from '../../src/plugins/glossary.ts';
+import { readLessonFiles, createTermFinder, withGlossary } from '../../src/plugins/glossary.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
-const find = termFinder(glossary);
-const lessons = readLessons().map(({ name, file }) => ({ name, file, text: wordsOf(file) }));
+const find = createTermFinder(glossary);
+const lessons = readLessonFiles().map(({ name, file }) => ({ name, file, text: wordsOf(file) }));
 
 /** What a lesson says: neither its own term, nor its sources, nor where its links lead, nor what its figures are made of. Lines keep their numbers. */
 function wordsOf(file: string): string {

@@ -8,7 +8,7 @@ import {
   type CodeEditorRef,
   type SandpackTheme,
 } from '@codesandbox/sandpack-react';
-import type { Files } from '../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { isComposing } from './code/typedEarly.ts';
 import type { Folds } from './foldPlaceholder.ts';
 import { folding } from './folding.ts';
@@ -21,22 +21,24 @@ import { typesOnDemand } from './typesOnDemand.ts';
 import { changedOtherFiles } from './otherFiles.ts';
 
 export interface EditorProps {
-  /** The files as they are when the editor opens or `edition` increases; edits are reported through `onChange`. */
-  readonly files: Files;
-  /** A higher number replaces what was typed with `files`. Undo restores it. */
+  /**
+   * The files to show when the editor opens or `version` increases. Edits are reported through `onChange`.
+   */
+  readonly files: SourceFiles;
+  /** Incrementing this replaces the editor's text with `files`. Undo restores the old text. */
   readonly edition: number;
   readonly active: string;
   readonly folds?: Folds;
-  /** The line that it is the reader's turn to change, counted from 1. */
+  /** Finds the 1-based line that the reader should edit, which is highlighted. */
   readonly turn?: (text: string) => number | undefined;
   /** Wrap long lines instead of scrolling. */
   readonly wraps?: boolean;
   /** The problems found by a check, and the text that was checked. */
   readonly found?: Found;
-  /** Files that are not shown, but that the visible ones may import. */
-  readonly beside?: () => Files;
+  /** Files that aren't shown, but that the visible ones can import. */
+  readonly beside?: () => SourceFiles;
   readonly onChange: (path: string, code: string) => void;
-  /** Ctrl+Enter, or Cmd+Enter. */
+  /** Called on Ctrl+Enter or Cmd+Enter. */
   readonly onRun: () => void;
   /** Where to put the cursor; each new object moves it again. */
   readonly goTo?:
@@ -44,34 +46,34 @@ export interface EditorProps {
         readonly path: string;
         readonly line: number;
         readonly column?: number;
-        /** A text on this line or after it, which typing then replaces. */
+        /** Text on or after this line to select, so that typing replaces it. */
         readonly selects?: string;
-        /** Only brings the line into view. */
+        /** Only scroll the line into view, without moving the cursor or the focus. */
         readonly isSeen?: boolean;
       }
     | undefined;
   /** Called with each result of the type checker. */
   readonly onTypes?: (now: TypesNow) => void;
-  /** Asks the page to show another file, because the reader follows a definition there. */
+  /** Called when go-to-definition leads to another file, which the parent should show. */
   readonly onOpen?: (place: Place) => void;
-  /** The code that is shown, and can be typed in, until the editor is ready. */
+  /** The editable static code that is shown until the editor is ready. */
   readonly still: RefObject<HTMLElement | null>;
   /**
-   * Called once the lines are measured. `takeOver` moves text, caret and focus from `still` into the editor, which
-   * must be visible by then.
+   * Called once the editor has measured its lines. `takeOver` moves the text, caret and focus from
+   * `placeholder` into the editor, which must be visible by then.
    */
   readonly onReady: (takeOver: () => void) => void;
 }
 
 /**
- * Sandpack's editor without its bundler: src/grading/sandbox runs the code. The course's brief asks for Sandpack; without it,
- * CodeMirror, which Sandpack wraps, would do.
+ * The code editor: Sandpack's CodeMirror wrapper, without its bundler (src/grading/sandbox runs the code).
+ * Sandpack is a project requirement; plain CodeMirror would otherwise be enough.
  */
 export function Editor(props: EditorProps) {
   const { files, active } = props;
-  // When Sandpack gets a new setup object, it assumes a new project and restores the first files, over what was typed
-  // since. So it gets the same objects throughout. It also creates a new editor for each file it knows. So it knows
-  // only one, and openFiles.ts shows the others in the same editor.
+  // Sandpack treats a new setup object as a new project and discards the user's edits, so the setup must
+  // never change. It also creates a new editor for each file, so we give it only one, and openFiles.ts swaps
+  // the others into that editor.
   const [begin] = useState(() => ({
     files: { [active]: files[active]! },
     customSetup: { entry: active, environment: 'parcel' as const },
@@ -152,8 +154,8 @@ function Inside(props: EditorProps) {
   }, [goTo, active]);
 
   useEffect(() => {
-    // CodeMirror assumes that lines are 14 pixels high until it has measured one, and draws what it measured a frame
-    // later. A browser in which it can never measure, such as one without layout, gets the editor at once.
+    // CodeMirror assumes 14-pixel lines until it has measured one, and renders the result a frame later. If
+    // it never manages to measure, as in a browser without layout, give up after 60 frames.
     let frames = 0;
     let measuredFor = 0;
     let frame = requestAnimationFrame(function look() {
@@ -163,7 +165,7 @@ function Inside(props: EditorProps) {
       frames++;
       const code = still.current;
       if ((measuredFor > 2 || frames > 60) && !(code && isComposing(code))) {
-        // CodeMirror parses a long file in pieces, and would show its end without colours.
+        // CodeMirror parses a long file incrementally, and would show the end without highlighting.
         if (view) forceParsing(view, view.viewport.to, 500);
         onReady(() => view && code && takeOver(view, code));
       } else frame = requestAnimationFrame(look);
@@ -240,10 +242,10 @@ const languages = [scenarioLanguage];
 
 const fullHeight = { height: '100%' };
 
-/** Sandpack cannot tell from a variable whether a colour is light, and would draw dark scrollbars on every page. */
+/** Sandpack can't tell whether a CSS variable is a light color, and would always draw dark scrollbars. */
 const asThePage = { ...fullHeight, colorScheme: 'inherit' };
 
-/** Every colour is a variable of the page, so that light and dark mode need no second theme. */
+/** All colors are the page's CSS variables, so one theme covers light and dark mode. */
 const theme: SandpackTheme = {
   colors: {
     surface1: 'var(--ls-code)',

@@ -1,12 +1,12 @@
 import { StateEffect } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 
-/** A sentence for screen readers. */
+/** Dispatch this effect to announce a message to screen readers. */
 export const say = StateEffect.define<string>();
 
 /**
- * Announces a sentence. CodeMirror's own live region is emptied after a fifth of a second, too soon for a braille
- * display; this one keeps its text until the next sentence.
+ * A live region for `announce`. CodeMirror clears its own after 200 ms, which is too soon for a braille
+ * display. This one keeps its text until the next message.
  */
 export const liveLine = ViewPlugin.define((view) => {
   const line = document.createElement('div');
@@ -19,7 +19,7 @@ export const liveLine = ViewPlugin.define((view) => {
         effects.flatMap((effect) => (effect.is(say) ? [effect.value] : [])),
       );
       if (said.length === 0) return;
-      // Create a new element each time, so that a repeated sentence is read again.
+      // Create a new element each time, so that a repeated message is announced again.
       const sentence = document.createElement('span');
       sentence.textContent = said.join(' ');
       line.replaceChildren(sentence);

@@ -14,11 +14,12 @@ import { Prec, type Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type Command } from '@codemirror/view';
 
 /**
- * Offers what may come next. While the reader types, Enter remains a new line, and Tab takes the first offer. When the
- * reader asks with Ctrl+Space, the first offer is selected, and Enter takes it too.
+ * Autocompletion from `source`. When the list opens while typing, Tab accepts the first option and Enter
+ * still inserts a newline. When it's opened with Ctrl+Space, the first option is selected, so Enter accepts
+ * it too.
  */
 export const offers = (source: CompletionSource): Extension => [
-  // Takes precedence over the keys that the list adds: the first binding that acts on a key wins.
+  // Takes precedence over the completion list's own key bindings.
   Prec.highest(
     keymap.of([
       { key: 'Tab', run: takeFirst },
@@ -26,7 +27,7 @@ export const offers = (source: CompletionSource): Extension => [
       { key: 'Escape', run: callOff },
     ]),
   ),
-  // Nothing is accepted by accident, so no key needs a delay before it may accept an offer.
+  // Nothing is preselected, so the usual delay against accidental acceptance isn't needed.
   autocompletion({ override: [source], selectOnOpen: false, interactionDelay: 0, icons: false }),
   selectWhenAsked,
 ];
@@ -37,13 +38,16 @@ const takeFirst: Command = (view) => {
   return acceptCompletion(view);
 };
 
-/** While no list is visible, Escape does not cancel a pending one, because the reader wants to leave the editor. */
+/**
+ * Cancels a pending completion but lets Escape propagate: with no list visible, the reader means to leave the
+ * editor.
+ */
 const callOff: Command = (view) => {
   if (completionStatus(view.state) === 'pending') closeCompletion(view);
   return false;
 };
 
-/** Keeps an option selected until the list closes, even if its contents change. */
+/** After Ctrl+Space, keeps an option selected until the list closes, even if its contents change. */
 const selectWhenAsked = ViewPlugin.define((view) => {
   let asked = false;
   return {

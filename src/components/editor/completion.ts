@@ -7,12 +7,13 @@ import { drawType } from './typeTips.ts';
 
 /** Completion from the type checker. */
 export function completion(context: TypesContext): Extension {
-  const complete = language.inTurn('complete');
+  const complete = language.latestOnly('complete');
 
   async function source(at: CompletionContext): Promise<CompletionResult | null> {
     const begun = at.matchBefore(/[\w$.'"`]$/);
     if (!at.view || (!begun && !at.explicit)) return null;
-    // Ask again for every text. An empty answer that arrived after the next key would leave the list waiting forever.
+    // Abort on every edit. Otherwise, an empty result that arrives after the next keystroke leaves the list
+    // pending forever.
     at.addEventListener('abort', () => {}, { onDocChange: true });
     const place = { files: filesNow(context, at.view), path: context.path, offset: at.pos };
     const typed = at.explicit ? undefined : begun?.text;
@@ -26,7 +27,7 @@ export function completion(context: TypesContext): Extension {
         detail: kind,
         boost: -Math.min(rank, 99),
         info: async () => {
-          const about = await language.ask('describe', { ...place, label }).catch(() => undefined);
+          const about = await language.request('describe', { ...place, label }).catch(() => undefined);
           return about ? drawType(about) : null;
         },
       })),

@@ -5,9 +5,9 @@ import type { EditorView } from '@codemirror/view';
 const LOOK_EVERY = 50;
 
 /**
- * Calls `act` at once or, while the reader is composing a word (on a phone's keyboard, in Japanese, with an accent),
- * when the word is finished. Anything that reconfigures the editor, or inserts text from elsewhere, has to wait like
- * this: redrawing the line ends the browser's composition, and the keyboard then inserts the word a second time.
+ * Calls `act` immediately or, during an IME composition (a phone's keyboard, Japanese input, a dead key),
+ * once it has ended. Anything that reconfigures the editor or inserts external text must wait like this:
+ * redrawing the line ends the composition, and the keyboard then inserts the word a second time.
  */
 export function whenComposed(view: EditorView, act: () => void): void {
   if (!view.composing) return act();
@@ -21,7 +21,7 @@ export function whenComposed(view: EditorView, act: () => void): void {
   }, LOOK_EVERY);
 }
 
-/** The text without the word that is being composed or was composed last. */
+/** The document as it was before the current or most recent composition. */
 export const beforeWord = StateField.define<Text>({
   create: ({ doc }) => doc,
   update: (before, transaction) =>

@@ -5,14 +5,13 @@ import { say } from './announce.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
 
 /**
- * Goes to the declaration of a name, in this file or another one of the example: F12, or a click with Ctrl (on a Mac,
- * Cmd).
+ * Go to definition, in this file or another of the example's files: F12, or Ctrl-click (Cmd-click on a Mac).
  */
 export function definitions(context: TypesContext): Extension {
   async function go(view: EditorView, offset: number) {
     const { doc } = view.state;
     const place = { files: filesNow(context, view), path: context.path, offset };
-    const found = await language.ask('definition', place).catch(() => undefined);
+    const found = await language.request('definition', place).catch(() => undefined);
     if (view.state.doc !== doc) return;
     if (found?.in !== 'files') {
       const why = found

@@ -25,22 +25,31 @@ import { say } from './announce.ts';
 import type { TypesContext } from './typesContext.ts';
 import { otherFilesChanged } from './otherFiles.ts';
 
-/** How long after the last keystroke the types are checked, in milliseconds, so that no unfinished word is judged. */
+/** The delay after the last keystroke before linting, so that a half-typed word isn't flagged. */
 const AFTER_THE_LAST_KEY = 100;
-/** How long the problems must remain before their number is announced. */
+/** How long the problems must stay the same before their count is announced. */
 const BEFORE_SAYING = 1_000;
 
 export interface Judge {
-  /** What a problem is called. */
+  /** What to call a problem in announcements, such as “type error”. */
   readonly noun: string;
   readonly find: (view: EditorView) => Promise<readonly Diagnostic[]>;
-  /** Why a text has no underlines, if the reason is not that nothing is wrong with it. */
+  /**
+   * Explains why a text has no diagnostics even though it might have problems, such as a check that is still
+   * running.
+   */
   readonly whyNone?: (doc: Text) => string | undefined;
 }
 
-/** Underlines what a judge finds in the text, moves to it by key, and announces it. */
+/**
+ * Underlines the problems that `find` returns, binds F8 to move between them, and announces them to screen
+ * readers.
+ */
 export function problems({ noun, find, whyNone }: Judge): Extension {
-  /** The first underline reconfigures the editor, and each one redraws its line. */
+  /**
+   * Waits for any IME composition to end, because the first underline reconfigures the editor, and each one
+   * redraws its line.
+   */
   const findWhenComposed = async (view: EditorView) => {
     const found = await find(view);
     await new Promise<void>((resolve) => whenComposed(view, resolve));
@@ -72,12 +81,12 @@ export function problems({ noun, find, whyNone }: Judge): Extension {
 
 const fromCheck = 'Check';
 
-/** A line that a check found wrong. */
+/** A diagnostic for a line that a failed test points to. */
 interface Blamed extends Diagnostic {
   readonly note?: string | undefined;
 }
 
-/** The problems that a check has found in exactly this text. */
+/** The diagnostics from the last check, or none if the text has changed since. */
 export function foundIn({ found }: TypesContext, doc: Text): Blamed[] {
   const { text, places = [] } = found?.() ?? {};
   return text !== doc.toString()
@@ -91,7 +100,7 @@ export function foundIn({ found }: TypesContext, doc: Text): Blamed[] {
       }));
 }
 
-/** The text of a line, without the spaces before it. */
+/** The range of a 1-based line, without its indentation. */
 export function wholeLine(doc: Text, line: number): Pick<Diagnostic, 'from' | 'to'> {
   const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
   return { from: from + text.search(/\S|$/), to };
@@ -119,9 +128,7 @@ function inWords(found: readonly Diagnostic[], noun: string): string {
   return `${parts.join(' and ')}. Press F8 to go to ${found.length === 1 ? 'it' : 'the next one'}.`;
 }
 
-/**
- * Announces the number of problems when it has changed and stayed the same for a while, not for every unfinished word.
- */
+/** Announces the number of problems once it has changed and then settled, rather than on every keystroke. */
 const countAloud = (noun: string) =>
   ViewPlugin.define((view) => {
     let said = inWords([], noun);
@@ -171,7 +178,7 @@ const markedLines = StateField.define<RangeSet<GutterMarker>>({
   provide: (field) => gutterLineClass.from(field),
 });
 
-/** The results say the same, so a screen reader does not hear it again. */
+/** An inline note on a line. It's hidden from screen readers, because the test results say the same. */
 class Note extends WidgetType {
   constructor(
     readonly text: string,
@@ -190,11 +197,11 @@ class Note extends WidgetType {
   }
 }
 
-/** The first line that a check found wrong, with a few words after it. */
+/** Highlights the first line that a failed test points to, with its note. */
 const blamedLines = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(lines, { changes, effects, state: { doc } }) {
-    // It is about another text from the first key on.
+    // Any edit makes the highlight stale.
     let now = changes.empty ? lines : Decoration.none;
     for (const effect of effects) {
       if (!effect.is(setDiagnosticsEffect)) continue;
@@ -217,10 +224,12 @@ const blamedLines = StateField.define<DecorationSet>({
 const blamedLine = Decoration.line({ class: 'cm-blamedLine' });
 const noteOf = (text: string, place: string) => Decoration.widget({ widget: new Note(text, place), side: 1 });
 
-/** So many letters have room beside the task. */
+/** The number of characters that fit on a line when the editor is next to the task. */
 const roomFor = 74;
 
-/** A note makes no line higher. If its own has no room, it stands at the free end of the shorter one beside it. */
+/**
+ * A note must not make its line taller. If it doesn't fit, it goes at the end of the shorter adjacent line.
+ */
 function placeOf(doc: Text, at: number, { length }: string): string {
   const { number } = doc.lineAt(at);
   const lengthOf = (line: number) => (line < 1 || line > doc.lines ? 0 : doc.line(line).length);

@@ -1,12 +1,12 @@
-/** Lines that an editor shows as one until the reader opens them, counted from 1. */
+/** A range of folded lines, 1-based and inclusive. */
 export interface Folded {
   readonly from: number;
   readonly to: number;
 }
 
-/** What an editor folds in a text, if anything. */
+/** Decides which lines of a text start out folded, if any. */
 export type Folds = (text: string) => Folded | undefined;
 
-/** The text that replaces folded lines, in the editor and in the code before it loads. */
+/** The label that replaces folded lines, in the editor and in its static placeholder. */
 export const foldSays = ({ from, to }: Folded) =>
   from === 1 ? `▸ ${to} lines: task description and provided code` : `▸ ${to - from + 1} more lines`;

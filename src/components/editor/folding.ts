@@ -12,8 +12,8 @@ import { foldSays, type Folded, type Folds } from './foldPlaceholder.ts';
 import { isFromOutside } from './replaceText.ts';
 
 /**
- * Folds a part of the text, and selects the first thing to write, so that typing replaces it. A text that comes from
- * outside is folded again.
+ * Folds part of the text, and selects the first blank to fill in, so that typing replaces it. The fold is
+ * recomputed when the text is replaced externally.
  */
 export const folding = (folds: Folds): Extension => [
   codeFolding({
@@ -23,8 +23,8 @@ export const folding = (folds: Folds): Extension => [
     }),
     placeholderDOM,
   }),
-  // Fold before the first drawing: an editor outside the view does not draw the missing lines when it folds some
-  // later.
+  // Fold before the first render: if an offscreen editor folds lines later, it doesn't render the lines that
+  // move up.
   foldState.init(({ doc }) => {
     const folded = folds(doc.toString());
     return folded

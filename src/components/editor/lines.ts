@@ -2,7 +2,9 @@ import { indentOnInput, indentService, type IndentContext } from '@codemirror/la
 import { EditorSelection, type Extension } from '@codemirror/state';
 import { BidiSpan, Decoration, Direction, EditorView, MatchDecorator, ViewPlugin } from '@codemirror/view';
 
-/** The first line of a `switch` can only be a `case`. JavaScript's own rule expects a statement there. */
+/**
+ * Indents the first line of a `switch` as a `case`. CodeMirror's JavaScript mode expects a statement there.
+ */
 export const firstCase = indentService.of((context: IndentContext, at: number) => {
   const above = context.state.sliceDoc(0, at).trimEnd().split('\n').at(-1)!;
   const [, indent] = /^(\s*)switch\b.*\{$/.exec(above) ?? [];
@@ -17,7 +19,7 @@ const indented = new MatchDecorator({
     add(from, from, Decoration.line({ attributes: { style: `--indent: ${to - from}ch` } })),
 });
 
-/** A line that is too long continues below its own beginning. */
+/** Indents the continuation of a wrapped line to match its start. */
 const continuedBelow: Extension = [
   ViewPlugin.define(
     (view) => ({
@@ -36,13 +38,13 @@ const continuedBelow: Extension = [
   }),
 ];
 
-/** Its types hide the constructor. */
+/** CodeMirror's type declarations hide the constructor. */
 const Span = BidiSpan as unknown as new (from: number, to: number, level: 0) => BidiSpan;
 
 /**
- * Moves over Hebrew and Arabic in the order in which they are written, as a text field does. CodeMirror moves from left
- * to right, and takes the right edge of a wrapped line for its end, where the first letter of such a word is. All
- * commands and keys use these methods.
+ * Moves the cursor through Hebrew and Arabic in logical order, as a text field does. CodeMirror moves in
+ * visual order, and treats the right edge of a wrapped line as its end, although a right-to-left word starts
+ * there. All commands and key bindings go through these methods.
  */
 const inWritingOrder = ViewPlugin.define((view) => {
   const { moveByChar, moveByGroup, moveToLineBoundary } = EditorView.prototype;
@@ -52,7 +54,7 @@ const inWritingOrder = ViewPlugin.define((view) => {
       try {
         return move.apply(view, args);
       } finally {
-        delete (view as Partial<EditorView>).bidiSpans; // the class has its own, which a click needs
+        delete (view as Partial<EditorView>).bidiSpans; // restore the prototype's method, which clicks need
       }
     };
   view.moveByChar = leftToRight(moveByChar);
@@ -77,12 +79,12 @@ const inWritingOrder = ViewPlugin.define((view) => {
 
 const turnOfReader = Decoration.line({ class: 'cm-turn' });
 
-/** Marks one line of a text, which the reader is to change. */
+/** Highlights the line that the reader should edit. */
 export const yourTurn = (lineIn: (text: string) => number | undefined): Extension =>
   EditorView.decorations.compute(['doc'], ({ doc }) => {
     const line = lineIn(doc.toString());
     return line === undefined ? Decoration.none : Decoration.set(turnOfReader.range(doc.line(line).from));
   });
 
-/** What Sandpack's editor lacks. */
+/** Indentation, wrapping and cursor movement that Sandpack's editor lacks. */
 export const lines: Extension = [indentOnInput(), firstCase, continuedBelow, inWritingOrder];

@@ -16,15 +16,16 @@ export function difference(before: string, after: string): Stretch {
 }
 
 /**
- * Maps a position in the old text to the new one. @param inside the result for a position within the replaced part;
- * by default, the end of the new part
+ * Maps an offset in the old text to the new text.
+ *
+ * @param inside the result for an offset within the replaced range. Defaults to the end of the inserted text.
  */
 export function moved(offset: number, { from, to, insert }: Stretch, inside = from + insert.length): number {
   if (offset <= from) return offset;
   return offset >= to ? offset - to + from + insert.length : inside;
 }
 
-/** Applies to `theirs` the change that turned `base` into `mine`. Both texts were made from `base`. */
+/** A three-way merge: applies the change from `base` to `mine` on top of `theirs`. */
 export function carryOver(base: string, mine: string, theirs: string): string {
   if (mine === theirs) return theirs;
   const done = difference(base, mine);

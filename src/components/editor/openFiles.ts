@@ -9,21 +9,23 @@ interface PutAside {
   readonly scroll: StateEffect<unknown>;
 }
 
-/** A text that waits until the reader has finished composing a word. */
+/** A replacement that is waiting for an IME composition to end. */
 interface Waiting {
   readonly text: string;
-  /** The editor's text without any part of the word, and with the part that was already reported. */
+  /** The editor's text before the composition, and the text that `onChange` last reported. */
   readonly before: string;
   readonly reported: string;
 }
 
 export interface OpenFiles {
   readonly extension: Extension;
-  /** Starts with the file that the editor shows, once Sandpack has set it up. */
+  /** Attaches to the editor and its initial file, once Sandpack has set it up. */
   begin(view: EditorView, path: string): void;
   /** Shows another file, or the same one. @param text its content if it was never shown */
   show(path: string, text: string): void;
-  /** Replaces the text of a file. A word that the reader is composing there is finished first, and kept. */
+  /**
+   * Replaces a file's text. If an IME composition is in progress there, it waits and keeps the composed text.
+   */
   replace(path: string, text: string): void;
 }
 
@@ -40,7 +42,9 @@ export function openFiles(onChange: (path: string, text: string) => void): OpenF
   let blank: EditorState;
   const aside = new Map<string, PutAside>();
   let waiting: Waiting | undefined;
-  /** True until a file that is shown again has the focus: the browser would put the cursor at the top. */
+  /**
+   * True from switching files until the next focus, on which the browser would move the cursor to the top.
+   */
   let back = false;
 
   function putIn(): void {
@@ -56,7 +60,7 @@ export function openFiles(onChange: (path: string, text: string) => void): OpenF
   return {
     extension: [
       beforeWord,
-      // Listen for the keystroke itself: Sandpack's own state is two renders late.
+      // Listen to CodeMirror directly, because Sandpack's state lags two renders behind.
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
         if (docChanged && !waiting && !transactions.every(isFromOutside))
           onChange(shown, state.doc.toString());
@@ -109,7 +113,7 @@ const fresh = (blank: EditorState, text: string): EditorState =>
     annotations: Transaction.addToHistory.of(false),
   }).state;
 
-/** Whether a text from outside already contains the unfinished word. */
+/** Whether the replacement text already contains the partly composed word. */
 function knowsTheWord(before: string, reported: string, text: string): boolean {
   const word = difference(before, reported);
   const other = difference(reported, text);

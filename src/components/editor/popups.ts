@@ -6,7 +6,7 @@ import { typesTheme } from './typesTheme.ts';
 /** Pixels between a popup and the edge of the window. */
 const EDGE = 12;
 
-/** What every editor needs to show problems and offers, and to announce them. */
+/** The shared setup for diagnostics and completions: their theme, their placement and the live region. */
 export const popups: Extension = [typesTheme, tooltips({ tooltipSpace: belowTheNavbar }), liveLine];
 
 /** Where popups may appear: below the bar at the top of the page, and away from the edges of a phone. */

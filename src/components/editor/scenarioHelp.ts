@@ -9,7 +9,7 @@ import { popups } from './popups.ts';
 import { foundIn, problems, wholeLine } from './diagnostics.ts';
 import type { TypesContext } from './typesContext.ts';
 
-/** Everything that an editor does for the scenario of a hunt. A separate chunk: typesOnDemand.ts loads it. */
+/** Diagnostics and completion for a bug hunt's scenario. typesOnDemand.ts loads this as a separate chunk. */
 export const scenarioHelp = (context: TypesContext): Extension => [
   popups,
   problems({
@@ -26,7 +26,7 @@ const problemsOf = (doc: Text, { path }: TypesContext): readonly Diagnostic[] =>
     message: sentence,
   }));
 
-/** Offers an example of each command that begins with the letters after the time of the line. */
+/** Completes the command after a line's time, with an example of each command. */
 function commandsFor({ state, pos, explicit }: CompletionContext): CompletionResult | null {
   const { from, text } = state.doc.lineAt(pos);
   const begin = from + beginOfCommand(text);

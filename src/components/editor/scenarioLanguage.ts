@@ -2,7 +2,7 @@ import { LanguageSupport, StreamLanguage } from '@codemirror/language';
 import type { CustomLanguage } from '@codesandbox/sandpack-react';
 import { wordsIn, type WordKind } from './code/scenarioWords.ts';
 
-/** The same kinds in CodeMirror’s names. */
+/** CodeMirror's name for each token type. */
 const names: Readonly<Record<WordKind, string>> = {
   comment: 'comment',
   keyword: 'keyword',
@@ -11,7 +11,7 @@ const names: Readonly<Record<WordKind, string>> = {
   punctuation: 'punctuation',
 };
 
-/** Colours scenarios in an editor as `highlight` does outside of one. */
+/** Syntax highlighting for scenarios in the editor, matching `highlight` for static code. */
 export const scenarioLanguage: CustomLanguage = {
   name: 'scenario',
   extensions: ['scenario'],

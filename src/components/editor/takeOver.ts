@@ -2,10 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import { caretIn, typedIn } from './code/typedEarly.ts';
 import { difference } from './minimalChange.ts';
 
-/**
- * Moves what the reader did in the code before the editor loaded into the editor: text, caret, focus and scroll
- * position.
- */
+/** Transfers the text, caret, focus and scroll position from the static placeholder to the editor. */
 export function takeOver(view: EditorView, code: HTMLElement): void {
   const before = view.state.doc.toString();
   const text = typedIn(code, before);

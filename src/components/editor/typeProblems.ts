@@ -8,7 +8,7 @@ import { filesNow, type TypesContext } from './typesContext.ts';
 
 /** Underlines type errors, moves to them by key, and announces them. */
 export function typeProblems(context: TypesContext): Extension {
-  const diagnose = language.inTurn('diagnose');
+  const diagnose = language.latestOnly('diagnose');
   /**
    * The text that was checked last. While the editor shows another one, a missing underline may mean that it was not
    * checked yet.

@@ -9,7 +9,7 @@ import {
   type EditorView,
   type Tooltip,
 } from '@codemirror/view';
-import type { Hover } from '../../grading/typecheck/checker.ts';
+import type { HoverInfo } from '../../grading/typecheck/checker.ts';
 import { language } from '../../grading/typecheck/client.ts';
 import { say } from './announce.ts';
 import { filesNow, type TypesContext } from './typesContext.ts';
@@ -18,7 +18,7 @@ import { filesNow, type TypesContext } from './typesContext.ts';
 export function typeTips(context: TypesContext): Extension {
   const ask = (view: EditorView, offset: number) =>
     language
-      .ask('hover', { files: filesNow(context, view), path: context.path, offset })
+      .request('hover', { files: filesNow(context, view), path: context.path, offset })
       .catch(() => undefined);
 
   const showAtCursor: Command = (view) => {
@@ -39,7 +39,7 @@ export function typeTips(context: TypesContext): Extension {
         const hover = await ask(view, offset);
         return hover ? tip(hover) : null;
       },
-      // The pointer stays where the reader types, and the card would cover the line.
+      // Otherwise, a resting pointer would keep the tooltip over the line that is being edited.
       { hideOnChange: true },
     ),
     tipAtCursor,
@@ -61,28 +61,28 @@ const tipAtCursor = StateField.define<Tooltip | null>({
   provide: (field) => showTooltip.from(field),
 });
 
-/** Also closes those under the pointer, and what F8 shows. */
+/** Also closes hover tooltips, including those opened by F8. */
 const closeTips: Command = (view) => {
   if (!view.state.field(tipAtCursor) && !hasHoverTooltips(view.state)) return false;
   view.dispatch({ effects: [setTip.of(null), closeHoverTooltips] });
   return true;
 };
 
-const tip = (hover: Hover): Tooltip => ({
+const tip = (hover: HoverInfo): Tooltip => ({
   pos: hover.from,
   end: hover.to,
   above: true,
   create: () => ({ dom: drawType(hover) }),
 });
 
-const plain = ({ signature, documentation }: Pick<Hover, 'signature' | 'documentation'>) =>
+const plain = ({ signature, documentation }: Pick<HoverInfo, 'signature' | 'documentation'>) =>
   [signature.map(({ text }) => text).join(''), documentation].filter(Boolean).join('\n');
 
-/** A type and its documentation, with the colours of the code. */
+/** Renders a syntax-highlighted signature and its documentation. */
 export function drawType({
   signature,
   documentation,
-}: Pick<Hover, 'signature' | 'documentation'>): HTMLElement {
+}: Pick<HoverInfo, 'signature' | 'documentation'>): HTMLElement {
   const code = document.createElement('code');
   for (const { text, kind } of signature) {
     const piece = document.createElement('span');

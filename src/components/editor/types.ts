@@ -6,7 +6,7 @@ import { typeProblems } from './typeProblems.ts';
 import { typeTips } from './typeTips.ts';
 import type { TypesContext } from './typesContext.ts';
 
-/** Everything that TypeScript does in an editor. A separate chunk: typesOnDemand.ts loads it. */
+/** All of the editor's TypeScript features. typesOnDemand.ts loads this as a separate chunk. */
 export const types = (context: TypesContext): Extension => [
   popups,
   typeProblems(context),

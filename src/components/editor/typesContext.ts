@@ -1,17 +1,17 @@
 import type { EditorView } from '@codemirror/view';
-import type { Answers } from '../../grading/typecheck/protocol.ts';
-import type { Files } from '../../grading/sandbox/runner.ts';
+import type { LanguageResponses } from '../../grading/typecheck/protocol.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 
 /** The type checker's result for the files, or why there is none. */
-export type TypesNow = { readonly problems: Answers['diagnose'] } | { readonly trouble: string };
+export type TypesNow = { readonly problems: LanguageResponses['diagnose'] } | { readonly trouble: string };
 
-/** Places in a text that are wrong, and why. They apply only to that text. */
+/** The lines that a check flagged, and the exact text that they apply to. */
 export interface Found {
   readonly text: string;
   readonly places: readonly {
     readonly line: number;
     readonly message: string;
-    /** A few words to stand after the line. */
+    /** A short note to show at the end of the line. */
     readonly note?: string | undefined;
   }[];
 }
@@ -22,11 +22,11 @@ export interface Place {
   readonly column: number;
 }
 
-/** What the editor of one file shares with the type checker. */
+/** What the editor's language features need from their parent component. */
 export interface TypesContext {
   readonly path: string;
-  /** The files of the example or exercise, as the code outside this editor knows them. */
-  readonly files: () => Files;
+  /** The files of the example or exercise, as the parent component last saw them. */
+  readonly files: () => SourceFiles;
   /** The problems found by the last check. */
   readonly found?: () => Found | undefined;
   readonly onTypes: (now: TypesNow) => void;
@@ -35,7 +35,7 @@ export interface TypesContext {
 }
 
 /** The files as they are now, including this editor's current text. */
-export const filesNow = ({ path, files }: TypesContext, { state }: EditorView): Files => ({
+export const filesNow = ({ path, files }: TypesContext, { state }: EditorView): SourceFiles => ({
   ...files(),
   [path]: state.doc.toString(),
 });

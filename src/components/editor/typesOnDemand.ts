@@ -6,12 +6,14 @@ import type { TypesContext } from './typesContext.ts';
 
 type Help = (context: TypesContext) => Extension;
 
-/** Each is set by the first editor that a reader enters; from then on, the others load the same at once. */
+/**
+ * Set when the reader first enters any editor. From then on, other editors add the same support immediately.
+ */
 const loading: { types?: Promise<Help>; scenario?: Promise<Help> } = {};
 
 const load: Readonly<Record<keyof typeof loading, () => Promise<Help>>> = {
   types() {
-    // Fetch the worker's script while the editor's part loads.
+    // Fetch the worker's script in parallel with the editor extensions.
     void import(/* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/client.ts').then(
       ({ language }) => language.warmUp(),
       () => {},
@@ -25,14 +27,13 @@ const load: Readonly<Record<keyof typeof loading, () => Promise<Help>>> = {
 };
 
 /**
- * Adds type errors, types, completion and definitions to this editor, or for a scenario its problems and completion,
- * once a reader focuses it or touches it with the pointer or a finger. Nothing is loaded before that, and the reader
- * can type while it loads.
+ * Lazily adds language support (TypeScript or scenario) when the reader first focuses, hovers over or touches
+ * the editor. The reader can type while it loads.
  */
 export function typesOnDemand(context: TypesContext): Extension {
   const kind = isScenarioFile(context.path) ? 'scenario' : 'types';
   const slot = new Compartment();
-  /** One for all files of the editor. */
+  /** Shared by all files of the editor. */
   let loaded: Extension | undefined;
   let asked = false;
   function wake(view: EditorView) {
@@ -47,7 +48,7 @@ export function typesOnDemand(context: TypesContext): Extension {
           if (view.dom.isConnected) view.dispatch({ effects: slot.reconfigure(loaded) });
         }),
       () => {
-        delete loading[kind]; // offline at the first attempt: the next focus tries again
+        delete loading[kind]; // the download failed, so retry on the next focus
         asked = false;
       },
     );

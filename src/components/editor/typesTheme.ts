@@ -2,7 +2,7 @@ import { EditorView } from '@codemirror/view';
 
 const colour = (name: string) => ({ color: `var(--ls-syntax-${name})` });
 
-/** Every colour is a variable of the page, so light and dark mode need no extra rules. */
+/** All colors are the page's CSS variables, so light and dark mode need no extra rules. */
 export const typesTheme = EditorView.theme({
   '.cm-tooltip': {
     maxWidth: 'min(560px, calc(100vw - 24px))',

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react';
-import { nights } from '../../systems/incident/index.ts';
-import { lostIn, rounds } from '../../systems/incident/sample.ts';
+import { incidents } from '../../systems/incident/index.ts';
+import { countFailedPayments, rounds } from '../../systems/incident/sample.ts';
 import {
   decisions,
-  deedOf,
+  actionOf,
   roleNames,
-  tellDecision,
-  type Decision,
+  describeDecisions,
+  type IncidentDecision,
   type Incident,
 } from '../../systems/incident/incident.ts';
-import type { Lives } from '../../features/incident-night/worker-client.ts';
+import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import { hashOf } from '../../features/incident-night/url-state.ts';
 import { Decided } from './Decide.tsx';
 import type { Shown } from './shown.ts';
@@ -19,10 +19,10 @@ import { Payments } from './Payments.tsx';
 /** Root cause, who could know it, and what each other first decision would have done. */
 export function Debrief({ place, life, around: { lives, lessons, course } }: Shown) {
   const { night, decided } = place;
-  const lost = lostIn(life.seconds);
+  const lost = countFailedPayments(life.seconds);
   const others = useOthers(lives, night);
   const waiting = others.find(({ same }) => same.includes('wait'))?.lost;
-  const next = nights[nights.indexOf(night) + 1];
+  const next = incidents[incidents.indexOf(night) + 1];
   return (
     <div className={styles.debrief}>
       <p className={styles.over}>Debrief: {night.title}</p>
@@ -93,18 +93,18 @@ export function Debrief({ place, life, around: { lives, lessons, course } }: Sho
 interface Other {
   readonly lost: number;
   /** All first decisions with this result. */
-  readonly same: readonly Decision[];
+  readonly same: readonly IncidentDecision[];
 }
 
 /** Lives the night again with each first decision, one after the other. The fewest lost payments come first. */
-function useOthers(lives: Lives, night: Incident): readonly Other[] {
+function useOthers(lives: IncidentSimulator, night: Incident): readonly Other[] {
   const [others, setOthers] = useState<readonly Other[]>([]);
   useEffect(() => {
     let left = false;
-    const by = new Map<number, readonly Decision[]>();
+    const by = new Map<number, readonly IncidentDecision[]>();
     void (async () => {
       for (const decision of decisions) {
-        const lost = lostIn((await lives.live(night, [decision], rounds)).seconds);
+        const lost = countFailedPayments((await lives.simulate(night, [decision], rounds)).seconds);
         if (left) return;
         by.set(lost, [...(by.get(lost) ?? []), decision]);
         setOthers([...by].toSorted(([one], [other]) => one - other).map(([lost, same]) => ({ lost, same })));
@@ -116,7 +116,7 @@ function useOthers(lives: Lives, night: Incident): readonly Other[] {
 }
 
 /** `transferred leadership to n2, n4 or n5; restarted n1` */
-const inWords = (same: readonly Decision[]): string =>
-  [...new Set(same.map(deedOf))]
-    .map((deed) => tellDecision(...same.filter((decision) => deedOf(decision) === deed)))
+const inWords = (same: readonly IncidentDecision[]): string =>
+  [...new Set(same.map(actionOf))]
+    .map((deed) => describeDecisions(...same.filter((decision) => actionOf(decision) === deed)))
     .join('; ');

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { roundSeconds, type Life } from '../../systems/incident/sample.ts';
-import type { Lives } from '../../features/incident-night/worker-client.ts';
-import { hashOf, mostDecisions, readPlace, type Place } from '../../features/incident-night/url-state.ts';
+import { roundSeconds, type IncidentRun } from '../../systems/incident/sample.ts';
+import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
+import { hashOf, maxDecisions, readDrillHash, type DrillPosition } from '../../features/incident-night/url-state.ts';
 import { Notice } from '../ui/Notice.tsx';
 import { Debrief } from './Debrief.tsx';
 import styles from './IncidentNight.module.css';
@@ -49,11 +49,11 @@ export function IncidentNight(around: Around) {
 function Seat(shown: Shown) {
   const { seat, decided } = shown.place;
   if (seat !== 'screen') return <Phone {...shown} />;
-  return decided.length < mostDecisions ? <Screen {...shown} /> : <Debrief {...shown} />;
+  return decided.length < maxDecisions ? <Screen {...shown} /> : <Debrief {...shown} />;
 }
 
 /** The place that the address names. A change of the address is all that happens when somebody decides. */
-function usePlace(): { readonly place?: Place | undefined; readonly problem?: string } {
+function usePlace(): { readonly place?: DrillPosition | undefined; readonly problem?: string } {
   // A server renders the start.
   const hash = useSyncExternalStore(
     listen,
@@ -61,7 +61,7 @@ function usePlace(): { readonly place?: Place | undefined; readonly problem?: st
     () => '',
   );
   try {
-    return { place: readPlace(hash) };
+    return { place: readDrillHash(hash) };
   } catch (error) {
     return { problem: (error as Error).message };
   }
@@ -73,14 +73,14 @@ function listen(tell: () => void) {
 }
 
 /** @returns `isLost` if the code of the cluster did not arrive */
-function useLife(lives: Lives, place: Place | undefined) {
-  const [known, setKnown] = useState<{ readonly key: string; readonly life: Life | undefined }>();
+function useLife(lives: IncidentSimulator, place: DrillPosition | undefined) {
+  const [known, setKnown] = useState<{ readonly key: string; readonly life: IncidentRun | undefined }>();
   const key = place && hashOf({ ...place, seat: 'screen' });
   useEffect(() => {
     if (!place || !key) return;
     let left = false;
     void lives
-      .live(place.night, place.decided, place.decided.length + 1)
+      .simulate(place.night, place.decided, place.decided.length + 1)
       .catch(() => undefined)
       .then((life) => !left && setKnown({ key, life }));
     return () => void (left = true);

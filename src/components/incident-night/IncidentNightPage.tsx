@@ -2,12 +2,12 @@ import Head from '@docusaurus/Head';
 import { useBaseUrlUtils } from '@docusaurus/useBaseUrl';
 import lessons from '@generated/lockstep-exercises/default/lessons.json';
 import type { LessonSummary } from '../../features/course/catalogue.ts';
-import { watched } from '../../grading/typecheck/worker-load-error.ts';
-import { createLives } from '../../features/incident-night/worker-client.ts';
+import { forwardLoadErrors } from '../../grading/typecheck/worker-load-error.ts';
+import { createIncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import { IncidentNight } from './IncidentNight.tsx';
 
-const lives = createLives(() =>
-  watched(new Worker(new URL('../../features/incident-night/worker.entry.ts', import.meta.url))),
+const lives = createIncidentSimulator(() =>
+  forwardLoadErrors(new Worker(new URL('../../features/incident-night/worker.entry.ts', import.meta.url))),
 );
 
 /** The nights as a page of the course. */

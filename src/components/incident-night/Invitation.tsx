@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import encodeQR from 'qr';
-import { hashOf, type Place } from '../../features/incident-night/url-state.ts';
+import { hashOf, type DrillPosition } from '../../features/incident-night/url-state.ts';
 import { Button } from '../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
 import type { Around } from './shown.ts';
 import styles from './IncidentNight.module.css';
 
 interface InvitationProps {
-  readonly place: Place;
+  readonly place: DrillPosition;
   readonly isFirst: boolean;
   readonly around: Around;
 }
@@ -27,7 +27,7 @@ export const Invitation = ({ place, isFirst, around }: InvitationProps) => (
   </details>
 );
 
-function RolesLink({ place, file }: { readonly place: Place; readonly file: string | undefined }) {
+function RolesLink({ place, file }: { readonly place: DrillPosition; readonly file: string | undefined }) {
   const [copied, setCopied] = useState<Copied>();
   const path = location.pathname + hashOf({ ...place, seat: 'choice' });
   return (

@@ -1,17 +1,17 @@
-import { countOf, lostIn, roundSeconds, rounds, type Second } from '../../systems/incident/sample.ts';
-import type { Decision, Incident } from '../../systems/incident/incident.ts';
+import { countPayments, countFailedPayments, roundSeconds, rounds, type IncidentSample } from '../../systems/incident/sample.ts';
+import type { IncidentDecision, Incident } from '../../systems/incident/incident.ts';
 import { clockAt } from '../../systems/incident/views.ts';
 import styles from './IncidentNight.module.css';
 
 interface PaymentsProps {
   readonly night: Incident;
-  readonly seconds: readonly Second[];
-  readonly decided: readonly Decision[];
+  readonly seconds: readonly IncidentSample[];
+  readonly decided: readonly IncidentDecision[];
 }
 
 /** Each second of the night as a bar: the red part could not pay. Decisions are marked where they were taken. */
 export function Payments({ night, seconds, decided }: PaymentsProps) {
-  const lost = lostIn(seconds);
+  const lost = countFailedPayments(seconds);
   const first = seconds.findIndex(({ payments }) => payments.includes('lost'));
   const all = seconds.flatMap(({ payments }) => payments).length;
   const told =
@@ -36,16 +36,16 @@ export function Payments({ night, seconds, decided }: PaymentsProps) {
       </div>
       <figcaption>
         Each bar is one second, with five payments. Red payments timed out after a second without a response.
-        {countOf('waits', seconds) > 0 && ' Faded payments are still pending.'}
+        {countPayments('waits', seconds) > 0 && ' Faded payments are still pending.'}
       </figcaption>
     </figure>
   );
 }
 
 /** The colours of a bar from the top. */
-function bandsOf(second: Second): string {
+function bandsOf(second: IncidentSample): string {
   const percent = (count: number) => `${(count / second.payments.length) * 100}%`;
-  const lost = lostIn([second]);
-  const open = lost + countOf('waits', [second]);
+  const lost = countFailedPayments([second]);
+  const open = lost + countPayments('waits', [second]);
   return `var(--ls-fault) ${percent(lost)}, var(--waits) 0 ${percent(open)}, var(--ls-square) 0`;
 }

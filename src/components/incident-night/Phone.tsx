@@ -1,6 +1,6 @@
-import { roleNames, roles, type Role } from '../../systems/incident/incident.ts';
-import { clockAt, duties } from '../../systems/incident/views.ts';
-import { hashOf, mostDecisions, type Place } from '../../features/incident-night/url-state.ts';
+import { roleNames, roles, type IncidentRole } from '../../systems/incident/incident.ts';
+import { clockAt, roleDescriptions } from '../../systems/incident/views.ts';
+import { hashOf, maxDecisions, type DrillPosition } from '../../features/incident-night/url-state.ts';
 import { Decide, Decided, TakeBack } from './Decide.tsx';
 import type { Shown } from './shown.ts';
 import styles from './IncidentNight.module.css';
@@ -9,7 +9,7 @@ import { Seen } from './Seen.tsx';
 /** One role, or several if the team is small. */
 export function Phone({ place, life }: Shown) {
   const { night, decided, seat } = place;
-  const taken = seat as readonly Role[];
+  const taken = seat as readonly IncidentRole[];
   return (
     <div className={styles.phone}>
       <p className={styles.over}>
@@ -21,11 +21,11 @@ export function Phone({ place, life }: Shown) {
       {taken.map((role, nth) => (
         <section key={role}>
           {nth === 0 ? <h1 tabIndex={-1}>{roleNames[role]}</h1> : <h2>{roleNames[role]}</h2>}
-          <p className={styles.soft}>{duties[role]} Describe what you see, but don’t show your screen.</p>
+          <p className={styles.soft}>{roleDescriptions[role]} Describe what you see, but don’t show your screen.</p>
           <Seen {...{ role, night, decided }} seconds={life.seconds} />
         </section>
       ))}
-      {decided.length < mostDecisions ? (
+      {decided.length < maxDecisions ? (
         <Decide place={place} question="What did the incident commander decide?" />
       ) : (
         <p className={styles.lead}>The drill is over. Look at the shared screen.</p>
@@ -53,7 +53,7 @@ export function Phone({ place, life }: Shown) {
   );
 }
 
-export const Roles = ({ place }: { readonly place: Place }) => (
+export const Roles = ({ place }: { readonly place: DrillPosition }) => (
   <div className={styles.phone}>
     <h1 tabIndex={-1}>Choose a role</h1>
     <p className={styles.lead}>Pick one that nobody else has taken.</p>
@@ -62,7 +62,7 @@ export const Roles = ({ place }: { readonly place: Place }) => (
         <li key={role}>
           <a href={hashOf({ ...place, seat: [role] })}>
             <b>{roleNames[role]}</b>
-            <span>{duties[role]}</span>
+            <span>{roleDescriptions[role]}</span>
           </a>
         </li>
       ))}

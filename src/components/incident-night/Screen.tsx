@@ -1,7 +1,7 @@
-import { countOf, lostIn, roundSeconds } from '../../systems/incident/sample.ts';
-import { roleNames, roles, tellDecision } from '../../systems/incident/incident.ts';
+import { countPayments, countFailedPayments, roundSeconds } from '../../systems/incident/sample.ts';
+import { roleNames, roles, describeDecisions } from '../../systems/incident/incident.ts';
 import { clockAt } from '../../systems/incident/views.ts';
-import { mostDecisions } from '../../features/incident-night/url-state.ts';
+import { maxDecisions } from '../../features/incident-night/url-state.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { useCountdown } from '../ui/useCountdown.ts';
 import { Decide, Decided, TakeBack } from './Decide.tsx';
@@ -16,10 +16,10 @@ export function Screen({ place, life, around }: Shown) {
   const { night, decided } = place;
   const { seconds, state } = life;
   const latest = seconds.slice(-roundSeconds);
-  const lost = lostIn(latest);
+  const lost = countFailedPayments(latest);
   const asked = latest.flatMap(({ payments }) => payments).length;
-  const waiting = countOf('waits', latest);
-  const left = mostDecisions - decided.length;
+  const waiting = countPayments('waits', latest);
+  const left = maxDecisions - decided.length;
   return (
     <div className={styles.screen}>
       <div>
@@ -33,12 +33,12 @@ export function Screen({ place, life, around }: Shown) {
               ? `In the last ten seconds, ${waiting === 0 ? 'every payment succeeded' : 'no payment timed out'}.`
               : `In the last ten seconds, ${lost} of ${asked} payments failed.`}
         </h1>
-        {decided.length > 0 && <p className={styles.lead}>You {tellDecision(decided.at(-1)!)}.</p>}
+        {decided.length > 0 && <p className={styles.lead}>You {describeDecisions(decided.at(-1)!)}.</p>}
         <Payments night={night} seconds={seconds} decided={decided} />
         <dl className={styles.figures}>
-          <div data-bad={lostIn(seconds) > 0}>
+          <div data-bad={countFailedPayments(seconds) > 0}>
             <dt>failed so far</dt>
-            <dd>{lostIn(seconds)}</dd>
+            <dd>{countFailedPayments(seconds)}</dd>
           </div>
           {waiting > 0 && (
             <div data-bad>

@@ -1,18 +1,18 @@
-import type { Second } from '../../systems/incident/sample.ts';
-import type { Decision, Incident, Role } from '../../systems/incident/incident.ts';
-import { viewOf } from '../../systems/incident/views.ts';
+import type { IncidentSample } from '../../systems/incident/sample.ts';
+import type { IncidentDecision, Incident, IncidentRole } from '../../systems/incident/incident.ts';
+import { dashboardOf } from '../../systems/incident/views.ts';
 import styles from './IncidentNight.module.css';
 
 interface SeenProps {
-  readonly role: Role;
+  readonly role: IncidentRole;
   readonly night: Incident;
-  readonly seconds: readonly Second[];
-  readonly decided: readonly Decision[];
+  readonly seconds: readonly IncidentSample[];
+  readonly decided: readonly IncidentDecision[];
 }
 
 /** What one role sees of the cluster. */
 export function Seen({ role, night, seconds, decided }: SeenProps) {
-  const { facts, columns, rows, note } = viewOf(role, night, seconds, decided);
+  const { facts, columns, rows, note } = dashboardOf(role, night, seconds, decided);
   return (
     <div className={styles.seen}>
       {facts.map(([value, about]) => (

@@ -1,4 +1,4 @@
-import { nights } from '../../systems/incident/index.ts';
+import { incidents } from '../../systems/incident/index.ts';
 import { hashOf } from '../../features/incident-night/url-state.ts';
 import type { Around } from './shown.ts';
 import styles from './IncidentNight.module.css';
@@ -12,7 +12,7 @@ export const Start = ({ file }: Around) => (
       payments as you can from failing.
     </p>
     <ol className={styles.nights}>
-      {nights.map((night) => (
+      {incidents.map((night) => (
         <li key={night.id}>
           <a href={hashOf({ night, decided: [], seat: 'screen' })}>
             <b>{night.title}</b>

@@ -1,6 +1,6 @@
 import { createRoot } from 'react-dom/client';
 import type { LessonSummary } from '../../features/course/catalogue.ts';
-import { createLives } from '../../features/incident-night/worker-client.ts';
+import { createIncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import '../../css/colours.css';
 import { IncidentNight } from './IncidentNight.tsx';
 import './one-file.css';
@@ -14,7 +14,7 @@ const paint = () => (document.documentElement.dataset['theme'] = isDark.matches 
 isDark.addEventListener('change', paint);
 paint();
 
-const lives = createLives(
+const lives = createIncidentSimulator(
   () => new Worker(URL.createObjectURL(new Blob([WORKER], { type: 'text/javascript' }))),
 );
 createRoot(document.getElementById('page')!).render(

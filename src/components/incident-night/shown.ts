@@ -1,11 +1,11 @@
-import type { Life } from '../../systems/incident/sample.ts';
+import type { IncidentRun } from '../../systems/incident/sample.ts';
 import type { LessonSummary } from '../../features/course/catalogue.ts';
-import type { Lives } from '../../features/incident-night/worker-client.ts';
-import { hashOf, type Place } from '../../features/incident-night/url-state.ts';
+import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
+import { hashOf, type DrillPosition } from '../../features/incident-night/url-state.ts';
 
 /** What the page knows of its surroundings, because it also works as a single file, without the course. */
 export interface Around {
-  readonly lives: Lives;
+  readonly lives: IncidentSimulator;
   /** The lessons to which a night can lead, by their address. */
   readonly lessons: readonly LessonSummary[];
   /** The address of the course, which may be unknown. */
@@ -16,9 +16,9 @@ export interface Around {
 
 /** What each part of the page shows: a place, and what the cluster has lived through until then. */
 export interface Shown {
-  readonly place: Place;
-  readonly life: Life;
+  readonly place: DrillPosition;
+  readonly life: IncidentRun;
   readonly around: Around;
 }
 
-export const go = (place: Place): void => void (location.hash = hashOf(place));
+export const go = (place: DrillPosition): void => void (location.hash = hashOf(place));

@@ -1,26 +1,26 @@
 import {
   countSolved,
-  solvedInWords,
-  type ChapterOnMap,
-  type ExerciseOnMap,
+  describeSolvedCount,
+  type ChapterOverview,
+  type ExerciseOverview,
 } from '../../features/course/progress-overview.ts';
 import styles from './Bar.module.css';
 
 /** What a screen reader says about the element that shows how much of a chapter is solved. */
-export const asProgress = ({ title, exercises }: ChapterOnMap) => ({
+export const asProgress = ({ title, exercises }: ChapterOverview) => ({
   role: 'progressbar',
   'aria-label': title,
   'aria-valuemin': 0,
   'aria-valuemax': exercises.length,
   'aria-valuenow': countSolved(exercises),
-  'aria-valuetext': solvedInWords(exercises),
+  'aria-valuetext': describeSolvedCount(exercises),
 });
 
 /** The part of a chapter that is solved, as a bar and in words. */
-export function Bar({ chapter }: { chapter: ChapterOnMap }) {
+export function Bar({ chapter }: { chapter: ChapterOverview }) {
   const { exercises } = chapter;
   const solved = countSolved(exercises);
-  const words = solvedInWords(exercises);
+  const words = describeSolvedCount(exercises);
   return (
     <div className={styles.progress} data-all={solved === exercises.length || undefined}>
       <div className={styles.bar} {...asProgress(chapter)}>
@@ -32,7 +32,7 @@ export function Bar({ chapter }: { chapter: ChapterOnMap }) {
 }
 
 /** How many tests of an exercise pass; before the first check, how many tests it has. */
-export function ExerciseStatus({ exercise: { standing, tests } }: { exercise: ExerciseOnMap }) {
+export function ExerciseStatus({ exercise: { status: standing, tests } }: { exercise: ExerciseOverview }) {
   return (
     <span className={styles.standing} data-solved={standing.kind === 'solved' || undefined}>
       {standing.kind === 'solved'

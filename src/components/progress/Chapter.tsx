@@ -1,16 +1,16 @@
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../features/course/catalogue.ts';
 import {
-  standingInWords,
-  type ChapterOnMap,
-  type ExerciseOnMap,
+  describeStatus,
+  type ChapterOverview,
+  type ExerciseOverview,
   type ExerciseState,
 } from '../../features/course/progress-overview.ts';
 import { When } from '../ui/RelativeTime.tsx';
 import styles from './Progress.module.css';
 
 /** The exercises of a chapter by name, and when the reader worked on each. */
-export const Chapter = ({ chapter, now }: { chapter: ChapterOnMap; now: number }) => (
+export const Chapter = ({ chapter, now }: { chapter: ChapterOverview; now: number }) => (
   <section className={styles.chapter}>
     <h3>{chapter.title}</h3>
     <ul className={styles.exercises}>
@@ -23,8 +23,8 @@ export const Chapter = ({ chapter, now }: { chapter: ChapterOnMap; now: number }
 
 const marks: Record<ExerciseState['kind'], string> = { 'not-started': '○', 'in-progress': '◐', solved: '✓' };
 
-function Exercise({ exercise, now }: { exercise: ExerciseOnMap; now: number }) {
-  const { id, title, standing, touchedAt } = exercise;
+function Exercise({ exercise, now }: { exercise: ExerciseOverview; now: number }) {
+  const { id, title, status: standing, touchedAt } = exercise;
   return (
     <li className={styles.exercise} data-standing={standing.kind}>
       <span className={styles.mark} aria-hidden="true">
@@ -33,7 +33,7 @@ function Exercise({ exercise, now }: { exercise: ExerciseOnMap; now: number }) {
       <Link className={styles.title} to={exercisePath(id)}>
         {title}
       </Link>
-      <span className={styles.standing}>{standingInWords(standing)}</span>
+      <span className={styles.standing}>{describeStatus(standing)}</span>
       <span className={styles.touched}>{touchedAt !== undefined && <When at={touchedAt} now={now} />}</span>
     </li>
   );

@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react';
 import Link from '@docusaurus/Link';
-import { countSolved, type ChapterOnMap } from '../../features/course/progress-overview.ts';
-import { pageJournal } from '../../features/progress/read-progress.ts';
+import { countSolved, type ChapterOverview } from '../../features/course/progress-overview.ts';
+import { pageStore } from '../../features/progress/read-progress.ts';
 import { readReviews } from '../../features/progress/reviews.ts';
 
 /** Offers the cards of `/review/` once there are some, and says how many have come back. */
-export function FiveCards({ map }: { readonly map: readonly ChapterOnMap[] }) {
+export function FiveCards({ map }: { readonly map: readonly ChapterOverview[] }) {
   const [back, setBack] = useState(0);
   useEffect(() => {
-    const reviews = readReviews(pageJournal());
+    const reviews = readReviews(pageStore());
     if (Object.keys(reviews).length === 0) return;
     // The schedule is only for those who have one.
     import(/* webpackChunkName: "lockstep-schedule" */ '../../features/review/schedule.ts').then(
-      ({ cameBack }) => setBack(cameBack(reviews, Date.now()).length),
+      ({ dueCards: cameBack }) => setBack(cameBack(reviews, Date.now()).length),
       () => {},
     );
   }, []);

@@ -1,7 +1,7 @@
 import { useEffect, useId, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { loadProgress } from '../../features/progress/load-progress.ts';
-import type { Progress } from '../../features/progress/progress.ts';
+import type { ProgressStore } from '../../features/progress/progress.ts';
 import type { ProgressFile } from '../../features/progress/progress-file.ts';
 import { fileNameOf, maxNameLength, memberOf, teamFile } from '../../features/team/member.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
@@ -12,7 +12,7 @@ import styles from './Progress.module.css';
 
 /** A file that one can give to a team without a second thought. It is shown before it is saved. */
 export function ForTeam() {
-  const [store, setStore] = useState<Progress>();
+  const [store, setStore] = useState<ProgressStore>();
   const [kept, setKept] = useState<ProgressFile>();
   const [name, setName] = useState('');
   const [said, setSaid] = useState('');

@@ -1,20 +1,20 @@
 import { useMemo, useState, useSyncExternalStore } from 'react';
-import { ideasOf } from '../../features/review/schedule.ts';
+import { recallByTopic } from '../../features/review/schedule.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
-import type { ExerciseOnMap } from '../../features/course/progress-overview.ts';
-import { pageJournal } from '../../features/progress/read-progress.ts';
+import type { ExerciseOverview } from '../../features/course/progress-overview.ts';
+import { pageStore } from '../../features/progress/read-progress.ts';
 import { readReviews } from '../../features/progress/reviews.ts';
 import Link from '@docusaurus/Link';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import styles from './Ideas.module.css';
 
 /** Which ideas the learner remembers and which are slipping, by how they judged the cards of `/review/`. */
-export function Ideas({ exercises }: { readonly exercises: readonly ExerciseOnMap[] }) {
-  const text = useSyncExternalStore(pageJournal().subscribe, () =>
-    JSON.stringify(readReviews(pageJournal())),
+export function Ideas({ exercises }: { readonly exercises: readonly ExerciseOverview[] }) {
+  const text = useSyncExternalStore(pageStore().subscribe, () =>
+    JSON.stringify(readReviews(pageStore())),
   );
   const [now] = useState(() => Date.now());
-  const ideas = useMemo(() => ideasOf(JSON.parse(text), now), [text, now]);
+  const ideas = useMemo(() => recallByTopic(JSON.parse(text), now), [text, now]);
   const named = (isRemembered: boolean) =>
     exercises.filter(({ id }) => ideas.some((idea) => idea.id === id && idea.isRemembered === isRemembered));
   return (
@@ -30,7 +30,7 @@ export function Ideas({ exercises }: { readonly exercises: readonly ExerciseOnMa
   );
 }
 
-const Named = ({ title, exercises }: { title: string; exercises: readonly ExerciseOnMap[] }) =>
+const Named = ({ title, exercises }: { title: string; exercises: readonly ExerciseOverview[] }) =>
   exercises.length > 0 && (
     <>
       <h3>{title}</h3>

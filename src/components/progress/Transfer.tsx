@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { usePluginData } from '@docusaurus/useGlobalData';
 import type { ChapterSummary } from '../../features/course/catalogue.ts';
-import type { Progress } from '../../features/progress/progress.ts';
+import type { ProgressStore } from '../../features/progress/progress.ts';
 import { maxFileSize } from '../../features/progress/max-file-size.ts';
 import { loadProgress } from '../../features/progress/load-progress.ts';
 import { saveProgress } from './History/saveProgress.ts';
@@ -19,7 +19,7 @@ type Said =
 export function Transfer() {
   const [said, setSaid] = useState<Said>();
 
-  async function withStore(act: (store: Progress) => Said | Promise<Said>) {
+  async function withStore(act: (store: ProgressStore) => Said | Promise<Said>) {
     setSaid(await loadProgress().then(act, () => notLoaded));
   }
   const exportAll = () =>
@@ -93,7 +93,7 @@ function Question({ changes, onImport, onCancel }: QuestionProps) {
 const focus = (element: HTMLElement | null) => element?.focus();
 
 /** Merges a file into the store, or asks before code changes. @returns what to tell the learner */
-async function importInto(store: Progress, [file, ...more]: readonly File[]): Promise<Said> {
+async function importInto(store: ProgressStore, [file, ...more]: readonly File[]): Promise<Said> {
   if (!file) return trouble('No file was dropped.');
   if (more.length > 0) return trouble('You can import only one file at a time. Nothing was changed.');
   if (file.size > maxFileSize)
@@ -107,7 +107,7 @@ async function importInto(store: Progress, [file, ...more]: readonly File[]): Pr
   return changes.length > 0 ? { kind: 'question', changes, text } : imported(store, text);
 }
 
-function imported(store: Progress, text: string): Said {
+function imported(store: ProgressStore, text: string): Said {
   const { kind, sentence } = store.importProgress(text);
   return kind === 'refused' ? trouble(sentence) : { kind: 'told', sentence };
 }

@@ -6,22 +6,22 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ChapterSummary } from '../../features/course/catalogue.ts';
 import { lastLesson } from '../../features/course/last-lesson.ts';
 import {
-  drawMap,
+  buildOverview,
   nextStep,
-  type ChapterOnMap,
+  type ChapterOverview,
   type NextStep,
 } from '../../features/course/progress-overview.ts';
-import { currentLessonName } from '../../features/course/renamed.ts';
-import { reading, type ExerciseProgress } from '../../features/progress/read-progress.ts';
+import { currentLessonName } from '../../features/course/renamed-lessons.ts';
+import { progressReader, type ExerciseProgress } from '../../features/progress/read-progress.ts';
 
 /**
  * The course with the status of every exercise. On the server, and until the page has read its storage, nothing is
  * started.
  */
-export function useMap(): readonly ChapterOnMap[] {
+export function useMap(): readonly ChapterOverview[] {
   const { chapters } = usePluginData('lockstep-exercises') as { chapters: ChapterSummary[] };
   const entries = useSyncExternalStore(subscribe, read, readOnServer);
-  return useMemo(() => drawMap(chapters, entries), [chapters, entries]);
+  return useMemo(() => buildOverview(chapters, entries), [chapters, entries]);
 }
 
 /** The title of an exercise, or its id if no lesson contains it. */
@@ -35,7 +35,7 @@ export const useExerciseTitle = (id: ExerciseId): string =>
  *
  * @param within the path with which a lesson must begin that was opened last
  */
-export function useNextStep(map: readonly ChapterOnMap[], within = '/'): NextStep {
+export function useNextStep(map: readonly ChapterOverview[], within = '/'): NextStep {
   const { siteConfig } = useDocusaurusContext();
   const { versions } = useDocsData(undefined);
   const known = useSyncExternalStore(subscribe, read, readOnServer) !== nothing;
@@ -58,8 +58,8 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 
 function read(): readonly ExerciseProgress[] {
   if (!entries) {
-    reading().subscribe(lookAgain);
-    entries = reading().readProgress();
+    progressReader().subscribe(lookAgain);
+    entries = progressReader().readProgress();
   }
   return entries;
 }
@@ -69,7 +69,7 @@ const readOnServer = () => nothing;
 function lookAgain() {
   timer ??= setTimeout(() => {
     timer = undefined;
-    entries = reading().readProgress();
+    entries = progressReader().readProgress();
     listeners.forEach((listener) => listener());
   }, 250);
 }

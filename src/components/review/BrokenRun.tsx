@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
-import { everyOrder, systems, usualOf } from '../../systems/harness/index.ts';
-import { exerciseOf, mistakeOf } from '../../features/review/card.ts';
-import { Run } from '../figures/Timeline/Timeline.tsx';
-import { simulateSolution, searchForCounterexample, type Shown } from '../../features/exercise/simulate.ts';
+import { modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
+import { exerciseOf, bugIdOf } from '../../features/review/card.ts';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
+import { simulateSolution, searchForCounterexample, type ShownSimulation } from '../../features/exercise/simulate.ts';
 import styles from './Review.module.css';
 
 const texts = data as Readonly<Record<string, string>>;
@@ -16,23 +16,23 @@ interface BrokenRunProps {
 
 /** The shortest run in which the wrong code breaks its promise; nothing if it has no system, or if no run shows it. */
 export function BrokenRun({ card, isRepaired }: BrokenRunProps) {
-  const [shown, setShown] = useState<Shown>();
+  const [shown, setShown] = useState<ShownSimulation>();
   useEffect(() => {
-    const text = texts[mistakeOf(card)];
+    const text = texts[bugIdOf(card)];
     if (text === undefined) return;
     const exercise = exerciseOf(card);
     const system = systems.find((system) => system.exercise === exercise);
-    const hasOrders = everyOrder.some((orders) => orders.exercise === exercise);
+    const hasOrders = modelCheckSpecs.some((orders) => orders.exercise === exercise);
     let show = () => {};
     const stop = searchForCounterexample(
       exercise,
       { [exercise]: text },
-      system && usualOf(system),
+      system && defaultScenarioOf(system),
       hasOrders,
       {
-        onHeld: () => {},
-        onCrime: (act) =>
-          (show = simulateSolution(exercise, act.answers!, act, (run) => setShown({ ...act, run }))),
+        onPass: () => {},
+        onCounterexample: (act) =>
+          (show = simulateSolution(exercise, act.solutions!, act, (run) => setShown({ ...act, run }))),
       },
     );
     return () => {
@@ -45,7 +45,7 @@ export function BrokenRun({ card, isRepaired }: BrokenRunProps) {
     <section className={styles.run}>
       <h2>{isRepaired ? 'What the old code did' : 'What this code does'}</h2>
       <p>{shown.run.judgement.sentence}</p>
-      <Run
+      <Timeline
         isQuiet
         trace={shown.run.trace}
         title="A run that violates the guarantee"

@@ -1,6 +1,6 @@
 import { Suspense, useRef, useState } from 'react';
 import { WithCode } from '../ui/WithCode.tsx';
-import { hashOf, promisesOf, type Card } from '../../features/review/card.ts';
+import { hashOf, guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
 import { DiffLines } from '../progress/History/DiffLines.tsx';
 import { late } from '../ui/lazy.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
@@ -13,7 +13,7 @@ const BrokenRun = late(() =>
 );
 
 /** A pull request, the two questions about it, and the reason. */
-export function CardView({ card, onJudged, ...props }: CardProps & { readonly card: Card }) {
+export function CardView({ card, onJudged, ...props }: CardProps & { readonly card: ReviewCard }) {
   const { breaks } = card;
   const [isRefused, setIsRefused] = useState(false);
   const [judgement, setJudgement] = useState<Judgement>();
@@ -66,7 +66,7 @@ export function CardView({ card, onJudged, ...props }: CardProps & { readonly ca
       {!judgement && isRefused && (
         <Answers
           question="Which guarantee does it violate?"
-          answers={promisesOf(card).map(asSentence)}
+          answers={guaranteeChoices(card).map(asSentence)}
           onAnswer={(answer) =>
             judge(answer === asSentence(breaks!.promise), 'The change violates this guarantee:')
           }

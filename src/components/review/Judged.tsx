@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { shortcutKey } from '../../features/course/shortcut-key.ts';
-import type { Deck } from '../../features/review/card.ts';
+import type { ReviewDeck } from '../../features/review/card.ts';
 import { singleKeysAreOn } from '../ui/Shortcuts/useShortcuts.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
@@ -15,7 +15,7 @@ export interface Judgement {
 
 /** What every card has: how it is left, and who hears of the answer. */
 export interface CardProps {
-  readonly deck: Deck;
+  readonly deck: ReviewDeck;
   readonly onJudged: (right: boolean) => void;
   readonly onNext: () => void;
   /** What the button to the next card says. */

@@ -1,7 +1,7 @@
 import { WithCode } from '../ui/WithCode.tsx';
 import { useMemo, useRef, useState } from 'react';
 import { hashOf } from '../../features/review/card.ts';
-import { questionOf, type QuestionGenerator } from '../../features/review/question.ts';
+import { generateQuestion, type QuestionGenerator } from '../../features/review/question.ts';
 import { useNextFocus } from '../ui/useNextFocus.ts';
 import { Answers, Judged, useKeys, type CardProps, type Judgement } from './Judged.tsx';
 import styles from './Review.module.css';
@@ -14,7 +14,7 @@ interface QuestionViewProps extends CardProps {
 
 /** A question from a lesson, with other numbers. */
 export function QuestionView({ kind, seed, onJudged, ...props }: QuestionViewProps) {
-  const { facts, ask, answers, right, because } = useMemo(() => questionOf(kind, seed), [kind, seed]);
+  const { facts, ask, answers, right, because } = useMemo(() => generateQuestion(kind, seed), [kind, seed]);
   const [judgement, setJudgement] = useState<Judgement>();
   const place = useRef<HTMLDivElement>(null);
   useNextFocus(place);

@@ -1,8 +1,8 @@
 import { Suspense } from 'react';
 import BrowserOnly from '@docusaurus/BrowserOnly';
 import { lastLesson } from '../../features/course/last-lesson.ts';
-import type { ExerciseOnMap } from '../../features/course/progress-overview.ts';
-import { lessonOf, pageJournal, predictionName } from '../../features/progress/read-progress.ts';
+import type { ExerciseOverview } from '../../features/course/progress-overview.ts';
+import { lessonOf, pageStore, predictionName } from '../../features/progress/read-progress.ts';
 import { late } from '../ui/lazy.ts';
 import { useMap } from '../progress/useMap.ts';
 import styles from './Review.module.css';
@@ -14,7 +14,7 @@ const Reviews = late(() =>
 
 export function ReviewPage() {
   const exercises = useMap().flatMap(({ exercises }) => exercises);
-  const idsOf = (those: readonly ExerciseOnMap[]) => those.map(({ id }) => id);
+  const idsOf = (those: readonly ExerciseOverview[]) => those.map(({ id }) => id);
   return (
     <main className={styles.page}>
       <h1>Review</h1>
@@ -25,7 +25,7 @@ export function ReviewPage() {
         {() => (
           <Suspense fallback={null}>
             <Reviews
-              solved={idsOf(exercises.filter(({ standing }) => standing.kind === 'solved'))}
+              solved={idsOf(exercises.filter(({ status: standing }) => standing.kind === 'solved'))}
               met={idsOf(exercises.filter(isMet))}
             />
           </Suspense>
@@ -36,7 +36,7 @@ export function ReviewPage() {
 }
 
 /** Whether the learner has worked on the exercise, or has met its lesson: opened it last, or answered a question there. */
-const isMet = ({ lesson, touchedAt }: ExerciseOnMap): boolean =>
+const isMet = ({ lesson, touchedAt }: ExerciseOverview): boolean =>
   touchedAt !== undefined ||
   lastLesson().read()?.path === lesson ||
-  pageJournal().names(predictionName(lessonOf(lesson), '')).length > 0;
+  pageStore().names(predictionName(lessonOf(lesson), '')).length > 0;

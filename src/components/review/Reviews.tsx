@@ -2,14 +2,14 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import data from '@generated/lockstep-review/default/decks.lazy.json';
-import { cardIn, exerciseOf, hasCard, isQuestion, type Deck } from '../../features/review/card.ts';
-import { questionKinds } from '../../features/review/questions.ts';
-import { cardsFor } from '../../features/review/schedule.ts';
+import { cardIn, exerciseOf, isCardHash, isQuestion, type ReviewDeck } from '../../features/review/card.ts';
+import { questionGenerators } from '../../features/review/questions.ts';
+import { pickSessionCards } from '../../features/review/schedule.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { pageJournal, reading } from '../../features/progress/read-progress.ts';
+import { pageStore, progressReader } from '../../features/progress/read-progress.ts';
 import { loadProgress } from '../../features/progress/load-progress.ts';
 import { readReviews, reviewName, saveReview } from '../../features/progress/reviews.ts';
-import { asksTen, placeOf, tenQuestions, timeIn, type Time } from '../../features/team/ten-questions.ts';
+import { isQuizHash, predictionKeyOf, tenQuestions, readQuizHash, type QuizRound } from '../../features/team/ten-questions.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { Notice } from '../ui/Notice.tsx';
@@ -18,9 +18,9 @@ import { CardView } from './CardView.tsx';
 import { QuestionView } from './QuestionView.tsx';
 import styles from './Review.module.css';
 
-const decks = data as readonly Deck[];
+const decks = data as readonly ReviewDeck[];
 const cardIds = decks.flatMap(({ cards }) => cards.map(({ id }) => id));
-const all = [...cardIds, ...questionKinds.map(({ id }) => id)];
+const all = [...cardIds, ...questionGenerators.map(({ id }) => id)];
 const session = `review-${Math.random().toString(36).slice(2, 10)}`;
 
 interface ReviewsProps {
@@ -36,7 +36,7 @@ interface Round {
   readonly results: readonly boolean[];
   readonly at: number;
   /** If a team answers the same ten questions: before it begins, or after some weeks. */
-  readonly time?: Time;
+  readonly time?: QuizRound;
 }
 
 const begin = (cards: readonly string[], seed = Date.now() % 1_000_000): Round => ({
@@ -47,8 +47,8 @@ const begin = (cards: readonly string[], seed = Date.now() % 1_000_000): Round =
 });
 
 /** The ten questions of a team, after those that the reader has answered: the first answer counts. */
-function goOn(time: Time, seed: number): Round {
-  const given = tenQuestions.map((question) => reading().readPrediction(...placeOf(time, question)));
+function goOn(time: QuizRound, seed: number): Round {
+  const given = tenQuestions.map((question) => progressReader().readPrediction(...predictionKeyOf(time, question)));
   const open = given.indexOf(undefined);
   const at = open < 0 ? given.length : open;
   return { cards: tenQuestions, seed, time, at, results: given.slice(0, at).map((each) => each === 'right') };
@@ -62,16 +62,16 @@ export function Reviews({ solved, met }: ReviewsProps) {
       (card) =>
         (isQuestion(card) ? met : solved).includes(exerciseOf(card)) ||
         // It was promised to come back, wherever the learner has been since.
-        pageJournal().names(reviewName(card)).length > 0,
+        pageStore().names(reviewName(card)).length > 0,
     )
     .join('\n');
   const choose = useCallback(
-    () => cardsFor(known.split('\n').filter(Boolean), readReviews(pageJournal()), Date.now()),
+    () => pickSessionCards(known.split('\n').filter(Boolean), readReviews(pageStore()), Date.now()),
     [known],
   );
   const [round, setRound] = useState<Round>(() => begin([]));
   useEffect(() => {
-    const team = timeIn(hash);
+    const team = readQuizHash(hash);
     // An answer is also a card that was met, and this must not begin anew.
     if (team) return setRound((round) => (round.time === team.time ? round : goOn(team.time, team.seed)));
     const linked = cardIn(hash, all);
@@ -89,7 +89,7 @@ export function Reviews({ solved, met }: ReviewsProps) {
   const { cards, seed, results, at, time } = round;
   const id = cards[at];
   const deck = decks.find(({ exercise }) => id !== undefined && exercise === exerciseOf(id));
-  if (asksTen(hash) && !timeIn(hash))
+  if (isQuizHash(hash) && !readQuizHash(hash))
     return <Notice role="alert">This quiz link is incomplete. Ask the sender for the full link.</Notice>;
   if (id === undefined || !deck)
     return (
@@ -104,11 +104,11 @@ export function Reviews({ solved, met }: ReviewsProps) {
       </div>
     );
   const card = deck.cards.find((card) => card.id === id);
-  const kind = questionKinds.find((kind) => kind.id === id);
+  const kind = questionGenerators.find((kind) => kind.id === id);
   const props = {
     deck,
     onJudged(right: boolean) {
-      saveReview(pageJournal(), session, id, { right, at: Date.now() });
+      saveReview(pageStore(), session, id, { right, at: Date.now() });
       if (time) void saveAnswer(time, id, right);
       setRound((round) => ({ ...round, results: [...round.results, right] }));
     },
@@ -117,7 +117,7 @@ export function Reviews({ solved, met }: ReviewsProps) {
   };
   return (
     <div ref={place}>
-      {hasCard(hash) && !cardIn(hash, all) && (
+      {isCardHash(hash) && !cardIn(hash, all) && (
         <Notice role="status">
           The linked card isn’t in this version of the course, so you’re seeing other cards instead.
         </Notice>
@@ -132,15 +132,15 @@ export function Reviews({ solved, met }: ReviewsProps) {
 }
 
 /** The questions of a team are predictions, too, so that their results are in every progress file. */
-const saveAnswer = (time: Time, question: string, right: boolean) =>
+const saveAnswer = (time: QuizRound, question: string, right: boolean) =>
   loadProgress().then(
-    (progress) => progress.savePrediction(...placeOf(time, question), right ? 'right' : 'wrong'),
+    (progress) => progress.savePrediction(...predictionKeyOf(time, question), right ? 'right' : 'wrong'),
     () => {},
   );
 
 interface BetweenProps {
   readonly results: readonly boolean[];
-  readonly time: Time | undefined;
+  readonly time: QuizRound | undefined;
   readonly hasMet: boolean;
   readonly more: readonly string[];
   readonly onMore: (cards: readonly string[]) => void;

@@ -4,21 +4,21 @@ import { usePluginData } from '@docusaurus/useGlobalData';
 import data from '@generated/lockstep-team/default/course.lazy.json';
 import { exercisePath, type ChapterSummary, type LessonSummary } from '../../features/course/catalogue.ts';
 import {
-  planHour,
+  planMeeting,
   type CourseData,
   type CourseQuestion,
-  type Split,
+  type AnswerDistribution,
 } from '../../features/team/meeting-plan.ts';
-import type { Member } from '../../features/team/member.ts';
+import type { TeamMember } from '../../features/team/member.ts';
 import { countRight } from '../../features/team/ten-questions.ts';
-import { addressOf, lessonIn } from '../../features/team/vote.ts';
+import { voteUrlOf, lessonPathOf } from '../../features/team/vote-link.ts';
 import { Select } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
 import styles from './Team.module.css';
 
 interface HourProps {
-  readonly members: readonly Member[];
+  readonly members: readonly TeamMember[];
   readonly lessons: readonly LessonSummary[];
 }
 
@@ -29,13 +29,13 @@ export const Hour = ({ members, lessons }: HourProps) =>
 
 function FromLesson({ lessons }: Pick<HourProps, 'lessons'>) {
   const [path, setPath] = useState('');
-  const asked = course.questions.filter(({ name }) => lessonIn(name) === path);
+  const asked = course.questions.filter(({ name }) => lessonPathOf(name) === path);
   return (
     <p className={styles.row}>
       <Select aria-label="Lesson" value={path} onChange={({ target }) => setPath(target.value)}>
         <option value="">Choose a lesson</option>
         {lessons
-          .filter((lesson) => course.questions.some(({ name }) => lessonIn(name) === lesson.path))
+          .filter((lesson) => course.questions.some(({ name }) => lessonPathOf(name) === lesson.path))
           .map((lesson) => (
             <option key={lesson.path} value={lesson.path}>
               {lesson.title}
@@ -43,7 +43,7 @@ function FromLesson({ lessons }: Pick<HourProps, 'lessons'>) {
           ))}
       </Select>
       {asked.length > 0 && (
-        <ButtonLink look="primary" to={addressOf(asked.map(({ name }) => name))}>
+        <ButtonLink look="primary" to={voteUrlOf(asked.map(({ name }) => name))}>
           Vote on its {asked.length === 1 ? 'question' : `${asked.length} questions`}
         </ButtonLink>
       )}
@@ -52,7 +52,7 @@ function FromLesson({ lessons }: Pick<HourProps, 'lessons'>) {
 }
 
 function FromFiles({ members, lessons }: HourProps) {
-  const { splits, stops } = planHour(members, course);
+  const { splits, stops } = planMeeting(members, course);
   const [left, setLeft] = useState<readonly string[]>();
   const { chapters } = usePluginData('lockstep-exercises') as { chapters: readonly ChapterSummary[] };
   const exercises = new Map(
@@ -63,7 +63,7 @@ function FromFiles({ members, lessons }: HourProps) {
   const [stop] = stops;
   const own = lessons.find(
     ({ path }) =>
-      path === (stop ? exercises.get(stop.exercise)?.lesson : shown[0] && lessonIn(shown[0].question.name)),
+      path === (stop ? exercises.get(stop.exercise)?.lesson : shown[0] && lessonPathOf(shown[0].question.name)),
   );
   const toggle = ({ name }: CourseQuestion, isOn: boolean) =>
     setLeft(isOn ? [...chosen, name] : chosen.filter((each) => each !== name));
@@ -74,7 +74,7 @@ function FromFiles({ members, lessons }: HourProps) {
           <li>
             <span>{chosen.length * 10} min</span>
             <b>{chosen.length === 1 ? 'One question' : `${chosen.length} questions`} that you disagree on</b>
-            <ButtonLink look="primary" to={addressOf(chosen)}>
+            <ButtonLink look="primary" to={voteUrlOf(chosen)}>
               Begin
             </ButtonLink>
           </li>
@@ -115,7 +115,7 @@ function FromFiles({ members, lessons }: HourProps) {
             </Checkbox>
             <Counts question={question} counts={counts} />
             <span className={styles.soft}>
-              {lessons.find(({ path }) => path === lessonIn(question.name))?.title}
+              {lessons.find(({ path }) => path === lessonPathOf(question.name))?.title}
             </span>
           </li>
         ))}
@@ -159,7 +159,7 @@ function FromFiles({ members, lessons }: HourProps) {
 }
 
 /** How many chose each answer. It does not say which is right: the team will talk about it. */
-const Counts = ({ question, counts }: Split) => (
+const Counts = ({ question, counts }: AnswerDistribution) => (
   <ol className={styles.counts}>
     {question.answers.map((answer, nth) => (
       <li key={answer} style={{ flexGrow: counts[nth] }} hidden={counts[nth] === 0} title={answer}>

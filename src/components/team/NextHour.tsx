@@ -2,9 +2,9 @@ import { Suspense, useState } from 'react';
 import BrowserOnly from '@docusaurus/BrowserOnly';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
 import type { LessonSummary } from '../../features/course/catalogue.ts';
-import { addMember, type Member } from '../../features/team/member.ts';
+import { addMember, type TeamMember } from '../../features/team/member.ts';
 import { readMemberFile } from '../../features/team/read-member.ts';
-import { readVoted, tellVoted } from '../../features/team/voted.ts';
+import { readVoteResults, describeVoteResult } from '../../features/team/vote-storage.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { FileButton, useDrop } from '../ui/Files.tsx';
 import { late } from '../ui/lazy.ts';
@@ -16,7 +16,7 @@ const Hour = late(() =>
 );
 
 /** The files that a team has chosen. It comes back to its plan after each question, and a reload forgets them. */
-let chosen: readonly Member[] = [];
+let chosen: readonly TeamMember[] = [];
 
 /** Plans an hour from the files of a team, or from a lesson. The files are read here, and go nowhere. */
 export function NextHour({ lessons }: { readonly lessons: readonly LessonSummary[] }) {
@@ -29,7 +29,7 @@ export function NextHour({ lessons }: { readonly lessons: readonly LessonSummary
     keep(read.filter((each) => typeof each !== 'string').reduce(addMember, members));
     setProblems(read.filter((each) => typeof each === 'string'));
   }
-  function keep(members: readonly Member[]) {
+  function keep(members: readonly TeamMember[]) {
     chosen = members;
     setMembers(members);
   }
@@ -78,7 +78,7 @@ export function NextHour({ lessons }: { readonly lessons: readonly LessonSummary
 
 /** What the team has answered in this tab. */
 const Voted = () => {
-  const voted = readVoted();
+  const voted = readVoteResults();
   return (
     voted.length > 0 && (
       <>
@@ -86,7 +86,7 @@ const Voted = () => {
         <ul>
           {voted.map((each) => (
             <li key={each.question}>
-              {each.question} <b>{tellVoted(each)}</b>
+              {each.question} <b>{describeVoteResult(each)}</b>
             </li>
           ))}
         </ul>

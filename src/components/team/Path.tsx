@@ -3,7 +3,7 @@ import Link from '@docusaurus/Link';
 import { useHistory, useLocation } from '@docusaurus/router';
 import useIsBrowser from '@docusaurus/useIsBrowser';
 import type { LessonSummary } from '../../features/course/catalogue.ts';
-import { pathHash, pathIn, payments } from '../../features/team/path.ts';
+import { pathHash, readPathHash, paymentsPath } from '../../features/team/learning-path.ts';
 import { Button, ButtonRow, Select } from '../ui/Button.tsx';
 import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
 import styles from './Team.module.css';
@@ -14,11 +14,11 @@ export function Path({ lessons }: { readonly lessons: readonly LessonSummary[] }
   const { hash, pathname } = useLocation();
   const [copied, setCopied] = useState<Copied>();
   // A server knows no address.
-  const linked = pathIn(useIsBrowser() ? hash : '', lessons);
-  const { known: names, missing } = linked ?? { known: payments, missing: 0 };
+  const linked = readPathHash(useIsBrowser() ? hash : '', lessons);
+  const { known: names, missing } = linked ?? { known: paymentsPath, missing: 0 };
   useEffect(() => {
     // Only on arrival: each change of the list changes the address, too.
-    if (pathIn(window.location.hash, lessons)) document.getElementById('path')!.scrollIntoView();
+    if (readPathHash(window.location.hash, lessons)) document.getElementById('path')!.scrollIntoView();
   }, [lessons]);
   const chosen = names.flatMap((name) => lessons.find(({ path }) => path === `/${name}/`) ?? []);
   const minutes = chosen.reduce((sum, lesson) => sum + lesson.minutes, 0);

@@ -2,7 +2,7 @@ import hours from '@generated/lockstep-exercises/default/hours.json';
 import data from '@generated/lockstep-exercises/default/lessons.json';
 import type { CourseHours, LessonSummary } from '../../features/course/catalogue.ts';
 import { corePath } from '../../features/course/core-page.ts';
-import { payments } from '../../features/team/path.ts';
+import { paymentsPath } from '../../features/team/learning-path.ts';
 import { ButtonRow } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { BeforeAndAfter } from './BeforeAndAfter.tsx';
@@ -34,7 +34,7 @@ export const TeamPage = () => (
       <dt>How long does it take?</dt>
       <dd>
         The core module takes about {(hours as CourseHours).core} hours. The path for payments teams, below,
-        takes {hoursOf(lessons.filter(({ path }) => payments.includes(path.slice(1, -1))))} hours of reading
+        takes {hoursOf(lessons.filter(({ path }) => paymentsPath.includes(path.slice(1, -1))))} hours of reading
         and exercises. The whole course takes {(hours as CourseHours).course} hours.
       </dd>
       <dt>Who is it for?</dt>

@@ -4,14 +4,16 @@ import { Field } from './Field.tsx';
 /** The result of copying a link. */
 export interface Copied {
   readonly sentence: string;
-  /** Present when the browser does not allow the page to copy it. */
+  /** Present if the browser blocked the clipboard, so that the reader can copy it by hand. */
   readonly link?: string;
 }
 
 /**
- * @param make returns the part of the link after the site's own address; if it throws, the Error's message is a
- * sentence
- * @param shows what a person who opens the link sees
+ * Copies a link to the clipboard. Never rejects.
+ *
+ * @param makePath returns the link without its origin. If it throws, the error's message is shown to the
+ * reader.
+ * @param description what the recipient will see, such as “this card”
  */
 export async function copyLink(make: () => Promise<string>, shows: string): Promise<Copied> {
   let link: string;

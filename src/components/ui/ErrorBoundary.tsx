@@ -2,16 +2,16 @@ import { Component, type ReactNode } from 'react';
 import { Notice } from './Notice.tsx';
 
 interface BoundaryProps {
-  /** What the children show. They are tried again when it is replaced. */
+  /** The data that the children show. The boundary resets when it changes. */
   readonly of: unknown;
-  /** Takes their place if they cannot show it. */
+  /** The message to show if rendering fails. */
   readonly sentence: string;
   readonly children: ReactNode;
 }
 
 /**
- * Stands around whatever shows data of a program, a link or an earlier visit. Data that makes no sense must not take the page with it: the
- * learner needs the rest to get rid of it.
+ * Wraps components that show data from a program, a link or storage. Invalid data must not crash the page,
+ * because the learner needs the rest of the page to remove it.
  */
 export class Boundary extends Component<BoundaryProps, { readonly failed: boolean }> {
   override state = { failed: false };

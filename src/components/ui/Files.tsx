@@ -3,7 +3,11 @@ import { Button } from './Button.tsx';
 
 type OnFiles = (files: readonly File[]) => unknown;
 
-/** Lets the reader drop files on an element. @returns its props; `data-over` is there while they are above it */
+/**
+ * Makes an element a drop target for files.
+ *
+ * @returns props for the element, which include `data-over` while files are dragged over it
+ */
 export function useDrop(onFiles: OnFiles) {
   const [over, setOver] = useState(false);
   return {

@@ -9,7 +9,7 @@ interface MoreProps {
   readonly children: ReactNode;
 }
 
-/** Opens a list of buttons that are rarely needed. */
+/** A More button that opens a list of rarely used actions. */
 export function More({ className, children }: MoreProps) {
   const [open, setOpen] = useState(false);
   const id = useId();
@@ -21,7 +21,7 @@ export function More({ className, children }: MoreProps) {
     document.addEventListener('pointerdown', elsewhere);
     return () => document.removeEventListener('pointerdown', elsewhere);
   }, [open]);
-  /** The focus must not vanish with the button that had it. */
+  /** Returns the focus to the More button if it was inside the list. */
   function close() {
     if (list.current?.contains(document.activeElement)) box.current?.querySelector('button')?.focus();
     setOpen(false);

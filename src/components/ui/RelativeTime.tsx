@@ -1,15 +1,18 @@
-import { lastTime } from '../../features/progress/progress-file.ts';
+import { maxTimestamp } from '../../features/progress/progress-file.ts';
 import { relativeTime } from '../../features/course/relative-time.ts';
 
 interface WhenProps {
-  /** Both in milliseconds since 1970. A stored time may be beyond the calendar, because early editions imported any. */
+  /**
+   * Both in milliseconds since the epoch. `at` can exceed the range of `Date`, because early versions didn't
+   * validate imports.
+   */
   readonly at: number;
   readonly now: number;
 }
 
-/** How long ago something was. Its title is the exact time. */
+/** Shows how long ago something happened, with the exact time as its tooltip. */
 export function When({ at, now }: WhenProps) {
-  const date = new Date(Math.min(at, lastTime));
+  const date = new Date(Math.min(at, maxTimestamp));
   return (
     <time
       dateTime={date.toISOString()}

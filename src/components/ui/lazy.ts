@@ -1,10 +1,10 @@
 import { lazy, type ComponentType } from 'react';
 
 /**
- * A component that loads with its first use. If that fails, the rest of the page stays as it is, and
- * src/features/bootstrap/chunk-load-recovery.ts says what to do.
+ * Like `React.lazy`, but a failed download doesn't crash the page.
+ * src/features/bootstrap/chunk-load-recovery.ts then offers a reload.
  *
- * @param instead takes its place then
+ * @param fallback the component to render if loading fails
  */
 export const late = <Props extends object>(
   load: () => Promise<ComponentType<Props>>,

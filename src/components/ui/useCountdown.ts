@@ -1,6 +1,12 @@
 import { useEffect, useState } from 'react';
 
-/** Time to talk. @param begins whether the clock runs at once. @returns `clock` as `1:30`, and `press`, which starts and stops it, or begins anew at the end */
+/**
+ * A countdown timer for team discussions.
+ *
+ * @param autoStart whether it starts immediately
+ * @returns `clock`, formatted as `1:30`, and `press`, which starts or pauses the timer, or restarts it once
+ * it has expired
+ */
 export function useCountdown(seconds: number, begins = false) {
   const [left, setLeft] = useState(seconds);
   const [runs, setRuns] = useState(begins);

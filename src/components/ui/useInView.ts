@@ -1,10 +1,13 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
 
-/** Whether any part of the element is in view now. `useNearView` stays true once it was near. */
+/**
+ * Whether any part of the element is currently in the viewport. Unlike `useNearView`, it can become false
+ * again.
+ */
 export const useInView = (element: RefObject<Element | null>): boolean =>
   useIntersection(element, true, ({ isIntersecting }) => isIntersecting);
 
-/** Whether the element is completely below the part of the page that is in view. */
+/** Whether the element is entirely below the viewport. */
 export const useIsBelow = (element: RefObject<Element | null>): boolean =>
   useIntersection(
     element,

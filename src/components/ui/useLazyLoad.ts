@@ -1,12 +1,14 @@
 import { useEffect, useLayoutEffect, useState, type RefObject } from 'react';
-import { repeatPress } from '../../features/bootstrap/first-press.ts';
+import { replayEarlyPress } from '../../features/bootstrap/first-press.ts';
 import { useNearView } from './useNearView.ts';
 
 /**
- * Loads what an element needs when the reader comes near it. Undefined until then, and without a network.
+ * Calls `load` when the element comes near the viewport, and then replays any press on its static
+ * placeholder.
  *
- * @param load the same function in every render
- * @param isWanted whether it loads at once, wherever the reader is
+ * @param load must be the same function on every render
+ * @param isEager whether to load immediately, wherever the element is
+ * @returns the loaded value. Undefined until then, or if loading fails.
  */
 export function useLate<Parts extends object>(
   element: RefObject<HTMLElement | null>,
@@ -25,7 +27,7 @@ export function useLate<Parts extends object>(
     return () => void (left = true);
   }, [isNear, load]);
   useLayoutEffect(() => {
-    if (parts) repeatPress(element.current!);
+    if (parts) replayEarlyPress(element.current!);
   }, [parts, element]);
   return parts;
 }

@@ -1,8 +1,11 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import { isInView } from '../../grading/sandbox/in-view.ts';
-import { onceTouched } from '../../features/bootstrap/first-interaction.ts';
+import { onFirstInteraction } from '../../features/bootstrap/first-interaction.ts';
 
-/** True from the moment when the element first comes near the part of the page that a reader sees. */
+/**
+ * Becomes true, and stays true, once the reader has interacted with the page and the element is within
+ * `margin` of the viewport.
+ */
 export function useNearView(element: RefObject<Element | null>, margin = '200px'): boolean {
   const [near, setNear] = useState(false);
   useLayoutEffect(() => {
@@ -11,7 +14,7 @@ export function useNearView(element: RefObject<Element | null>, margin = '200px'
     const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting && setNear(true), {
       rootMargin: `${margin} 0px`,
     });
-    const forget = onceTouched(() => (isInView(target) ? setNear(true) : observer.observe(target)));
+    const forget = onFirstInteraction(() => (isInView(target) ? setNear(true) : observer.observe(target)));
     return () => {
       forget();
       observer.disconnect();

@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 
 /**
- * A button that was pressed by a key may be gone afterwards. Then the first element with `data-next` gets the focus, so
- * that the keyboard is somewhere.
+ * If a button that was activated by keyboard disappears, moves the focus to the first `data-next` element in
+ * the container.
  */
 export function useNextFocus(place: RefObject<HTMLElement | null>): void {
   const isByKey = useRef(false);

@@ -2,10 +2,11 @@ import { useRef, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
 
 /**
- * Makes a group of elements one stop for the Tab key, the element with tabIndex 0; other keys move within the group.
- * `find` returns the element that a key leads to; `go` makes it the new stop, and the focus follows.
+ * The roving tabindex pattern: a group of elements is a single Tab stop, and other keys move within it.
  *
- * @returns the props for the element around the group
+ * @param find returns the position that a key leads to, or undefined to ignore the key
+ * @param go must give that position's element tabIndex 0. It then gets the focus.
+ * @returns props for the group's container
  */
 export function useRovingFocus<Place>(find: (key: string) => Place | undefined, go: (to: Place) => void) {
   const ref = useRef<HTMLDivElement>(null);
@@ -20,7 +21,7 @@ export function useRovingFocus<Place>(find: (key: string) => Place | undefined, 
   return { ref, onKeyDown };
 }
 
-/** Where a key leads from position `at` in a row. The row wraps around. */
+/** The index that an arrow key, Home or End leads to from `at`. The row wraps around. */
 export function inRow(key: string, at: number, length: number): number | undefined {
   const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: length - 1 }[key];
   return to === undefined ? undefined : (to + length) % length;

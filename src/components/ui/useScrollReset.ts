@@ -1,6 +1,6 @@
 import { useEffect, useRef, type RefObject } from 'react';
 
-/** When something else is shown in the same place, the reader sees it from its beginning. @param shown what is shown, by name */
+/** Scrolls back to the top of the container when `contentKey` changes, if the reader has scrolled past it. */
 export function useTop(place: RefObject<HTMLElement | null>, shown: string): void {
   const before = useRef(shown);
   useEffect(() => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { ConsoleEntry } from '../../grading/sandbox/runner.ts';
-import { consoleAfter, emptyConsole, expectedRows } from './console-rows.ts';
+import type { ConsoleEntry } from '../../grading/sandbox/runner-types.ts';
+import { reduceConsole, emptyConsole, expectedRows } from './console-rows.ts';
 
 const entry = (id: number, text: string): ConsoleEntry => ({ id, level: 'log', depth: 0, text });
 
 describe('the console', () => {
   it('shows a repeated line as often as it was printed', () => {
-    const state = consoleAfter(emptyConsole, {
+    const state = reduceConsole(emptyConsole, {
       kind: 'console',
       entries: [entry(1, 'paid 5'), entry(2, 'paid 5'), entry(3, 'refused')],
       dropped: 0,
@@ -16,11 +16,11 @@ describe('the console', () => {
 
   it('adds up the lines that were cut, and resets the number when cleared', () => {
     const flooded = [1, 2].reduce(
-      (state) => consoleAfter(state, { kind: 'console', entries: [], dropped: 49_000 }),
+      (state) => reduceConsole(state, { kind: 'console', entries: [], dropped: 49_000 }),
       emptyConsole,
     );
     expect(flooded.dropped).toBe(98_000);
-    expect(consoleAfter(flooded, { kind: 'cleared' })).toEqual(emptyConsole);
+    expect(reduceConsole(flooded, { kind: 'cleared' })).toEqual(emptyConsole);
   });
 });
 

@@ -1,16 +1,16 @@
-import type { ConsoleEntry, RunEnd, RunEvent } from '../../grading/sandbox/runner.ts';
+import type { ConsoleEntry, RunEnd, RunEvent } from '../../grading/sandbox/runner-types.ts';
 
 export interface ConsoleState {
   readonly rows: readonly ConsoleEntry[];
-  /** How many lines the runner cut. */
+  /** The number of lines that the runner dropped because the output was too long. */
   readonly dropped: number;
   readonly end?: RunEnd;
 }
 
 export const emptyConsole: ConsoleState = { rows: [], dropped: 0 };
 
-/** The console's rows after one more event: one for each line, because lessons speak of “the third line”. */
-export function consoleAfter(state: ConsoleState, event: RunEvent): ConsoleState {
+/** The console's reducer. Repeated lines aren't merged, because lessons refer to output lines by position. */
+export function reduceConsole(state: ConsoleState, event: RunEvent): ConsoleState {
   switch (event.kind) {
     case 'trace':
     case 'told':
@@ -24,7 +24,7 @@ export function consoleAfter(state: ConsoleState, event: RunEvent): ConsoleState
   }
 }
 
-/** The expected output from the `.out` file, as rows. They are shown until the first run prints its own. */
+/** Converts the lines of an `.out` file to console rows, which are shown until the first run. */
 export function expectedRows(lines: readonly string[]): ConsoleEntry[] {
   return lines
     .filter((line) => !line.startsWith('! '))

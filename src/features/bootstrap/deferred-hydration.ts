@@ -1,50 +1,50 @@
-import { onceTouched } from './first-interaction.ts';
-import { keepTranslation } from './translation.ts';
+import { onFirstInteraction } from './first-interaction.ts';
+import { suspendTranslationForHydration } from './translation.ts';
 
 /**
- * Starts Docusaurus and React, which src/plugins/page-template.ts only names. On a phone, they are busy for up to a
- * second before they have taken over a long page.
+ * Starts the Docusaurus and React bundles, which src/plugins/page-template.ts emits as links instead of
+ * scripts. Hydrating a long page blocks a phone for up to a second.
  *
- * @param waits whether they are fetched when the page is complete, and start at the reader's first touch. A lesson can
- * be read without them.
+ * @param isDeferred whether to prefetch the bundles after the page has loaded, and run them on the first
+ * interaction. A lesson is readable without them.
  */
-export function startBundles(waits: boolean): void {
+export function startBundles(isDeferred: boolean): void {
   const links = document.querySelectorAll<HTMLLinkElement>('link[data-bundle]');
   const start = () => {
     for (const { href } of links)
       document.head.append(Object.assign(document.createElement('script'), { src: href, async: false }));
   };
-  if (waits) {
+  if (isDeferred) {
     addEventListener('load', () => links.forEach((link) => (link.rel = 'prefetch')));
-    onceTouched(start);
+    onFirstInteraction(start);
   } else start();
-  repeatWhatWasEarly();
+  replayEarlyEvents();
 }
 
-/** React misses keys and pressed buttons until it listens. They are repeated when it has taken over the page. */
-function repeatWhatWasEarly(): void {
+/** Records the key presses and button clicks that happen before hydration, and replays them afterward. */
+function replayEarlyEvents(): void {
   const missed = new Map<string, () => void>();
-  const keep = (event: Event) => {
+  const record = (event: Event) => {
     const { target } = event;
     if (window.docusaurusRoot || !target) return;
     if (event instanceof KeyboardEvent)
       missed.set(event.key, () => target.dispatchEvent(new KeyboardEvent(event.type, event)));
-    // Someone who waits may press a button twice, and means it once.
+    // Replay only the last click: a user who gets no response often clicks again.
     const button = target instanceof Element && target.closest('button');
     if (button) missed.set('a button', () => button.click());
   };
-  addEventListener('keydown', keep, true);
-  addEventListener('click', keep, true);
+  addEventListener('keydown', record, true);
+  addEventListener('click', record, true);
 
-  const translate = keepTranslation();
+  const reapplyTranslation = suspendTranslationForHydration();
   const page = document.documentElement;
-  const takenOver = new MutationObserver(() => {
+  const hydrationObserver = new MutationObserver(() => {
     if (page.dataset['hasHydrated'] !== 'true') return;
-    takenOver.disconnect();
-    removeEventListener('keydown', keep, true);
-    removeEventListener('click', keep, true);
-    translate();
-    for (const repeat of missed.values()) repeat();
+    hydrationObserver.disconnect();
+    removeEventListener('keydown', record, true);
+    removeEventListener('click', record, true);
+    reapplyTranslation();
+    for (const replay of missed.values()) replay();
   });
-  takenOver.observe(page, { attributeFilter: ['data-has-hydrated'] });
+  hydrationObserver.observe(page, { attributeFilter: ['data-has-hydrated'] });
 }

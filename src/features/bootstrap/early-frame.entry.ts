@@ -1,10 +1,10 @@
 import { createFrame } from '../../grading/sandbox/frame-element.ts';
-import { willInView } from '../../grading/sandbox/in-view.ts';
+import { visibleCodeElements } from '../../grading/sandbox/in-view.ts';
 
 /**
- * Runs at the end of every page that is not a lesson. On the page of an exercise, the browser needs some fifty
- * milliseconds to start the frame's process, and can do that while the bundles load.
+ * An inline script at the end of every page except lessons. On an exercise page, it creates the sandbox
+ * iframe early, so that the browser starts the iframe's process (about 50 ms) while the bundles load.
  */
 declare const FRAME_SOURCE: string;
 
-if (willInView('grade').length > 0) createFrame(FRAME_SOURCE);
+if (visibleCodeElements('grade').length > 0) createFrame(FRAME_SOURCE);

@@ -1,29 +1,30 @@
 /**
- * A lesson shows what the server has drawn until its reader does something: moves, touches, presses a key, or scrolls.
- * Only then does it start its bundles, and load editors, runs and pictures.
+ * A lesson stays static HTML until the reader's first interaction: one of these events. Only then does it run
+ * its bundles and load its editors and figures.
  */
-const signs = ['pointermove', 'pointerdown', 'keydown', 'scroll'] as const;
-const touched = 'lockstep:touched';
-/** How long a page with a scene stays asleep after it has loaded, in milliseconds. */
-const quiet = 6_000;
+const interactionEvents = ['pointermove', 'pointerdown', 'keydown', 'scroll'] as const;
+const interactedEvent = 'lockstep:touched';
+/** How long after loading a page with an interactive scene hydrates without any interaction. */
+const sceneHydrationDelayMs = 6_000;
 
-/** Begins at the end of the page's HTML, before any bundle has started. */
-export function watchForTouch(): void {
-  const tell = (event?: Event) => {
-    // After a change of the layout, browsers report a pointer that has not moved.
+/** Starts listening. Called by the inline script, before any bundle has started. */
+export function watchForFirstInteraction(): void {
+  const markInteracted = (event?: Event) => {
+    // After a layout change, browsers fire `pointermove` even though the pointer hasn't moved.
     if (event?.type === 'pointermove' && !hasMoved(event as PointerEvent)) return;
-    for (const sign of signs) removeEventListener(sign, tell);
+    for (const type of interactionEvents) removeEventListener(type, markInteracted);
     document.documentElement.dataset['touched'] = '';
-    dispatchEvent(new Event(touched));
+    dispatchEvent(new Event(interactedEvent));
   };
   // The dev server doesn't prerender pages, so there would be nothing to show in the meantime.
-  if (!document.getElementById('__docusaurus')?.hasChildNodes()) return tell();
-  // A link to a place in the page counts, and so does a reload.
-  if (location.hash !== '' || wasReloaded()) return tell();
-  // A scene asks to be touched, and on a phone the first drag would be lost. A reader who begins with the story finds it awake.
-  if (document.querySelector('[data-scene]')) addEventListener('load', () => setTimeout(tell, quiet));
-  // Without `capture`, which would also hear that the list of lessons scrolls to the current one.
-  for (const sign of signs) addEventListener(sign, tell, { passive: true });
+  if (!document.getElementById('__docusaurus')?.hasChildNodes()) return markInteracted();
+  // Following a link to an anchor counts as an interaction, and so does a reload.
+  if (location.hash !== '' || wasReloaded()) return markInteracted();
+  // On a phone, the first drag in a static scene would be lost. Hydrate while the reader is still on the
+  // introduction.
+  if (document.querySelector('[data-scene]')) addEventListener('load', () => setTimeout(markInteracted, sceneHydrationDelayMs));
+  // Without `capture`, which would also catch the sidebar scrolling itself to the current lesson.
+  for (const type of interactionEvents) addEventListener(type, markInteracted, { passive: true });
 }
 
 export const wasReloaded = (): boolean =>
@@ -31,12 +32,16 @@ export const wasReloaded = (): boolean =>
 
 const hasMoved = ({ movementX, movementY }: PointerEvent): boolean => movementX !== 0 || movementY !== 0;
 
-/** Calls back after the first touch, or at once if that has happened. @returns a function that cancels it */
-export function onceTouched(callback: () => void): () => void {
+/**
+ * Calls `callback` on the first interaction, or immediately if that has already happened.
+ *
+ * @returns a function that cancels the call
+ */
+export function onFirstInteraction(callback: () => void): () => void {
   if ('touched' in document.documentElement.dataset) {
     callback();
     return () => {};
   }
-  addEventListener(touched, callback, { once: true });
-  return () => removeEventListener(touched, callback);
+  addEventListener(interactedEvent, callback, { once: true });
+  return () => removeEventListener(interactedEvent, callback);
 }

@@ -1,69 +1,74 @@
 /**
- * A picture that the server has drawn looks as if it could be touched, and it can: what a reader does to it is repeated when the live one has taken its
- * place. A handle follows the finger at once, and stays in its hand.
+ * A server-rendered figure looks interactive before its code has loaded. This module records a press on such
+ * a figure and replays it on the live one. A slider handle follows the pointer in the meantime, so a drag
+ * isn't interrupted.
  */
-const pictures = '[data-still]';
+const staticFigures = '[data-still]';
 const controls = 'button, [role="slider"]';
 
-/** What was pressed last: a button or a handle, by its place among them. */
+/** The last press on a button or slider. `nth` is the control's index within its figure. */
 interface Press {
   readonly nth: number;
-  /** Where the finger is now, in the window. */
+  /** The pointer's latest position, in viewport coordinates. */
   readonly x: number;
   readonly y: number;
   readonly pointerId: number;
 }
 
-/** Begins at the end of the page’s HTML, before any bundle has started. */
-export function watchPresses(): void {
+/** Starts recording. Called by the inline script, before any bundle has started. */
+export function recordEarlyPresses(): void {
   let held: { readonly control: HTMLElement; readonly nth: number } | undefined;
-  const keep = ({ clientX: x, clientY: y, pointerId }: PointerEvent) => {
-    const place = held?.control.closest(pictures)?.parentElement;
-    if (!held || !place) return;
-    place.dataset['pressed'] = JSON.stringify({ nth: held.nth, x, y, pointerId } satisfies Press);
+  const record = ({ clientX: x, clientY: y, pointerId }: PointerEvent) => {
+    const container = held?.control.closest(staticFigures)?.parentElement;
+    if (!held || !container) return;
+    container.dataset['pressed'] = JSON.stringify({ nth: held.nth, x, y, pointerId } satisfies Press);
     if (held.control.role !== 'slider') return;
     const { left, top, width, height } = held.control.parentElement!.getBoundingClientRect();
-    const within = (place: number, size: number) => `${Math.min(size, Math.max(0, place))}px`;
-    if (held.control.ariaOrientation === 'horizontal') held.control.style.left = within(x - left, width);
-    else held.control.style.top = within(y - top, height);
+    const clamp = (container: number, size: number) => `${Math.min(size, Math.max(0, container))}px`;
+    if (held.control.ariaOrientation === 'horizontal') held.control.style.left = clamp(x - left, width);
+    else held.control.style.top = clamp(y - top, height);
   };
   addEventListener('pointerdown', (event) => {
     const control =
-      event.target instanceof Element && event.target.closest<HTMLElement>(`${pictures} :is(${controls})`);
+      event.target instanceof Element && event.target.closest<HTMLElement>(`${staticFigures} :is(${controls})`);
     const all = control && control.closest('[data-width], [data-still]')!.querySelectorAll(controls);
     held = control && all ? { control, nth: [...all].indexOf(control) } : undefined;
-    keep(event);
+    record(event);
   });
-  // A key or a screen reader clicks without a pointer.
+  // Keyboards and screen readers fire a click without pointer events.
   addEventListener('click', ({ target, detail }) => {
-    const button = detail === 0 && target instanceof Element && target.closest(`${pictures} button`);
+    const button = detail === 0 && target instanceof Element && target.closest(`${staticFigures} button`);
     if (!button) return;
     const nth = [...button.closest('[data-width], [data-still]')!.querySelectorAll(controls)].indexOf(button);
     const press: Press = { nth, x: 0, y: 0, pointerId: -1 };
-    button.closest(pictures)!.parentElement!.dataset['pressed'] = JSON.stringify(press);
+    button.closest(staticFigures)!.parentElement!.dataset['pressed'] = JSON.stringify(press);
   });
-  addEventListener('pointermove', keep);
+  addEventListener('pointermove', record);
   addEventListener('pointerup', () => (held = undefined));
-  // The finger scrolls the page.
+  // The touch turned into a scroll.
   addEventListener('pointercancel', () => {
-    const place = held?.control.closest(pictures)?.parentElement;
-    if (place) delete place.dataset['pressed'];
+    const container = held?.control.closest(staticFigures)?.parentElement;
+    if (container) delete container.dataset['pressed'];
     held = undefined;
   });
 }
 
-/** @param place has the live picture in place of the server’s */
-export function repeatPress(place: HTMLElement): void {
-  const { pressed } = place.dataset;
+/**
+ * Replays the recorded press, if there is one.
+ *
+ * @param container the element in which the live figure has replaced the static one
+ */
+export function replayEarlyPress(container: HTMLElement): void {
+  const { pressed } = container.dataset;
   if (pressed === undefined) return;
-  delete place.dataset['pressed'];
+  delete container.dataset['pressed'];
   const { nth, x, y, pointerId } = JSON.parse(pressed) as Press;
-  const control = place.querySelectorAll<HTMLElement>(controls)[nth];
+  const control = container.querySelectorAll<HTMLElement>(controls)[nth];
   if (control?.role !== 'slider') return control?.click();
   try {
     control.setPointerCapture(pointerId);
   } catch {
-    // The finger has left.
+    // The pointer has already been released.
   }
   control.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: x, clientY: y }));
 }

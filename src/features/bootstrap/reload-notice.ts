@@ -1,13 +1,14 @@
 /**
- * Offers to reload the page, in the notice that waits at the end of its HTML (src/plugins/offline.ts): a script that
- * draws one may be gone itself. The notice takes no focus, and the reader can dismiss it.
+ * Shows a notice with a Reload button. Its markup is already in the page's HTML (src/plugins/offline.ts),
+ * because a chunk that renders it could be missing too. The notice doesn't take the focus, and can be
+ * dismissed.
  */
-export function offerReload(sentence: string, reload = () => location.reload()): void {
+export function offerReload(message: string, reload = () => location.reload()): void {
   const notice = document.querySelector<HTMLElement>('[data-reload]')!;
-  const [text, now, later] = notice.children as unknown as HTMLElement[];
+  const [text, reloadButton, dismissButton] = notice.children as unknown as HTMLElement[];
   notice.hidden = false;
-  now!.onclick = reload;
-  later!.onclick = () => void (notice.hidden = true);
+  reloadButton!.onclick = reload;
+  dismissButton!.onclick = () => void (notice.hidden = true);
   // A live region announces changes, not its first content.
-  setTimeout(() => (text!.textContent = sentence), 100);
+  setTimeout(() => (text!.textContent = message), 100);
 }

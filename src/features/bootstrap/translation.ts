@@ -1,10 +1,11 @@
 /**
- * A browser may translate a page before React has taken it over. React would then find other words than the server has
- * sent, and draw everything again, in English. So this takes the translation back just before React looks.
+ * Handles a browser translation that happens before hydration. React would find text that differs from the
+ * server's, and render the whole page again in English. So this records the translator's mutations and undoes
+ * them right before hydration.
  *
- * @returns a function that puts it in again
+ * @returns a function that reapplies the translation
  */
-export function keepTranslation(): () => void {
+export function suspendTranslationForHydration(): () => void {
   const changes: MutationRecord[] = [];
   const observer = new MutationObserver((more) => void changes.push(...more));
   observer.observe(document.getElementById('__docusaurus')!, {
@@ -12,27 +13,31 @@ export function keepTranslation(): () => void {
     childList: true,
     characterDataOldValue: true,
   });
-  let again: (() => void)[] = [];
-  // Docusaurus stores React's root here. React begins to look a moment later.
+  let redoSteps: (() => void)[] = [];
+  // Docusaurus assigns React's root to this property just before hydration starts.
   Object.defineProperty(window, 'docusaurusRoot', {
     configurable: true,
     set(value: unknown) {
       Object.defineProperty(window, 'docusaurusRoot', { value });
       changes.push(...observer.takeRecords());
       observer.disconnect();
-      again = changes.reverse().map(undo).reverse();
+      redoSteps = changes.reverse().map(undo).reverse();
     },
   });
-  return () => again.forEach((change) => change());
+  return () => redoSteps.forEach((change) => change());
 }
 
-/** Here React changes the text later, and must find its own. */
-const changing = 'button, p[role="status"], [role="log"], [aria-live]';
+/** React updates the text in these elements later, so they must keep their original nodes. */
+const dynamicTextSelector = 'button, p[role="status"], [role="log"], [aria-live]';
 
-/** @returns a function that repeats the change, unless React has changed the same place */
+/**
+ * Reverts one mutation.
+ *
+ * @returns a function that reapplies it, unless React has changed the same nodes
+ */
 function undo({ target, oldValue, addedNodes, removedNodes, nextSibling }: MutationRecord): () => void {
   const element = target instanceof HTMLElement ? target : target.parentElement;
-  if (element?.isContentEditable) return () => {}; // it was typed
+  if (element?.isContentEditable) return () => {}; // typed by the reader
   const replace = (before: NodeList, after: NodeList) => {
     if ([...before, nextSibling].some((node) => node && node.parentNode !== target)) return;
     after.forEach((node) => target.insertBefore(node, nextSibling));
@@ -42,7 +47,7 @@ function undo({ target, oldValue, addedNodes, removedNodes, nextSibling }: Mutat
   if (oldValue === null) replace(addedNodes, removedNodes);
   else target.nodeValue = oldValue;
   return () => {
-    if (element?.closest(changing)) return;
+    if (element?.closest(dynamicTextSelector)) return;
     if (oldValue === null) replace(removedNodes, addedNodes);
     else if (target.nodeValue === oldValue) target.nodeValue = nodeValue;
   };

@@ -13,7 +13,7 @@ import { dirname } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { progressFile, type ProgressData } from '../progress/progress-file.ts';
-import type { Version } from '../progress/versions.ts';
+import type { CodeVersion } from '../progress/versions.ts';
 import { changesOnDisk, exportFromDisk, importToDisk, recordVerdicts } from './disk-progress.ts';
 
 const stub = "import { unfinished } from '#course/unfinished';\n\nunfinished('do it');\n";
@@ -49,12 +49,12 @@ const everything = () =>
       .map((name) => [name, read(name)]),
   );
 
-const version = (text: string, at: number, what: 'edited' | 'solved' = 'edited'): Version => ({
+const version = (text: string, at: number, what: 'edited' | 'solved' = 'edited'): CodeVersion => ({
   what,
   files: { '/a.ts': text },
   at,
 });
-const fileWith = (versions: Version[], more: Partial<ProgressData> = {}) =>
+const fileWith = (versions: CodeVersion[], more: Partial<ProgressData> = {}) =>
   JSON.stringify(
     progressFile({ exercises: { 'c/a': { versions } }, examples: {}, predictions: {}, ...more }, 1_000),
   );

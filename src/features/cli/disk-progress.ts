@@ -1,25 +1,25 @@
 import { existsSync, renameSync, rmSync, statSync } from 'node:fs';
-import { unlessRefused } from '../../lib/node/cache-file.ts';
-import { exerciseIds, filesOf, partsOf, readStub } from '../../grading/cli/catalogue.ts';
-import { refusalInWords } from '../../lib/node/fs-error.ts';
+import { ignoringFsErrors } from '../../lib/node/cache-file.ts';
+import { exerciseIds, exerciseFilePaths, dependenciesOf, readStub } from '../../grading/cli/catalogue.ts';
+import { describeFsError } from '../../lib/node/fs-error.ts';
 import { warn } from '../../lib/node/terminal.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { editorPath } from '../../grading/verdict/answer-file.ts';
+import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
-import { gradedAfter, hasAccepted, type Graded } from '../progress/graded.ts';
-import { asImported, describeMerge, merge, type ImportReport } from '../progress/merge.ts';
+import { toStoredVerdict, hasAccepted, type StoredVerdict } from '../progress/stored-verdict.ts';
+import { asImported, describeMerge, mergeProgress, type ImportReport } from '../progress/merge.ts';
 import {
   emptyProgress,
   parseProgressFile,
   progressFile,
-  UnreadableProgress,
+  InvalidProgressError,
   type ProgressData,
   type ProgressFile,
-  type Review,
+  type ReviewAttempt,
   type SavedWork,
 } from '../progress/progress-file.ts';
 import { sameFiles } from '../progress/same-files.ts';
-import { compact, type Mark, type Version } from '../progress/versions.ts';
+import { compactHistory, type VersionMark, type CodeVersion } from '../progress/versions.ts';
 import { replaceFiles, type FileChange } from './replace-file.ts';
 import { writeBackup } from './backup.ts';
 
@@ -78,7 +78,7 @@ export function importToDisk(root: string, text: string, now = Date.now()): Disk
     replaceFiles([...changes, recordOf(root, after, now)]);
   } catch (error) {
     [...saved, ...older].forEach((copy) => rmSync(copy));
-    const message = refusalInWords(error);
+    const message = describeFsError(error);
     if (message === undefined) throw error;
     return rejected(message);
   }
@@ -91,11 +91,11 @@ function planImport(root: string, text: string, now: number) {
     const file = parseProgressFile(text);
     const local = withFiles(readRecord(root, now), root);
     const theirs = asImported(file, local);
-    const after = merge(local, theirs);
+    const after = mergeProgress(local, theirs);
     const changes = exerciseIds(root).flatMap((id) => changeOf(root, id, after.exercises[id]));
     return { file, mine: local, theirs, after, changes };
   } catch (error) {
-    if (error instanceof UnreadableProgress) return error.message;
+    if (error instanceof InvalidProgressError) return error.message;
     throw error;
   }
 }
@@ -110,12 +110,12 @@ export function recordVerdicts(
   root: string,
   verdicts: readonly Verdict[],
   now = Date.now(),
-): ReadonlyMap<ExerciseId, Graded> {
+): ReadonlyMap<ExerciseId, StoredVerdict> {
   const before = withFiles(readRecord(root, now), root);
   const exercises = { ...before.exercises };
   /** Whether the solutions that this one imports are unchanged since its last verdict. */
   const dependenciesUnchanged = (id: ExerciseId, { graded }: SavedWork): boolean =>
-    partsOf(id, root).every(
+    dependenciesOf(id, root).every(
       (part) => (before.exercises[part]?.versions.at(-1)?.at ?? 0) <= (graded?.at ?? 0),
     );
   for (const verdict of verdicts) {
@@ -129,15 +129,15 @@ export function recordVerdicts(
       );
   }
   const begun = Object.entries(exercises);
-  if (begun.length > 0) unlessRefused(() => replaceFiles([recordOf(root, { ...before, exercises }, now)]));
+  if (begun.length > 0) ignoringFsErrors(() => replaceFiles([recordOf(root, { ...before, exercises }, now)]));
   return new Map(begun.flatMap(([id, work]) => (isSolved(work) ? [[id, work.graded!]] : [])));
 }
 
 /** Records the result of reviewing a card in the terminal. */
-export function recordReview(root: string, card: string, review: Review): void {
+export function recordReview(root: string, card: string, review: ReviewAttempt): void {
   const before = withFiles(readRecord(root, review.at), root);
-  const after = merge(before, { ...emptyProgress, reviews: { [card]: [review] } });
-  unlessRefused(() => replaceFiles([recordOf(root, after, review.at)]));
+  const after = mergeProgress(before, { ...emptyProgress, reviews: { [card]: [review] } });
+  ignoringFsErrors(() => replaceFiles([recordOf(root, after, review.at)]));
 }
 
 const isSolved = ({ versions, graded }: SavedWork): boolean =>
@@ -161,11 +161,11 @@ function withVerdict(
     dependenciesUnchanged &&
     (work.versions.some(({ what, files }) => what === 'solved' && sameFiles(files, current.files)) ||
       Object.values(current.files).some((text) => hasAccepted(work.graded, text)));
-  const graded = gradedAfter(work.graded, verdict, at, undefined, passedBefore);
+  const graded = toStoredVerdict(work.graded, verdict, at, undefined, passedBefore);
   const { passed, total } = verdict;
-  const mark: Mark = isSolved({ ...work, graded }) ? { what: 'solved' } : { what: 'checked', passed, total };
-  const version: Version = { ...mark, files: current.files, at: current.at };
-  return { versions: compact([...work.versions.slice(0, -1), version]), graded };
+  const mark: VersionMark = isSolved({ ...work, graded }) ? { what: 'solved' } : { what: 'checked', passed, total };
+  const version: CodeVersion = { ...mark, files: current.files, at: current.at };
+  return { versions: compactHistory([...work.versions.slice(0, -1), version]), graded };
 }
 
 /**
@@ -179,12 +179,12 @@ function readRecord(root: string, now: number): ProgressData {
     const { format: _, version: __, exportedAt: ___, ...progress } = parseProgressFile(readText(path));
     return progress;
   } catch (error) {
-    const problem = error instanceof UnreadableProgress ? error.message : refusalInWords(error);
+    const problem = error instanceof InvalidProgressError ? error.message : describeFsError(error);
     if (problem === undefined) throw error;
     warn(
       `.lockstep/progress.json couldn’t be read, so a new code history was started. ${problem} The damaged file is kept next to the new one.`,
     );
-    unlessRefused(() => renameSync(path, `${path}.damaged-${now}`));
+    ignoringFsErrors(() => renameSync(path, `${path}.damaged-${now}`));
     return emptyProgress;
   }
 }
@@ -197,7 +197,7 @@ const recordOf = (root: string, progress: ProgressData, now: number): FileChange
 function withFiles(progress: ProgressData, root: string): ProgressData {
   const exercises = { ...progress.exercises };
   for (const id of exerciseIds(root)) {
-    const path = filesOf(id, root).answer;
+    const path = exerciseFilePaths(id, root).answer;
     if (!existsSync(path)) continue;
     const work = withFile(
       exercises[id],
@@ -213,8 +213,8 @@ function withFiles(progress: ProgressData, root: string): ProgressData {
 /** Adds the file on disk to the history as the current version, regardless of its modification time. */
 function withFile(
   work: SavedWork | undefined,
-  files: Version['files'],
-  stub: Version['files'],
+  files: CodeVersion['files'],
+  stub: CodeVersion['files'],
   writtenAt: number,
 ): SavedWork | undefined {
   const versions = work?.versions ?? [];
@@ -222,10 +222,10 @@ function withFile(
   if (current ? sameFiles(current.files, files) : sameFiles(files, stub)) return work;
   const at = Math.max(writtenAt, (current?.at ?? 0) + 2);
   const isStub = sameFiles(files, stub);
-  const begun: Version[] = current || isStub ? [] : [{ what: 'original', files: stub, at: at - 1 }];
+  const begun: CodeVersion[] = current || isStub ? [] : [{ what: 'original', files: stub, at: at - 1 }];
   return {
     ...work,
-    versions: compact([...versions, ...begun, { what: isStub ? 'original' : 'edited', files, at }]),
+    versions: compactHistory([...versions, ...begun, { what: isStub ? 'original' : 'edited', files, at }]),
   };
 }
 
@@ -234,7 +234,7 @@ function withFile(
  */
 function changeOf(root: string, id: ExerciseId, work: SavedWork | undefined) {
   const current = work?.versions.at(-1);
-  const path = filesOf(id, root).answer;
+  const path = exerciseFilePaths(id, root).answer;
   const stub = readStub(id, root);
   const before = existsSync(path) ? readText(path) : undefined;
   const text = current?.what === 'original' ? stub : current?.files[editorPath(id)];
@@ -257,5 +257,5 @@ function supersededOf(
   if (!imported || text === undefined || imported.what === 'original') return [];
   const isCurrent = sameFiles(after.exercises[id]!.versions.at(-1)!.files, imported.files);
   const isKnown = local.exercises[id]?.versions.some(({ files }) => sameFiles(files, imported.files));
-  return isCurrent || isKnown ? [] : [{ path: filesOf(id, root).answer, text }];
+  return isCurrent || isKnown ? [] : [{ path: exerciseFilePaths(id, root).answer, text }];
 }

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { answerSystemOf } from '../../systems/harness/index.ts';
-import { filesOf, readStub } from '../../grading/cli/catalogue.ts';
+import { exerciseSystemOf } from '../../systems/harness/index.ts';
+import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { collectAnswers, type Answers } from '../exercise/answers.ts';
-import { brokenRun } from '../exercise/counterexample.ts';
+import { collectSolutions, type SolutionSources } from '../exercise/run-in-sandbox.ts';
+import { describeCounterexample } from '../exercise/counterexample.ts';
 import { openRunner } from './program-runner.ts';
 
 /**
@@ -14,17 +14,17 @@ import { openRunner } from './program-runner.ts';
 export const findCounterexampleOnDisk = async (
   exercise: ExerciseId,
   course: string,
-): Promise<string | undefined> => brokenRun(exercise, solutionsFor(exercise, course), await openRunner());
+): Promise<string | undefined> => describeCounterexample(exercise, solutionsFor(exercise, course), await openRunner());
 
 /**
  * The solutions that run in an exercise's system. The reference solution stands in for any that isn't
  * started.
  */
-function solutionsFor(exercise: ExerciseId, course: string): Answers {
+function solutionsFor(exercise: ExerciseId, course: string): SolutionSources {
   const read = (id: ExerciseId) => {
-    const { answer } = filesOf(id, course);
+    const { answer } = exerciseFilePaths(id, course);
     return existsSync(answer) ? readText(answer) : undefined;
   };
-  const others = (answerSystemOf(exercise).also ?? []).filter((id) => read(id) !== readStub(id, course));
-  return Object.assign({}, ...[...others, exercise].map((id) => collectAnswers(id, read))) as Answers;
+  const others = (exerciseSystemOf(exercise).also ?? []).filter((id) => read(id) !== readStub(id, course));
+  return Object.assign({}, ...[...others, exercise].map((id) => collectSolutions(id, read))) as SolutionSources;
 }

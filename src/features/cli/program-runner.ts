@@ -1,5 +1,5 @@
 import { openWorkers } from '../../grading/sandbox/process/workers.ts';
-import type { RunProgram } from '../exercise/answers.ts';
+import type { RunProgram } from '../exercise/run-in-sandbox.ts';
 
 /** Implements the page's `RunProgram` interface with sandboxed Node workers. */
 export async function openRunner(): Promise<RunProgram> {

@@ -1,8 +1,8 @@
 import type { CatalogueChapter } from '../../grading/cli/catalogue.ts';
-import { answerFile } from '../../grading/verdict/answer-file.ts';
+import { learnerFile } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { wrap } from '../../lib/text/word-wrap.ts';
-import { coreExercises } from '../course/core.ts';
+import { coreExercises } from '../course/core-module.ts';
 import { progressBar } from './progress-bar.ts';
 
 /** The output of `npm run progress`: a bar for each chapter, the core module and the course, and what to do next. */
@@ -37,7 +37,7 @@ export function progressSummary(
     row('Core module', coreExercises),
     row('Whole course', all),
     '',
-    next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${answerFile(next)}`,
+    next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${learnerFile(next)}`,
     'To export or import your progress: npm run progress -- --help',
   ];
   return wrap(lines.join('\n'), columns);

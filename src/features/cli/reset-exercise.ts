@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { filesOf, readStub } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { writeBackup } from './backup.ts';
@@ -7,7 +7,7 @@ import { replaceFiles } from './replace-file.ts';
 
 /** Whether the exercise's file exists and differs from the starter code. */
 export function isEdited(id: ExerciseId, root: string): boolean {
-  const path = filesOf(id, root).answer;
+  const path = exerciseFilePaths(id, root).answer;
   return existsSync(path) && readText(path) !== readStub(id, root);
 }
 
@@ -22,7 +22,7 @@ export type ResetResult =
  * @throws Error from the file system, in which case the exercise's file is unchanged
  */
 export function resetExercise(id: ExerciseId, root: string): ResetResult {
-  const path = filesOf(id, root).answer;
+  const path = exerciseFilePaths(id, root).answer;
   const stub = readStub(id, root);
   const previous = existsSync(path) ? readText(path) : undefined;
   if (previous === stub) return { kind: 'unchanged' };

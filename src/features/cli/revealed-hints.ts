@@ -1,5 +1,5 @@
 import { hasRun, type Hint } from '../../grading/verdict/hint.ts';
-import type { Help } from '../../grading/cli/reporter.ts';
+import type { RevealedHints } from '../../grading/cli/reporter.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { hintsShown, nextHint } from '../course/hints.ts';
@@ -15,8 +15,8 @@ export function loadHints(
   verdict: Verdict,
   hints: Readonly<Record<string, Hint>>,
   revealNext = false,
-): Help {
-  if (!hasRun(verdict)) return revealNext ? { refusal: 'No hint yet: fix the error above first.' } : {};
+): RevealedHints {
+  if (!hasRun(verdict)) return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
   const path = `${root}/.lockstep/hints.json`;
   /** For each exercise, the test name of each revealed hint, as `nextHint` expects them. */
   const revealed: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');
@@ -31,7 +31,7 @@ export function loadHints(
       .filter(({ says }) => says.length > 0),
     ...(revealNext &&
       next === undefined && {
-        refusal: 'There are no more hints. You can view a solution on the exercise page.',
+        unavailableReason: 'There are no more hints. You can view a solution on the exercise page.',
       }),
   };
 }

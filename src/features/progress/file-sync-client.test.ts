@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createDiskHandler } from '../../plugins/file-sync/handler.ts';
+import { createFileSyncHandler } from '../../plugins/file-sync/handler.ts';
 import { createFileClient, type ExerciseFileClient, type LabReportClient } from './file-sync-client.ts';
 import { findDevServer, type DevServer } from './dev-server.ts';
 
@@ -22,7 +22,7 @@ const devServer: DevServer = { token: 'token', place: 'here', base: '/' };
 let renewed: DevServer | undefined;
 
 async function start(token = 'token') {
-  const handle = createDiskHandler({
+  const handle = createFileSyncHandler({
     folder,
     labs: `${folder}/../labs`,
     base: '/',

@@ -1,6 +1,6 @@
-import { flawOf, type Applied } from '../../systems/bank/audit.ts';
+import { checkStep, type AppliedCommand } from '../../systems/bank/audit.ts';
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
-import { feeRules, inMoney, readLine } from '../../systems/bank/line.ts';
+import { feeRules, formatMoney, readLine } from '../../systems/bank/commands-and-fees.ts';
 import { machineOf } from '../../systems/bank/parts.ts';
 import { balanceOf, feesAccount, reference, total } from '../../systems/bank/reference.ts';
 import type { LoadedSolution } from '../sandboxed-solution.ts';
@@ -31,9 +31,9 @@ export function auditBank(
   log: readonly BankRequest[],
 ): AuditResult {
   const referenceBank = machineOf(reference, feeRules);
-  const applied: Applied[] = [];
+  const applied: AppliedCommand[] = [];
   /** The first successful execution of each order, by order ID. */
-  const firstExecutions = new Map<string, readonly Applied[]>();
+  const firstExecutions = new Map<string, readonly AppliedCommand[]>();
   let bank = machine.initial;
   let expected = referenceBank.initial;
   for (const [index, { client, text }] of log.entries()) {
@@ -47,9 +47,9 @@ export function auditBank(
     const [before, next] = [bank, after].map((each) => ({ ...each, trail: each.trail.slice(since) }));
     const step = { client, text, line, before: before!, after: next!, output, expected, right: answer };
     const id = line?.kind === 'order' ? line.order.id : text;
-    const violation = flawOf(step, firstExecutions.get(id) ?? []);
+    const violation = checkStep(step, firstExecutions.get(id) ?? []);
     if (violation) return failed(violation.sentence);
-    const record: Applied = { client, request: index, text, line, output };
+    const record: AppliedCommand = { client, request: index, text, line, output };
     applied.push(record);
     if (output === 'done' && !firstExecutions.has(id)) firstExecutions.set(id, [record]);
     bank = after;
@@ -62,11 +62,11 @@ export function auditBank(
 const failed = (message: string): AuditResult => ({ passed: false, messages: [message] });
 
 /** Checks that money is conserved: the accounts must hold all deposits minus all withdrawals. */
-function checkConservation(bank: Bank, applied: readonly Applied[]): string | undefined {
+function checkConservation(bank: Bank, applied: readonly AppliedCommand[]): string | undefined {
   const { paidIn, paidOut } = cashFlowOf(applied);
   const held = total(bank.book.accounts);
   if (held === paidIn - paidOut) return undefined;
-  return `Deposits total ${inMoney(paidIn)} and withdrawals ${inMoney(paidOut)}, but the accounts hold ${inMoney(held)}.`;
+  return `Deposits total ${formatMoney(paidIn)} and withdrawals ${formatMoney(paidOut)}, but the accounts hold ${formatMoney(held)}.`;
 }
 
 /**
@@ -83,25 +83,25 @@ function checkStatements(
     const balance = balanceOf(book.accounts, name);
     const { closing } = statementOf(view, name, book.today);
     if (closing !== balance)
-      return `${name} has ${inMoney(balance)} in the bank, but the statement’s closing balance is ${inMoney(closing)}.`;
+      return `${name} has ${formatMoney(balance)} in the bank, but the statement’s closing balance is ${formatMoney(closing)}.`;
   }
   return undefined;
 }
 
-function summarize(bank: Bank, applied: readonly Applied[]): readonly string[] {
+function summarize(bank: Bank, applied: readonly AppliedCommand[]): readonly string[] {
   const { paidIn, paidOut } = cashFlowOf(applied);
   const orders = applied.flatMap(({ line }) => (line?.kind === 'order' ? [line.order.id] : []));
   const { accounts } = bank.book;
   const distinctOrders = new Set(orders).size;
   return [
-    `Deposited ${inMoney(paidIn)}, withdrew ${inMoney(paidOut)}, accounts hold ${inMoney(total(accounts))} (including ${inMoney(balanceOf(accounts, feesAccount))} in fees): no money was created or lost.`,
+    `Deposited ${formatMoney(paidIn)}, withdrew ${formatMoney(paidOut)}, accounts hold ${formatMoney(total(accounts))} (including ${formatMoney(balanceOf(accounts, feesAccount))} in fees): no money was created or lost.`,
     `Customers submitted ${distinctOrders} orders and retried ${orders.length - distinctOrders} times from another device. No order was executed twice.`,
     `The closing balances on all ${Object.keys(accounts).length} statements match the ledger.`,
   ];
 }
 
 /** Total deposits and withdrawals in cents. A retried order counts once. */
-function cashFlowOf(applied: readonly Applied[]): { readonly paidIn: number; readonly paidOut: number } {
+function cashFlowOf(applied: readonly AppliedCommand[]): { readonly paidIn: number; readonly paidOut: number } {
   const seen = new Set<string>();
   const sums = { deposit: 0, withdraw: 0 };
   for (const { line, output } of applied) {

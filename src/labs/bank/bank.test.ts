@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { partsOf, readSolution } from '../../grading/cli/catalogue.ts';
+import { dependenciesOf, readReferenceSolution } from '../../grading/cli/catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { withSolution, type CompiledSolution } from '../sandboxed-solution.ts';
 import { auditInSandbox } from '../choose-workload.ts';
@@ -13,11 +13,11 @@ const log = generateBankRequests(1_000);
 /** The reference bank, with a text replacement in one of its solutions. */
 async function bankWith(changed = exercise, from = '', to = '') {
   const textOf = (id: string) => {
-    const text = readSolution(id, root);
+    const text = readReferenceSolution(id, root);
     if (id === changed) expect(text).toContain(from);
     return id === changed ? text.replace(from, to) : text;
   };
-  const parts = Object.fromEntries(partsOf(exercise, root).map((part) => [part, textOf(part)]));
+  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, textOf(part)]));
   return compileSolution(exercise, textOf(exercise), parts);
 }
 

@@ -1,5 +1,5 @@
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
-import { inMoney } from '../../systems/bank/line.ts';
+import { formatMoney } from '../../systems/bank/commands-and-fees.ts';
 import type { CommandResult } from '../state-machine.ts';
 import type { LoadedSolution, RpcHandlers } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
@@ -31,7 +31,7 @@ export function bankHandlers({ exports, guarded }: LoadedSolution): RpcHandlers 
 const summarizeBank = ({ book, rule, trail }: Bank): string =>
   [
     ...Object.entries(book.accounts).map(
-      ([name, account]) => `${name} ${account.status === 'open' ? inMoney(account.balance) : account.status}`,
+      ([name, account]) => `${name} ${account.status === 'open' ? formatMoney(account.balance) : account.status}`,
     ),
     `day ${book.today}`,
     `fee rule ${rule}`,

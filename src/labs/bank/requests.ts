@@ -1,4 +1,4 @@
-import { inMoney } from '../../systems/bank/line.ts';
+import { formatMoney } from '../../systems/bank/commands-and-fees.ts';
 import type { Random } from '../../sim/index.ts';
 import { randomStream } from '../../sim/random-streams.ts';
 
@@ -49,7 +49,7 @@ export function generateBankRequests(commands: number): readonly BankRequest[] {
 }
 
 function randomOperation(random: Random, name: string): string {
-  const amount = inMoney(100 + random.integer(8_000));
+  const amount = formatMoney(100 + random.integer(8_000));
   const other = random.pick(customers.filter((each) => each !== name));
   const transfer = `${name} pays ${amount} to ${other}`;
   return random.pick([

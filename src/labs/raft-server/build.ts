@@ -2,7 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { build } from 'esbuild';
 import * as v from 'valibot';
-import { printable } from '../../lib/text/escape-control.ts';
+import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import {
@@ -62,7 +62,7 @@ export async function chooseRaft(
     const response = await withSolution(answer, (raft) =>
       raft.call('smokeTest', undefined, 'A simulated run takes'),
     );
-    problem = printable(parseUntrusted(v.string(), response));
+    problem = escapeControlCharacters(parseUntrusted(v.string(), response));
     if (problem === '') return { answer, message: `Each server runs your own ${file}.` };
   } catch (error) {
     problem =

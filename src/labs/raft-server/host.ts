@@ -1,4 +1,4 @@
-import type { Effect, Input, NodeId, Program, Span } from '../../sim/index.ts';
+import type { Effect, Input, NodeId, Program, Duration } from '../../sim/index.ts';
 import type { DurableStorage } from './storage.ts';
 
 /** The storage, network, clock and randomness that a host uses. Tests substitute simulated ones. */
@@ -103,7 +103,7 @@ export function startHost<State, Message, Command, Reply>(
     else call();
   }
 
-  function setTimer(timer: string, after: Span): void {
+  function setTimer(timer: string, after: Duration): void {
     cancelTimer(timer);
     const span = typeof after === 'number' ? after : randomInteger(...after);
     const fire = () => {

@@ -1,5 +1,5 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import { frameOf, NoFrame, readFrames } from '../../grading/sandbox/process/framing.ts';
+import { encodeFrame, InvalidFrameError, createFrameReader } from '../../grading/sandbox/process/framing.ts';
 
 /** One end of a TCP connection that carries framed values. */
 export interface FramedConnection {
@@ -98,12 +98,12 @@ export function openLink(
 
 /** Decodes frames, and disconnects a peer that sends anything else. */
 function frameReader(socket: Socket, onFrame: (value: unknown) => void): (bytes: Buffer) => void {
-  const read = readFrames(onFrame);
+  const read = createFrameReader(onFrame);
   return (bytes) => {
     try {
       read(bytes);
     } catch (error) {
-      if (!(error instanceof NoFrame)) throw error;
+      if (!(error instanceof InvalidFrameError)) throw error;
       socket.destroy();
     }
   };
@@ -113,7 +113,7 @@ function frameReader(socket: Socket, onFrame: (value: unknown) => void): (bytes:
 function coalescingSender(socket: Socket): FramedConnection['send'] {
   let frames: Buffer[] = [];
   return (value) => {
-    frames.push(frameOf(value));
+    frames.push(encodeFrame(value));
     if (frames.length > 1) return;
     process.nextTick(() => {
       socket.write(Buffer.concat(frames));

@@ -1,5 +1,5 @@
 import { seededRandom, type NodeId, type Program, type Time } from '../../sim/index.ts';
-import { createQueue } from '../../sim/queue.ts';
+import { createQueue } from '../../sim/event-queue.ts';
 import { startHost, type ProgramHost } from './host.ts';
 import { openStorage, type DurableFile, type DurableStorage } from './storage.ts';
 

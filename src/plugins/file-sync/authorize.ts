@@ -4,15 +4,16 @@ import { tokenHeader } from '../../features/progress/file-sync-client.ts';
 import { HttpError } from './http-error.ts';
 
 /**
- * Refuses every page to a name whose owner points it at 127.0.0.1 (DNS rebinding): to the browser, the dev server would be
- * a part of that site, whose scripts could read the token. A proxy in front of a remote workspace has a name, too, but
- * also a certificate. That shows: to a name without one, a browser sends no `Sec-Fetch-Site`, and no script can add it.
+ * Rejects DNS rebinding: an attacker points a host name at 127.0.0.1, the browser treats the dev server as
+ * part of that site, and the site's scripts can read the token. A remote workspace's proxy has a host name
+ * too, but uses HTTPS. We can tell them apart because browsers send `Sec-Fetch-Site` only to secure origins,
+ * and scripts can't set it.
  *
  * @throws HttpError 403
  */
-export function refuseRebinding({ headers, socket }: IncomingMessage): void {
+export function rejectDnsRebinding({ headers, socket }: IncomingMessage): void {
   const { host = '', 'sec-fetch-site': site } = headers;
-  if (site !== undefined || isNumber(host) || isLocalhost(host)) return;
+  if (site !== undefined || isIpAddress(host) || isLocalhost(host)) return;
   throw new HttpError(
     403,
     `The dev server doesn’t accept the host name "${host}". Open http://localhost:${socket.localPort}, or use https.`,
@@ -27,7 +28,7 @@ export function isOwnSocket({ headers }: Pick<IncomingMessage, 'headers'>): bool
   // A page can't set any of these headers, and a browser always sends `Origin`.
   const { origin, host = '', 'x-forwarded-host': forwarded } = headers;
   if (origin === undefined || origin === `https://${forwarded ?? host}`) return true;
-  return origin === `http://${host}` && (isNumber(host) || isLocalhost(host));
+  return origin === `http://${host}` && (isIpAddress(host) || isLocalhost(host));
 }
 
 /**
@@ -40,28 +41,28 @@ export function isOwnSocket({ headers }: Pick<IncomingMessage, 'headers'>): bool
 export function authorize({ socket, headers, method }: IncomingMessage, token: string): void {
   const { host = '' } = headers;
   const port = socket.localPort;
-  const remedy = `Forward port ${port} to your machine, and open http://localhost:${port}.`;
+  const advice = `Forward port ${port} to your machine, and open http://localhost:${port}.`;
   if (!isLoopback(socket.remoteAddress)) {
     throw new HttpError(
       403,
-      `Only this machine can access the exercise files. ${remedy} If you use a container, start it with --network host.`,
+      `Only this machine can access the exercise files. ${advice} If you use a container, start it with --network host.`,
     );
   }
   if (!isLoopbackHost(host)) {
-    throw new HttpError(403, `Exercise files are not served for the host name "${host}". ${remedy}`);
+    throw new HttpError(403, `Exercise files are not served for the host name "${host}". ${advice}`);
   }
-  // Some proxies give the page's own name to the browser only.
+  // Some proxies rewrite `Host` to localhost, and show only in these headers.
   if (['forwarded', 'x-forwarded-for', 'x-forwarded-host'].some((name) => headers[name] !== undefined)) {
-    throw new HttpError(403, `Exercise files are not served through a proxy. ${remedy}`);
+    throw new HttpError(403, `Exercise files are not served through a proxy. ${advice}`);
   }
   const { origin } = headers;
   const site = headers['sec-fetch-site'];
-  const foreign =
+  const isCrossOrigin =
     (origin !== undefined && origin !== `http://${host}` && origin !== `https://${host}`) ||
     (site !== undefined && site !== 'same-origin') ||
-    // A browser adds an origin to every request that writes.
+    // Browsers send `Origin` with every request that can write.
     (method !== 'GET' && origin === undefined);
-  if (foreign)
+  if (isCrossOrigin)
     throw new HttpError(403, 'Only pages served by this dev server can access the exercise files.');
   if (!sameToken(headers[tokenHeader], token)) {
     throw new HttpError(
@@ -73,7 +74,7 @@ export function authorize({ socket, headers, method }: IncomingMessage, token: s
 
 const isLoopback = (address = '') => /^(127\.\d+\.\d+\.\d+|::1|::ffff:127\.\d+\.\d+\.\d+)$/.test(address);
 
-const isNumber = (host: string) => /^(\d+\.\d+\.\d+\.\d+|\[[\da-f:.]+\])(:\d+)?$/i.test(host);
+const isIpAddress = (host: string) => /^(\d+\.\d+\.\d+\.\d+|\[[\da-f:.]+\])(:\d+)?$/i.test(host);
 
 const isLocalhost = (host: string) => /^([\w.-]+\.)?localhost(:\d+)?$/i.test(host);
 

@@ -3,15 +3,15 @@ import { watchFiles } from './changes.ts';
 
 const id = 'a/b';
 let file: string;
-let told: string[];
+let reported: string[];
 
 beforeEach(async () => {
   vi.useFakeTimers();
   file = 'old';
-  told = [];
+  reported = [];
   const changes = watchFiles(() => Promise.resolve(file));
   await changes.include(id);
-  changes.subscribe((id) => told.push(id));
+  changes.subscribe((id) => reported.push(id));
 });
 afterEach(() => void vi.useRealTimers());
 
@@ -20,9 +20,9 @@ it('reports many writes in a row once, when they have stopped', async () => {
     file = `${write}`;
     await vi.advanceTimersByTimeAsync(100);
   }
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(told).toEqual([id]);
+  expect(reported).toEqual([id]);
 });
 
 it('reports the next change as well', async () => {
@@ -30,5 +30,5 @@ it('reports the next change as well', async () => {
     file = text;
     await vi.advanceTimersByTimeAsync(1_000);
   }
-  expect(told).toEqual([id, id, id]);
+  expect(reported).toEqual([id, id, id]);
 });

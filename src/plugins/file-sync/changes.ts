@@ -1,42 +1,42 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 
-const interval = 150;
+const pollIntervalMs = 150;
 
 /**
- * Checks files regularly, and reports which have changed. Editors save in different ways: they write the file, rename
- * another over it, or delete it and create it again. Not every file system reports these changes (WSL, containers,
- * network drives), but reading the disk finds them all. A change is reported once two checks in a row find the same,
- * so that no half-written file is reported.
+ * Watches exercise files by polling. Editors save in different ways (in place, by renaming, or by deleting
+ * and recreating), and some file systems emit no events (WSL, containers, network drives), but polling
+ * detects every change. A change is reported once two consecutive polls agree, which skips half-written
+ * files.
  */
 export function watchFiles(signature: (id: ExerciseId) => Promise<string>) {
-  const told = new Map<ExerciseId, string>();
-  const seen = new Map<ExerciseId, string>();
+  const reported = new Map<ExerciseId, string>();
+  const lastPolled = new Map<ExerciseId, string>();
   const listeners = new Set<(id: ExerciseId) => void>();
   let timer: NodeJS.Timeout | undefined;
 
-  async function look() {
-    for (const [id, last] of told) {
+  async function poll() {
+    for (const [id, last] of reported) {
       const now = await signature(id);
-      const settled = seen.get(id) === now;
-      seen.set(id, now);
+      const settled = lastPolled.get(id) === now;
+      lastPolled.set(id, now);
       if (now === last || !settled) continue;
-      told.set(id, now);
+      reported.set(id, now);
       for (const listener of listeners) listener(id);
     }
-    timer = listeners.size > 0 ? setTimeout(look, interval) : undefined;
+    timer = listeners.size > 0 ? setTimeout(poll, pollIntervalMs) : undefined;
   }
 
   return {
-    /** Reports changes to this file from now on. Costs one look at the disk per interval while anybody listens. */
+    /** Starts watching this file. It costs one `lstat` per poll while there are subscribers. */
     async include(id: ExerciseId): Promise<void> {
-      if (told.has(id)) return;
+      if (reported.has(id)) return;
       const now = await signature(id);
-      if (!told.has(id)) told.set(id, now);
+      if (!reported.has(id)) reported.set(id, now);
     },
 
     subscribe(listener: (id: ExerciseId) => void): () => void {
       listeners.add(listener);
-      timer ??= setTimeout(look, interval);
+      timer ??= setTimeout(poll, pollIntervalMs);
       return () => void listeners.delete(listener);
     },
   };

@@ -2,44 +2,46 @@ import { randomBytes } from 'node:crypto';
 import { constants } from 'node:fs';
 import { access, lstat, mkdir, open, rename, rm, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { answerFile } from '../../grading/verdict/answer-file.ts';
+import { learnerFile } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { HttpError } from './http-error.ts';
 
 /** Far larger than any exercise. */
-export const sizeLimit = 512 * 1024;
-export const tooLarge = () =>
-  new HttpError(413, `The code is larger than ${sizeLimit / 1024} kB, so it was not written.`);
+export const maxFileBytes = 512 * 1024;
+export const fileTooLargeError = () =>
+  new HttpError(413, `The code is larger than ${maxFileBytes / 1024} kB, so it was not written.`);
 
-/** The files in one folder, as `<folder>/<chapter>/<exercise>.ts`, or `.scenario` for a hunt. The caller must check the id. */
-export function exerciseFiles(folder: string) {
-  const pathOf = (id: ExerciseId) => `${folder}/${answerFile(id)}`;
-  const turns = new Map<ExerciseId, Promise<unknown>>();
+/**
+ * Reads and writes `<folder>/<chapter>/<exercise>.ts`, or `.scenario` for a bug hunt. The caller must
+ * validate the ID.
+ */
+export function createExerciseFileStore(folder: string) {
+  const pathOf = (id: ExerciseId) => `${folder}/${learnerFile(id)}`;
+  const queues = new Map<ExerciseId, Promise<unknown>>();
 
   /**
-   * Runs tasks one after the other: the file that a write has checked must still be the same when the write replaces
-   * it.
+   * Serializes the tasks for one file, so that no other write happens between a write's check and its rename.
    */
-  function inTurn<T>(id: ExerciseId, task: () => Promise<T>): Promise<T> {
-    const turn = (turns.get(id) ?? Promise.resolve()).then(task, task);
-    turns.set(id, turn);
-    return turn;
+  function serialize<T>(id: ExerciseId, task: () => Promise<T>): Promise<T> {
+    const result = (queues.get(id) ?? Promise.resolve()).then(task, task);
+    queues.set(id, result);
+    return result;
   }
 
   async function readRaw(id: ExerciseId): Promise<Buffer | undefined> {
-    await refuseDetours(folder, id);
+    await rejectSymlinks(folder, id);
     let file: FileHandle;
     try {
       file = await open(pathOf(id), constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0));
     } catch (error) {
       if (codeOf(error) === 'ENOENT') return undefined;
-      throw inWords(error, id);
+      throw toHttpError(error, id);
     }
     try {
-      if ((await file.stat()).size > sizeLimit) {
+      if ((await file.stat()).size > maxFileBytes) {
         throw new HttpError(
           413,
-          `${shown(id)} is larger than ${sizeLimit / 1024} kB, which is too large to open in the editor.`,
+          `${displayPath(id)} is larger than ${maxFileBytes / 1024} kB, which is too large to open in the editor.`,
         );
       }
       return await file.readFile();
@@ -49,7 +51,7 @@ export function exerciseFiles(folder: string) {
   }
 
   return {
-    /** A value that changes when the file does, and needs only one look at the disk. */
+    /** A value that changes when the file does. It costs one `lstat`. */
     async signature(id: ExerciseId): Promise<string> {
       try {
         const { ino, size, mtimeNs, ctimeNs } = await lstat(pathOf(id), { bigint: true });
@@ -60,26 +62,27 @@ export function exerciseFiles(folder: string) {
     },
 
     /**
-     * The text, with line ends normalised to \n; undefined if there is no file.
+     * Returns the text with LF line endings, or undefined if the file doesn't exist.
      *
-     * @throws HttpError for a link, a folder, or a file that is too large or is not text
+     * @throws HttpError for a symbolic link, a folder, or a file that is too large or isn't UTF-8
      */
     read: async (id: ExerciseId): Promise<string | undefined> => textOf(await readRaw(id), id),
 
     /**
-     * Replaces the whole file or nothing: every reader finds either the old text or the new one, even after a crash.
+     * An atomic compare-and-swap: readers see either the old text or the new one, even after a crash.
      *
-     * @param mayReplace tells whether the writer has seen this text there; undefined if there is no file
-     * @returns false if the file has another text, and was not changed
-     * @throws HttpError as `read` does, and for a file that must not be written
+     * @param mayReplace receives the current text (undefined if the file is missing), and returns whether to
+     * overwrite it
+     * @returns false on a conflict, in which case the file is unchanged
+     * @throws HttpError as `read` does, and if the file isn't writable
      */
     write: (
       id: ExerciseId,
       code: string,
       mayReplace: (text: string | undefined) => boolean,
     ): Promise<boolean> =>
-      inTurn(id, async () => {
-        if (Buffer.byteLength(code) > sizeLimit) throw tooLarge();
+      serialize(id, async () => {
+        if (Buffer.byteLength(code) > maxFileBytes) throw fileTooLargeError();
         const path = pathOf(id);
         const old = await readRaw(id);
         const text = textOf(old, id);
@@ -89,41 +92,42 @@ export function exerciseFiles(folder: string) {
           if (old) await access(path, constants.W_OK); // rename ignores the file's own permissions
           else await mkdir(dirname(path), { recursive: true });
           const mode = old ? (await lstat(path)).mode & 0o777 : 0o644;
-          const ready = `${dirname(path)}/.${randomBytes(6).toString('hex')}.tmp`;
+          const tempPath = `${dirname(path)}/.${randomBytes(6).toString('hex')}.tmp`;
           try {
-            await writeFile(ready, likeBefore(code, old), { flag: 'wx', mode, flush: true });
+            await writeFile(tempPath, matchFileFormat(code, old), { flag: 'wx', mode, flush: true });
             if (textOf(await readRaw(id), id) !== text) return false;
-            await rename(ready, path);
+            await rename(tempPath, path);
           } finally {
-            await rm(ready, { force: true });
+            await rm(tempPath, { force: true });
           }
           await sync(dirname(path));
           return true;
         } catch (error) {
-          throw inWords(error, id);
+          throw toHttpError(error, id);
         }
       }),
   };
 }
 
-const shown = (id: ExerciseId, path = answerFile(id)) => `exercises/${path}`;
+const displayPath = (id: ExerciseId, path = learnerFile(id)) => `exercises/${path}`;
 
 const codeOf = (error: unknown) => (error as NodeJS.ErrnoException).code;
 
 /**
- * A link would let the page write to any place, so links are refused: for the file, and for every folder in its path.
+ * Rejects a symbolic link anywhere in the file's path, because it would let the page write outside the
+ * folder.
  */
-async function refuseDetours(folder: string, id: ExerciseId): Promise<void> {
+async function rejectSymlinks(folder: string, id: ExerciseId): Promise<void> {
   const chapter = id.split('/')[0]!;
-  const file = `${folder}/${answerFile(id)}`;
+  const file = `${folder}/${learnerFile(id)}`;
   for (const path of [folder, `${folder}/${chapter}`, file]) {
     const stat = await lstat(path).catch((error: unknown) => {
       if (codeOf(error) === 'ENOENT') return undefined;
-      throw inWords(error, id);
+      throw toHttpError(error, id);
     });
     if (!stat) return;
     const isFile = path === file;
-    const name = isFile ? shown(id) : path === folder ? 'exercises' : shown(id, chapter);
+    const name = isFile ? displayPath(id) : path === folder ? 'exercises' : displayPath(id, chapter);
     if (stat.isSymbolicLink()) {
       throw new HttpError(
         403,
@@ -138,8 +142,8 @@ async function refuseDetours(folder: string, id: ExerciseId): Promise<void> {
 
 const byteOrderMark = '\uFEFF';
 
-/** Gives a text the line ends and the byte order mark of the file that it replaces. */
-function likeBefore(code: string, old: Buffer | undefined): string {
+/** Gives the new text the line endings and byte order mark of the file that it replaces. */
+function matchFileFormat(code: string, old: Buffer | undefined): string {
   const text = old?.includes('\r\n') ? code.replaceAll('\n', '\r\n') : code;
   return old?.indexOf(byteOrderMark) === 0 ? byteOrderMark + text : text;
 }
@@ -148,7 +152,7 @@ function textOf(bytes: Buffer | undefined, id: ExerciseId): string | undefined {
   try {
     return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes).replaceAll('\r\n', '\n');
   } catch {
-    throw new HttpError(422, `${shown(id)} is not UTF-8 text. Save it as UTF-8 in your editor.`);
+    throw new HttpError(422, `${displayPath(id)} is not UTF-8 text. Save it as UTF-8 in your editor.`);
   }
 }
 
@@ -162,17 +166,17 @@ async function sync(path: string): Promise<void> {
   await handle?.close();
 }
 
-function inWords(error: unknown, id: ExerciseId): unknown {
+function toHttpError(error: unknown, id: ExerciseId): unknown {
   switch (codeOf(error)) {
     case 'EACCES':
     case 'EPERM':
     case 'EROFS':
-      return new HttpError(403, `${shown(id)} cannot be read or written. Check its permissions.`);
+      return new HttpError(403, `${displayPath(id)} cannot be read or written. Check its permissions.`);
     case 'ENOSPC':
     case 'EDQUOT':
-      return new HttpError(507, `The disk is full, so ${shown(id)} was not changed.`);
+      return new HttpError(507, `The disk is full, so ${displayPath(id)} was not changed.`);
     case 'ELOOP':
-      return new HttpError(403, `${shown(id)} is a symbolic link, which the page does not follow.`);
+      return new HttpError(403, `${displayPath(id)} is a symbolic link, which the page does not follow.`);
     default:
       return error;
   }

@@ -16,8 +16,8 @@ import { createServer, request, type IncomingHttpHeaders, type Server } from 'no
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { sizeLimit } from './files.ts';
-import { createDiskHandler } from './handler.ts';
+import { maxFileBytes } from './files.ts';
+import { createFileSyncHandler } from './handler.ts';
 
 const token = 'only-the-page-knows';
 const id = 'state-machines/bank-account';
@@ -29,8 +29,8 @@ let folder: string;
 let file: string;
 let server: Server;
 let port: number;
-/** The address from which the server believes the request comes. */
-let caller: string | undefined;
+/** Overrides the remote address that the server sees. */
+let remoteAddress: string | undefined;
 
 beforeEach(async () => {
   home = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-disk-`));
@@ -39,8 +39,8 @@ beforeEach(async () => {
   mkdirSync(`${folder}/state-machines`, { recursive: true });
   writeFileSync(file, stub);
   writeFileSync(`${home}/secret.ts`, 'secret\n');
-  caller = undefined;
-  const handle = createDiskHandler({
+  remoteAddress = undefined;
+  const handle = createFileSyncHandler({
     folder,
     labs: `${home}/labs`,
     base: '/base/',
@@ -48,7 +48,7 @@ beforeEach(async () => {
     isKnown: (each) => known.includes(each),
   });
   server = createServer((request, response) => {
-    if (caller) Object.defineProperty(request.socket, 'remoteAddress', { value: caller });
+    if (remoteAddress) Object.defineProperty(request.socket, 'remoteAddress', { value: remoteAddress });
     void handle(request, response, () => response.writeHead(299).end('somebody else’s page'));
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -61,7 +61,7 @@ afterEach(() => {
   rmSync(home, { recursive: true });
 });
 
-interface Asked {
+interface TestRequest {
   readonly method?: string;
   /** Sent without normalisation, unlike with `fetch`. */
   readonly path?: string;
@@ -70,7 +70,7 @@ interface Asked {
   readonly body?: string | Buffer;
 }
 
-interface Answer {
+interface TestResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: { code?: string; problem?: string };
@@ -78,7 +78,7 @@ interface Answer {
 
 const pathOf = (exercise: string) => `/base/__lockstep/exercises/${exercise}`;
 
-function ask({ method = 'GET', path = pathOf(id), headers = {}, body }: Asked = {}): Promise<Answer> {
+function send({ method = 'GET', path = pathOf(id), headers = {}, body }: TestRequest = {}): Promise<TestResponse> {
   const sent = {
     'x-lockstep-token': token,
     'sec-fetch-site': 'same-origin',
@@ -86,14 +86,14 @@ function ask({ method = 'GET', path = pathOf(id), headers = {}, body }: Asked = 
     ...headers,
   };
   return new Promise((resolve, reject) => {
-    const asked = request({
+    const outgoing = request({
       host: '127.0.0.1',
       port,
       method,
       path,
       headers: Object.fromEntries(Object.entries(sent).filter(([, value]) => value !== undefined)),
     });
-    asked.on('response', (response) => {
+    outgoing.on('response', (response) => {
       let text = '';
       response.on('data', (chunk) => (text += chunk));
       response.on('end', () =>
@@ -104,32 +104,32 @@ function ask({ method = 'GET', path = pathOf(id), headers = {}, body }: Asked = 
         }),
       );
     });
-    asked.on('error', reject);
-    asked.end(body);
+    outgoing.on('error', reject);
+    outgoing.end(body);
   });
 }
 
-const put = (code: string, before: string | undefined, more: Asked = {}) =>
-  ask({ method: 'PUT', body: JSON.stringify({ code, before }), ...more });
+const put = (code: string, before: string | undefined, more: TestRequest = {}) =>
+  send({ method: 'PUT', body: JSON.stringify({ code, before }), ...more });
 
 const onDisk = () => readFileSync(file, 'utf8');
-const besides = () => readdirSync(`${folder}/state-machines`).filter((name) => name !== 'bank-account.ts');
+const otherFiles = () => readdirSync(`${folder}/state-machines`).filter((name) => name !== 'bank-account.ts');
 
-/** Nothing was read or written, and the answer gives the reason in a sentence. */
-async function expectRefusal(answer: Promise<Answer>, status: number, sentence: RegExp) {
-  const { body, ...rest } = await answer;
+/** Asserts that nothing was read or written, and that the response explains why. */
+async function expectRejection(response: Promise<TestResponse>, status: number, message: RegExp) {
+  const { body, ...rest } = await response;
   expect(rest.status).toBe(status);
-  expect(body.problem).toMatch(sentence);
+  expect(body.problem).toMatch(message);
   expect(body.problem).toMatch(/^[A-Z][^]*\.$|^exercises[^]*\.$/);
   expect(rest.headers['access-control-allow-origin']).toBeUndefined();
   expect(JSON.stringify(body)).not.toContain('secret');
   expect(onDisk()).toBe(stub);
-  expect(besides()).toEqual([]);
+  expect(otherFiles()).toEqual([]);
 }
 
 describe('the page', () => {
   it('reads a file', async () => {
-    const { status, headers, body } = await ask();
+    const { status, headers, body } = await send();
     expect([status, body]).toEqual([200, { code: stub }]);
     expect(headers['cache-control']).toBe('no-store');
   });
@@ -137,32 +137,32 @@ describe('the page', () => {
   it('overwrites the text that it has seen', async () => {
     expect((await put('mine\n', stub)).status).toBe(200);
     expect((await put('more\n', 'mine\n')).status).toBe(200);
-    expect([onDisk(), besides()]).toEqual(['more\n', []]);
+    expect([onDisk(), otherFiles()]).toEqual(['more\n', []]);
   });
 
   it('gets 409 if the file has another text, unless it is the same', async () => {
     writeFileSync(file, 'from an editor\n');
     expect((await put('mine\n', stub)).status).toBe(409);
     expect((await put('from an editor\n', stub)).status).toBe(200);
-    expect([onDisk(), besides()]).toEqual(['from an editor\n', []]);
+    expect([onDisk(), otherFiles()]).toEqual(['from an editor\n', []]);
   });
 
   it('accepts only one of several writes that have seen the same text', async () => {
-    const answers = await Promise.all(['one\n', 'two\n', 'three\n'].map((code) => put(code, stub)));
-    expect(answers.map(({ status }) => status).sort()).toEqual([200, 409, 409]);
-    expect(onDisk()).toBe(['one\n', 'two\n', 'three\n'][answers.findIndex(({ status }) => status === 200)]);
+    const responses = await Promise.all(['one\n', 'two\n', 'three\n'].map((code) => put(code, stub)));
+    expect(responses.map(({ status }) => status).sort()).toEqual([200, 409, 409]);
+    expect(onDisk()).toBe(['one\n', 'two\n', 'three\n'][responses.findIndex(({ status }) => status === 200)]);
   });
 
   it('reads and writes the answer to a hunt, which is a scenario', async () => {
     const path = pathOf('hunts/ferry');
     expect((await put('crash n1\n', undefined, { path })).status).toBe(200);
-    expect((await ask({ path })).body.code).toBe('crash n1\n');
+    expect((await send({ path })).body.code).toBe('crash n1\n');
     expect(readFileSync(`${folder}/hunts/ferry.scenario`, 'utf8')).toBe('crash n1\n');
   });
 
   it('notices that a file and its folder are missing, and creates them again', async () => {
     rmSync(`${folder}/state-machines`, { recursive: true });
-    const { status, body } = await ask();
+    const { status, body } = await send();
     expect([status, body]).toEqual([200, {}]);
     expect((await put('mine\n', undefined)).status).toBe(200);
     expect(onDisk()).toBe('mine\n');
@@ -171,7 +171,7 @@ describe('the page', () => {
 
   it('keeps the byte order mark of the file', async () => {
     writeFileSync(file, '\uFEFFone\n');
-    expect((await ask()).body.code).toBe('one\n');
+    expect((await send()).body.code).toBe('one\n');
     expect((await put('two\n', 'one\n')).status).toBe(200);
     expect(onDisk()).toBe('\uFEFFtwo\n');
   });
@@ -179,7 +179,7 @@ describe('the page', () => {
   it('keeps the line ends and the permissions of the file', async () => {
     writeFileSync(file, 'one\r\ntwo\r\n');
     chmodSync(file, 0o600);
-    expect((await ask()).body.code).toBe('one\ntwo\n');
+    expect((await send()).body.code).toBe('one\ntwo\n');
     expect((await put('one\n2\n', 'one\ntwo\n')).status).toBe(200);
     expect(onDisk()).toBe('one\r\n2\r\n');
     expect(statSync(file).mode & 0o777).toBe(0o600);
@@ -192,14 +192,14 @@ describe('the page', () => {
   });
 
   it('answers only below __lockstep; all other paths belong to the dev server', async () => {
-    expect((await ask({ path: '/base/state-machines/' })).status).toBe(299);
-    expect((await ask({ path: '/__lockstep/exercises/x' })).status).toBe(299);
+    expect((await send({ path: '/base/state-machines/' })).status).toBe(299);
+    expect((await send({ path: '/__lockstep/exercises/x' })).status).toBe(299);
   });
 });
 
 describe('the pages of the dev server', () => {
-  const open = (host: string, headers: Asked['headers'] = {}) =>
-    ask({ path: '/base/', headers: { host, 'sec-fetch-site': undefined, ...headers } });
+  const open = (host: string, headers: TestRequest['headers'] = {}) =>
+    send({ path: '/base/', headers: { host, 'sec-fetch-site': undefined, ...headers } });
 
   it('are not for a site that points its name at this machine', async () => {
     for (const host of [
@@ -227,7 +227,7 @@ describe('the pages of the dev server', () => {
 });
 
 describe('these requests are refused:', () => {
-  const attempts: [string, Asked, number, RegExp][] = [
+  const attempts: [string, TestRequest, number, RegExp][] = [
     ['a missing token', { headers: { 'x-lockstep-token': undefined } }, 401, /Reload the page/],
     [
       'a foreign token',
@@ -291,33 +291,33 @@ describe('these requests are refused:', () => {
     ['a query', { path: `${pathOf(id)}?x` }, 404, /no such exercise/],
     ['a name of its own', { path: '/base/__lockstep/' }, 404, /no such exercise/],
   ];
-  it.each(attempts)('%s, to read', (_name, asked, status, sentence) =>
-    expectRefusal(ask(asked), status, sentence),
+  it.each(attempts)('%s, to read', (_name, outgoing, status, message) =>
+    expectRejection(send(outgoing), status, message),
   );
-  it.each(attempts)('%s, to write', async (_name, asked, status, sentence) =>
-    expectRefusal(put('stolen\n', stub, asked), status, sentence),
+  it.each(attempts)('%s, to write', async (_name, outgoing, status, message) =>
+    expectRejection(put('stolen\n', stub, outgoing), status, message),
   );
 
   it('a file that is no report of a lab', async () => {
     mkdirSync(`${home}/labs`);
     writeFileSync(`${home}/secret.json`, '"secret"');
     for (const name of ['../secret', '..%2fsecret', 'secret.json', '/'])
-      await expectRefusal(
-        ask({ path: `/base/__lockstep/labs/${name}` }),
+      await expectRejection(
+        send({ path: `/base/__lockstep/labs/${name}` }),
         404,
         /hasn’t been run on this machine/,
       );
   });
 
   it('a request for the runs of the labs by another site', () =>
-    expectRefusal(
-      ask({ path: '/base/__lockstep/labs', headers: { 'sec-fetch-site': 'cross-site' } }),
+    expectRejection(
+      send({ path: '/base/__lockstep/labs', headers: { 'sec-fetch-site': 'cross-site' } }),
       403,
       /Only pages served by this dev server/,
     ));
 
   it('a write that names no origin', async () =>
-    expectRefusal(
+    expectRejection(
       put('x', stub, { headers: { origin: undefined } }),
       403,
       /Only pages served by this dev server/,
@@ -326,15 +326,15 @@ describe('these requests are refused:', () => {
   it.each(['10.0.0.7', '192.168.1.2', '::ffff:10.0.0.7', 'fe80::1', '2001:db8::1'])(
     'another machine in the network at %s, even with the token',
     async (address) => {
-      caller = address;
-      await expectRefusal(ask(), 403, /Only this machine/);
-      await expectRefusal(put('x', stub), 403, /Only this machine/);
+      remoteAddress = address;
+      await expectRejection(send(), 403, /Only this machine/);
+      await expectRejection(put('x', stub), 403, /Only this machine/);
     },
   );
 
   it.each(['127.0.0.1', '127.8.8.8', '::1', '::ffff:127.0.0.1'])('an unknown address %s', async (address) => {
-    caller = address;
-    expect((await ask()).status).toBe(200);
+    remoteAddress = address;
+    expect((await send()).status).toBe(200);
   });
 
   it.each(['localhost', 'LOCALHOST:3000', '127.0.0.1:8080', '[::1]:3000'])(
@@ -346,13 +346,13 @@ describe('these requests are refused:', () => {
   );
 
   it.each(['POST', 'DELETE', 'PATCH', 'OPTIONS', 'TRACE'])('the method %s', async (method) => {
-    await expectRefusal(ask({ method }), 405, new RegExp(`^${method} is not supported`));
-    expect((await ask({ method })).headers['allow']).toBe('GET, PUT');
+    await expectRejection(send({ method }), 405, new RegExp(`^${method} is not supported`));
+    expect((await send({ method })).headers['allow']).toBe('GET, PUT');
   });
 
   it('a preflight from another site, which asks for permission to write', () =>
-    expectRefusal(
-      ask({
+    expectRejection(
+      send({
         method: 'OPTIONS',
         headers: {
           'x-lockstep-token': undefined,
@@ -369,42 +369,42 @@ describe('these requests are refused:', () => {
   it.each(['text/plain', 'application/x-www-form-urlencoded', 'application/json; charset=utf-16', undefined])(
     'a body of type %s',
     async (type) =>
-      expectRefusal(put('x', stub, { headers: { 'content-type': type } }), 415, /application\/json/),
+      expectRejection(put('x', stub, { headers: { 'content-type': type } }), 415, /application\/json/),
   );
 
   it('a body that is compressed', async () =>
-    expectRefusal(
+    expectRejection(
       put('x', stub, { headers: { 'content-encoding': 'gzip' } }),
       415,
       /without a content encoding/,
     ));
 
   it.each(['', 'null', '"code"', '{', '{"code":7}', '[]'])('a body of %s', async (body) =>
-    expectRefusal(put('', stub, { body }), 400, /Send \{|not JSON/),
+    expectRejection(put('', stub, { body }), 400, /Send \{|not JSON/),
   );
 
   it('a body that is too large, whether or not it says so', async () => {
-    await expectRefusal(put('x'.repeat(sizeLimit + 1), stub), 413, /larger than 512 kB/);
-    const body = JSON.stringify({ code: 'x'.repeat(2 * sizeLimit) });
-    await expectRefusal(put('', stub, { body }), 413, /larger than 512 kB/);
-    await expectRefusal(
+    await expectRejection(put('x'.repeat(maxFileBytes + 1), stub), 413, /larger than 512 kB/);
+    const body = JSON.stringify({ code: 'x'.repeat(2 * maxFileBytes) });
+    await expectRejection(put('', stub, { body }), 413, /larger than 512 kB/);
+    await expectRejection(
       put('', stub, { body, headers: { 'transfer-encoding': 'chunked' } }),
       413,
       /larger than 512 kB/,
     );
-    expect((await ask()).status).toBe(200);
+    expect((await send()).status).toBe(200);
   });
 
   it('a write that does not say what it replaces', () =>
-    expectRefusal(put('x', undefined), 409, /has changed on disk/));
+    expectRejection(put('x', undefined), 409, /has changed on disk/));
 });
 
 describe('these files are refused:', () => {
   /** The secret is neither revealed nor changed, by reading or by writing. */
-  async function expectDetourRefused(status: number, sentence: RegExp) {
-    for (const answer of [await ask(), await put('stolen\n', 'missing')]) {
-      expect([answer.status, answer.body.problem]).toEqual([status, expect.stringMatching(sentence)]);
-      expect(JSON.stringify(answer.body)).not.toContain('the stub');
+  async function expectFileRejected(status: number, message: RegExp) {
+    for (const response of [await send(), await put('stolen\n', 'missing')]) {
+      expect([response.status, response.body.problem]).toEqual([status, expect.stringMatching(message)]);
+      expect(JSON.stringify(response.body)).not.toContain('the stub');
     }
     expect(readFileSync(`${home}/secret.ts`, 'utf8')).toBe('secret\n');
   }
@@ -412,72 +412,72 @@ describe('these files are refused:', () => {
   it('a file that is a symbolic link', async () => {
     unlinkSync(file);
     symlinkSync(`${home}/secret.ts`, file);
-    await expectDetourRefused(403, /bank-account\.ts is a symbolic link/);
+    await expectFileRejected(403, /bank-account\.ts is a symbolic link/);
   });
 
   it('a link whose target does not exist yet', async () => {
     unlinkSync(file);
     symlinkSync(`${home}/new.ts`, file);
-    await expectDetourRefused(403, /bank-account\.ts is a symbolic link/);
+    await expectFileRejected(403, /bank-account\.ts is a symbolic link/);
     expect(readdirSync(home)).not.toContain('new.ts');
   });
 
   it('a chapter that is a symbolic link', async () => {
     renameSync(`${folder}/state-machines`, `${home}/elsewhere`);
     symlinkSync(`${home}/elsewhere`, `${folder}/state-machines`);
-    await expectDetourRefused(403, /exercises\/state-machines is a symbolic link/);
+    await expectFileRejected(403, /exercises\/state-machines is a symbolic link/);
   });
 
   it('a folder of exercises that is a symbolic link', async () => {
     renameSync(folder, `${home}/elsewhere`);
     symlinkSync(`${home}/elsewhere`, folder);
-    await expectDetourRefused(403, /^exercises is a symbolic link/);
+    await expectFileRejected(403, /^exercises is a symbolic link/);
   });
 
   it('a folder in place of the file', async () => {
     unlinkSync(file);
     mkdirSync(file);
-    await expectDetourRefused(403, /is not a file/);
+    await expectFileRejected(403, /is not a file/);
   });
 
   it('a file that is too large for the page, or is not text', async () => {
-    writeFileSync(file, 'x'.repeat(sizeLimit + 1));
-    await expectDetourRefused(413, /larger than 512 kB/);
+    writeFileSync(file, 'x'.repeat(maxFileBytes + 1));
+    await expectFileRejected(413, /larger than 512 kB/);
     writeFileSync(file, Buffer.from([0x63, 0xff, 0xfe]));
-    await expectDetourRefused(422, /not UTF-8/);
+    await expectFileRejected(422, /not UTF-8/);
   });
 
   it.skipIf(process.getuid?.() === 0)('a file that the learner has write-protected', async () => {
     chmodSync(file, 0o400);
-    await expectRefusal(put('x', stub), 403, /permissions/);
+    await expectRejection(put('x', stub), 403, /permissions/);
   });
 });
 
 describe('changes', () => {
   /** The exercises reported on the stream, once it is open. */
   async function listen(headers: Record<string, string> = {}) {
-    const told: string[] = [];
-    const asked = request({
+    const reported: string[] = [];
+    const outgoing = request({
       host: '127.0.0.1',
       port,
       path: '/base/__lockstep/changes',
       headers: { 'x-lockstep-token': token, 'sec-fetch-site': 'same-origin', ...headers },
     });
     const status = await new Promise<number>((resolve) => {
-      asked.on('response', (response) => {
+      outgoing.on('response', (response) => {
         response.setEncoding('utf8').on('data', (text: string) => {
           for (const line of text.trim().split('\n'))
-            told.push((JSON.parse(line) as { exercise: string }).exercise);
+            reported.push((JSON.parse(line) as { exercise: string }).exercise);
         });
         resolve(response.statusCode!);
       });
-      asked.on('error', () => {});
-      asked.end();
+      outgoing.on('error', () => {});
+      outgoing.end();
     });
-    return { told, status, leave: () => asked.destroy() };
+    return { told: reported, status, leave: () => outgoing.destroy() };
   }
 
-  /** Only a stream that hangs takes this long. */
+  /** Reached only if the stream hangs. */
   const timeout = 60_000;
 
   it.each([
@@ -498,29 +498,29 @@ describe('changes', () => {
     ],
     ['removed', () => unlinkSync(file)],
   ])('are reported when a file is %s', async (_how, change) => {
-    const { told, leave } = await listen();
-    await ask();
+    const { told: reported, leave: close } = await listen();
+    await send();
     change();
-    await expect.poll(() => told, { timeout }).toEqual([id]);
-    leave();
+    await expect.poll(() => reported, { timeout }).toEqual([id]);
+    close();
   });
 
   it('are not reported for files that no page has read', async () => {
-    await ask();
-    const { told, leave } = await listen();
+    await send();
+    const { told: reported, leave: close } = await listen();
     writeFileSync(`${folder}/state-machines/majority-vote.ts`, 'new\n');
     writeFileSync(file, 'changed\n');
-    await expect.poll(() => told, { timeout }).toEqual([id]);
+    await expect.poll(() => reported, { timeout }).toEqual([id]);
     writeFileSync(file, 'changed again\n');
-    await expect.poll(() => told, { timeout }).toEqual([id, id]);
-    leave();
+    await expect.poll(() => reported, { timeout }).toEqual([id, id]);
+    close();
   });
 
   it('are reported only to the page', async () => {
     expect((await listen({ 'x-lockstep-token': 'no' })).status).toBe(401);
     expect((await listen({ origin: 'https://evil.example' })).status).toBe(403);
     expect((await listen({ host: 'evil.example' })).status).toBe(403);
-    caller = '10.0.0.7';
+    remoteAddress = '10.0.0.7';
     expect((await listen()).status).toBe(403);
   });
 });

@@ -5,17 +5,17 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import {
   changesPath,
   filePath,
-  nameInWrite,
+  writeFingerprint,
   runsPath,
   type LabRun,
-  type Write,
+  type FileWriteRequest,
 } from '../../features/progress/file-sync-client.ts';
 import { watchFiles } from './changes.ts';
-import { exerciseFiles, sizeLimit, tooLarge } from './files.ts';
-import { authorize, refuseRebinding } from './authorize.ts';
+import { createExerciseFileStore, maxFileBytes, fileTooLargeError } from './files.ts';
+import { authorize, rejectDnsRebinding } from './authorize.ts';
 import { HttpError } from './http-error.ts';
 
-export interface DiskHandlerOptions {
+export interface FileSyncHandlerOptions {
   /** The folder of the learner's files. */
   readonly folder: string;
   /** The folder with the reports of the labs. */
@@ -28,19 +28,20 @@ export interface DiskHandlerOptions {
 }
 
 /**
- * The exercise files and the runs of the labs over HTTP, for the page that `npm start` serves:
+ * Middleware that serves exercise files and lab reports to the dev server's page:
  *
- *     GET …/__lockstep/exercises/<id>   200 { code? }, without code if there is no file
- *     PUT …/__lockstep/exercises/<id>   a `Write`; 200, or 409 if the file has a text that the page has not seen
- *     GET …/__lockstep/changes          200, and a line { exercise } for each change to a file that was read
- *     GET …/__lockstep/labs             200, and the latest run of each lab, without its picture
- *     GET …/__lockstep/labs/<engine>    200, and the whole run
+ * - `GET …/__lockstep/exercises/<id>`: `{ code }`, without `code` if the file is missing
+ * - `PUT …/__lockstep/exercises/<id>`: takes a `FileWriteRequest`; 409 if the file has changed since the page
+ * read it
+ * - `GET …/__lockstep/changes`: streams a line `{ exercise }` for each change to a file that was read
+ * - `GET …/__lockstep/labs`: the latest run of each lab, without its trace
+ * - `GET …/__lockstep/labs/<engine>`: the full report
  *
- * Everything else under `__lockstep/` is refused: a status, and `{ problem }` with a sentence. So is every request under a
- * foreign name.
+ * Any other request under `__lockstep/`, and any request for an untrusted host name, gets an error status and
+ * a message in `{ problem }`.
  */
-export function createDiskHandler({ folder, labs, base, token, isKnown }: DiskHandlerOptions) {
-  const files = exerciseFiles(folder);
+export function createFileSyncHandler({ folder, labs, base, token, isKnown }: FileSyncHandlerOptions) {
+  const files = createExerciseFileStore(folder);
   const changes = watchFiles(files.signature);
   const reports = labReports(labs);
 
@@ -49,47 +50,47 @@ export function createDiskHandler({ folder, labs, base, token, isKnown }: DiskHa
     response: ServerResponse,
     next: () => void,
   ): Promise<void> {
-    const answer = (status: number, body: object, headers: Record<string, string> = {}) =>
+    const respond = (status: number, body: object, headers: Record<string, string> = {}) =>
       response
-        .writeHead(status, { ...always, 'content-type': 'application/json', ...headers })
+        .writeHead(status, { ...commonHeaders, 'content-type': 'application/json', ...headers })
         .end(JSON.stringify(body));
     try {
-      refuseRebinding(request);
+      rejectDnsRebinding(request);
       if (!request.url!.startsWith(`${base}__lockstep`)) return next();
       authorize(request, token);
       const path = request.url!.slice(base.length);
       if (path === changesPath) {
-        allow(request, 'GET');
+        requireMethod(request, 'GET');
         return streamChanges(response);
       }
       if (path === runsPath || path.startsWith(`${runsPath}/`)) {
-        allow(request, 'GET');
+        requireMethod(request, 'GET');
         const engine = path.slice(runsPath.length + 1);
-        return void answer(200, await (engine === '' ? reports.list() : reports.read(engine)));
+        return void respond(200, await (engine === '' ? reports.list() : reports.read(engine)));
       }
       const id = exerciseAt(path);
-      allow(request, 'GET', 'PUT');
+      requireMethod(request, 'GET', 'PUT');
       if (request.method === 'GET') {
         await changes.include(id);
-        return void answer(200, { code: await files.read(id) });
+        return void respond(200, { code: await files.read(id) });
       }
       const { code, before, seen } = await readBody(request);
       const mayReplace = (text: string | undefined) =>
-        seen ? seen.includes(nameInWrite(text)) : text === before;
-      if (await files.write(id, code, mayReplace)) return void answer(200, {});
+        seen ? seen.includes(writeFingerprint(text)) : text === before;
+      if (await files.write(id, code, mayReplace)) return void respond(200, {});
       throw new HttpError(409, 'The file has changed on disk since the page last saw it.');
     } catch (error) {
-      if (error instanceof HttpError) answer(error.status, { problem: error.message }, error.headers);
-      else answer(500, { problem: `The file couldn’t be accessed: ${(error as Error).message}.` });
-      request.resume(); // ignore the rest of the request, so that the client can read the answer
+      if (error instanceof HttpError) respond(error.status, { problem: error.message }, error.headers);
+      else respond(500, { problem: `The file couldn’t be accessed: ${(error as Error).message}.` });
+      request.resume(); // drain the request, so that the client can read the response
     }
   };
 
   function streamChanges(response: ServerResponse): void {
-    response.writeHead(200, { ...always, 'content-type': 'application/x-ndjson' });
+    response.writeHead(200, { ...commonHeaders, 'content-type': 'application/x-ndjson' });
     response.flushHeaders();
-    const leave = changes.subscribe((exercise) => response.write(`${JSON.stringify({ exercise })}\n`));
-    response.on('close', leave);
+    const unsubscribe = changes.subscribe((exercise) => response.write(`${JSON.stringify({ exercise })}\n`));
+    response.on('close', unsubscribe);
   }
 
   function exerciseAt(path: string): ExerciseId {
@@ -102,20 +103,20 @@ export function createDiskHandler({ folder, labs, base, token, isKnown }: DiskHa
   }
 }
 
-const always = {
+const commonHeaders = {
   'cache-control': 'no-store',
   'x-content-type-options': 'nosniff',
   'cross-origin-resource-policy': 'same-origin',
 };
 
-function allow({ method }: IncomingMessage, ...methods: string[]): void {
+function requireMethod({ method }: IncomingMessage, ...methods: string[]): void {
   if (methods.includes(method!)) return;
   throw new HttpError(405, `${method} is not supported here. Use ${methods.join(' or ')}.`, {
     allow: methods.join(', '),
   });
 }
 
-async function readBody(request: IncomingMessage): Promise<Write> {
+async function readBody(request: IncomingMessage): Promise<FileWriteRequest> {
   const {
     'content-type': type = '',
     'content-length': length,
@@ -124,14 +125,14 @@ async function readBody(request: IncomingMessage): Promise<Write> {
   if (!/^application\/json\s*(;\s*charset="?utf-8"?\s*)?$/i.test(type) || encoding !== undefined) {
     throw new HttpError(415, 'Send the code as application/json, without a content encoding.');
   }
-  // There are two texts in it.
-  const limit = 2 * sizeLimit;
-  if (Number(length) > limit) throw tooLarge();
+  // The body has both the old and the new text.
+  const limit = 2 * maxFileBytes;
+  if (Number(length) > limit) throw fileTooLargeError();
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > limit) throw tooLarge();
+    if (size > limit) throw fileTooLargeError();
     chunks.push(chunk);
   }
   const body = parse(Buffer.concat(chunks).toString());
@@ -140,15 +141,15 @@ async function readBody(request: IncomingMessage): Promise<Write> {
   return { code, before, ...(Array.isArray(seen) && { seen }) };
 }
 
-function parse(text: string): Partial<Write> | null {
+function parse(text: string): Partial<FileWriteRequest> | null {
   try {
-    return JSON.parse(text) as Partial<Write> | null;
+    return JSON.parse(text) as Partial<FileWriteRequest> | null;
   } catch {
     throw new HttpError(400, 'The body is not JSON.');
   }
 }
 
-/** What `npm run lab` has written into a folder: a file `<engine>.json` for the latest run of each engine. */
+/** Reads the reports that `npm run lab` writes: one `<engine>.json` for the latest run of each engine. */
 function labReports(folder: string) {
   async function engines(): Promise<readonly string[]> {
     const names = await readdir(folder).catch(() => []);
@@ -159,7 +160,7 @@ function labReports(folder: string) {
     JSON.parse(await readFile(`${folder}/${engine}.json`, 'utf8')) as LabReport;
 
   return {
-    /** All runs, without their pictures. */
+    /** All runs, without their traces. */
     async list(): Promise<readonly LabRun[]> {
       const reports = await Promise.all((await engines()).map(read));
       return reports.map(({ trace: _, ...run }) => run);

@@ -1,4 +1,4 @@
-/** Why a request is refused: an HTTP status, and a sentence for the client. */
+/** A rejected request: an HTTP status, and a message for the client. */
 export class HttpError extends Error {
   constructor(
     readonly status: number,

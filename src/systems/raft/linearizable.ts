@@ -8,7 +8,7 @@ import {
   type Operation,
   type SequentialModel,
   type Trace,
-  type WrongAnswer,
+  type LinearizabilityViolation,
 } from '../../sim/index.ts';
 import { isAdminCommand } from './admin-commands.ts';
 import type { ClusterLog } from './invariants/checker.ts';
@@ -37,7 +37,7 @@ const model: SequentialModel<KeyValues, KeyValueCommand, KeyValueOutput> = {
 const budget = 50_000;
 
 /** Checks that the clients' history is linearizable. The order of the log is tried first. */
-export const checkLinearizability = (trace: Trace, log: ClusterLog): CheckResult<WrongAnswer> =>
+export const checkLinearizability = (trace: Trace, log: ClusterLog): CheckResult<LinearizabilityViolation> =>
   checkLinearizable(model, operationsOf(trace, logPositionsOf(log)), {
     budget,
     isLogged: (key) => log.isCertain && !mayTakeEffectAgain(log, key),

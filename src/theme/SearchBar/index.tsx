@@ -4,9 +4,9 @@ import type { FoundProps, Popup } from '../../components/ui/Search/SearchResults
 import styles from './styles.module.css';
 
 // Only the box itself is loaded with the page; the search engine and the list load when the box first gets the focus.
-const Found = lazy<React.ComponentType<FoundProps>>(() =>
+const SearchResults = lazy<React.ComponentType<FoundProps>>(() =>
   import(/* webpackChunkName: "lockstep-search" */ '../../components/ui/Search/SearchResults.tsx').then(
-    ({ Found }) => ({ default: Found }),
+    ({ Found: SearchResults }) => ({ default: SearchResults }),
     () => ({ default: Unavailable }),
   ),
 );
@@ -17,7 +17,7 @@ const Found = lazy<React.ComponentType<FoundProps>>(() =>
 export default function SearchBar() {
   const input = useRef<HTMLInputElement>(null);
   const keysRef = useRef<FoundProps['keysRef']['current']>(undefined);
-  const [wanted, setWanted] = useState(false);
+  const [shouldLoad, setShouldLoad] = useState(false);
   const [query, setQuery] = useState('');
   const [entered, setEntered] = useState(false);
   const [open, setOpen] = useState(false);
@@ -28,20 +28,20 @@ export default function SearchBar() {
     // Include what was typed before React started.
     setQuery(input.current!.value);
     if (document.activeElement === input.current) {
-      setWanted(true);
+      setShouldLoad(true);
       setOpen(true);
     }
-    const jump = (event: KeyboardEvent) => {
+    const focusOnShortcut = (event: KeyboardEvent) => {
       if (!isShortcut(event)) return;
       event.preventDefault();
       input.current?.focus();
       input.current?.select();
     };
-    document.addEventListener('keydown', jump);
-    return () => document.removeEventListener('keydown', jump);
+    document.addEventListener('keydown', focusOnShortcut);
+    return () => document.removeEventListener('keydown', focusOnShortcut);
   }, []);
 
-  function ask(query: string, isOpen: boolean) {
+  function updateQuery(query: string, isOpen: boolean) {
     setQuery(query);
     setEntered(false);
     setOpen(isOpen);
@@ -49,7 +49,7 @@ export default function SearchBar() {
 
   function leave() {
     input.current!.value = '';
-    ask('', false);
+    updateQuery('', false);
     input.current!.blur();
   }
 
@@ -79,21 +79,21 @@ export default function SearchBar() {
         autoComplete="off"
         spellCheck={false}
         enterKeyHint="go"
-        onPointerEnter={() => setWanted(true)}
+        onPointerEnter={() => setShouldLoad(true)}
         onFocus={() => {
-          setWanted(true);
+          setShouldLoad(true);
           setOpen(true);
         }}
         onBlur={() => setOpen(false)}
-        onChange={(event) => ask(event.target.value, true)}
+        onChange={(event) => updateQuery(event.target.value, true)}
         onKeyDown={keyDown}
       />
       <kbd className={styles.shortcut} aria-hidden="true">
         /
       </kbd>
-      {wanted && (
+      {shouldLoad && (
         <Suspense>
-          <Found
+          <SearchResults
             query={query.trim()}
             entered={entered}
             open={open}
@@ -116,9 +116,9 @@ function isShortcut(event: KeyboardEvent): boolean {
   const key = shortcutKey(event);
   const mac = /Mac|iP(hone|ad)/.test(navigator.platform);
   if (key.toLowerCase() === 'k') return !altKey && (mac ? metaKey && !ctrlKey : ctrlKey && !metaKey);
-  const writing =
+  const isTyping =
     target instanceof Element && target.closest('input, textarea, select, [contenteditable="true"]') !== null;
-  return key === '/' && !ctrlKey && !metaKey && !altKey && !writing;
+  return key === '/' && !ctrlKey && !metaKey && !altKey && !isTyping;
 }
 
 function Unavailable({ query, open }: FoundProps) {

@@ -9,7 +9,7 @@ import {
   type AnyServer,
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
-import { readMistakes, type Mistake } from '../../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, type BuggySolution } from '../../../src/grading/cli/solution-patches.ts';
 import { maxEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 
 /** Clusters with these mistakes keep all invariants under the tested seeds: another test catches each. */
@@ -32,7 +32,7 @@ const harmless = [
   'writes-only-when-it-says-something',
   'writes-the-last-100-entries',
 ];
-const mistakes = readMistakes('raft/raft-node', root).filter(({ name }) => !harmless.includes(name));
+const mistakes = readBuggySolutions('raft/raft-node', root).filter(({ name }) => !harmless.includes(name));
 
 interface Told {
   readonly story: string;
@@ -79,7 +79,7 @@ const mostWithoutPause = maxEvents;
 const mostInAll = 40_000;
 
 /** Inside the repository, so that its imports are found. */
-async function load({ name, text }: Mistake) {
+async function load({ name, text }: BuggySolution) {
   const folder = `${root}/.lockstep/mistakes`;
   mkdirSync(folder, { recursive: true });
   writeFileSync(`${folder}/${name}.ts`, text);

@@ -16,15 +16,19 @@ const PrintedCode = late(() =>
 );
 
 interface CodeAreaProps extends Omit<EditorProps, 'still' | 'onReady'> {
-  /** True once the editor may load. What is typed is stored from then on. */
+  /** True once the editor can load. Edits are saved from then on. */
   readonly editing: boolean;
-  /** Stores at once what was typed. @returns what to tell the reader */
+  /**
+   * Saves immediately.
+   *
+   * @returns a status message for the reader
+   */
   readonly onSave: () => string;
 }
 
 /**
- * The code as the server sent it, which the editor later replaces. The editor guesses the height of a line before it
- * measures one. Until it has, it stays invisible, and the server's code stays. Both can be typed in.
+ * Shows editable, server-rendered code, and replaces it with the editor once that has loaded. The editor
+ * stays invisible until it has measured its line height, so that the layout doesn't jump.
  */
 export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
   const [ready, setReady] = useState(false);
@@ -59,8 +63,7 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
     setSaved({ sentence: onSave(), time: event.timeStamp });
   }
   return (
-    // Works for anything inside that has the focus: the code before the editor, the editor, or a list that it opened.
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    // Handles keys from any focused descendant: the placeholder, the editor or one of its popups.
     <div className={styles.area} onKeyDown={onKeyDown}>
       {ready && (
         <Suspense>

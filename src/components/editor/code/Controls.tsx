@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import clsx from 'clsx';
 import styles from './code.module.css';
 
-/** The buttons below an editor. Without JavaScript they do nothing, so a sentence replaces them. */
+/** The buttons below an editor. Without JavaScript, a notice replaces them. */
 export function Controls({ className, children }: { className?: string; children: ReactNode }) {
   return (
     <>

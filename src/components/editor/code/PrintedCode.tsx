@@ -1,20 +1,20 @@
 import { useEffect, useRef, useState } from 'react';
 import { EditorView } from '@codemirror/view';
-import type { Files } from '../../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
 import { onPaper } from './onPaper.ts';
 import { highlight } from './prism.ts';
 import styles from './code.module.css';
 
 interface PrintedCodeProps {
-  readonly files: Files;
+  readonly files: SourceFiles;
   /** The file that the editor shows. */
   readonly active: string;
 }
 
-/** All files with all their lines, on paper only: an editor draws only the lines that are in view. */
+/** Renders all files in full for printing, because the editor renders only the lines in view. */
 export function PrintedCode({ files, active }: PrintedCodeProps) {
   const place = useRef<HTMLDivElement>(null);
-  const [printed, setPrinted] = useState<Files>();
+  const [printed, setPrinted] = useState<SourceFiles>();
 
   useEffect(() => {
     const print = () => {

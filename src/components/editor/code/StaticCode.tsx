@@ -7,27 +7,29 @@ import styles from './code.module.css';
 
 interface StaticCodeProps {
   readonly code: string;
-  /** Its accessible name. One that ends in `.scenario` gives it the colours of a scenario. */
+  /** The accessible name. If it ends in `.scenario`, the code is highlighted as a scenario. */
   readonly label: string;
   /** Present if an editor will replace this code; until then, the reader can type in it. */
   readonly early?: Early;
   readonly folds?: Folds;
   readonly wraps?: boolean;
-  /** The line that it is the reader's turn to change, counted from 1. */
+  /** The 1-based line that the reader should edit. */
   readonly turn?: number;
-  /** The lines that the reader should look at, counted from 1. */
+  /** The 1-based lines to highlight. */
   readonly marked?: readonly number[];
 }
 
 interface Early {
   readonly element: RefObject<HTMLElement | null>;
-  /** A higher number replaces the text with `code`. What was typed but not yet reported is carried over. */
+  /** Incrementing this replaces the text with `code`. Edits that haven't been reported yet are merged in. */
   readonly edition: number;
   /** Present once typed text can be stored. */
   readonly onType?: (code: string) => void;
 }
 
-/** Code as the server sends it: highlighted, numbered, with every line where the editor will draw it. */
+/**
+ * Server-rendered code with highlighting and line numbers, laid out exactly as the editor will lay it out.
+ */
 export function StaticCode({ code, label, early, folds, wraps = false, turn, marked }: StaticCodeProps) {
   // The editor reserves the same width for its line numbers.
   const digits = { '--digits': String(code.split('\n').length).length, '--turn': turn } as CSSProperties;
@@ -51,8 +53,8 @@ export function StaticCode({ code, label, early, folds, wraps = false, turn, mar
 }
 
 /**
- * React does not touch what the server drew. Code that the server did not draw is plain at first, and gets its
- * colours when Prism has loaded.
+ * React leaves the server's HTML untouched. Code that is first rendered in the browser is plain until Prism
+ * has loaded.
  */
 function Lines({ code, label, marked }: Pick<StaticCodeProps, 'code' | 'label' | 'marked'>) {
   const element = useRef<HTMLElement>(null);
@@ -65,10 +67,7 @@ function Lines({ code, label, marked }: Pick<StaticCodeProps, 'code' | 'label' |
   return <code ref={element} dangerouslySetInnerHTML={drawn} suppressHydrationWarning />;
 }
 
-/**
- * The same lines, editable until the editor has loaded: a reader who clicks into the code and types should not notice
- * the difference.
- */
+/** Like `Lines`, but editable, so that the reader can start typing before the editor has loaded. */
 function EarlyLines({
   code,
   label,
@@ -78,7 +77,7 @@ function EarlyLines({
   onType,
 }: Early & { code: string; label: string; folds: Folds | undefined }) {
   const [drawn] = useState(() => ({ __html: fold(highlightNow(code, label), folds?.(code)) }));
-  /** The last text that both this element and its parent know. */
+  /** The last text that this element and its parent agreed on: the base for merging. */
   const known = useRef(code);
   useLayoutEffect(() => {
     const lines = element.current!;
@@ -134,7 +133,7 @@ function draw(lines: HTMLElement, code: string, label: string, dress: (html: str
   );
 }
 
-/** The same lines as Prism's, without colours. */
+/** The same markup as `highlight` produces, without tokens. */
 function plainLines(code: string): string {
   const line = document.createElement('span');
   line.className = 'line';
@@ -148,7 +147,7 @@ function plainLines(code: string): string {
     .join('');
 }
 
-/** Puts folded lines into one element, which looks like one line. They remain part of the text. */
+/** Wraps the folded lines in an element that is displayed as one line. They remain part of the text. */
 function fold(html: string, folded: Folded | undefined): string {
   if (!folded || html === '') return html;
   const starts = [...html.matchAll(/<span class="line">/g)].map(({ index }) => index);

@@ -1,2 +1,2 @@
-/** On the server, code gets its colours here; the browser gets `highlight.ts` instead (package.json, "imports"). */
+/** The server's highlighter. The browser gets `highlight.ts` instead (see "imports" in package.json). */
 export { highlight as highlightNow } from './prism.ts';

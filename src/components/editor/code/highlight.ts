@@ -1,5 +1,5 @@
 /**
- * The browser colours nothing here, because the server's HTML already has its colours. So no page needs Prism, which
- * would be a sixth of the JavaScript of a Docusaurus page.
+ * A no-op in the browser, because the server's HTML is already highlighted. This keeps Prism, a sixth of a
+ * Docusaurus page's JavaScript, out of the main bundle.
  */
 export const highlightNow = (_code: string, _file?: string): string => '';

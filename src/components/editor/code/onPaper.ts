@@ -1,11 +1,12 @@
 import { flushSync } from 'react-dom';
 
 /**
- * Calls `print` before the page is printed, and waits for the resulting render; calls `forget` after printing.
- * @returns a function that stops both
+ * Calls `before` when printing starts, flushing the resulting render, and `after` when it ends.
+ *
+ * @returns a function that unsubscribes
  */
 export function onPaper(print: () => void, forget: () => void): () => void {
-  // The browser draws the printed page as soon as this returns.
+  // The browser lays out the printed page as soon as the handler returns.
   const now = () => flushSync(print);
   const paper = matchMedia('print');
   const onChange = () => (paper.matches ? now() : forget());

@@ -10,8 +10,8 @@ export function highlight(code: string, file = ''): string {
 }
 
 /**
- * Prism's patterns need the square of the time for a long word, and the code of a link can be a single one of 200,000 letters: the tab would
- * stand still for minutes. Nobody writes such code by hand, so it stays plain.
+ * Prism's patterns take quadratic time on a long word, and a shared link can contain one of 200,000
+ * characters, which would freeze the tab for minutes. Such code isn't handwritten, so it isn't highlighted.
  */
 const isQuick = (code: string): boolean => code.length <= 50_000 && !/[^\n]{400}/.test(code);
 

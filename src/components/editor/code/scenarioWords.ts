@@ -1,4 +1,4 @@
-/** What a word of a scenario is, in Prism’s names. */
+/** The token types of the scenario language, named as in Prism. */
 export type WordKind = 'comment' | 'keyword' | 'number' | 'property' | 'punctuation';
 
 export interface Word {
@@ -12,10 +12,10 @@ export const isScenarioFile = (file: string): boolean => file.endsWith('.scenari
 /** The time at which a line happens: `at 120ms `, or `at 120ms after event 57 `. */
 const time = /^\s*(?:(?:at|after)\s+\S+\s+(?:after\s+event\s+\d+\s+)?)?/;
 
-/** Where the command of a line begins, after its time. */
+/** The offset at which a line's command starts, after its time. */
 export const beginOfCommand = (line: string): number => time.exec(line)![0].length;
 
-/** The words of one line that have a colour. */
+/** Splits a line into the tokens that are highlighted. Other text is skipped. */
 export function wordsIn(line: string): readonly Word[] {
   if (line.trimStart().startsWith('#')) return [{ kind: 'comment', from: 0, to: line.length }];
   const command = beginOfCommand(line);
@@ -34,11 +34,14 @@ function kindOf(word: string, isAtBegin: boolean): WordKind | undefined {
 
 const head = /^\s*(?:#|$|(?:scenario|system|seed|nodes|until)\b)/;
 
-/** How many things a scenario does: its lines without comments, setup and end. */
+/** Counts a scenario's commands: its lines other than comments, setup and `until`. */
 export const countCommands = (text: string): number =>
   text.split('\n').filter((line) => !head.test(line)).length;
 
-/** How many lines of a scenario come before its setup: the task. */
+/**
+ * Counts the leading comment lines, which describe the task. Returns 0 if there are too few to be worth
+ * folding.
+ */
 export function linesOfTask(text: string): number {
   const first = text.split('\n').findIndex((line) => !line.startsWith('#'));
   return first > 2 ? first : 0;

@@ -1,8 +1,9 @@
 import { difference, moved } from '../minimalChange.ts';
 
 /**
- * The reader can type in the server's code (`contenteditable`) before any script has loaded. These functions read its
- * current text. Its lines follow one another, each with its `\n`; the last `\n` is not part of the text.
+ * Helpers for the server-rendered `contenteditable` code, in which the reader can type before any script has
+ * loaded. Each of its lines ends in `\
+ * `, and the last one isn't part of the text.
  */
 export interface Caret {
   readonly anchor: number;
@@ -20,7 +21,11 @@ function textIn(node: Node): string {
   return text;
 }
 
-/** @param like a text that ends in a new line if the result should, too */
+/**
+ * Reads the element's current text.
+ *
+ * @param like the result ends in a newline if this text does
+ */
 export const typedIn = (code: HTMLElement, like: string): string =>
   textIn(code).replace(/\n$/, '') + (like.endsWith('\n') ? '\n' : '');
 
@@ -40,7 +45,7 @@ export function caretIn(code: HTMLElement): Caret | undefined {
   };
 }
 
-/** Draws the same text or another one, and puts the caret back beside the same words. */
+/** Calls `draw` to replace the element's content, and restores the caret next to the same text. */
 export function redraw(code: HTMLElement, draw: () => void): void {
   const caret = caretIn(code);
   const before = textIn(code);
@@ -64,13 +69,15 @@ function placeOf(code: HTMLElement, offset: number): [Node, number] {
 
 const composing = 'data-composing';
 
-/** True while the reader is composing a word in it. Redrawing now would make the keyboard insert the word twice. */
+/**
+ * True during an IME composition. Replacing the content then would make the keyboard insert the word twice.
+ */
 export const isComposing = (code: HTMLElement) => code.hasAttribute(composing);
 
 export const watchComposing = {
   onCompositionStart: ({ currentTarget }: { currentTarget: HTMLElement }) =>
     currentTarget.setAttribute(composing, ''),
-  // The reader may have started the word before React was ready.
+  // The composition may have started before hydration.
   onCompositionUpdate: ({ currentTarget }: { currentTarget: HTMLElement }) =>
     currentTarget.setAttribute(composing, ''),
   onCompositionEnd: ({ currentTarget }: { currentTarget: HTMLElement }) =>

@@ -3,8 +3,11 @@ import { useEffect, useState } from 'react';
 const AT_THE_LATEST_MS = 600;
 
 /**
- * When the editor may load. It is the heaviest thing on the page, so it waits while the reader waits for a program or
- * a verdict, and then until the browser is idle, but not for long.
+ * Whether the editor should load now. It's the heaviest part of the page, so it yields briefly to a running
+ * program or check, and then waits for the browser to be idle.
+ *
+ * @param near whether the editor is near the viewport
+ * @param waiting whether the reader is waiting for a result
  */
 export function useEditorTurn(near: boolean, waiting: boolean): boolean {
   const [come, setCome] = useState(false);

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import clsx from 'clsx';
-import type { TypeErrorsInWords } from '../../../grading/verdict/type-problems.ts';
-import { kindInWords } from '../../../grading/verdict/messages.ts';
-import type { ConsoleEntry, RunEnd } from '../../../grading/sandbox/runner.ts';
+import type { TypeErrorSummary } from '../../../grading/verdict/type-problems.ts';
+import { failureKindLabels } from '../../../grading/verdict/messages.ts';
+import type { ConsoleEntry, RunEnd } from '../../../grading/sandbox/runner-types.ts';
 import type { ConsoleState } from '../../../features/bootstrap/console-rows.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './console.module.css';
@@ -18,7 +18,7 @@ export interface ConsoleProps {
 
 /** The problems that the type checker found, or why it found none. */
 export type TypesStatus =
-  | (TypeErrorsInWords & { readonly path: string; readonly line: number })
+  | (TypeErrorSummary & { readonly path: string; readonly line: number })
   | { readonly trouble: string };
 
 const levelMarks: Record<ConsoleEntry['level'], string> = {
@@ -75,8 +75,10 @@ export function Console({ state, onGoTo, running, expected, types }: ConsoleProp
 const toEnd = (element: HTMLElement) => (element.scrollTop = element.scrollHeight);
 
 /**
- * Keeps the newest lines of a program in view, unless the reader scrolls. One that ends at once is read from its first
- * line. @returns a function to call at its end
+ * Keeps the newest output in view until the reader scrolls. A program that finishes immediately stays
+ * scrolled to its first line.
+ *
+ * @returns a function to call when the program ends
  */
 function follow(element: HTMLElement): () => void {
   const begun = element.scrollTop;
@@ -100,7 +102,7 @@ function statusOf(end: RunEnd | undefined): string {
     case 'stopped':
       return 'Stopped.';
     case 'failed':
-      return `Failed: ${kindInWords[end.failure.kind]}.`;
+      return `Failed: ${failureKindLabels[end.failure.kind]}.`;
     default:
       return '';
   }

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ComponentType } from 'react';
 import type { DiagramCase, Diagram } from '../../../figures/diagram/diagram.ts';
 import type { InjectedFault } from '../../../figures/diagram/run.ts';
 import type * as Runner from '../../../features/exercise/run-saved-in-diagram.ts';
-import type { SolutionResult, SolutionRun } from '../../../features/exercise/run-in-diagram.ts';
+import type { SolutionResult, DiagramSolutionRun } from '../../../features/exercise/run-in-diagram.ts';
 
 /** What a diagram needs from Docusaurus and the sandbox. It's passed in, so that a diagram also renders without them. */
 export interface SiteServices {
@@ -26,7 +26,7 @@ export function useSolution(
 ) {
   const [isWanted, setWanted] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const [last, setLast] = useState<{ of: DiagramCase; faults: readonly InjectedFault[]; run: SolutionRun }>();
+  const [last, setLast] = useState<{ of: DiagramCase; faults: readonly InjectedFault[]; run: DiagramSolutionRun }>();
   const isAvailable = of.system === diagram.solution?.system;
   const isOn = isWanted && isAvailable;
   const latestRestart = useRef(restart);

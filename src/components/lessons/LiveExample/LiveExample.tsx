@@ -6,7 +6,7 @@ import { run as runProgram } from '../../../grading/sandbox/lazy-client.ts';
 import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../../grading/sandbox/runner-types.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import {
-  consoleAfter,
+  reduceConsole,
   emptyConsole,
   expectedRows,
   type ConsoleState,
@@ -319,7 +319,7 @@ function useRun(expected: readonly string[]) {
       const from = isFirstEvent;
       isFirstEvent = false;
       setIsExpected(false);
-      setState((before) => consoleAfter(from ? emptyConsole : before, event));
+      setState((before) => reduceConsole(from ? emptyConsole : before, event));
       if (event.kind === 'trace') setTrace(event.trace);
       hasTrace = event.kind === 'trace' || (hasTrace && event.kind !== 'cleared');
       if (event.kind !== 'ended') return;

@@ -1,11 +1,11 @@
-import type { Files } from '../../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
 import { unifiedDiff } from '../../../features/progress/unified-diff.ts';
 import { DiffLines } from './DiffLines.tsx';
 import styles from './FilesDiff.module.css';
 
 interface FilesDiffProps {
-  readonly before: Files;
-  readonly after: Files;
+  readonly before: SourceFiles;
+  readonly after: SourceFiles;
   /** What to call lines that exist on one side only. */
   readonly words: { readonly before: string; readonly after: string };
 }

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import type { Draft } from '../../../features/progress/draft.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
-import type { Version } from '../../../features/progress/versions.ts';
+import type { CodeVersion } from '../../../features/progress/versions.ts';
 import { relativeTime } from '../../../features/course/relative-time.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { Button } from '../../ui/Button.tsx';
@@ -17,7 +17,7 @@ interface HistoryPanelProps {
 /** The versions of a text, newest first. The reader can compare one with the editor's text, and restore it. */
 export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
   const { versions, now, current } = useVersions(draft);
-  const [chosen, setChosen] = useState<Version>();
+  const [chosen, setChosen] = useState<CodeVersion>();
   const heading = useRef<HTMLHeadingElement>(null);
   const title = useId();
   useEffect(() => heading.current?.focus(), []);
@@ -25,7 +25,7 @@ export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
   const older = versions.filter(({ files }) => !sameFiles(files, current));
   const version = older.find(({ at }) => at === chosen?.at) ?? older[0];
 
-  function restore(version: Version) {
+  function restore(version: CodeVersion) {
     draft.restore(version);
     onClose();
   }
@@ -110,7 +110,7 @@ function useVersions(draft: Draft) {
 }
 
 /** The label of a version in the history. */
-function versionLabel(version: Version, of: 'exercise' | 'example'): string {
+function versionLabel(version: CodeVersion, of: 'exercise' | 'example'): string {
   switch (version.what) {
     case 'original':
       return of === 'exercise' ? 'starter code' : 'original example';

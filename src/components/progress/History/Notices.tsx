@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Draft, DraftState, Notice } from '../../../features/progress/draft.ts';
-import type { Saved } from '../../../features/progress/history.ts';
+import type { Draft, DraftState, DraftNotice } from '../../../features/progress/draft.ts';
+import type { SaveStatus } from '../../../features/progress/history.ts';
 import { progress } from '../../../features/progress/progress.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { saveProgress } from './saveProgress.ts';
@@ -27,13 +27,13 @@ export function Notices({ of, draft, state, tells }: NoticesProps) {
   );
 }
 
-const trouble: Record<Exclude<Saved, 'saved'>, string> = {
+const trouble: Record<Exclude<SaveStatus, 'saved'>, string> = {
   forbidden:
     'This browser is blocking storage, possibly because this is a private window. Your code will be lost when you close this tab.',
   full: 'The browser’s storage is full, so your last change was not saved. It will be lost when you close this tab.',
 };
 
-export function StorageTrouble({ saved }: { saved: Saved }) {
+export function StorageTrouble({ saved }: { saved: SaveStatus }) {
   const [name, setName] = useState<string>();
   if (saved === 'saved') return null;
   return (
@@ -48,7 +48,7 @@ export function StorageTrouble({ saved }: { saved: Saved }) {
   );
 }
 
-function Happened({ notice, of, draft }: { notice: Notice; of: NoticesProps['of']; draft: Draft }) {
+function Happened({ notice, of, draft }: { notice: DraftNotice; of: NoticesProps['of']; draft: Draft }) {
   const { before } = notice;
   return (
     <p className={styles.notice}>
@@ -69,7 +69,7 @@ function Happened({ notice, of, draft }: { notice: Notice; of: NoticesProps['of'
   );
 }
 
-function sentence(notice: Notice, of: NoticesProps['of']): string {
+function sentence(notice: DraftNotice, of: NoticesProps['of']): string {
   switch (notice.kind) {
     case 'reset':
       return `${of === 'exercise' ? 'Reset to the starter code.' : 'Reset to the original example.'} Your code is in the history.`;

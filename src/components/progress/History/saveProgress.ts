@@ -1,10 +1,10 @@
-import type { Progress } from '../../../features/progress/progress.ts';
-import { noteExport } from '../../../features/progress/export-reminder.ts';
+import type { ProgressStore } from '../../../features/progress/progress.ts';
+import { recordExport } from '../../../features/progress/export-reminder.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 
 /** Saves all progress as a download that “Import progress” can read. @returns the file's name */
-export function saveProgress(store: Progress): string {
-  noteExport();
+export function saveProgress(store: ProgressStore): string {
+  recordExport();
   return saveAsFile({
     name: `lockstep-progress-${new Date().toISOString().slice(0, 10)}.json`,
     content: `${JSON.stringify(store.exportProgress(), null, 2)}\n`,

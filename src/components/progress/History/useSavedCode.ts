@@ -1,12 +1,12 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
-import type { Files } from '../../../grading/sandbox/runner.ts';
+import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
 import type { Draft, DraftState } from '../../../features/progress/draft.ts';
-import { reading, type Subject } from '../../../features/progress/read-progress.ts';
+import { progressReader, type HistorySubject } from '../../../features/progress/read-progress.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
 
 export interface SavedCode {
   /** The current text. */
-  readonly files: () => Files;
+  readonly files: () => SourceFiles;
   /** Increases each time the text is replaced by anything but typing. */
   readonly edition: number;
   /** Present once the learner can type, so that nothing is typed that could not be stored. */
@@ -27,7 +27,7 @@ const nobody = () => () => {};
  *
  * @param near true once the editor may be needed
  */
-export function useSavedCode(subject: Subject, original: Files, near: boolean): SavedCode {
+export function useSavedCode(subject: HistorySubject, original: SourceFiles, near: boolean): SavedCode {
   const shown = useRef(original);
   const [begun, setBegun] = useState(0);
   const [draft, setDraft] = useState<Draft>();
@@ -37,13 +37,13 @@ export function useSavedCode(subject: Subject, original: Files, near: boolean): 
   // Runs before the first paint, and before an example runs.
   useLayoutEffect(() => {
     const read = () => {
-      const files = reading().readFiles(subject, original);
+      const files = progressReader().readFiles(subject, original);
       if (sameFiles(files, shown.current)) return;
       shown.current = files;
       setBegun((times) => times + 1);
     };
     read();
-    return draft ? undefined : reading().subscribe(read);
+    return draft ? undefined : progressReader().subscribe(read);
   }, [subject, original, draft]);
 
   const open = useCallback(

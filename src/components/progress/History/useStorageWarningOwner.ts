@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import type { Saved } from '../../../features/progress/history.ts';
+import type { SaveStatus } from '../../../features/progress/history.ts';
 
 /** Which part of the page says that something could not be stored: only the first one that noticed. */
 let teller: symbol | undefined;
 
 /** @returns true if this part of the page should say it */
-export function useStorageWarningOwner(saved: Saved): boolean {
+export function useStorageWarningOwner(saved: SaveStatus): boolean {
   const [me] = useState(() => Symbol());
   const [tells, setTells] = useState(false);
   useEffect(() => {

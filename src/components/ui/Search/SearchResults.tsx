@@ -1,12 +1,12 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { excerptOf, piecesOf } from '../../../features/course/excerpt.ts';
-import type { Finding, Hit } from '../../../features/course/search.ts';
+import { excerptOf, highlightMatches } from '../../../features/course/search-excerpt.ts';
+import type { SearchResult, SearchHit } from '../../../features/course/search.ts';
 import { prepare } from './engine.ts';
 import styles from './SearchResults.module.css';
 
-/** Whether the list is open; `active` is the id of the option that Enter would open. */
+/** The state of the open result list. `active` is the ID of the option that Enter would open. */
 export interface Popup {
   readonly active: string;
 }
@@ -28,7 +28,7 @@ export interface FoundProps {
 interface Answer {
   readonly query: string;
   /** Undefined when the search failed. */
-  readonly found: Finding | undefined;
+  readonly found: SearchResult | undefined;
 }
 
 /** The search results, as a list below the search box. */
@@ -40,7 +40,7 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
   const hits = (query && answer.found?.hits) || [];
   const option = (index: number) => `${list}${index}`;
 
-  function go(hit: Hit) {
+  function go(hit: SearchHit) {
     history.push(baseUrl + hit.path.slice(1));
     onLeave();
   }
@@ -118,7 +118,7 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
                 </span>
               )}
               <span className={styles.excerpt}>
-                <Marked hit={hit} text={excerptOf(hit.text, hit.isMeant)} />
+                <Marked hit={hit} text={excerptOf(hit.text, hit.isMatch)} />
               </span>
             </li>
           ))}
@@ -134,8 +134,8 @@ function sentence(query: string, { found, ...answer }: Answer): string {
   const count = found.hits.length;
   if (count === 0) return `No results for “${query}”. Try a shorter or different search term.`;
   const places = count === 1 ? '1 result' : `${count} results`;
-  return found.instead ? `${places} for “${found.instead}”` : places;
+  return found.correctedQuery ? `${places} for “${found.correctedQuery}”` : places;
 }
 
-const Marked = ({ hit, text }: { hit: Hit; text: string }) =>
-  piecesOf(text, hit.isMeant).map(({ text, marked }, nth) => (marked ? <mark key={nth}>{text}</mark> : text));
+const Marked = ({ hit, text }: { hit: SearchHit; text: string }) =>
+  highlightMatches(text, hit.isMatch).map(({ text, marked }, nth) => (marked ? <mark key={nth}>{text}</mark> : text));

@@ -1,13 +1,13 @@
-import { createSearch, searchIndex, type Finding } from '../../../features/course/search.ts';
+import { createSearch, searchIndex, type SearchResult } from '../../../features/course/search.ts';
 
-type Find = (query: string) => Finding;
+type Find = (query: string) => SearchResult;
 
 let loaded: Promise<Find> | undefined;
 
 /**
- * Loads what a search needs, once.
+ * Loads the search index once, and returns a search function.
  *
- * @throws Error when the index cannot be loaded. The next call tries again.
+ * @throws Error if the index can't be loaded. The next call tries again.
  */
 export function prepare(baseUrl: string): Promise<Find> {
   if (loaded) return loaded;

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { exerciseShortcuts, keyInWords, shortcuts } from '../../../features/course/shortcuts.ts';
+import { exerciseShortcuts, keyLabel, shortcuts } from '../../../features/course/shortcuts.ts';
 import { offeredActions } from './offered.ts';
 import { singleKeysAreOn, switchSingleKeys } from './useShortcuts.ts';
 import { Button } from '../Button.tsx';
@@ -26,7 +26,7 @@ const inEditors = [
   { keys: ['Ctrl', 'Space'], joined: '+', words: 'Show completions' },
 ] as const;
 
-/** A list of all shortcuts. When it closes, the focus returns to where it was. */
+/** A dialog that lists all shortcuts. When it closes, the focus returns to where it was. */
 export function Help({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
@@ -57,7 +57,7 @@ export function Help({ onClose }: { onClose: () => void }) {
         </dl>
         <h3>Outside an editor</h3>
         <dl data-off={!on || undefined}>
-          {(offeredActions() ? exerciseShortcuts : shortcuts).map(({ id, keys, words }) => (
+          {(offeredActions() ? exerciseShortcuts : shortcuts).map(({ id, keys, description: words }) => (
             <Row key={id} keys={keys} joined="then" words={words} />
           ))}
         </dl>
@@ -90,7 +90,7 @@ function Row({ keys, joined, words }: { keys: readonly string[]; joined: string;
         {keys.map((key, index) => (
           <span key={key}>
             {index > 0 && <span className={styles.joined}> {joined} </span>}
-            <kbd>{keyInWords(key, platform)}</kbd>
+            <kbd>{keyLabel(key, platform)}</kbd>
           </span>
         ))}
       </dd>

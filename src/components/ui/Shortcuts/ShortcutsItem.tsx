@@ -8,8 +8,8 @@ const Help = late(() =>
 );
 
 /**
- * The button in the bar, or in the drawer that replaces the bar on a phone. The one in the bar also listens for the
- * shortcuts.
+ * The keyboard shortcuts button in the navbar, or in the mobile drawer. The navbar's instance also installs
+ * the key listener.
  */
 export function ShortcutsItem({ mobile = false }: { mobile?: boolean }) {
   const [open, setOpen] = useState(false);

@@ -1,10 +1,14 @@
-import type { Lesson } from '../../../features/course/course.ts';
+import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
 import type { ShortcutId } from '../../../features/course/shortcuts.ts';
 
-let lessons: readonly Lesson[] = [];
+let lessons: readonly SidebarLesson[] = [];
 
-/** An open lesson registers its neighbours for the keyboard shortcuts. @returns a function that removes them */
-export function offer(offered: readonly Lesson[]): () => void {
+/**
+ * Registers the lessons that the next and previous shortcuts move through.
+ *
+ * @returns a function that unregisters them
+ */
+export function offer(offered: readonly SidebarLesson[]): () => void {
   lessons = offered;
   return () => {
     if (lessons === offered) lessons = [];
@@ -17,7 +21,11 @@ export type Actions = Readonly<Partial<Record<ShortcutId, () => void>>>;
 
 let actions: Actions | undefined;
 
-/** The page of an exercise registers the actions of its own keys. @returns a function that removes them */
+/**
+ * Registers the handlers for an exercise page's own shortcuts.
+ *
+ * @returns a function that unregisters them
+ */
 export function offerActions(offered: Actions): () => void {
   actions = offered;
   return () => {

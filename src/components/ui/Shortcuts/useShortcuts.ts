@@ -1,25 +1,25 @@
 import { useEffect } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { placeOf } from '../../../features/course/course.ts';
-import { reading } from '../../../features/progress/read-progress.ts';
-import { createMatcher, exerciseShortcuts, shortcuts } from '../../../features/course/shortcuts.ts';
+import { findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
+import { progressReader } from '../../../features/progress/read-progress.ts';
+import { createShortcutMatcher, exerciseShortcuts, shortcuts } from '../../../features/course/shortcuts.ts';
 import { shortcutKey } from '../../../features/course/shortcut-key.ts';
 import { createTypingGuard } from '../../../features/course/typing-guard.ts';
 import { offeredActions, offeredLessons, type Actions } from './offered.ts';
 
 const setting = 'single-key-shortcuts';
-export const singleKeysAreOn = () => reading().readSetting(setting) ?? true;
-export const switchSingleKeys = (on: boolean) => reading().saveSetting(setting, on);
+export const singleKeysAreOn = () => progressReader().readSetting(setting) ?? true;
+export const switchSingleKeys = (on: boolean) => progressReader().saveSetting(setting, on);
 
-/** Listens on the whole page while the component is mounted. */
+/** Handles the site's keyboard shortcuts while the component is mounted. */
 export function useShortcuts(onHelp: () => void): void {
   const history = useHistory();
   const home = useBaseUrl('/');
   useEffect(() => {
     const go = (href: string | undefined) => href !== undefined && history.push(href);
-    // Read the address: when the key is pressed twice, it is ahead of the rendered page.
-    const place = () => placeOf(offeredLessons(), history.location.pathname);
+    // Read the URL, which is ahead of the rendered page when the key is pressed twice quickly.
+    const place = () => findLessonWithNeighbors(offeredLessons(), history.location.pathname);
     const actions: Actions = {
       help: onHelp,
       next: () => go(place().next?.href),
@@ -28,8 +28,8 @@ export function useShortcuts(onHelp: () => void): void {
       progress: () => go(`${home}progress/`),
       home: () => go(home),
     };
-    const inLesson = createMatcher(shortcuts);
-    const inExercise = createMatcher(exerciseShortcuts);
+    const inLesson = createShortcutMatcher(shortcuts);
+    const inExercise = createShortcutMatcher(exerciseShortcuts);
     const guard = createTypingGuard();
     function onKeyDown(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, timeStamp: at } = event;

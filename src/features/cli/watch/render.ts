@@ -1,7 +1,7 @@
 import colors from 'picocolors';
 import wrapAnsi from 'wrap-ansi';
-import { firstProblem, outcomes, type Paint } from '../../../grading/cli/reporter.ts';
-import { answerFile, isScenario } from '../../../grading/verdict/answer-file.ts';
+import { formatFirstProblem, outcomeStyles, type TerminalStyle } from '../../../grading/cli/reporter.ts';
+import { learnerFile, isScenario } from '../../../grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../../grading/verdict/verdict.ts';
 import { wrap } from '../../../lib/text/word-wrap.ts';
 import { progressBar } from '../progress-bar.ts';
@@ -15,7 +15,7 @@ import {
 } from './watch-state.ts';
 
 export interface RenderOptions {
-  readonly paint: Paint;
+  readonly paint: TerminalStyle;
   /** The commands that a scenario file can contain, listed for exercises that are scenarios. */
   readonly scenarioCommands: readonly (readonly [example: string, meaning: string])[];
 }
@@ -66,17 +66,17 @@ const fit = (lines: readonly string[], columns: number): string[] =>
 const scrollStatus = (above: number, below: number): string =>
   [above > 0 && `↑ ${above} more above`, below > 0 && `↓ ${below} more below`].filter(Boolean).join('  ');
 
-function outcomeLabel({ outcome }: Verdict, paint: Paint, width = 0): string {
-  const { mark, words, paint: tone } = outcomes[outcome];
+function outcomeLabel({ outcome }: Verdict, paint: TerminalStyle, width = 0): string {
+  const { mark, words, paint: tone } = outcomeStyles[outcome];
   return paint[tone](`${mark} ${words}`.padEnd(width));
 }
 
-function exerciseHeader({ current, verdicts }: WatchState, paint: Paint): string[] {
+function exerciseHeader({ current, verdicts }: WatchState, paint: TerminalStyle): string[] {
   const verdict = verdicts.get(current.id)!;
   const tests = verdict.total > 0 ? `, ${verdict.passed} of ${verdict.total} tests pass` : '';
   return [
     `${colors.bold(current.title)}  ${outcomeLabel(verdict, paint)}${tests}`,
-    `exercises/${answerFile(current.id)}`,
+    `exercises/${learnerFile(current.id)}`,
     '',
   ];
 }
@@ -84,7 +84,7 @@ function exerciseHeader({ current, verdicts }: WatchState, paint: Paint): string
 function exerciseDetails(state: WatchState, columns: number, options: RenderOptions): string[] {
   const { current, help } = state;
   const verdict = state.verdicts.get(current.id)!;
-  const paint: Paint = {
+  const paint: TerminalStyle = {
     ...options.paint,
     // A URL that's split across rows can't be clicked or copied.
     link: (text, url) =>
@@ -96,7 +96,7 @@ function exerciseDetails(state: WatchState, columns: number, options: RenderOpti
     verdict.outcome === 'not-started'
       ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
       : [],
-    firstProblem(verdict, paint, columns),
+    formatFirstProblem(verdict, paint, columns),
     current.lesson && !isSolved ? [colors.dim(`Lesson: ${current.lesson}`)] : [],
     isScenario(current.id) && !isSolved
       ? [
@@ -136,7 +136,7 @@ function listHeader(state: WatchState, list: ExerciseListState): string[] {
   return [`${colors.bold(title)} (${listedExercises(state, list).length})${search}`, ''];
 }
 
-function listRows(state: WatchState, list: ExerciseListState, columns: number, paint: Paint): string[] {
+function listRows(state: WatchState, list: ExerciseListState, columns: number, paint: TerminalStyle): string[] {
   const exercises = listedExercises(state, list);
   list.cursor = clamp(list.cursor, 0, exercises.length - 1);
   if (exercises.length === 0) return ['No exercises match.'];

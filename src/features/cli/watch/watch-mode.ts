@@ -1,8 +1,8 @@
 /** The interactive screen of `npm run watch`. Its behavior follows the watch mode of Rustlings. */
 import { statSync } from 'node:fs';
-import { filesOf, partsOf, type CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, dependenciesOf, type CatalogueExercise } from '../../../grading/cli/catalogue.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
-import { refusalInWords } from '../../../lib/node/fs-error.ts';
+import { describeFsError } from '../../../lib/node/fs-error.ts';
 import { loadHints } from '../revealed-hints.ts';
 import { isEdited, resetExercise } from '../reset-exercise.ts';
 import { openFullScreen } from './full-screen.ts';
@@ -48,7 +48,7 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
     draw();
     // A save can also change the verdict of an exercise that imports the saved one.
     const affected = [...verdicts.keys()].filter(
-      (id) => saved.includes(id) || partsOf(id, root).some((part) => saved.includes(part)),
+      (id) => saved.includes(id) || dependenciesOf(id, root).some((part) => saved.includes(part)),
     );
     for (const verdict of await options.grade(affected)) verdicts.set(verdict.exercise, verdict);
     state.isGrading = false;
@@ -65,7 +65,7 @@ function startingExercise(
   state: Pick<WatchState, 'exercises' | 'verdicts'>,
   root: string,
 ): CatalogueExercise {
-  const modifiedAt = ({ id }: CatalogueExercise) => statSync(filesOf(id, root).answer).mtimeMs;
+  const modifiedAt = ({ id }: CatalogueExercise) => statSync(exerciseFilePaths(id, root).answer).mtimeMs;
   const [latest = state.exercises[0]!] = state.exercises
     .filter(({ id }) => isEdited(id, root))
     .toSorted((a, b) => modifiedAt(b) - modifiedAt(a));
@@ -88,7 +88,7 @@ function createActions(state: WatchState, root: string): WatchActions {
         return;
       }
       state.help = currentHints(true);
-      state.notice = state.help.refusal;
+      state.notice = state.help.unavailableReason;
       // Hints are at the end of the details.
       if (state.help.hints?.length) state.scroll = Infinity;
     },
@@ -102,7 +102,7 @@ function createActions(state: WatchState, root: string): WatchActions {
             ? `Your previous code is saved as ${result.backup}`
             : `${id} ${result.kind === 'created' ? 'now' : 'already'} contains the starter code.`;
       } catch (error) {
-        const problem = refusalInWords(error);
+        const problem = describeFsError(error);
         if (problem === undefined) throw error;
         state.notice = `${problem} Your code wasn’t changed.`;
       }

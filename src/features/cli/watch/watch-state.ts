@@ -1,5 +1,5 @@
 import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
-import type { Help } from '../../../grading/cli/reporter.ts';
+import type { RevealedHints } from '../../../grading/cli/reporter.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 
 /** Everything that watch mode shows. It's updated in place, and the screen is redrawn after each change. */
@@ -12,7 +12,7 @@ export interface WatchState {
   readonly scope: string;
   current: CatalogueExercise;
   /** The hints revealed for the current exercise. */
-  help: Help;
+  help: RevealedHints;
   /** The index of the first visible line of the exercise's details. Rendering clamps it to the valid range. */
   scroll: number;
   /** How many lines of details or list rows fit on the screen. Rendering sets it. */

@@ -2,11 +2,11 @@ import {
   printScenario,
   runScenario,
   shrinkInSteps,
-  tellScript,
+  describeScript,
   describeShrunk,
   type RunViolation,
   type Scenario,
-  type Shrunk,
+  type ShrinkResult,
   type Steps,
   type System,
   type World,
@@ -50,7 +50,7 @@ export function* describeViolation(
  * shift when others are removed. A line that ran after all events of one millisecond then runs before those
  * of the next. Falls back to the original script if that changes the failure.
  */
-function* shrinkScenario(system: System, scenario: Scenario, { of }: RunViolation): Steps<Shrunk | null> {
+function* shrinkScenario(system: System, scenario: Scenario, { of }: RunViolation): Steps<ShrinkResult | null> {
   const script = scenario.script.map(({ at, event, do: action }) =>
     event === undefined ? { at, do: action } : { at: at + 1, do: action },
   );
@@ -65,7 +65,7 @@ function* shrinkScenario(system: System, scenario: Scenario, { of }: RunViolatio
  */
 export function describeLivenessFailure(world: World, sentence: string, rerunHint: string): string {
   const scenario = scenarioOf(world);
-  const lines = tellScript(scenario.script);
+  const lines = describeScript(scenario.script);
   const omitted = lines.length - maxLinesShown;
   return [
     `With seed ${scenario.seed}: ${sentence}`,

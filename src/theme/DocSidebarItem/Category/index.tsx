@@ -1,7 +1,7 @@
 import Category from '@theme-original/DocSidebarItem/Category';
 import type { Props } from '@theme/DocSidebarItem/Category';
 import { useMap } from '../../../components/progress/useMap.ts';
-import { countSolved, solvedInWords } from '../../../features/course/progress-overview.ts';
+import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
 
 /** A chapter in the sidebar, with the number of its exercises that are solved. */
 export default function DocSidebarItemCategory(props: Props) {
@@ -11,7 +11,7 @@ export default function DocSidebarItemCategory(props: Props) {
   const solved = countSolved(exercises);
   const count = {
     ...(solved > 0 && { 'data-solved': `${solved} of ${exercises.length}` }),
-    title: solvedInWords(exercises),
+    title: describeSolvedCount(exercises),
   };
   return <Category {...props} {...count} />;
 }

@@ -1,7 +1,7 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
 import { useMap } from '../../../components/progress/useMap.ts';
-import { standingInWords, together } from '../../../features/course/progress-overview.ts';
+import { describeStatus, combinedStatus } from '../../../features/course/progress-overview.ts';
 
 /**
  * A lesson in the sidebar, with a mark for its exercises. Space for the mark is reserved from the first
@@ -11,11 +11,11 @@ export default function DocSidebarItemLink(props: Props) {
   const exercises = useMap()
     .flatMap((chapter) => chapter.exercises)
     .filter(({ lesson }) => props.item.href.endsWith(lesson));
-  const standing = together(exercises);
+  const status = combinedStatus(exercises);
   const mark = exercises.length > 0 && {
-    'data-standing': standing.kind,
+    'data-standing': status.kind,
     // This is the link's description, so that its name remains the lesson's title.
-    title: `${exercises.length === 1 ? 'Exercise' : 'Exercises'}: ${standingInWords(standing)}`,
+    title: `${exercises.length === 1 ? 'Exercise' : 'Exercises'}: ${describeStatus(status)}`,
   };
   return <Link {...props} {...mark} />;
 }

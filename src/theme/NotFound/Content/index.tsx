@@ -2,7 +2,7 @@ import Link from '@docusaurus/Link';
 import { Redirect, useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import type { Props } from '@theme/NotFound/Content';
-import { redirects } from '../../../features/course/renamed.ts';
+import { redirects } from '../../../features/course/renamed-lessons.ts';
 import styles from './styles.module.css';
 
 export default function NotFound({ className }: Props) {
