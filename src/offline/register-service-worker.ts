@@ -1,6 +1,6 @@
 import siteConfig from '@generated/docusaurus.config';
 import { offerReload } from '../features/bootstrap/reload-notice.ts';
-import { cachePrefix, skipWaitingMessage } from './cache-version.ts';
+import { cachePrefix, skipWaitingMessage } from './cache-manifest.ts';
 
 const scriptUrl = `${siteConfig.baseUrl}sw.js`;
 const hourMs = 3_600_000;
@@ -48,7 +48,8 @@ export async function registerServiceWorker(workers: ServiceWorkerContainer) {
   document.addEventListener('visibilitychange', checkForUpdate);
 }
 
-const notifyOfUpdate = (reload?: () => void) => offerReload('A new version of the course is available.', reload);
+const notifyOfUpdate = (reload?: () => void) =>
+  offerReload('A new version of the course is available.', reload);
 
 /**
  * Removes the worker and its caches if the host no longer serves the worker's script, such as when another

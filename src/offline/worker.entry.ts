@@ -2,7 +2,7 @@ import { clientsClaim, setCacheNameDetails } from 'workbox-core';
 import { matchPrecache, precacheAndRoute } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { CacheFirst } from 'workbox-strategies';
-import { cachePrefix, skipWaitingMessage, type CacheManifest } from './cache-version.ts';
+import { cachePrefix, skipWaitingMessage, type CacheManifest } from './cache-manifest.ts';
 
 /**
  * The service worker. It caches one complete build of the site and serves requests from it. A new build
@@ -47,7 +47,8 @@ addEventListener('message', ({ data }) => {
 addEventListener('activate', (event) => {
   const deleteStaleEntries = async () => {
     const cache = await caches.open(runtimeCache.name);
-    for (const request of await cache.keys()) if (!runtimeCache.urls.has(request.url)) await cache.delete(request);
+    for (const request of await cache.keys())
+      if (!runtimeCache.urls.has(request.url)) await cache.delete(request);
   };
   (event as Event & { waitUntil(promise: Promise<unknown>): void }).waitUntil(deleteStaleEntries());
 });

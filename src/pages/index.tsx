@@ -9,9 +9,9 @@ import { InteractiveIntro } from '../components/home/InteractiveIntro.tsx';
 import { LiveDiagram } from '../components/lessons/LiveDiagram.tsx';
 import { LiveExample } from '../components/lessons/LiveExample/LiveExample.tsx';
 import { ButtonLink } from '../components/ui/ButtonLink.tsx';
-import { FiveCards } from '../components/progress/FiveCards.tsx';
-import { GoOn } from '../components/progress/ContinueLink.tsx';
-import { useMap, useNextStep } from '../components/progress/useMap.ts';
+import { ReviewReminder } from '../components/progress/ReviewReminder.tsx';
+import { ContinueLink } from '../components/progress/ContinueLink.tsx';
+import { useCourseOverview, useNextStep } from '../components/progress/useCourseOverview.ts';
 import type { CourseHours } from '../features/course/catalogue.ts';
 import { corePath } from '../features/course/core-page.ts';
 import type { NextStep } from '../features/course/progress-overview.ts';
@@ -21,7 +21,7 @@ const hours = data as CourseHours;
 
 export default function Home() {
   const { siteConfig } = useDocusaurusContext();
-  const chapters = useMap();
+  const chapters = useCourseOverview();
   const step = useNextStep(chapters);
   return (
     <Layout
@@ -31,7 +31,7 @@ export default function Home() {
       <main className={styles.page}>
         <div className={styles.top}>
           <Resume step={step} />
-          <FiveCards map={chapters} />
+          <ReviewReminder map={chapters} />
         </div>
         <InteractiveIntro />
         <section className={styles.core}>
@@ -96,6 +96,6 @@ function Resume({ step }: { readonly step: NextStep }) {
     case 'done':
       return <Link to="/progress/">You’ve solved every exercise in the course.</Link>;
     default:
-      return <GoOn step={step} />;
+      return <ContinueLink step={step} />;
   }
 }

@@ -2,21 +2,21 @@ import { Suspense, useEffect, useState } from 'react';
 import ErrorBoundary from '@docusaurus/ErrorBoundary';
 import Link from '@docusaurus/Link';
 import Layout from '@theme/Layout';
-import { Chapter } from '../components/progress/Chapter.tsx';
-import { Dots } from '../components/progress/Dots.tsx';
-import { late } from '../components/ui/lazy.ts';
-import { ForTeam } from '../components/progress/ForTeam.tsx';
-import { GoOn } from '../components/progress/ContinueLink.tsx';
-import { Transfer } from '../components/progress/Transfer.tsx';
-import { useMap, useNextStep } from '../components/progress/useMap.ts';
+import { ChapterExerciseList } from '../components/progress/ChapterExerciseList.tsx';
+import { ProgressDots } from '../components/progress/ProgressDots.tsx';
+import { lazyComponent } from '../components/ui/lazyComponent.ts';
+import { TeamFileExport } from '../components/progress/TeamFileExport.tsx';
+import { ContinueLink } from '../components/progress/ContinueLink.tsx';
+import { ProgressTransfer } from '../components/progress/ProgressTransfer.tsx';
+import { useCourseOverview, useNextStep } from '../components/progress/useCourseOverview.ts';
 import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
 import styles from '../components/progress/Progress.module.css';
 
 /** Loaded lazily, because it imports the review scheduler. */
-const Ideas = late(() =>
-  import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/Ideas.tsx').then(
-    ({ Ideas }) => Ideas,
+const ReviewResults = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/ReviewResults.tsx').then(
+    ({ ReviewResults }) => ReviewResults,
   ),
 );
 
@@ -35,8 +35,8 @@ export default function Progress() {
         <ErrorBoundary fallback={errorFallback}>
           <Overview />
         </ErrorBoundary>
-        <Transfer />
-        <ForTeam />
+        <ProgressTransfer />
+        <TeamFileExport />
       </main>
     </Layout>
   );
@@ -49,7 +49,7 @@ const errorFallback = ({ error }: { readonly error: Error }) => (
 );
 
 function Overview() {
-  const chapters = useMap();
+  const chapters = useCourseOverview();
   const step = useNextStep(chapters);
   const exercises = chapters.flatMap((chapter) => chapter.exercises);
   const now = useNow();
@@ -66,7 +66,7 @@ function Overview() {
             You’ve solved every exercise in the course. <Link to="/">Back to the home page</Link>
           </p>
         ) : (
-          <GoOn step={step} />
+          <ContinueLink step={step} />
         )}
       </div>
       <noscript>
@@ -75,14 +75,16 @@ function Overview() {
           this page only lists the exercises.
         </p>
       </noscript>
-      <Dots map={chapters} />
+      <ProgressDots map={chapters} />
       <ErrorBoundary fallback={errorFallback}>
-        <Suspense fallback={null}>{countSolved(exercises) > 0 && <Ideas exercises={exercises} />}</Suspense>
+        <Suspense fallback={null}>
+          {countSolved(exercises) > 0 && <ReviewResults exercises={exercises} />}
+        </Suspense>
       </ErrorBoundary>
       <details className={styles.names}>
         <summary>All exercises by name</summary>
         {chapters.map((chapter) => (
-          <Chapter key={chapter.id} chapter={chapter} now={now} />
+          <ChapterExerciseList key={chapter.id} chapter={chapter} now={now} />
         ))}
       </details>
     </>

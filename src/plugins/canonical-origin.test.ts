@@ -30,7 +30,7 @@ const send = (method: string, path: string, headers: Record<string, string>, bod
       .end(body);
   });
 
-it('leads only a browser away, and only from a number', async () => {
+it('redirects only browsers, and only from a loopback IP address', async () => {
   const open = (host: string, headers = {}) => send('GET', '/lab/', { host: `${host}:${port}`, ...headers });
   const navigates = { 'sec-fetch-dest': 'document' };
   for (const host of ['127.0.0.1', '[::1]']) {
@@ -41,7 +41,7 @@ it('leads only a browser away, and only from a number', async () => {
   expect((await open('workspace.example', navigates)).body).toBe('the site');
 });
 
-it('takes work only from the same server, and as data', async () => {
+it('accepts a migration only from the same server, and escapes it', async () => {
   const migrateFrom = (origin: string | undefined, host = `localhost:${port}`) =>
     send(
       'POST',
@@ -66,11 +66,15 @@ it('takes work only from the same server, and as data', async () => {
 
 it('rejects a body that is too large, before reading it', async () => {
   const headers = { host: `localhost:${port}`, origin: `http://127.0.0.1:${port}`, connection: 'close' };
-  expect((await send('POST', migrationPath, { ...headers, 'content-length': '4000000000' })).status).toBe(413);
-  expect((await send('POST', migrationPath, { ...headers, 'transfer-encoding': 'chunked' })).status).toBe(413);
+  expect((await send('POST', migrationPath, { ...headers, 'content-length': '4000000000' })).status).toBe(
+    413,
+  );
+  expect((await send('POST', migrationPath, { ...headers, 'transfer-encoding': 'chunked' })).status).toBe(
+    413,
+  );
 });
 
-it('brings all work along, and the work at localhost stays', () => {
+it('migrates all work, and keeps the work already at localhost', () => {
   const subject = 'exercise:c/e';
   const open = (storage = memoryStorage()) => {
     const journal = createVersionedStore(storage);
@@ -99,7 +103,7 @@ it('brings all work along, and the work at localhost stays', () => {
   });
 });
 
-it('brings nothing from a browser in which nobody has worked', () => {
+it('migrates nothing if no work is stored', () => {
   const storage = memoryStorage();
   createProgress(createVersionedStore(storage)).saveSetting('x', true);
   expect([itemsToMigrate(storage), itemsToMigrate(undefined)]).toEqual([undefined, undefined]);

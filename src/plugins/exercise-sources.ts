@@ -28,7 +28,7 @@ import type { HuntBug, SuspectLine, ExerciseFiles } from '../features/exercise/l
 import type { ExerciseCardSource, ExerciseSource, PageLink } from '../features/exercise/page-data.ts';
 import { testsByRequirement } from '../features/course/task.ts';
 import { minutesOfExercise } from './reading-time.ts';
-import { readAlternativeSolutions } from './other-answers.ts';
+import { readAlternativeSolutions } from './alternative-solutions.ts';
 import { extractMarkedLines } from './marked-lines.ts';
 
 /** Reads the data for an exercise's card in a lesson. */

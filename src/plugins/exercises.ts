@@ -25,7 +25,9 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
         actions.addRoute({
           path: baseUrl + exercisePath(id).slice(1),
           component: '@site/src/components/exercise/ExercisePage.tsx',
-          modules: { exercise: await actions.createData(`${fileNameOf(id)}.page.json`, JSON.stringify(exercise)) },
+          modules: {
+            exercise: await actions.createData(`${fileNameOf(id)}.page.json`, JSON.stringify(exercise)),
+          },
           exact: true,
         });
       }

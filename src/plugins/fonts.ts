@@ -103,7 +103,9 @@ export default function fontsPlugin({ baseUrl }: LoadContext): Plugin {
       crossorigin: 'anonymous',
     },
   });
-  const files = (Object.keys(subsets) as Subset[]).flatMap((part) => fonts.map((font) => [font, part] as const));
+  const files = (Object.keys(subsets) as Subset[]).flatMap((part) =>
+    fonts.map((font) => [font, part] as const),
+  );
   const headTags: HtmlTags = [
     ...fonts.filter(({ style }) => style === 'normal').map(preload),
     { tagName: 'style', innerHTML: files.map(([font, part]) => fontFaceRule(font, part)).join('') },

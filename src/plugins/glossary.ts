@@ -23,7 +23,10 @@ export function createTermFinder(terms: readonly Term[]): (text: string) => Term
   );
   const longestFirst = [...termsBySpelling.keys()].sort((a, b) => b.length - a.length);
   // A term can span a line break.
-  const pattern = new RegExp(`(?<![\\w-])(?:${longestFirst.join('|').replaceAll(' ', '\\s+')})(?![\\w-])`, 'gi');
+  const pattern = new RegExp(
+    `(?<![\\w-])(?:${longestFirst.join('|').replaceAll(' ', '\\s+')})(?![\\w-])`,
+    'gi',
+  );
   return (text) =>
     [...text.matchAll(pattern)].map(({ 0: word, index }) => ({
       term: termsBySpelling.get(word.toLowerCase().replace(/\s+/g, ' '))!,

@@ -9,7 +9,7 @@ import { readLessons } from './durations.ts';
 /** Builds the incident drill as one self-contained HTML file, which works without a server. */
 export async function buildStandaloneDrill(): Promise<string> {
   const worker = await bundle('src/features/incident-night/worker.entry.ts');
-  const page = await bundle('src/components/incident-night/one-file.entry.tsx', {
+  const page = await bundle('src/components/incident-night/standalone.entry.tsx', {
     WORKER: JSON.stringify(worker.js),
     LESSONS: JSON.stringify(readLessons()),
   });

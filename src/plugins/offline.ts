@@ -4,11 +4,11 @@ import { fileURLToPath } from 'node:url';
 import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { filesUnder } from '../grading/cli/catalogue.ts';
-import type { CacheManifest } from '../offline/cache-version.ts';
+import type { CacheManifest } from '../offline/cache-manifest.ts';
 import { redirects } from '../features/course/renamed-lessons.ts';
 import { searchIndex } from '../features/course/search.ts';
 import { isDevServer, generateOnRequest } from './lazy-assets.ts';
-import { writeSearchIndex } from './search.ts';
+import { writeSearchIndex } from './search-index.ts';
 import { staticFolder } from './static-folder.ts';
 
 const source = (file: string) => fileURLToPath(new URL(`../offline/${file}`, import.meta.url));

@@ -1,14 +1,20 @@
 import { dirname } from 'node:path';
 import { isScenario } from '../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { exerciseIds, lessonFiles, readExerciseMetadata, readStub, readStubSource } from '../grading/cli/catalogue.ts';
+import {
+  exerciseIds,
+  lessonFiles,
+  readExerciseMetadata,
+  readStub,
+  readStubSource,
+} from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue.ts';
 import { coreExercises, coreLessons } from '../features/course/core-module.ts';
 import { corePath } from '../features/course/core-page.ts';
 import { shownLines } from '../features/course/example-folding.ts';
-import { toPlainLesson } from './plain-lessons.ts';
+import { toPlainLesson } from './plain-text-lessons.ts';
 
 interface Work {
   readonly words?: number;

@@ -12,7 +12,13 @@ interface MdxFile {
   fail(message: string, node: Node): never;
 }
 
-const figureTags: readonly unknown[] = ['Architectures', 'ScenarioFigure', 'Figure', 'LiveExample', 'LogGrid'];
+const figureTags: readonly unknown[] = [
+  'Architectures',
+  'ScenarioFigure',
+  'Figure',
+  'LiveExample',
+  'LogGrid',
+];
 /** These components hide only part of themselves: the output, or the rest of the run. */
 const selfHidingTags: readonly unknown[] = ['LiveExample', 'ScenarioFigure'];
 const taskTags: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo'];

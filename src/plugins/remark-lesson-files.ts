@@ -97,7 +97,8 @@ export default function remarkLessonFiles() {
       }
       if (element.name === 'Lessons') setSource(minutesOfChapter(lessonPath(page).slice(1)));
     });
-    if (term) (tree as Parent).children.unshift(lessonByline(numberOf(page), minutesOfLesson(page), exerciseMinutes));
+    if (term)
+      (tree as Parent).children.unshift(lessonByline(numberOf(page), minutesOfLesson(page), exerciseMinutes));
     if (task) file.fail(`task: no live example shows ${task.file}.`, tree);
   };
 }
@@ -129,9 +130,7 @@ function readScenarioText(name: string, fail: (message: string) => never): strin
   if (hunt) return faultFreeScenario(hunt);
   const path = scenarioPath(name);
   if (path === undefined)
-    return fail(
-      `There is no scenario "${name}": no ${name}.scenario is in ${scenarioFolders.join(' or ')}.`,
-    );
+    return fail(`There is no scenario "${name}": no ${name}.scenario is in ${scenarioFolders.join(' or ')}.`);
   const text = readText(`${root}/${path}`);
   try {
     runText(text);

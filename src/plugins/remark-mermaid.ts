@@ -2,7 +2,7 @@ import { dirname, relative } from 'node:path';
 import type { Code, Parent } from 'mdast';
 import { visit } from 'unist-util-visit';
 import { root } from '../lib/node/repo-root.ts';
-import { hashMermaidSource, parseFenceAttributes, readRenderedSvg, slug } from './diagrams.ts';
+import { hashMermaidSource, parseFenceAttributes, readRenderedSvg, slug } from './mermaid-diagrams.ts';
 
 /**
  * Replaces each Mermaid code block with the SVG from `npm run maintain -- diagrams`, so that no page loads

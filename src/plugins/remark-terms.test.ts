@@ -91,7 +91,7 @@ it.each([
   expect(all).toMatch(/Here is a \[quorum\]\.$/);
 });
 
-it('marks what stands in lists, quotations and corrections', async () => {
+it('marks terms in lists, quotations and corrections', async () => {
   expect(await read('- a quorum\n\n> a tick')).toBe('a [quorum]a [tick]');
   expect(await read('<Correction claim="No quorum.">\n\nA quorum.\n\n</Correction>')).toBe('A [quorum].');
 });
@@ -108,7 +108,7 @@ it('gives the meaning and a link to the lesson that teaches the term', async () 
   expect((children[3]!.children[0] as Element).value).toBe('On voting');
 });
 
-it('marks a dozen at most, those that were taught the longest time ago', async () => {
+it('marks at most 12 terms, preferring those taught earliest', async () => {
   const letters = [...'abcdefghijklmnop'];
   const many = letters.map((letter, index) => ({
     term: `term-${letter}`,
@@ -120,6 +120,8 @@ it('marks a dozen at most, those that were taught the longest time ago', async (
     lessons,
   });
   expect(read).toBe(
-    letters.map((letter, index) => (index >= 2 && index < 14 ? `[term-${letter}]` : `term-${letter}`)).join(' '),
+    letters
+      .map((letter, index) => (index >= 2 && index < 14 ? `[term-${letter}]` : `term-${letter}`))
+      .join(' '),
   );
 });

@@ -107,7 +107,11 @@ export default function sandboxBundlesPlugin(): Plugin<Awaited<ReturnType<typeof
     injectHtmlTags: ({ content }) => ({
       postBodyTags: [
         { tagName: 'script', innerHTML: content.all },
-        { tagName: 'script', attributes: { [omitInLessonsAttribute]: true }, innerHTML: content.exceptLessons },
+        {
+          tagName: 'script',
+          attributes: { [omitInLessonsAttribute]: true },
+          innerHTML: content.exceptLessons,
+        },
       ],
     }),
     async contentLoaded({ actions }) {

@@ -3,11 +3,13 @@ import { exerciseIds, readExerciseMetadata } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import type { CourseData } from '../features/team/meeting-plan.ts';
 import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
-import { readQuestions } from './questions.ts';
+import { readQuestions } from './prediction-questions.ts';
 
 const readCourse = async (): Promise<CourseData> => ({
   questions: await readQuestions(),
-  tests: Object.fromEntries(exerciseIds(root).map((id) => [id, Object.keys(readExerciseMetadata(id, root).hints)])),
+  tests: Object.fromEntries(
+    exerciseIds(root).map((id) => [id, Object.keys(readExerciseMetadata(id, root).hints)]),
+  ),
 });
 
 /** The questions and tests of the whole course, which only `/team/` loads. */

@@ -55,7 +55,7 @@ const stubbedFunction = 'getCompletionEntryCodeActionsAndSourceDisplay';
  */
 const undefinedVariable = 'sys';
 
-const isLeftOut = (name: string | undefined) =>
+const isStubbed = (name: string | undefined) =>
   name !== undefined && (name === undefinedVariable || name === stubbedFunction || unused.has(name));
 
 function withoutWrapper(source: string): string {
@@ -93,15 +93,15 @@ const messages = 'Diagnostics';
 function readPieces(text: string): Pieces {
   const program = parse(text, { ecmaVersion: 'latest', sourceType: 'module' });
   const all = (program.body as unknown as AnyNode[]).flatMap(piecesOf);
-  const making = new Map<string, Piece[]>();
+  const byName = new Map<string, Piece[]>();
   for (const piece of all) {
-    if (piece.name !== undefined) making.set(piece.name, [...(making.get(piece.name) ?? []), piece]);
+    if (piece.name !== undefined) byName.set(piece.name, [...(byName.get(piece.name) ?? []), piece]);
   }
   return {
     all,
-    byName: making,
+    byName,
     exported(name) {
-      const getter = tableOf(making, 'typescript_exports')?.get(name)?.value as AnyNode | undefined;
+      const getter = tableOf(byName, 'typescript_exports')?.get(name)?.value as AnyNode | undefined;
       const inside = nameOf(getter?.body);
       if (inside === undefined) throw structureError(`it does not export ${name}`);
       return inside;
@@ -140,8 +140,8 @@ function entries(object: unknown): Map<string, AnyNode> {
   return new Map(properties.map((entry) => [nameOf(entry.key)!, entry]));
 }
 
-const tableOf = (making: Pieces['byName'], name: string) =>
-  making.get(name)?.find(({ table }) => table)?.table;
+const tableOf = (byName: Pieces['byName'], name: string) =>
+  byName.get(name)?.find(({ table }) => table)?.table;
 
 /**
  * `((Debug2) => …)(Debug || (Debug = {}))` initializes Debug, and `_Version.zero = …` initializes _Version.
@@ -161,7 +161,7 @@ interface Reachability {
   readonly renamed: ReadonlyMap<AnyNode, string>;
 }
 
-function findReachable({ all, byName: making }: Pieces, wanted: readonly string[]): Reachability {
+function findReachable({ all, byName }: Pieces, wanted: readonly string[]): Reachability {
   const kept = new Map<Piece, Set<string>>();
   const renamed = new Map<AnyNode, string>();
   const short = new Map<string, string>();
@@ -169,17 +169,17 @@ function findReachable({ all, byName: making }: Pieces, wanted: readonly string[
   const keep = (piece: Piece) => {
     if (kept.has(piece)) return;
     kept.set(piece, new Set());
-    if (!piece.table && !isLeftOut(piece.name)) worklist.push(piece.node);
+    if (!piece.table && !isStubbed(piece.name)) worklist.push(piece.node);
   };
   const use = (name: string) => {
-    if (tableOf(making, name)) throw structureError(`${name} is used as a whole`);
-    making.get(name)?.forEach(keep);
+    if (tableOf(byName, name)) throw structureError(`${name} is used as a whole`);
+    byName.get(name)?.forEach(keep);
   };
   const useEntry = (name: string, entry: string) => {
-    for (const piece of making.get(name)!) {
+    for (const piece of byName.get(name)!) {
       keep(piece);
       const node = piece.table?.get(entry);
-      if (!node || kept.get(piece)!.has(entry) || isLeftOut(name)) continue;
+      if (!node || kept.get(piece)!.has(entry) || isStubbed(name)) continue;
       kept.get(piece)!.add(entry);
       worklist.push(node.value as AnyNode);
       if (name === messages) rename(node.key as AnyNode, entry);
@@ -198,7 +198,7 @@ function findReachable({ all, byName: making }: Pieces, wanted: readonly string[
 
   function visit(node: AnyNode): void {
     const object = node.type === 'MemberExpression' && !node.computed ? nameOf(node.object) : undefined;
-    if (object !== undefined && tableOf(making, object)) {
+    if (object !== undefined && tableOf(byName, object)) {
       const property = node.property as AnyNode;
       if (object === messages) rename(property, nameOf(property)!);
       return useEntry(object, nameOf(property)!);
@@ -240,7 +240,7 @@ function print({ node, name, table }: Piece, used: ReadonlySet<string>, printNod
       ? `var ${name} = {\n${lines.map((each) => message(each, printNode)).join(',\n')}\n};`
       : `__export(${name}, {\n${lines.map(printNode).join(',\n')}\n});`;
   }
-  if (isLeftOut(name)) return node.type === 'ExpressionStatement' ? '' : stubFor(name!);
+  if (isStubbed(name)) return node.type === 'ExpressionStatement' ? '' : stubFor(name!);
   return node.type === 'VariableDeclarator' ? `var ${printNode(node)};` : printNode(node);
 }
 

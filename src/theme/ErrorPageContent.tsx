@@ -1,10 +1,10 @@
 import { Suspense, type ComponentProps } from 'react';
 import Original from '@theme-original/ErrorPageContent';
-import { late } from '../components/ui/lazy.ts';
+import { lazyComponent } from '../components/ui/lazyComponent.ts';
 
-const Rescue = late(() =>
-  import(/* webpackChunkName: "lockstep-rescue" */ '../components/progress/History/Rescue.tsx').then(
-    ({ Rescue }) => Rescue,
+const CrashExport = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-rescue" */ '../components/progress/History/CrashExport.tsx').then(
+    ({ CrashExport }) => CrashExport,
   ),
 );
 
@@ -14,7 +14,7 @@ export default function ErrorPageContent(props: ComponentProps<typeof Original>)
     <>
       <Original {...props} />
       <Suspense fallback={null}>
-        <Rescue />
+        <CrashExport />
       </Suspense>
     </>
   );

@@ -32,7 +32,7 @@ async function warmUp(id: string): Promise<void> {
     window.docusaurus.preload(siteConfig.baseUrl + exercisePath(id).slice(1)),
     import('../components/editor/Editor.tsx'),
     import('../components/editor/code/PrintedCode.tsx'),
-    import('../components/editor/types.ts'),
+    import('../components/editor/typescriptSupport.ts'),
     import('../components/exercise/CallPlayground.tsx'),
     import('../components/exercise/FileSyncStatus.tsx'),
     import('../features/progress/draft.ts'),

@@ -31,7 +31,9 @@ export function installChunkLoadRecovery(): void {
     isChecking = false;
     if (isOutdated)
       offerReload('A new version of the course is available. Reload the page to continue.', () => {
-        saveTypedText(placeholders.map((code) => (typed.has(code) && code.isConnected ? code.innerHTML : '')));
+        saveTypedText(
+          placeholders.map((code) => (typed.has(code) && code.isConnected ? code.innerHTML : '')),
+        );
         location.reload();
       });
     else if (isScript) offerReload('Part of this page failed to load. Check your connection, then reload.');

@@ -1,5 +1,5 @@
 import { onFirstInteraction } from './first-interaction.ts';
-import { suspendTranslationForHydration } from './translation.ts';
+import { suspendTranslationForHydration } from './translation-before-hydration.ts';
 
 /**
  * Starts the Docusaurus and React bundles, which src/plugins/page-template.ts emits as links instead of

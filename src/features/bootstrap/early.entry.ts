@@ -1,4 +1,4 @@
-import { recordEarlyPresses } from './first-press.ts';
+import { recordEarlyPresses } from './replay-early-press.ts';
 import { corePath, coreSetting } from '../course/core-page.ts';
 import { storeKeyPrefix } from '../progress/versioned-store.ts';
 import { installChunkLoadRecovery } from './chunk-load-recovery.ts';

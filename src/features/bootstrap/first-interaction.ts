@@ -22,7 +22,8 @@ export function watchForFirstInteraction(): void {
   if (location.hash !== '' || wasReloaded()) return markInteracted();
   // On a phone, the first drag in a static scene would be lost. Hydrate while the reader is still on the
   // introduction.
-  if (document.querySelector('[data-scene]')) addEventListener('load', () => setTimeout(markInteracted, sceneHydrationDelayMs));
+  if (document.querySelector('[data-scene]'))
+    addEventListener('load', () => setTimeout(markInteracted, sceneHydrationDelayMs));
   // Without `capture`, which would also catch the sidebar scrolling itself to the current lesson.
   for (const type of interactionEvents) addEventListener(type, markInteracted, { passive: true });
 }

@@ -6,7 +6,7 @@
  * each translated element and put them back right before React changes any of them. The translator sees new text and
  * translates it again. Components need no precautions.
  *
- * For a translation before hydration, see translation.ts.
+ * For a translation before hydration, see translation-before-hydration.ts.
  */
 export function survivePageTranslation(): void {
   const { appendChild, insertBefore, removeChild } = Node.prototype;

@@ -78,7 +78,12 @@ interface TestResponse {
 
 const pathOf = (exercise: string) => `/base/__lockstep/exercises/${exercise}`;
 
-function send({ method = 'GET', path = pathOf(id), headers = {}, body }: TestRequest = {}): Promise<TestResponse> {
+function send({
+  method = 'GET',
+  path = pathOf(id),
+  headers = {},
+  body,
+}: TestRequest = {}): Promise<TestResponse> {
   const sent = {
     'x-lockstep-token': token,
     'sec-fetch-site': 'same-origin',
@@ -153,7 +158,7 @@ describe('the page', () => {
     expect(onDisk()).toBe(['one\n', 'two\n', 'three\n'][responses.findIndex(({ status }) => status === 200)]);
   });
 
-  it('reads and writes the answer to a hunt, which is a scenario', async () => {
+  it('reads and writes the solution to a hunt, which is a scenario', async () => {
     const path = pathOf('hunts/ferry');
     expect((await put('crash n1\n', undefined, { path })).status).toBe(200);
     expect((await send({ path })).body.code).toBe('crash n1\n');
@@ -201,7 +206,7 @@ describe('the pages of the dev server', () => {
   const open = (host: string, headers: TestRequest['headers'] = {}) =>
     send({ path: '/base/', headers: { host, 'sec-fetch-site': undefined, ...headers } });
 
-  it('are not for a site that points its name at this machine', async () => {
+  it('are not served to a rebound host name', async () => {
     for (const host of [
       'evil.example:3000',
       '127.0.0.1.nip.io',
@@ -213,7 +218,7 @@ describe('the pages of the dev server', () => {
     }
   });
 
-  it('are for this machine, a number in the network, and a remote workspace behind https', async () => {
+  it('are served to localhost, IP addresses, and a remote workspace behind https', async () => {
     for (const host of [
       'localhost:3000',
       'lockstep.localhost',
@@ -226,7 +231,7 @@ describe('the pages of the dev server', () => {
   });
 });
 
-describe('these requests are refused:', () => {
+describe('these requests are rejected:', () => {
   const attempts: [string, TestRequest, number, RegExp][] = [
     ['a missing token', { headers: { 'x-lockstep-token': undefined } }, 401, /Reload the page/],
     [
@@ -260,36 +265,36 @@ describe('these requests are refused:', () => {
       403,
       /Only pages served by this dev server/,
     ],
-    ['a name that points here', { headers: { host: 'evil.example' } }, 403, /"evil.example"/],
+    ['a rebound host name', { headers: { host: 'evil.example' } }, 403, /"evil.example"/],
     [
-      'a name that begins well',
+      'a host name that starts with localhost',
       { headers: { host: 'localhost.evil.example' } },
       403,
       /not served for the host name/,
     ],
     [
-      'a number that begins well',
+      'a host name that starts with a loopback address',
       { headers: { host: '127.0.0.1.evil.example:80' } },
       403,
       /not served for the host name/,
     ],
     ['an unknown exercise', { path: pathOf('state-machines/paxos') }, 404, /no such exercise/],
     ['no exercise', { path: pathOf('') }, 404, /no such exercise/],
-    ['a path that climbs', { path: pathOf('../secret') }, 404, /no such exercise/],
+    ['path traversal', { path: pathOf('../secret') }, 404, /no such exercise/],
     [
-      'a path that climbs out of a known one',
+      'path traversal from a known exercise',
       { path: pathOf(`${id}/../../../secret`) },
       404,
       /no such exercise/,
     ],
-    ['an encoded climb', { path: pathOf('%2e%2e%2fsecret') }, 404, /no such exercise/],
-    ['a twice encoded climb', { path: pathOf('%252e%252e%252fsecret') }, 404, /no such exercise/],
+    ['encoded path traversal', { path: pathOf('%2e%2e%2fsecret') }, 404, /no such exercise/],
+    ['double-encoded path traversal', { path: pathOf('%252e%252e%252fsecret') }, 404, /no such exercise/],
     ['a backslash', { path: pathOf('..\\secret') }, 404, /no such exercise/],
     ['an encoded letter', { path: pathOf('state-machines/bank%2daccount') }, 404, /no such exercise/],
     ['a null byte', { path: pathOf(`${id}%00`) }, 404, /no such exercise/],
     ['an absolute path', { path: pathOf('/etc/passwd') }, 404, /no such exercise/],
     ['a query', { path: `${pathOf(id)}?x` }, 404, /no such exercise/],
-    ['a name of its own', { path: '/base/__lockstep/' }, 404, /no such exercise/],
+    ['the bare prefix', { path: '/base/__lockstep/' }, 404, /no such exercise/],
   ];
   it.each(attempts)('%s, to read', (_name, outgoing, status, message) =>
     expectRejection(send(outgoing), status, message),
@@ -298,7 +303,7 @@ describe('these requests are refused:', () => {
     expectRejection(put('stolen\n', stub, outgoing), status, message),
   );
 
-  it('a file that is no report of a lab', async () => {
+  it('a file that is not a lab report', async () => {
     mkdirSync(`${home}/labs`);
     writeFileSync(`${home}/secret.json`, '"secret"');
     for (const name of ['../secret', '..%2fsecret', 'secret.json', '/'])
@@ -332,13 +337,16 @@ describe('these requests are refused:', () => {
     },
   );
 
-  it.each(['127.0.0.1', '127.8.8.8', '::1', '::ffff:127.0.0.1'])('an unknown address %s', async (address) => {
-    remoteAddress = address;
-    expect((await send()).status).toBe(200);
-  });
+  it.each(['127.0.0.1', '127.8.8.8', '::1', '::ffff:127.0.0.1'])(
+    'but not the loopback address %s',
+    async (address) => {
+      remoteAddress = address;
+      expect((await send()).status).toBe(200);
+    },
+  );
 
   it.each(['localhost', 'LOCALHOST:3000', '127.0.0.1:8080', '[::1]:3000'])(
-    'a missing page at %s',
+    'but not the loopback host %s',
     async (host) => {
       const headers = { host, origin: `http://${host}` };
       expect((await put('mine\n', stub, { headers })).status).toBe(200);
@@ -399,7 +407,7 @@ describe('these requests are refused:', () => {
     expectRejection(put('x', undefined), 409, /has changed on disk/));
 });
 
-describe('these files are refused:', () => {
+describe('these files are rejected:', () => {
   /** The secret is neither revealed nor changed, by reading or by writing. */
   async function expectFileRejected(status: number, message: RegExp) {
     for (const response of [await send(), await put('stolen\n', 'missing')]) {

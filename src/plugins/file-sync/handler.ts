@@ -10,7 +10,7 @@ import {
   type LabRun,
   type FileWriteRequest,
 } from '../../features/progress/file-sync-client.ts';
-import { watchFiles } from './changes.ts';
+import { watchFiles } from './watch-files.ts';
 import { createExerciseFileStore, maxFileBytes, fileTooLargeError } from './files.ts';
 import { authorize, rejectDnsRebinding } from './authorize.ts';
 import { HttpError } from './http-error.ts';
@@ -32,7 +32,7 @@ export interface FileSyncHandlerOptions {
  *
  * - `GET …/__lockstep/exercises/<id>`: `{ code }`, without `code` if the file is missing
  * - `PUT …/__lockstep/exercises/<id>`: takes a `FileWriteRequest`; 409 if the file has changed since the page
- * read it
+ *   read it
  * - `GET …/__lockstep/changes`: streams a line `{ exercise }` for each change to a file that was read
  * - `GET …/__lockstep/labs`: the latest run of each lab, without its trace
  * - `GET …/__lockstep/labs/<engine>`: the full report

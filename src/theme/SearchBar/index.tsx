@@ -1,12 +1,12 @@
 import { lazy, Suspense, useEffect, useId, useRef, useState } from 'react';
 import { shortcutKey } from '../../features/course/shortcut-key.ts';
-import type { FoundProps, Popup } from '../../components/ui/Search/SearchResults.tsx';
+import type { SearchResultsProps, SearchPopupState } from '../../components/ui/Search/SearchResults.tsx';
 import styles from './styles.module.css';
 
 // Only the box itself is loaded with the page; the search engine and the list load when the box first gets the focus.
-const SearchResults = lazy<React.ComponentType<FoundProps>>(() =>
+const SearchResults = lazy<React.ComponentType<SearchResultsProps>>(() =>
   import(/* webpackChunkName: "lockstep-search" */ '../../components/ui/Search/SearchResults.tsx').then(
-    ({ Found: SearchResults }) => ({ default: SearchResults }),
+    ({ SearchResults }) => ({ default: SearchResults }),
     () => ({ default: Unavailable }),
   ),
 );
@@ -16,12 +16,12 @@ const SearchResults = lazy<React.ComponentType<FoundProps>>(() =>
  */
 export default function SearchBar() {
   const input = useRef<HTMLInputElement>(null);
-  const keysRef = useRef<FoundProps['keysRef']['current']>(undefined);
+  const keysRef = useRef<SearchResultsProps['keysRef']['current']>(undefined);
   const [shouldLoad, setShouldLoad] = useState(false);
   const [query, setQuery] = useState('');
   const [entered, setEntered] = useState(false);
   const [open, setOpen] = useState(false);
-  const [popup, setPopup] = useState<Popup>();
+  const [popup, setPopup] = useState<SearchPopupState>();
   const list = useId();
 
   useEffect(() => {
@@ -121,7 +121,7 @@ function isShortcut(event: KeyboardEvent): boolean {
   return key === '/' && !ctrlKey && !metaKey && !altKey && !isTyping;
 }
 
-function Unavailable({ query, open }: FoundProps) {
+function Unavailable({ query, open }: SearchResultsProps) {
   return open && query ? (
     <p className={styles.unavailable} role="status">
       Search didn’t load. Check your connection and reload the page.

@@ -1,11 +1,11 @@
 import Category from '@theme-original/DocSidebarItem/Category';
 import type { Props } from '@theme/DocSidebarItem/Category';
-import { useMap } from '../../../components/progress/useMap.ts';
+import { useCourseOverview } from '../../../components/progress/useCourseOverview.ts';
 import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
 
 /** A chapter in the sidebar, with the number of its exercises that are solved. */
 export default function DocSidebarItemCategory(props: Props) {
-  const chapter = useMap().find(({ id }) => props.item.href?.endsWith(`/${id}/`));
+  const chapter = useCourseOverview().find(({ id }) => props.item.href?.endsWith(`/${id}/`));
   if (!chapter) return <Category {...props} />;
   const { exercises } = chapter;
   const solved = countSolved(exercises);

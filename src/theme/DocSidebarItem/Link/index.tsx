@@ -1,6 +1,6 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
-import { useMap } from '../../../components/progress/useMap.ts';
+import { useCourseOverview } from '../../../components/progress/useCourseOverview.ts';
 import { describeStatus, combinedStatus } from '../../../features/course/progress-overview.ts';
 
 /**
@@ -8,7 +8,7 @@ import { describeStatus, combinedStatus } from '../../../features/course/progres
  * paint.
  */
 export default function DocSidebarItemLink(props: Props) {
-  const exercises = useMap()
+  const exercises = useCourseOverview()
     .flatMap((chapter) => chapter.exercises)
     .filter(({ lesson }) => props.item.href.endsWith(lesson));
   const status = combinedStatus(exercises);

@@ -3,7 +3,7 @@ import { facts } from '../../docs/engines/facts.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { withFacts } from './facts.ts';
+import { withFacts } from './engine-facts.ts';
 
 it('a table has a row for each engine, the month of the oldest check, and the sources', () => {
   const [head, , first] = withFacts(
@@ -17,7 +17,7 @@ it('a table has a row for each engine, the month of the oldest check, and the so
   );
 });
 
-it('a fact in a sentence leads to its source, and one that nobody has checked is refused', () => {
+it('an inline fact links to its source, and an unknown one is rejected', () => {
   expect(withFacts('Set <Fact engine="NATS JetStream" about="setting that syncs first" />.')).toBe(
     'Set [`sync_interval: always`](https://docs.nats.io/reference/config/jetstream/sync_interval "NATS JetStream: run with 2.15.1").',
   );
@@ -31,7 +31,7 @@ it('every fact names the version that somebody has run or read about', () => {
   for (const version of versions) expect(version).toMatch(/^(\d[\d.-]*\d|all versions|apps\/v1)$/);
 });
 
-it('every fact stands in a lesson', () => {
+it('every fact is used in a lesson', () => {
   const lessons = lessonFiles(root).map((file) => withFacts(readText(`${root}/${file}`)));
   const unused = Object.values(facts)
     .flatMap((column) => Object.values(column))
@@ -44,7 +44,7 @@ it('every fact stands in a lesson', () => {
   expect(unused).toEqual([]);
 });
 
-it('a lesson takes what software does by default from the table', () => {
+it('lessons state default settings only through sourced facts', () => {
   const plain = lessonFiles(root).flatMap((file) =>
     readText(`${root}/${file}`)
       .replace(/<Sources>[\s\S]*|```[\s\S]*?```/g, '')

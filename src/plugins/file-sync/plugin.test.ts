@@ -1,6 +1,6 @@
 import type { LoadContext } from '@docusaurus/types';
 import { afterEach, describe, expect, it } from 'vitest';
-import diskPlugin from './disk.ts';
+import diskPlugin from './plugin.ts';
 
 const argv = process.argv;
 afterEach(() => void (process.argv = argv));

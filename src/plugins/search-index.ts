@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { slug } from 'github-slugger';
 import { glossary } from '../../docs/glossary/terms.ts';
 import { searchIndex, type SearchEntry } from '../features/course/search.ts';
-import { readPlainLessons } from './plain-lessons.ts';
+import { readPlainLessons } from './plain-text-lessons.ts';
 
 /** Builds the search entries for all glossary terms, pages and sections. */
 export const readSearchEntries = (): readonly SearchEntry[] => [

@@ -16,7 +16,10 @@ const minExplanationWords = 10;
  * within the functions that the learner writes, and have a substantial explanation. Of more than four, those
  * with the longest explanations are kept.
  */
-export function readAlternativeSolutions(exercise: ExerciseId, course: string): readonly AlternativeSolution[] {
+export function readAlternativeSolutions(
+  exercise: ExerciseId,
+  course: string,
+): readonly AlternativeSolution[] {
   const solution = withoutStubMarkers(readReferenceSolution(exercise, course));
   const stubSource = withoutStubMarkers(readStubSource(exercise, course));
   // The page shows raft/raft-node with earlier solutions in some functions, which its variants wouldn't
@@ -25,10 +28,16 @@ export function readAlternativeSolutions(exercise: ExerciseId, course: string): 
     .map(({ name }) => name)
     .filter((name) => functionIn(solution, name) === functionIn(stubSource, name));
   const others = readVariants(exercise, course)
-    .filter((variant) => variant.because.split(' ').length >= minExplanationWords && !isIncidentalVariant(variant))
+    .filter(
+      (variant) => variant.because.split(' ').length >= minExplanationWords && !isIncidentalVariant(variant),
+    )
     .filter(({ because }, at, all) => all.findIndex((each) => each.because === because) === at)
-    .flatMap((variant) => compare(solution, { ...variant, text: withoutStubMarkers(variant.text) }, names) ?? []);
-  const bestExplained = others.toSorted((one, other) => other.because.length - one.because.length).slice(0, maxAlternatives);
+    .flatMap(
+      (variant) => compare(solution, { ...variant, text: withoutStubMarkers(variant.text) }, names) ?? [],
+    );
+  const bestExplained = others
+    .toSorted((one, other) => other.because.length - one.because.length)
+    .slice(0, maxAlternatives);
   return others.filter((each) => bestExplained.includes(each));
 }
 

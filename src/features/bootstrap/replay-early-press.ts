@@ -24,13 +24,14 @@ export function recordEarlyPresses(): void {
     container.dataset['pressed'] = JSON.stringify({ nth: held.nth, x, y, pointerId } satisfies Press);
     if (held.control.role !== 'slider') return;
     const { left, top, width, height } = held.control.parentElement!.getBoundingClientRect();
-    const clamp = (container: number, size: number) => `${Math.min(size, Math.max(0, container))}px`;
+    const clamp = (offset: number, size: number) => `${Math.min(size, Math.max(0, offset))}px`;
     if (held.control.ariaOrientation === 'horizontal') held.control.style.left = clamp(x - left, width);
     else held.control.style.top = clamp(y - top, height);
   };
   addEventListener('pointerdown', (event) => {
     const control =
-      event.target instanceof Element && event.target.closest<HTMLElement>(`${staticFigures} :is(${controls})`);
+      event.target instanceof Element &&
+      event.target.closest<HTMLElement>(`${staticFigures} :is(${controls})`);
     const all = control && control.closest('[data-width], [data-still]')!.querySelectorAll(controls);
     held = control && all ? { control, nth: [...all].indexOf(control) } : undefined;
     record(event);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toPlainLesson, readPlainLessons } from './plain-lessons.ts';
+import { toPlainLesson, readPlainLessons } from './plain-text-lessons.ts';
 
 const about = () => ({ title: 'Count votes', summary: 'More than half & nothing less.' });
 const page = toPlainLesson(

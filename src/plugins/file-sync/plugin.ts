@@ -1,14 +1,14 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { LoadContext, Plugin } from '@docusaurus/types';
-import { exerciseIds } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
-import { workFolder } from '../lib/node/work-folder.ts';
-import { devServerMeta } from '../features/progress/dev-server.ts';
-import { registerDevServer } from '../grading/cli/dev-server.ts';
-import { isOwnSocket } from './file-sync/authorize.ts';
-import { createFileSyncHandler } from './file-sync/handler.ts';
-import { redirectToLocalhost } from './canonical-origin.ts';
+import { exerciseIds } from '../../grading/cli/catalogue.ts';
+import { root } from '../../lib/node/repo-root.ts';
+import { workFolder } from '../../lib/node/work-folder.ts';
+import { devServerMeta } from '../../features/progress/dev-server.ts';
+import { registerDevServer } from '../../grading/cli/dev-server.ts';
+import { isOwnSocket } from './authorize.ts';
+import { createFileSyncHandler } from './handler.ts';
+import { redirectToLocalhost } from '../canonical-origin.ts';
 
 /**
  * Under `npm start`, syncs each exercise's editor with its file in `exercises/`, through endpoints on the dev

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { watchFiles } from './changes.ts';
+import { watchFiles } from './watch-files.ts';
 
 const id = 'a/b';
 let file: string;

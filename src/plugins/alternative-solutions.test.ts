@@ -3,13 +3,13 @@ import { exerciseIds, readReferenceSolution } from '../grading/cli/catalogue.ts'
 import { readVariants } from '../grading/cli/solution-patches.ts';
 import { withoutStubMarkers } from '../grading/verdict/stub.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { readAlternativeSolutions } from './other-answers.ts';
+import { readAlternativeSolutions } from './alternative-solutions.ts';
 
 const shown = exerciseIds(root).map((id) => ({ id, others: readAlternativeSolutions(id, root) }));
 const linesOf = (code: string) => code.split('\n').map((line) => line.trim());
 
-describe('the other right answers beside the reference', () => {
-  it('are those of grant-vote that teach something, with the function that changed and its new line', () => {
+describe('alternative solutions', () => {
+  it('for grant-vote are the instructive variants, with the function that changed and its new line', () => {
     const { others } = shown.find(({ id }) => id === 'raft/grant-vote')!;
     expect(others.map(({ does }) => does)).toEqual([
       'takes equal terms for newer where they differ',

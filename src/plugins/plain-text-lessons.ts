@@ -9,7 +9,7 @@ import {
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { anchorOf, lessonPath } from '../features/course/catalogue.ts';
-import { withFacts } from './facts.ts';
+import { withFacts } from './engine-facts.ts';
 import { withGlossary } from './glossary.ts';
 
 /** A lesson as plain text, without its code, figures and answers. Used for search and for reading times. */
