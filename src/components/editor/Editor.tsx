@@ -9,14 +9,14 @@ import {
   type SandpackTheme,
 } from '@codesandbox/sandpack-react';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
-import { isComposing } from './code/typedEarly.ts';
-import type { Folds } from './foldPlaceholder.ts';
+import { isComposing } from './code/editablePlaceholder.ts';
+import type { FoldFinder } from './foldPlaceholder.ts';
 import { folding } from './folding.ts';
-import { lines, yourTurn } from './lines.ts';
-import { openFiles } from './openFiles.ts';
+import { lineExtensions, highlightLineToEdit } from './lineExtensions.ts';
+import { createOpenFiles } from './openFiles.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
-import { takeOver } from './takeOver.ts';
-import type { Found, Place, TypesNow } from './typesContext.ts';
+import { takeOverPlaceholder } from './takeOverPlaceholder.ts';
+import type { CheckProblems, EditorLocation, TypecheckResult } from './languageContext.ts';
 import { typesOnDemand } from './typesOnDemand.ts';
 import { changedOtherFiles } from './otherFiles.ts';
 
@@ -26,17 +26,17 @@ export interface EditorProps {
    */
   readonly files: SourceFiles;
   /** Incrementing this replaces the editor's text with `files`. Undo restores the old text. */
-  readonly edition: number;
+  readonly version: number;
   readonly active: string;
-  readonly folds?: Folds;
+  readonly folds?: FoldFinder;
   /** Finds the 1-based line that the reader should edit, which is highlighted. */
-  readonly turn?: (text: string) => number | undefined;
+  readonly findLineToEdit?: (text: string) => number | undefined;
   /** Wrap long lines instead of scrolling. */
   readonly wraps?: boolean;
   /** The problems found by a check, and the text that was checked. */
-  readonly found?: Found;
+  readonly checkProblems?: CheckProblems;
   /** Files that aren't shown, but that the visible ones can import. */
-  readonly beside?: () => SourceFiles;
+  readonly hiddenFiles?: () => SourceFiles;
   readonly onChange: (path: string, code: string) => void;
   /** Called on Ctrl+Enter or Cmd+Enter. */
   readonly onRun: () => void;
@@ -53,11 +53,11 @@ export interface EditorProps {
       }
     | undefined;
   /** Called with each result of the type checker. */
-  readonly onTypes?: (now: TypesNow) => void;
+  readonly onTypes?: (now: TypecheckResult) => void;
   /** Called when go-to-definition leads to another file, which the parent should show. */
-  readonly onOpen?: (place: Place) => void;
+  readonly onOpen?: (place: EditorLocation) => void;
   /** The editable static code that is shown until the editor is ready. */
-  readonly still: RefObject<HTMLElement | null>;
+  readonly placeholder: RefObject<HTMLElement | null>;
   /**
    * Called once the editor has measured its lines. `takeOver` moves the text, caret and focus from
    * `placeholder` into the editor, which must be visible by then.
@@ -74,41 +74,41 @@ export function Editor(props: EditorProps) {
   // Sandpack treats a new setup object as a new project and discards the user's edits, so the setup must
   // never change. It also creates a new editor for each file, so we give it only one, and openFiles.ts swaps
   // the others into that editor.
-  const [begin] = useState(() => ({
+  const [initialSetup] = useState(() => ({
     files: { [active]: files[active]! },
     customSetup: { entry: active, environment: 'parcel' as const },
     options: { autorun: false, activeFile: active, initMode: 'immediate' as const },
   }));
   return (
-    <SandpackProvider {...begin} theme={theme} style={asThePage}>
-      <Inside {...props} />
+    <SandpackProvider {...initialSetup} theme={theme} style={providerStyle}>
+      <SandpackEditor {...props} />
     </SandpackProvider>
   );
 }
 
-function Inside(props: EditorProps) {
-  const { files, edition, active, goTo, still, onReady } = props;
+function SandpackEditor(props: EditorProps) {
+  const { files, version, active, goTo, placeholder, onReady } = props;
   const editor = useRef<CodeEditorRef>(null);
   // Must come before the effects that read it.
   const now = useRef(props);
   useEffect(() => void (now.current = props));
 
-  const [open] = useState(() => openFiles((path, text) => now.current.onChange(path, text)));
+  const [open] = useState(() => createOpenFiles((path, text) => now.current.onChange(path, text)));
   const [extensions] = useState(() => [
     open.extension,
-    lines,
+    lineExtensions,
     props.folds ? folding(props.folds) : [],
-    props.turn ? yourTurn(props.turn) : [],
+    props.findLineToEdit ? highlightLineToEdit(props.findLineToEdit) : [],
     typesOnDemand({
       get path() {
         return now.current.active;
       },
-      files: () => ({ ...now.current.beside?.(), ...now.current.files }),
-      found: () => now.current.found,
+      files: () => ({ ...now.current.hiddenFiles?.(), ...now.current.files }),
+      found: () => now.current.checkProblems,
       onTypes: (types) => now.current.onTypes?.(types),
       onOpen: (place) => now.current.onOpen?.(place),
     }),
-    ...accessible(
+    ...accessibilityExtensions(
       () => now.current.active.slice(1),
       () => now.current.onRun(),
     ),
@@ -116,38 +116,39 @@ function Inside(props: EditorProps) {
 
   useEffect(() => {
     const view = editor.current?.getCodemirror();
-    if (view) open.begin(view, now.current.active);
+    if (view) open.attach(view, now.current.active);
   }, [open]);
 
   useEffect(() => {
     open.show(active, now.current.files[active]!);
   }, [open, active]);
 
-  const [opened] = useState(edition);
+  const [initialVersion] = useState(version);
   useEffect(() => {
-    if (edition === opened) return;
+    if (version === initialVersion) return;
     for (const [path, text] of Object.entries(files)) open.replace(path, text);
     editor.current?.getCodemirror()?.dispatch({ effects: changedOtherFiles.of(null) });
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the files of this edition, without what was typed since
-  }, [edition]);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the files of this version, without what was typed since
+  }, [version]);
 
-  const { found } = props;
+  const { checkProblems } = props;
   useEffect(() => {
     editor.current?.getCodemirror()?.dispatch({ effects: changedOtherFiles.of(null) });
-  }, [found]);
+  }, [checkProblems]);
 
-  const gone = useRef<EditorProps['goTo']>(undefined);
+  const lastGoTo = useRef<EditorProps['goTo']>(undefined);
   useEffect(() => {
     const view = editor.current?.getCodemirror();
-    if (!goTo || goTo === gone.current || !view || goTo.path !== active) return;
-    gone.current = goTo;
+    if (!goTo || goTo === lastGoTo.current || !view || goTo.path !== active) return;
+    lastGoTo.current = goTo;
     const line = view.state.doc.line(Math.min(Math.max(1, goTo.line), view.state.doc.lines));
-    const gap = goTo.selects === undefined ? -1 : view.state.doc.toString().indexOf(goTo.selects, line.from);
-    const at = gap < 0 ? Math.min(line.from + (goTo.column ?? 1) - 1, line.to) : gap;
+    const selectionStart =
+      goTo.selects === undefined ? -1 : view.state.doc.toString().indexOf(goTo.selects, line.from);
+    const at = selectionStart < 0 ? Math.min(line.from + (goTo.column ?? 1) - 1, line.to) : selectionStart;
     const effects = EditorView.scrollIntoView(at, { y: goTo.isSeen ? 'nearest' : 'center', yMargin: 60 });
     if (goTo.isSeen) return view.dispatch({ effects });
     view.dispatch({
-      selection: EditorSelection.range(at, gap < 0 ? at : at + goTo.selects!.length),
+      selection: EditorSelection.range(at, selectionStart < 0 ? at : at + goTo.selects!.length),
       effects,
     });
     view.focus();
@@ -158,20 +159,20 @@ function Inside(props: EditorProps) {
     // it never manages to measure, as in a browser without layout, give up after 60 frames.
     let frames = 0;
     let measuredFor = 0;
-    let frame = requestAnimationFrame(function look() {
+    let frame = requestAnimationFrame(function waitForLayout() {
       const view = editor.current?.getCodemirror();
       const measured = (view?.defaultLineHeight ?? guessedLineHeight) !== guessedLineHeight;
       measuredFor = measured ? measuredFor + 1 : 0;
       frames++;
-      const code = still.current;
+      const code = placeholder.current;
       if ((measuredFor > 2 || frames > 60) && !(code && isComposing(code))) {
         // CodeMirror parses a long file incrementally, and would show the end without highlighting.
         if (view) forceParsing(view, view.viewport.to, 500);
-        onReady(() => view && code && takeOver(view, code));
-      } else frame = requestAnimationFrame(look);
+        onReady(() => view && code && takeOverPlaceholder(view, code));
+      } else frame = requestAnimationFrame(waitForLayout);
     });
     return () => cancelAnimationFrame(frame);
-  }, [still, onReady]);
+  }, [placeholder, onReady]);
 
   return (
     <SandpackCodeEditor
@@ -191,7 +192,7 @@ function Inside(props: EditorProps) {
  * One textbox, named after its file, that the keyboard can enter and leave. Sandpack wraps the editor in a second
  * textbox that must be entered with Enter, and its Tab key never leaves the editor.
  */
-function accessible(name: () => string, run: () => void) {
+function accessibilityExtensions(name: () => string, run: () => void) {
   return [
     Prec.highest(
       keymap.of([
@@ -243,7 +244,7 @@ const languages = [scenarioLanguage];
 const fullHeight = { height: '100%' };
 
 /** Sandpack can't tell whether a CSS variable is a light color, and would always draw dark scrollbars. */
-const asThePage = { ...fullHeight, colorScheme: 'inherit' };
+const providerStyle = { ...fullHeight, colorScheme: 'inherit' };
 
 /** All colors are the page's CSS variables, so one theme covers light and dark mode. */
 const theme: SandpackTheme = {

@@ -18,21 +18,21 @@ import { keymap, ViewPlugin, type Command } from '@codemirror/view';
  * still inserts a newline. When it's opened with Ctrl+Space, the first option is selected, so Enter accepts
  * it too.
  */
-export const offers = (source: CompletionSource): Extension => [
+export const autocomplete = (source: CompletionSource): Extension => [
   // Takes precedence over the completion list's own key bindings.
   Prec.highest(
     keymap.of([
-      { key: 'Tab', run: takeFirst },
-      { key: 'Ctrl-Space', run: ask },
-      { key: 'Escape', run: callOff },
+      { key: 'Tab', run: acceptFirst },
+      { key: 'Ctrl-Space', run: startExplicitCompletion },
+      { key: 'Escape', run: cancelPending },
     ]),
   ),
   // Nothing is preselected, so the usual delay against accidental acceptance isn't needed.
   autocompletion({ override: [source], selectOnOpen: false, interactionDelay: 0, icons: false }),
-  selectWhenAsked,
+  selectWhenExplicit,
 ];
 
-const takeFirst: Command = (view) => {
+const acceptFirst: Command = (view) => {
   if (completionStatus(view.state) !== 'active') return false;
   if (!selectedCompletion(view.state)) moveCompletionSelection(true)(view);
   return acceptCompletion(view);
@@ -42,26 +42,26 @@ const takeFirst: Command = (view) => {
  * Cancels a pending completion but lets Escape propagate: with no list visible, the reader means to leave the
  * editor.
  */
-const callOff: Command = (view) => {
+const cancelPending: Command = (view) => {
   if (completionStatus(view.state) === 'pending') closeCompletion(view);
   return false;
 };
 
 /** After Ctrl+Space, keeps an option selected until the list closes, even if its contents change. */
-const selectWhenAsked = ViewPlugin.define((view) => {
-  let asked = false;
+const selectWhenExplicit = ViewPlugin.define((view) => {
+  let isExplicit = false;
   return {
-    ask: () => (asked = true),
+    ask: () => (isExplicit = true),
     update({ state }) {
-      if (completionStatus(state) === null) asked = false;
-      if (!asked || selectedCompletion(state) || currentCompletions(state).length === 0) return;
+      if (completionStatus(state) === null) isExplicit = false;
+      if (!isExplicit || selectedCompletion(state) || currentCompletions(state).length === 0) return;
       // A view must not be changed during its own update.
       queueMicrotask(() => view.dispatch({ effects: setSelectedCompletion(0) }));
     },
   };
 });
 
-const ask: Command = (view) => {
-  view.plugin(selectWhenAsked)?.ask();
+const startExplicitCompletion: Command = (view) => {
+  view.plugin(selectWhenExplicit)?.ask();
   return startCompletion(view);
 };

@@ -20,17 +20,17 @@ import {
   type Command,
   type DecorationSet,
 } from '@codemirror/view';
-import { whenComposed } from './composing.ts';
-import { say } from './announce.ts';
-import type { TypesContext } from './typesContext.ts';
+import { afterComposition } from './imeComposition.ts';
+import { announce } from './announce.ts';
+import type { LanguageContext } from './languageContext.ts';
 import { otherFilesChanged } from './otherFiles.ts';
 
 /** The delay after the last keystroke before linting, so that a half-typed word isn't flagged. */
-const AFTER_THE_LAST_KEY = 100;
+const lintDelayMs = 100;
 /** How long the problems must stay the same before their count is announced. */
-const BEFORE_SAYING = 1_000;
+const announceDelayMs = 1_000;
 
-export interface Judge {
+export interface DiagnosticSource {
   /** What to call a problem in announcements, such as “type error”. */
   readonly noun: string;
   readonly find: (view: EditorView) => Promise<readonly Diagnostic[]>;
@@ -45,49 +45,54 @@ export interface Judge {
  * Underlines the problems that `find` returns, binds F8 to move between them, and announces them to screen
  * readers.
  */
-export function problems({ noun, find, whyNone }: Judge): Extension {
+export function diagnostics({ noun, find, whyNone }: DiagnosticSource): Extension {
   /**
    * Waits for any IME composition to end, because the first underline reconfigures the editor, and each one
    * redraws its line.
    */
   const findWhenComposed = async (view: EditorView) => {
     const found = await find(view);
-    await new Promise<void>((resolve) => whenComposed(view, resolve));
+    await new Promise<void>((resolve) => afterComposition(view, resolve));
     return found;
   };
 
-  const goAndSay =
+  const goAndAnnounce =
     (go: Command): Command =>
     (view) => {
       forceLinting(view);
       go(view);
       const { state } = view;
-      const sentence = problemAtCursor(state) ?? whyNone?.(state.doc) ?? inWords([], noun);
-      view.dispatch({ effects: say.of(sentence) });
+      const message = problemAtCursor(state) ?? whyNone?.(state.doc) ?? describeProblemCount([], noun);
+      view.dispatch({ effects: announce.of(message) });
       return true;
     };
 
   return [
-    linter(findWhenComposed, { delay: AFTER_THE_LAST_KEY, needsRefresh: otherFilesChanged }),
+    linter(findWhenComposed, { delay: lintDelayMs, needsRefresh: otherFilesChanged }),
     markedLines,
     blamedLines,
-    countAloud(noun),
+    announceProblemCount(noun),
     keymap.of([
-      { key: 'F8', run: goAndSay(nextDiagnostic), shift: goAndSay(previousDiagnostic), preventDefault: true },
+      {
+        key: 'F8',
+        run: goAndAnnounce(nextDiagnostic),
+        shift: goAndAnnounce(previousDiagnostic),
+        preventDefault: true,
+      },
       { key: 'Mod-Shift-m', run: openLintPanel, preventDefault: true },
     ]),
   ];
 }
 
-const fromCheck = 'Check';
+const checkSource = 'Check';
 
 /** A diagnostic for a line that a failed test points to. */
-interface Blamed extends Diagnostic {
+interface CheckDiagnostic extends Diagnostic {
   readonly note?: string | undefined;
 }
 
 /** The diagnostics from the last check, or none if the text has changed since. */
-export function foundIn({ found }: TypesContext, doc: Text): Blamed[] {
+export function checkDiagnostics({ found }: LanguageContext, doc: Text): CheckDiagnostic[] {
   const { text, places = [] } = found?.() ?? {};
   return text !== doc.toString()
     ? []
@@ -96,7 +101,7 @@ export function foundIn({ found }: TypesContext, doc: Text): Blamed[] {
         note,
         severity: 'warning',
         message,
-        source: fromCheck,
+        source: checkSource,
       }));
 }
 
@@ -115,8 +120,8 @@ function problemAtCursor(state: EditorState): string | undefined {
   return here.length === 0 ? undefined : `Line ${state.doc.lineAt(from).number}: ${here.join(' ')}`;
 }
 
-function inWords(found: readonly Diagnostic[], noun: string): string {
-  const tests = found.filter(({ source }) => source === fromCheck).length;
+function describeProblemCount(found: readonly Diagnostic[], noun: string): string {
+  const tests = found.filter(({ source }) => source === checkSource).length;
   const counted = [
     [found.length - tests, noun],
     [tests, 'failed test'],
@@ -129,17 +134,17 @@ function inWords(found: readonly Diagnostic[], noun: string): string {
 }
 
 /** Announces the number of problems once it has changed and then settled, rather than on every keystroke. */
-const countAloud = (noun: string) =>
+const announceProblemCount = (noun: string) =>
   ViewPlugin.define((view) => {
-    let said = inWords([], noun);
+    let announced = describeProblemCount([], noun);
     let timer: ReturnType<typeof setTimeout> | undefined;
     return {
       update({ transactions, docChanged }) {
-        const judged = transactions.some(({ effects }) =>
+        const hasNewDiagnostics = transactions.some(({ effects }) =>
           effects.some((effect) => effect.is(setDiagnosticsEffect)),
         );
-        if (docChanged || judged) clearTimeout(timer);
-        if (judged) timer = setTimeout(count, BEFORE_SAYING);
+        if (docChanged || hasNewDiagnostics) clearTimeout(timer);
+        if (hasNewDiagnostics) timer = setTimeout(count, announceDelayMs);
       },
       destroy: () => clearTimeout(timer),
     };
@@ -147,10 +152,10 @@ const countAloud = (noun: string) =>
     function count() {
       const found: Diagnostic[] = [];
       forEachDiagnostic(view.state, (problem) => found.push(problem));
-      const sentence = inWords(found, noun);
-      if (sentence === said || !view.hasFocus) return;
-      said = sentence;
-      view.dispatch({ effects: say.of(sentence) });
+      const message = describeProblemCount(found, noun);
+      if (message === announced || !view.hasFocus) return;
+      announced = message;
+      view.dispatch({ effects: announce.of(message) });
     }
   });
 
@@ -205,14 +210,14 @@ const blamedLines = StateField.define<DecorationSet>({
     let now = changes.empty ? lines : Decoration.none;
     for (const effect of effects) {
       if (!effect.is(setDiagnosticsEffect)) continue;
-      const [first] = effect.value.filter(({ source }) => source === fromCheck) as Blamed[];
+      const [first] = effect.value.filter(({ source }) => source === checkSource) as CheckDiagnostic[];
       if (!first) now = Decoration.none;
       else {
         const { from, to } = doc.lineAt(first.from);
         const note =
           first.note === undefined
             ? []
-            : [noteOf(first.note, placeOf(doc, first.from, first.note)).range(to)];
+            : [noteOf(first.note, notePlacement(doc, first.from, first.note)).range(to)];
         now = Decoration.set([blamedLine.range(from), ...note]);
       }
     }
@@ -225,14 +230,14 @@ const blamedLine = Decoration.line({ class: 'cm-blamedLine' });
 const noteOf = (text: string, place: string) => Decoration.widget({ widget: new Note(text, place), side: 1 });
 
 /** The number of characters that fit on a line when the editor is next to the task. */
-const roomFor = 74;
+const maxLineLength = 74;
 
 /**
  * A note must not make its line taller. If it doesn't fit, it goes at the end of the shorter adjacent line.
  */
-function placeOf(doc: Text, at: number, { length }: string): string {
+function notePlacement(doc: Text, at: number, { length }: string): string {
   const { number } = doc.lineAt(at);
   const lengthOf = (line: number) => (line < 1 || line > doc.lines ? 0 : doc.line(line).length);
-  if (lengthOf(number) + length < roomFor) return 'after';
+  if (lengthOf(number) + length < maxLineLength) return 'after';
   return lengthOf(number + 1) <= lengthOf(number - 1) ? 'below' : 'above';
 }

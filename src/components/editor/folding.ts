@@ -8,14 +8,14 @@ import {
 } from '@codemirror/language';
 import type { EditorState, Extension, StateEffect, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, ViewPlugin, WidgetType } from '@codemirror/view';
-import { foldSays, type Folded, type Folds } from './foldPlaceholder.ts';
-import { isFromOutside } from './replaceText.ts';
+import { foldLabel, type FoldedRange, type FoldFinder } from './foldPlaceholder.ts';
+import { isExternalChange } from './replaceText.ts';
 
 /**
  * Folds part of the text, and selects the first blank to fill in, so that typing replaces it. The fold is
  * recomputed when the text is replaced externally.
  */
-export const folding = (folds: Folds): Extension => [
+export const folding = (folds: FoldFinder): Extension => [
   codeFolding({
     preparePlaceholder: ({ doc }, { from, to }) => ({
       from: doc.lineAt(from).number,
@@ -28,7 +28,9 @@ export const folding = (folds: Folds): Extension => [
   foldState.init(({ doc }) => {
     const folded = folds(doc.toString());
     return folded
-      ? Decoration.set(Decoration.replace({ widget: new Placeholder(folded) }).range(...placeOf(doc, folded)))
+      ? Decoration.set(
+          Decoration.replace({ widget: new Placeholder(folded) }).range(...offsetsOf(doc, folded)),
+        )
       : Decoration.none;
   }),
   keymap.of(foldKeymap),
@@ -43,26 +45,26 @@ export const folding = (folds: Folds): Extension => [
     return {
       update({ docChanged, transactions }) {
         // A view must not be changed during its own update.
-        if (docChanged && transactions.some(isFromOutside))
-          queueMicrotask(() => view.dispatch({ effects: foldAnew(view, folds) }));
+        if (docChanged && transactions.some(isExternalChange))
+          queueMicrotask(() => view.dispatch({ effects: refoldEffects(view, folds) }));
       },
     };
   }),
 ];
 
-const placeOf = (doc: Text, { from, to }: Folded) => [doc.line(from).from, doc.line(to).to] as const;
+const offsetsOf = (doc: Text, { from, to }: FoldedRange) => [doc.line(from).from, doc.line(to).to] as const;
 
-function foldAnew({ state }: EditorView, folds: Folds): StateEffect<unknown>[] {
-  const effects = unfolded(state);
+function refoldEffects({ state }: EditorView, folds: FoldFinder): StateEffect<unknown>[] {
+  const effects = unfoldEffects(state);
   const folded = folds(state.doc.toString());
   if (folded) {
-    const [from, to] = placeOf(state.doc, folded);
+    const [from, to] = offsetsOf(state.doc, folded);
     effects.push(foldEffect.of({ from, to }));
   }
   return effects;
 }
 
-function unfolded(state: EditorState): StateEffect<unknown>[] {
+function unfoldEffects(state: EditorState): StateEffect<unknown>[] {
   const effects: StateEffect<unknown>[] = [];
   foldedRanges(state).between(0, state.doc.length, (from, to) => {
     effects.push(unfoldEffect.of({ from, to }));
@@ -71,23 +73,27 @@ function unfolded(state: EditorState): StateEffect<unknown>[] {
 }
 
 class Placeholder extends WidgetType {
-  readonly folded: Folded;
-  constructor(folded: Folded) {
+  readonly folded: FoldedRange;
+  constructor(folded: FoldedRange) {
     super();
     this.folded = folded;
   }
   override eq({ folded }: Placeholder) {
-    return foldSays(folded) === foldSays(this.folded);
+    return foldLabel(folded) === foldLabel(this.folded);
   }
   toDOM(view: EditorView) {
-    return placeholderDOM(view, () => view.dispatch({ effects: unfolded(view.state) }), this.folded);
+    return placeholderDOM(view, () => view.dispatch({ effects: unfoldEffects(view.state) }), this.folded);
   }
 }
 
-function placeholderDOM(_view: EditorView, onClick: (event: Event) => void, folded: Folded): HTMLElement {
+function placeholderDOM(
+  _view: EditorView,
+  onClick: (event: Event) => void,
+  folded: FoldedRange,
+): HTMLElement {
   const placeholder = document.createElement('span');
   placeholder.className = 'cm-folded';
-  placeholder.textContent = foldSays(folded);
+  placeholder.textContent = foldLabel(folded);
   placeholder.title = 'Show these lines';
   placeholder.onclick = onClick;
   return placeholder;

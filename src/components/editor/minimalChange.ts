@@ -1,4 +1,4 @@
-export interface Stretch {
+export interface TextChange {
   readonly from: number;
   /** Where the replaced part ends in the old text. */
   readonly to: number;
@@ -6,7 +6,7 @@ export interface Stretch {
 }
 
 /** The single change that turns `before` into `after`; it is empty if they are the same. */
-export function difference(before: string, after: string): Stretch {
+export function minimalChange(before: string, after: string): TextChange {
   const shortest = Math.min(before.length, after.length);
   let from = 0;
   while (from < shortest && before[from] === after[from]) from++;
@@ -20,17 +20,21 @@ export function difference(before: string, after: string): Stretch {
  *
  * @param inside the result for an offset within the replaced range. Defaults to the end of the inserted text.
  */
-export function moved(offset: number, { from, to, insert }: Stretch, inside = from + insert.length): number {
+export function mapOffset(
+  offset: number,
+  { from, to, insert }: TextChange,
+  inside = from + insert.length,
+): number {
   if (offset <= from) return offset;
   return offset >= to ? offset - to + from + insert.length : inside;
 }
 
 /** A three-way merge: applies the change from `base` to `mine` on top of `theirs`. */
-export function carryOver(base: string, mine: string, theirs: string): string {
+export function mergeEdits(base: string, mine: string, theirs: string): string {
   if (mine === theirs) return theirs;
-  const done = difference(base, mine);
-  const other = difference(base, theirs);
-  const from = moved(done.from, other);
-  const to = Math.max(from, moved(done.to, other, other.from));
-  return theirs.slice(0, from) + done.insert + theirs.slice(to);
+  const myChange = minimalChange(base, mine);
+  const theirChange = minimalChange(base, theirs);
+  const from = mapOffset(myChange.from, theirChange);
+  const to = Math.max(from, mapOffset(myChange.to, theirChange, theirChange.from));
+  return theirs.slice(0, from) + myChange.insert + theirs.slice(to);
 }

@@ -1,16 +1,16 @@
 import { Transaction, type EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { carryOver, difference } from './minimalChange.ts';
-import { beforeWord, whenComposed } from './composing.ts';
-import { isFromOutside, replacement } from './replaceText.ts';
+import { mergeEdits, minimalChange } from './minimalChange.ts';
+import { docBeforeComposition, afterComposition } from './imeComposition.ts';
+import { isExternalChange, replaceText } from './replaceText.ts';
 
-interface PutAside {
+interface BackgroundFile {
   readonly state: EditorState;
   readonly scroll: StateEffect<unknown>;
 }
 
 /** A replacement that is waiting for an IME composition to end. */
-interface Waiting {
+interface PendingReplacement {
   readonly text: string;
   /** The editor's text before the composition, and the text that `onChange` last reported. */
   readonly before: string;
@@ -20,7 +20,7 @@ interface Waiting {
 export interface OpenFiles {
   readonly extension: Extension;
   /** Attaches to the editor and its initial file, once Sandpack has set it up. */
-  begin(view: EditorView, path: string): void;
+  attach(view: EditorView, path: string): void;
   /** Shows another file, or the same one. @param text its content if it was never shown */
   show(path: string, text: string): void;
   /**
@@ -35,72 +35,72 @@ export interface OpenFiles {
  *
  * @param onChange called only for what the reader types
  */
-export function openFiles(onChange: (path: string, text: string) => void): OpenFiles {
+export function createOpenFiles(onChange: (path: string, text: string) => void): OpenFiles {
   let view: EditorView;
   let shown: string;
   /** The state as Sandpack has set it up, before any change. */
   let blank: EditorState;
-  const aside = new Map<string, PutAside>();
-  let waiting: Waiting | undefined;
+  const backgroundFiles = new Map<string, BackgroundFile>();
+  let pending: PendingReplacement | undefined;
   /**
    * True from switching files until the next focus, on which the browser would move the cursor to the top.
    */
-  let back = false;
+  let mustRestoreCursor = false;
 
-  function putIn(): void {
-    if (!waiting) return;
-    const { text, before, reported } = waiting;
-    waiting = undefined;
+  function applyPending(): void {
+    if (!pending) return;
+    const { text, before, reported } = pending;
+    pending = undefined;
     const typed = view.state.doc.toString();
-    const merged = carryOver(knowsTheWord(before, reported, text) ? reported : before, typed, text);
-    view.dispatch(replacement(view.state, merged));
+    const merged = mergeEdits(containsComposedText(before, reported, text) ? reported : before, typed, text);
+    view.dispatch(replaceText(view.state, merged));
     if (merged !== text) onChange(shown, merged);
   }
 
   return {
     extension: [
-      beforeWord,
+      docBeforeComposition,
       // Listen to CodeMirror directly, because Sandpack's state lags two renders behind.
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
-        if (docChanged && !waiting && !transactions.every(isFromOutside))
+        if (docChanged && !pending && !transactions.every(isExternalChange))
           onChange(shown, state.doc.toString());
       }),
       EditorView.domEventHandlers({
-        pointerdown: () => void (back = false),
+        pointerdown: () => void (mustRestoreCursor = false),
         focus(_event, view) {
-          if (back) view.focus();
-          back = false;
+          if (mustRestoreCursor) view.focus();
+          mustRestoreCursor = false;
         },
       }),
     ],
 
-    begin(begun, path) {
-      view = begun;
+    attach(editorView, path) {
+      view = editorView;
       shown = path;
-      blank = begun.state;
+      blank = editorView.state;
     },
 
     show(path, text) {
       if (path === shown) return;
-      putIn();
-      aside.set(shown, { state: view.state, scroll: view.scrollSnapshot() });
+      applyPending();
+      backgroundFiles.set(shown, { state: view.state, scroll: view.scrollSnapshot() });
       shown = path;
-      const before = aside.get(path);
+      const before = backgroundFiles.get(path);
       view.setState(before?.state ?? fresh(blank, text));
       if (before) view.dispatch({ effects: before.scroll });
-      back = true;
+      mustRestoreCursor = true;
     },
 
     replace(path, text) {
       if (path !== shown) {
-        const kept = aside.get(path);
-        if (kept) aside.set(path, { ...kept, state: replacement(kept.state, text).state });
-      } else if (waiting) waiting = { ...waiting, text };
-      else if (!view.composing) view.dispatch(replacement(view.state, text));
+        const saved = backgroundFiles.get(path);
+        if (saved) backgroundFiles.set(path, { ...saved, state: replaceText(saved.state, text).state });
+      } else if (pending) pending = { ...pending, text };
+      else if (!view.composing) view.dispatch(replaceText(view.state, text));
       else {
-        const before = view.state.field(beforeWord).toString();
-        waiting = { text, before, reported: view.state.doc.toString() };
-        whenComposed(view, putIn);
+        const before = view.state.field(docBeforeComposition).toString();
+        pending = { text, before, reported: view.state.doc.toString() };
+        afterComposition(view, applyPending);
       }
     },
   };
@@ -114,8 +114,8 @@ const fresh = (blank: EditorState, text: string): EditorState =>
   }).state;
 
 /** Whether the replacement text already contains the partly composed word. */
-function knowsTheWord(before: string, reported: string, text: string): boolean {
-  const word = difference(before, reported);
-  const other = difference(reported, text);
+function containsComposedText(before: string, reported: string, text: string): boolean {
+  const word = minimalChange(before, reported);
+  const other = minimalChange(reported, text);
   return other.to <= word.from || other.from >= word.from + word.insert.length;
 }

@@ -1,17 +1,22 @@
 import type { Extension } from '@codemirror/state';
 import { tooltips } from '@codemirror/view';
-import { liveLine } from './announce.ts';
+import { liveRegion } from './announce.ts';
 import { typesTheme } from './typesTheme.ts';
 
 /** Pixels between a popup and the edge of the window. */
-const EDGE = 12;
+const edgeMarginPx = 12;
 
 /** The shared setup for diagnostics and completions: their theme, their placement and the live region. */
-export const popups: Extension = [typesTheme, tooltips({ tooltipSpace: belowTheNavbar }), liveLine];
+export const popups: Extension = [typesTheme, tooltips({ tooltipSpace: belowTheNavbar }), liveRegion];
 
 /** Where popups may appear: below the bar at the top of the page, and away from the edges of a phone. */
 function belowTheNavbar() {
   const { clientWidth, clientHeight } = document.documentElement;
   const top = document.querySelector('.navbar')?.getBoundingClientRect().bottom ?? 0;
-  return { top: Math.max(0, top), bottom: clientHeight, left: EDGE, right: clientWidth - EDGE };
+  return {
+    top: Math.max(0, top),
+    bottom: clientHeight,
+    left: edgeMarginPx,
+    right: clientWidth - edgeMarginPx,
+  };
 }

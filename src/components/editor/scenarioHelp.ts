@@ -3,23 +3,23 @@ import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import { commandExamples } from '../../sim/scenario/commands.ts';
 import { problemsIn } from '../../features/cluster-lab/hunt.ts';
-import { beginOfCommand } from './code/scenarioWords.ts';
-import { offers } from './autocomplete.ts';
+import { commandOffset } from './code/scenarioTokens.ts';
+import { autocomplete } from './autocomplete.ts';
 import { popups } from './popups.ts';
-import { foundIn, problems, wholeLine } from './diagnostics.ts';
-import type { TypesContext } from './typesContext.ts';
+import { checkDiagnostics, diagnostics, wholeLine } from './diagnostics.ts';
+import type { LanguageContext } from './languageContext.ts';
 
 /** Diagnostics and completion for a bug hunt's scenario. typesOnDemand.ts loads this as a separate chunk. */
-export const scenarioHelp = (context: TypesContext): Extension => [
+export const scenarioHelp = (context: LanguageContext): Extension => [
   popups,
-  problems({
+  diagnostics({
     noun: 'problem',
-    find: async ({ state: { doc } }) => [...problemsOf(doc, context), ...foundIn(context, doc)],
+    find: async ({ state: { doc } }) => [...problemsOf(doc, context), ...checkDiagnostics(context, doc)],
   }),
-  offers(commandsFor),
+  autocomplete(commandsFor),
 ];
 
-const problemsOf = (doc: Text, { path }: TypesContext): readonly Diagnostic[] =>
+const problemsOf = (doc: Text, { path }: LanguageContext): readonly Diagnostic[] =>
   problemsIn(path.replace(/^\/|\.scenario$/g, ''), doc.toString()).map(({ line, sentence }) => ({
     ...wholeLine(doc, line),
     severity: 'error',
@@ -29,7 +29,7 @@ const problemsOf = (doc: Text, { path }: TypesContext): readonly Diagnostic[] =>
 /** Completes the command after a line's time, with an example of each command. */
 function commandsFor({ state, pos, explicit }: CompletionContext): CompletionResult | null {
   const { from, text } = state.doc.lineAt(pos);
-  const begin = from + beginOfCommand(text);
+  const begin = from + commandOffset(text);
   if (pos < begin || /^\s*#/.test(text) || (pos === begin && !explicit)) return null;
   return { from: begin, options: commandExamples.map((label) => ({ label })) };
 }

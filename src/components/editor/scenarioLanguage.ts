@@ -1,9 +1,9 @@
 import { LanguageSupport, StreamLanguage } from '@codemirror/language';
 import type { CustomLanguage } from '@codesandbox/sandpack-react';
-import { wordsIn, type WordKind } from './code/scenarioWords.ts';
+import { tokenizeScenarioLine, type ScenarioTokenKind } from './code/scenarioTokens.ts';
 
 /** CodeMirror's name for each token type. */
-const names: Readonly<Record<WordKind, string>> = {
+const names: Readonly<Record<ScenarioTokenKind, string>> = {
   comment: 'comment',
   keyword: 'keyword',
   number: 'number',
@@ -19,7 +19,7 @@ export const scenarioLanguage: CustomLanguage = {
     StreamLanguage.define({
       languageData: { commentTokens: { line: '#' } },
       token(line) {
-        const next = wordsIn(line.string).find(({ to }) => to > line.pos);
+        const next = tokenizeScenarioLine(line.string).find(({ to }) => to > line.pos);
         if (next?.from === line.pos) {
           line.pos = next.to;
           return names[next.kind];

@@ -3,41 +3,44 @@ import type { Extension, Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { TypeProblem } from '../../grading/verdict/type-problems.ts';
 import { language } from '../../grading/typecheck/client.ts';
-import { foundIn, problems } from './diagnostics.ts';
-import { filesNow, type TypesContext } from './typesContext.ts';
+import { checkDiagnostics, diagnostics } from './diagnostics.ts';
+import { currentFiles, type LanguageContext } from './languageContext.ts';
 
 /** Underlines type errors, moves to them by key, and announces them. */
-export function typeProblems(context: TypesContext): Extension {
+export function typeProblems(context: LanguageContext): Extension {
   const diagnose = language.latestOnly('diagnose');
   /**
    * The text that was checked last. While the editor shows another one, a missing underline may mean that it was not
    * checked yet.
    */
-  let judged: Text | undefined;
-  let trouble: string | undefined;
+  let checkedDoc: Text | undefined;
+  let failure: string | undefined;
 
   async function find(view: EditorView): Promise<readonly Diagnostic[]> {
     const { doc } = view.state;
     try {
-      const found = await diagnose({ files: filesNow(context, view) });
+      const found = await diagnose({ files: currentFiles(context, view) });
       if (!found || view.state.doc !== doc) return []; // the text has changed since
-      judged = doc;
-      trouble = undefined;
+      checkedDoc = doc;
+      failure = undefined;
       context.onTypes({ problems: found });
-      return [...found[context.path]!.map((problem) => diagnosticOf(problem, doc)), ...foundIn(context, doc)];
+      return [
+        ...found[context.path]!.map((problem) => diagnosticOf(problem, doc)),
+        ...checkDiagnostics(context, doc),
+      ];
     } catch (error) {
-      trouble = (error as Error).message;
-      context.onTypes({ trouble });
-      return foundIn(context, doc);
+      failure = (error as Error).message;
+      context.onTypes({ trouble: failure });
+      return checkDiagnostics(context, doc);
     }
   }
 
   function whyNone(doc: Text): string | undefined {
-    if (trouble !== undefined) return `The types were not checked. ${trouble}`;
-    return judged === doc ? undefined : 'The types are still being checked.';
+    if (failure !== undefined) return `The types were not checked. ${failure}`;
+    return checkedDoc === doc ? undefined : 'The types are still being checked.';
   }
 
-  return problems({ noun: 'type error', find, whyNone });
+  return diagnostics({ noun: 'type error', find, whyNone });
 }
 
 function diagnosticOf({ severity, message, ...place }: TypeProblem, doc: Text): Diagnostic {

@@ -11,23 +11,23 @@ import {
 } from '@codemirror/view';
 import type { HoverInfo } from '../../grading/typecheck/checker.ts';
 import { language } from '../../grading/typecheck/client.ts';
-import { say } from './announce.ts';
-import { filesNow, type TypesContext } from './typesContext.ts';
+import { announce } from './announce.ts';
+import { currentFiles, type LanguageContext } from './languageContext.ts';
 
 /** Shows the type of what is under the pointer or, when F2 is pressed, at the cursor. */
-export function typeTips(context: TypesContext): Extension {
-  const ask = (view: EditorView, offset: number) =>
+export function typeTips(context: LanguageContext): Extension {
+  const requestHover = (view: EditorView, offset: number) =>
     language
-      .request('hover', { files: filesNow(context, view), path: context.path, offset })
+      .request('hover', { files: currentFiles(context, view), path: context.path, offset })
       .catch(() => undefined);
 
   const showAtCursor: Command = (view) => {
     const { doc, selection } = view.state;
-    void ask(view, selection.main.head).then((hover) => {
+    void requestHover(view, selection.main.head).then((hover) => {
       if (view.state.doc !== doc || view.state.selection !== selection) return;
-      const text = hover ? plain(hover) : 'No type information at the cursor.';
+      const text = hover ? asPlainText(hover) : 'No type information at the cursor.';
       view.dispatch({
-        effects: [setTip.of(hover ? tip(hover) : null), say.of(text)],
+        effects: [setTip.of(hover ? tip(hover) : null), announce.of(text)],
       });
     });
     return true;
@@ -36,7 +36,7 @@ export function typeTips(context: TypesContext): Extension {
   return [
     hoverTooltip(
       async (view, offset) => {
-        const hover = await ask(view, offset);
+        const hover = await requestHover(view, offset);
         return hover ? tip(hover) : null;
       },
       // Otherwise, a resting pointer would keep the tooltip over the line that is being edited.
@@ -72,14 +72,14 @@ const tip = (hover: HoverInfo): Tooltip => ({
   pos: hover.from,
   end: hover.to,
   above: true,
-  create: () => ({ dom: drawType(hover) }),
+  create: () => ({ dom: renderTypeInfo(hover) }),
 });
 
-const plain = ({ signature, documentation }: Pick<HoverInfo, 'signature' | 'documentation'>) =>
+const asPlainText = ({ signature, documentation }: Pick<HoverInfo, 'signature' | 'documentation'>) =>
   [signature.map(({ text }) => text).join(''), documentation].filter(Boolean).join('\n');
 
 /** Renders a syntax-highlighted signature and its documentation. */
-export function drawType({
+export function renderTypeInfo({
   signature,
   documentation,
 }: Pick<HoverInfo, 'signature' | 'documentation'>): HTMLElement {
@@ -94,9 +94,9 @@ export function drawType({
   box.className = 'cm-type';
   box.append(code);
   if (documentation) {
-    const words = document.createElement('p');
-    words.textContent = documentation;
-    box.append(words);
+    const paragraph = document.createElement('p');
+    paragraph.textContent = documentation;
+    box.append(paragraph);
   }
   return box;
 }

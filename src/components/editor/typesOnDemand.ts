@@ -1,24 +1,26 @@
 import { Compartment, EditorState, Prec, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
-import { whenComposed } from './composing.ts';
-import { isScenarioFile } from './code/scenarioWords.ts';
-import type { TypesContext } from './typesContext.ts';
+import { afterComposition } from './imeComposition.ts';
+import { isScenarioFile } from './code/scenarioTokens.ts';
+import type { LanguageContext } from './languageContext.ts';
 
-type Help = (context: TypesContext) => Extension;
+type LanguageSupportFactory = (context: LanguageContext) => Extension;
 
 /**
  * Set when the reader first enters any editor. From then on, other editors add the same support immediately.
  */
-const loading: { types?: Promise<Help>; scenario?: Promise<Help> } = {};
+const loading: { types?: Promise<LanguageSupportFactory>; scenario?: Promise<LanguageSupportFactory> } = {};
 
-const load: Readonly<Record<keyof typeof loading, () => Promise<Help>>> = {
+const load: Readonly<Record<keyof typeof loading, () => Promise<LanguageSupportFactory>>> = {
   types() {
     // Fetch the worker's script in parallel with the editor extensions.
     void import(/* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/client.ts').then(
       ({ language }) => language.warmUp(),
       () => {},
     );
-    return import(/* webpackChunkName: "lockstep-types" */ './types.ts').then(({ types }) => types);
+    return import(/* webpackChunkName: "lockstep-types" */ './typescriptSupport.ts').then(
+      ({ typescriptSupport: types }) => types,
+    );
   },
   scenario: () =>
     import(/* webpackChunkName: "lockstep-scenario" */ './scenarioHelp.ts').then(
@@ -30,26 +32,26 @@ const load: Readonly<Record<keyof typeof loading, () => Promise<Help>>> = {
  * Lazily adds language support (TypeScript or scenario) when the reader first focuses, hovers over or touches
  * the editor. The reader can type while it loads.
  */
-export function typesOnDemand(context: TypesContext): Extension {
+export function typesOnDemand(context: LanguageContext): Extension {
   const kind = isScenarioFile(context.path) ? 'scenario' : 'types';
   const slot = new Compartment();
   /** Shared by all files of the editor. */
   let loaded: Extension | undefined;
-  let asked = false;
-  function wake(view: EditorView) {
-    if (asked || (loaded && slot.get(view.state) === loaded)) return;
-    asked = true;
+  let isLoading = false;
+  function activate(view: EditorView) {
+    if (isLoading || (loaded && slot.get(view.state) === loaded)) return;
+    isLoading = true;
     const found = (loading[kind] ??= load[kind]());
     found.then(
-      (help) =>
-        whenComposed(view, () => {
-          asked = false;
-          loaded ??= help(context);
+      (createSupport) =>
+        afterComposition(view, () => {
+          isLoading = false;
+          loaded ??= createSupport(context);
           if (view.dom.isConnected) view.dispatch({ effects: slot.reconfigure(loaded) });
         }),
       () => {
         delete loading[kind]; // the download failed, so retry on the next focus
-        asked = false;
+        isLoading = false;
       },
     );
   }
@@ -61,14 +63,14 @@ export function typesOnDemand(context: TypesContext): Extension {
     ViewPlugin.define(
       // Also when another file is shown, which may have been opened before the types were loaded.
       (view) => {
-        if (loading[kind]) queueMicrotask(() => wake(view));
+        if (loading[kind]) queueMicrotask(() => activate(view));
         return {};
       },
       {
         eventHandlers: {
-          focus: (_event, view) => wake(view),
-          mouseover: (_event, view) => wake(view),
-          touchstart: (_event, view) => wake(view),
+          focus: (_event, view) => activate(view),
+          mouseover: (_event, view) => activate(view),
+          touchstart: (_event, view) => activate(view),
         },
       },
     ),

@@ -1,6 +1,6 @@
 import { EditorView } from '@codemirror/view';
 
-const colour = (name: string) => ({ color: `var(--ls-syntax-${name})` });
+const syntaxColor = (name: string) => ({ color: `var(--ls-syntax-${name})` });
 
 /** All colors are the page's CSS variables, so light and dark mode need no extra rules. */
 export const typesTheme = EditorView.theme({
@@ -79,13 +79,13 @@ export const typesTheme = EditorView.theme({
     overflowWrap: 'anywhere',
   },
   '.cm-type p': { margin: '5px 0 0', whiteSpace: 'pre-wrap', color: 'var(--ls-ink-soft)' },
-  '.cm-type [data-kind=keyword]': colour('keyword'),
-  '.cm-type [data-kind=punctuation], .cm-type [data-kind=operator]': colour('punctuation'),
-  '.cm-type [data-kind=stringLiteral]': colour('string'),
-  '.cm-type [data-kind=numericLiteral]': colour('number'),
-  '.cm-type [data-kind=propertyName], .cm-type [data-kind=parameterName]': colour('property'),
+  '.cm-type [data-kind=keyword]': syntaxColor('keyword'),
+  '.cm-type [data-kind=punctuation], .cm-type [data-kind=operator]': syntaxColor('punctuation'),
+  '.cm-type [data-kind=stringLiteral]': syntaxColor('string'),
+  '.cm-type [data-kind=numericLiteral]': syntaxColor('number'),
+  '.cm-type [data-kind=propertyName], .cm-type [data-kind=parameterName]': syntaxColor('property'),
   '.cm-type [data-kind$=Name]:not([data-kind=propertyName], [data-kind=parameterName], [data-kind=localName])':
-    colour('function'),
+    syntaxColor('function'),
 
   '.cm-tooltip.cm-tooltip-autocomplete > ul': {
     minWidth: '220px',

@@ -1,91 +1,103 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { roundSeconds, type IncidentRun } from '../../systems/incident/sample.ts';
 import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
-import { hashOf, maxDecisions, readDrillHash, type DrillPosition } from '../../features/incident-night/url-state.ts';
+import {
+  hashOf,
+  maxDecisions,
+  readDrillHash,
+  type DrillPosition,
+} from '../../features/incident-night/url-state.ts';
 import { Notice } from '../ui/Notice.tsx';
 import { Debrief } from './Debrief.tsx';
 import styles from './IncidentNight.module.css';
-import { Phone, Roles } from './Phone.tsx';
-import { Screen } from './Screen.tsx';
-import type { Around, Shown } from './shown.ts';
-import { Start } from './Start.tsx';
+import { RoleView, RolePicker } from './RoleView.tsx';
+import { SharedScreen } from './SharedScreen.tsx';
+import type { DrillContext, DrillViewProps } from './drillContext.ts';
+import { DrillPicker } from './DrillPicker.tsx';
 
-/** A team plays a failing cluster. Each of its devices runs the whole cluster, and hears only of the decisions. */
-export function IncidentNight(around: Around) {
-  const { place, problem } = usePlace();
-  const { life, isLost } = useLife(around.lives, place);
+/**
+ * The incident drill, in which a team responds to a failing cluster. The devices aren't connected: each runs
+ * the same deterministic simulation from the same decisions.
+ */
+export function IncidentNight(context: DrillContext) {
+  const { position, problem } = useDrillPosition();
+  const { run, loadFailed } = useIncidentRun(context.simulator, position);
   const top = useRef<HTMLElement>(null);
-  const heard = life && `${place?.night.id}${life.state}${String(place?.seat)}`;
-  const before = useRef(heard);
+  const viewKey = run && `${position?.night.id}${run.state}${String(position?.seat)}`;
+  const previousKey = useRef(viewKey);
   useEffect(() => {
-    // While the cluster runs, nothing is heard yet.
-    if (!heard || before.current === heard) return;
-    // The reader has decided something, and begins anew at the top. On the first visit, nothing moves.
-    if (before.current !== undefined) {
+    // There's no key while the simulation is still running.
+    if (!viewKey || previousKey.current === viewKey) return;
+    // After a decision, scroll to the top and focus the heading, but not on the first visit.
+    if (previousKey.current !== undefined) {
       scrollTo({ top: 0 });
       top.current?.querySelector('h1')?.focus({ preventScroll: true });
     }
-    before.current = heard;
-  }, [heard]);
+    previousKey.current = viewKey;
+  }, [viewKey]);
   return (
-    <main ref={top} className={styles.page} aria-busy={place !== undefined && !life}>
+    <main ref={top} className={styles.page} aria-busy={position !== undefined && !run}>
       {problem && <Notice role="alert">{problem}</Notice>}
-      {isLost && (
+      {loadFailed && (
         <Notice role="alert">The simulator didn’t load. Check your connection and reload the page.</Notice>
       )}
-      {place === undefined ? (
-        <Start {...around} />
-      ) : place.seat === 'choice' ? (
-        <Roles place={place} />
-      ) : life ? (
-        <Seat place={place} life={life} around={around} />
+      {position === undefined ? (
+        <DrillPicker {...context} />
+      ) : position.seat === 'choice' ? (
+        <RolePicker position={position} />
+      ) : run ? (
+        <DrillView position={position} run={run} context={context} />
       ) : (
-        !isLost && <h1 tabIndex={-1}>Simulating the next {roundSeconds} seconds…</h1>
+        !loadFailed && <h1 tabIndex={-1}>Simulating the next {roundSeconds} seconds…</h1>
       )}
     </main>
   );
 }
 
-function Seat(shown: Shown) {
-  const { seat, decided } = shown.place;
-  if (seat !== 'screen') return <Phone {...shown} />;
-  return decided.length < maxDecisions ? <Screen {...shown} /> : <Debrief {...shown} />;
+function DrillView(props: DrillViewProps) {
+  const { seat, decided } = props.position;
+  if (seat !== 'screen') return <RoleView {...props} />;
+  return decided.length < maxDecisions ? <SharedScreen {...props} /> : <Debrief {...props} />;
 }
 
-/** The place that the address names. A change of the address is all that happens when somebody decides. */
-function usePlace(): { readonly place?: DrillPosition | undefined; readonly problem?: string } {
-  // A server renders the start.
+/** Reads the drill's state from the URL hash. Making a decision only changes the hash. */
+function useDrillPosition(): { readonly position?: DrillPosition | undefined; readonly problem?: string } {
+  // The server renders the start page.
   const hash = useSyncExternalStore(
-    listen,
+    subscribeToHash,
     () => location.hash,
     () => '',
   );
   try {
-    return { place: readDrillHash(hash) };
+    return { position: readDrillHash(hash) };
   } catch (error) {
     return { problem: (error as Error).message };
   }
 }
 
-function listen(tell: () => void) {
-  addEventListener('hashchange', tell);
-  return () => removeEventListener('hashchange', tell);
+function subscribeToHash(listener: () => void) {
+  addEventListener('hashchange', listener);
+  return () => removeEventListener('hashchange', listener);
 }
 
-/** @returns `isLost` if the code of the cluster did not arrive */
-function useLife(lives: IncidentSimulator, place: DrillPosition | undefined) {
-  const [known, setKnown] = useState<{ readonly key: string; readonly life: IncidentRun | undefined }>();
-  const key = place && hashOf({ ...place, seat: 'screen' });
+/**
+ * Simulates the drill up to this position.
+ *
+ * @returns the run, or `loadFailed` if the simulator's code didn't load
+ */
+function useIncidentRun(simulator: IncidentSimulator, position: DrillPosition | undefined) {
+  const [result, setResult] = useState<{ readonly key: string; readonly run: IncidentRun | undefined }>();
+  const key = position && hashOf({ ...position, seat: 'screen' });
   useEffect(() => {
-    if (!place || !key) return;
-    let left = false;
-    void lives
-      .simulate(place.night, place.decided, place.decided.length + 1)
+    if (!position || !key) return;
+    let isCanceled = false;
+    void simulator
+      .simulate(position.night, position.decided, position.decided.length + 1)
       .catch(() => undefined)
-      .then((life) => !left && setKnown({ key, life }));
-    return () => void (left = true);
-    // oxlint-disable-next-line react/exhaustive-deps -- the key says what matters of the place
-  }, [lives, key]);
-  const here = known?.key === key ? known : undefined;
-  return { life: here?.life, isLost: here !== undefined && !here.life };
+      .then((run) => !isCanceled && setResult({ key, run }));
+    return () => void (isCanceled = true);
+    // oxlint-disable-next-line react/exhaustive-deps -- the key covers every part of the position that affects the run
+  }, [simulator, key]);
+  const current = result?.key === key ? result : undefined;
+  return { run: current?.run, loadFailed: current !== undefined && !current.run };
 }

@@ -6,24 +6,24 @@ import { forwardLoadErrors } from '../../grading/typecheck/worker-load-error.ts'
 import { createIncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import { IncidentNight } from './IncidentNight.tsx';
 
-const lives = createIncidentSimulator(() =>
+const simulator = createIncidentSimulator(() =>
   forwardLoadErrors(new Worker(new URL('../../features/incident-night/worker.entry.ts', import.meta.url))),
 );
 
-/** The nights as a page of the course. */
+/** The incident drill as a page of the site. */
 export function IncidentNightPage() {
   const { withBaseUrl } = useBaseUrlUtils();
   return (
     <>
-      {/* The server has sent the start, which somebody who scanned a code must not see. */}
+      {/* The static HTML shows the start page. Hide it from someone who arrives by QR code. */}
       <Head>
         <script>{`if (location.hash.length > 1) document.documentElement.dataset.nightFollows = ''`}</script>
       </Head>
       <IncidentNight
-        lives={lives}
+        simulator={simulator}
         lessons={lessons as readonly LessonSummary[]}
-        course={withBaseUrl('/')}
-        file={withBaseUrl('/one-file/incident-night.html')}
+        courseUrl={withBaseUrl('/')}
+        standaloneUrl={withBaseUrl('/one-file/incident-night.html')}
       />
     </>
   );

@@ -2,41 +2,46 @@ import { useState } from 'react';
 import encodeQR from 'qr';
 import { hashOf, type DrillPosition } from '../../features/incident-night/url-state.ts';
 import { Button } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
-import type { Around } from './shown.ts';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
+import type { DrillContext } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
 
 interface InvitationProps {
-  readonly place: DrillPosition;
+  readonly position: DrillPosition;
   readonly isFirst: boolean;
-  readonly around: Around;
+  readonly context: DrillContext;
 }
 
-/** A link to the roles, with all decisions so far: so it also serves somebody who comes late. */
-export const Invitation = ({ place, isFirst, around }: InvitationProps) => (
+/** A link and QR code for choosing a role. They include the decisions so far, so latecomers can join too. */
+export const Invitation = ({ position, isFirst, context }: InvitationProps) => (
   <details open={isFirst} className={styles.invitation}>
     <summary>{isFirst ? 'Invite the rest of the team' : 'Invite someone who’s joining late'}</summary>
     {location.protocol === 'file:' ? (
       <p>Everyone opens this file, chooses the same drill and enters the decisions made so far.</p>
     ) : (
-      <RolesLink place={place} file={around.file} />
+      <RolesLink position={position} file={context.standaloneUrl} />
     )}
-    <a href={hashOf({ ...place, seat: 'choice' })} target="_blank" rel="noreferrer">
+    <a href={hashOf({ ...position, seat: 'choice' })} target="_blank" rel="noreferrer">
       Take a role on this device
     </a>
   </details>
 );
 
-function RolesLink({ place, file }: { readonly place: DrillPosition; readonly file: string | undefined }) {
-  const [copied, setCopied] = useState<Copied>();
-  const path = location.pathname + hashOf({ ...place, seat: 'choice' });
+function RolesLink({
+  position,
+  file,
+}: {
+  readonly position: DrillPosition;
+  readonly file: string | undefined;
+}) {
+  const [copied, setCopied] = useState<CopyLinkResult>();
+  const path = location.pathname + hashOf({ ...position, seat: 'choice' });
   return (
     <>
       <div
         role="img"
         aria-label="QR code for joining the drill"
-        // The library makes nothing but squares out of the address.
-        // oxlint-disable-next-line react/no-danger
+        // The library outputs only SVG shapes, so the URL can't inject markup.
         dangerouslySetInnerHTML={{ __html: encodeQR(location.origin + path, 'svg') }}
       />
       <Button

@@ -5,15 +5,15 @@ import styles from './ContinueLink.module.css';
 const verbs = { begin: 'Begin', resume: 'Resume', next: 'Next' } as const;
 
 /**
- * One link to where the learner continues. Whatever its text, it has the size that `Begin` had before the progress
- * was read.
+ * A link to the learner's next step. Its size doesn't depend on its text, so the layout doesn't shift when
+ * progress loads.
  */
-export function GoOn({ step }: { step: Exclude<NextStep, { kind: 'done' }> }) {
+export function ContinueLink({ step }: { step: Exclude<NextStep, { kind: 'done' }> }) {
   return (
     <Link className={styles.goOn} to={step.path}>
       <span className={styles.verb}>
         {verbs[step.kind]}
-        <span className={styles.heard}>:</span>
+        <span className={styles.screenReaderOnly}>:</span>
       </span>
       <span className={styles.title}>{step.title}</span>
     </Link>

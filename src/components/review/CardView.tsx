@@ -2,31 +2,42 @@ import { Suspense, useRef, useState } from 'react';
 import { WithCode } from '../ui/WithCode.tsx';
 import { hashOf, guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
 import { DiffLines } from '../progress/History/DiffLines.tsx';
-import { late } from '../ui/lazy.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { useNextFocus } from '../ui/useNextFocus.ts';
-import { Answers, Judged, useKeys, type CardProps, type Judgement } from './Judged.tsx';
+import {
+  MultipleChoice,
+  CardFeedback,
+  useButtonShortcuts,
+  type ReviewCardProps,
+  type CardResult,
+} from './CardFeedback.tsx';
 import styles from './Review.module.css';
 
-const BrokenRun = late(() =>
-  import(/* webpackChunkName: "lockstep-broken-run" */ './BrokenRun.tsx').then(({ BrokenRun }) => BrokenRun),
+const CardCounterexample = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-broken-run" */ './CardCounterexample.tsx').then(
+    ({ CardCounterexample }) => CardCounterexample,
+  ),
 );
 
-/** A pull request, the two questions about it, and the reason. */
-export function CardView({ card, onJudged, ...props }: CardProps & { readonly card: ReviewCard }) {
+/**
+ * A code review card: a diff to approve or reject, a follow-up question about the violated guarantee, and the
+ * explanation.
+ */
+export function CardView({ card, onAnswered, ...props }: ReviewCardProps & { readonly card: ReviewCard }) {
   const { breaks } = card;
-  const [isRefused, setIsRefused] = useState(false);
-  const [judgement, setJudgement] = useState<Judgement>();
-  const place = useRef<HTMLDivElement>(null);
-  useNextFocus(place);
-  useKeys(place);
+  const [isRejected, setIsRejected] = useState(false);
+  const [result, setResult] = useState<CardResult>();
+  const container = useRef<HTMLDivElement>(null);
+  useNextFocus(container);
+  useButtonShortcuts(container);
 
-  function judge(right: boolean, said: string) {
-    setJudgement({ right, said });
-    onJudged(right);
+  function grade(isCorrect: boolean, message: string) {
+    setResult({ isCorrect, message });
+    onAnswered(isCorrect);
   }
   return (
-    <div ref={place}>
+    <div ref={container}>
       <p>A colleague has asked you to review this change. Would you approve it?</p>
       {/* Wide code scrolls, so the keyboard must be able to reach it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
@@ -41,13 +52,13 @@ export function CardView({ card, onJudged, ...props }: CardProps & { readonly ca
           ))}
         </ul>
       </details>
-      {!judgement && !isRefused && (
+      {!result && !isRejected && (
         <ButtonRow className={styles.answers}>
           <Button
             data-next
             data-key="a"
             onClick={() =>
-              judge(
+              grade(
                 !breaks,
                 breaks ? 'This change violates a guarantee.' : 'This change keeps every guarantee.',
               )
@@ -57,34 +68,36 @@ export function CardView({ card, onJudged, ...props }: CardProps & { readonly ca
           </Button>
           <Button
             data-key="r"
-            onClick={() => (breaks ? setIsRefused(true) : judge(false, 'This change keeps every guarantee.'))}
+            onClick={() =>
+              breaks ? setIsRejected(true) : grade(false, 'This change keeps every guarantee.')
+            }
           >
             Request changes <kbd>R</kbd>
           </Button>
         </ButtonRow>
       )}
-      {!judgement && isRefused && (
-        <Answers
+      {!result && isRejected && (
+        <MultipleChoice
           question="Which guarantee does it violate?"
           answers={guaranteeChoices(card).map(asSentence)}
           onAnswer={(answer) =>
-            judge(answer === asSentence(breaks!.promise), 'The change violates this guarantee:')
+            grade(answer === asSentence(breaks!.promise), 'The change violates this guarantee:')
           }
         />
       )}
-      <Judged judgement={judgement} hash={hashOf(card.id)} {...props}>
+      <CardFeedback result={result} hash={hashOf(card.id)} {...props}>
         {breaks && <p className={styles.promise}>{asSentence(breaks.promise)}</p>}
         <p>
           <WithCode text={card.because} />
         </p>
-      </Judged>
-      {judgement && (
+      </CardFeedback>
+      {result && (
         <Suspense fallback={null}>
-          <BrokenRun card={card.id} isRepaired={!breaks} />
+          <CardCounterexample card={card.id} isFix={!breaks} />
         </Suspense>
       )}
     </div>
   );
 }
 
-const asSentence = (promise: string) => `${promise[0]!.toUpperCase()}${promise.slice(1)}.`;
+const asSentence = (guarantee: string) => `${guarantee[0]!.toUpperCase()}${guarantee.slice(1)}.`;

@@ -3,24 +3,30 @@ import { useMemo, useRef, useState } from 'react';
 import { hashOf } from '../../features/review/card.ts';
 import { generateQuestion, type QuestionGenerator } from '../../features/review/question.ts';
 import { useNextFocus } from '../ui/useNextFocus.ts';
-import { Answers, Judged, useKeys, type CardProps, type Judgement } from './Judged.tsx';
+import {
+  MultipleChoice,
+  CardFeedback,
+  useButtonShortcuts,
+  type ReviewCardProps,
+  type CardResult,
+} from './CardFeedback.tsx';
 import styles from './Review.module.css';
 
-interface QuestionViewProps extends CardProps {
+interface QuestionViewProps extends ReviewCardProps {
   readonly kind: QuestionGenerator;
-  /** Gives the question its numbers. */
+  /** Seeds the generator that picks the question's numbers. */
   readonly seed: number;
 }
 
-/** A question from a lesson, with other numbers. */
-export function QuestionView({ kind, seed, onJudged, ...props }: QuestionViewProps) {
+/** A generated variation of a question from a lesson. */
+export function QuestionView({ kind, seed, onAnswered, ...props }: QuestionViewProps) {
   const { facts, ask, answers, right, because } = useMemo(() => generateQuestion(kind, seed), [kind, seed]);
-  const [judgement, setJudgement] = useState<Judgement>();
-  const place = useRef<HTMLDivElement>(null);
-  useNextFocus(place);
-  useKeys(place);
+  const [result, setResult] = useState<CardResult>();
+  const container = useRef<HTMLDivElement>(null);
+  useNextFocus(container);
+  useButtonShortcuts(container);
   return (
-    <div ref={place}>
+    <div ref={container}>
       <table className={styles.facts}>
         <tbody>
           {facts.map(([who, what]) => (
@@ -31,23 +37,23 @@ export function QuestionView({ kind, seed, onJudged, ...props }: QuestionViewPro
           ))}
         </tbody>
       </table>
-      {judgement ? (
+      {result ? (
         <p className={styles.verdict}>{ask}</p>
       ) : (
-        <Answers
+        <MultipleChoice
           question={ask}
           answers={answers}
           onAnswer={(answer) => {
-            setJudgement({ right: answer === right, said: `${right}.` });
-            onJudged(answer === right);
+            setResult({ isCorrect: answer === right, message: `${right}.` });
+            onAnswered(answer === right);
           }}
         />
       )}
-      <Judged judgement={judgement} hash={hashOf(kind.id, seed)} {...props}>
+      <CardFeedback result={result} hash={hashOf(kind.id, seed)} {...props}>
         <p>
           <WithCode text={because} />
         </p>
-      </Judged>
+      </CardFeedback>
     </div>
   );
 }

@@ -3,18 +3,18 @@ import BrowserOnly from '@docusaurus/BrowserOnly';
 import { lastLesson } from '../../features/course/last-lesson.ts';
 import type { ExerciseOverview } from '../../features/course/progress-overview.ts';
 import { lessonOf, pageStore, predictionName } from '../../features/progress/read-progress.ts';
-import { late } from '../ui/lazy.ts';
-import { useMap } from '../progress/useMap.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
+import { useCourseOverview } from '../progress/useCourseOverview.ts';
 import styles from './Review.module.css';
 
 /** The cards and the schedule load here, and on no other page. */
-const Reviews = late(() =>
+const Reviews = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-review" */ './Reviews.tsx').then(({ Reviews }) => Reviews),
 );
 
 export function ReviewPage() {
-  const exercises = useMap().flatMap(({ exercises }) => exercises);
-  const idsOf = (those: readonly ExerciseOverview[]) => those.map(({ id }) => id);
+  const exercises = useCourseOverview().flatMap(({ exercises }) => exercises);
+  const idsOf = (list: readonly ExerciseOverview[]) => list.map(({ id }) => id);
   return (
     <main className={styles.page}>
       <h1>Review</h1>
@@ -25,8 +25,8 @@ export function ReviewPage() {
         {() => (
           <Suspense fallback={null}>
             <Reviews
-              solved={idsOf(exercises.filter(({ status: standing }) => standing.kind === 'solved'))}
-              met={idsOf(exercises.filter(isMet))}
+              solved={idsOf(exercises.filter(({ status }) => status.kind === 'solved'))}
+              visited={idsOf(exercises.filter(isVisited))}
             />
           </Suspense>
         )}
@@ -35,8 +35,11 @@ export function ReviewPage() {
   );
 }
 
-/** Whether the learner has worked on the exercise, or has met its lesson: opened it last, or answered a question there. */
-const isMet = ({ lesson, touchedAt }: ExerciseOverview): boolean =>
+/**
+ * Whether the learner has worked on the exercise, opened its lesson most recently, or made a prediction in
+ * that lesson.
+ */
+const isVisited = ({ lesson, touchedAt }: ExerciseOverview): boolean =>
   touchedAt !== undefined ||
   lastLesson().read()?.path === lesson ||
   pageStore().names(predictionName(lessonOf(lesson), '')).length > 0;

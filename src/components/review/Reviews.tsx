@@ -9,7 +9,13 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { pageStore, progressReader } from '../../features/progress/read-progress.ts';
 import { loadProgress } from '../../features/progress/load-progress.ts';
 import { readReviews, reviewName, saveReview } from '../../features/progress/reviews.ts';
-import { isQuizHash, predictionKeyOf, tenQuestions, readQuizHash, type QuizRound } from '../../features/team/ten-questions.ts';
+import {
+  isQuizHash,
+  predictionKeyOf,
+  tenQuestions,
+  readQuizHash,
+  type QuizRound,
+} from '../../features/team/ten-questions.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { Notice } from '../ui/Notice.tsx';
@@ -20,14 +26,16 @@ import styles from './Review.module.css';
 
 const decks = data as readonly ReviewDeck[];
 const cardIds = decks.flatMap(({ cards }) => cards.map(({ id }) => id));
-const all = [...cardIds, ...questionGenerators.map(({ id }) => id)];
+const allCardIds = [...cardIds, ...questionGenerators.map(({ id }) => id)];
 const session = `review-${Math.random().toString(36).slice(2, 10)}`;
 
 interface ReviewsProps {
-  /** A card shows the code of an exercise, so it waits until that is solved. */
+  /** A code review card reveals an exercise's solution, so it's available only once that is solved. */
   readonly solved: readonly ExerciseId[];
-  /** Exercises whose lesson the learner has met. A question gives no code away. */
-  readonly met: readonly ExerciseId[];
+  /**
+   * Exercises whose lesson the learner has visited. That's enough for question cards, which reveal no code.
+   */
+  readonly visited: readonly ExerciseId[];
 }
 
 interface Round {
@@ -35,56 +43,63 @@ interface Round {
   readonly seed: number;
   readonly results: readonly boolean[];
   readonly at: number;
-  /** If a team answers the same ten questions: before it begins, or after some weeks. */
+  /** Set for a team quiz: whether it's the one before or after the course. */
   readonly time?: QuizRound;
 }
 
-const begin = (cards: readonly string[], seed = Date.now() % 1_000_000): Round => ({
+const startRound = (cards: readonly string[], seed = Date.now() % 1_000_000): Round => ({
   cards,
   seed,
   results: [],
   at: 0,
 });
 
-/** The ten questions of a team, after those that the reader has answered: the first answer counts. */
-function goOn(time: QuizRound, seed: number): Round {
-  const given = tenQuestions.map((question) => progressReader().readPrediction(...predictionKeyOf(time, question)));
+/** Resumes a team quiz at its first unanswered question. Only the first answer to each question counts. */
+function resumeQuiz(time: QuizRound, seed: number): Round {
+  const given = tenQuestions.map((question) =>
+    progressReader().readPrediction(...predictionKeyOf(time, question)),
+  );
   const open = given.indexOf(undefined);
   const at = open < 0 ? given.length : open;
   return { cards: tenQuestions, seed, time, at, results: given.slice(0, at).map((each) => each === 'right') };
 }
 
-/** Five cards about what the learner has met, or the one that a link names. */
-export function Reviews({ solved, met }: ReviewsProps) {
+/**
+ * A review session: up to five cards on topics that the learner has visited, or the card or quiz in the URL
+ * hash.
+ */
+export function Reviews({ solved, visited }: ReviewsProps) {
   const { hash } = useLocation();
-  const known = all
+  const availableIds = allCardIds
     .filter(
       (card) =>
-        (isQuestion(card) ? met : solved).includes(exerciseOf(card)) ||
-        // It was promised to come back, wherever the learner has been since.
+        (isQuestion(card) ? visited : solved).includes(exerciseOf(card)) ||
+        // A card that was reviewed before stays on its schedule, even if its lesson no longer counts as
+        // visited.
         pageStore().names(reviewName(card)).length > 0,
     )
     .join('\n');
   const choose = useCallback(
-    () => pickSessionCards(known.split('\n').filter(Boolean), readReviews(pageStore()), Date.now()),
-    [known],
+    () => pickSessionCards(availableIds.split('\n').filter(Boolean), readReviews(pageStore()), Date.now()),
+    [availableIds],
   );
-  const [round, setRound] = useState<Round>(() => begin([]));
+  const [round, setRound] = useState<Round>(() => startRound([]));
   useEffect(() => {
-    const team = readQuizHash(hash);
-    // An answer is also a card that was met, and this must not begin anew.
-    if (team) return setRound((round) => (round.time === team.time ? round : goOn(team.time, team.seed)));
-    const linked = cardIn(hash, all);
-    if (!linked) return setRound(begin(choose()));
+    const quiz = readQuizHash(hash);
+    // Answering a question changes `choose`, which must not restart the quiz.
+    if (quiz)
+      return setRound((round) => (round.time === quiz.time ? round : resumeQuiz(quiz.time, quiz.seed)));
+    const linked = cardIn(hash, allCardIds);
+    if (!linked) return setRound(startRound(choose()));
     // Answering a linked card changes `choose`, which must not restart its round and discard the result.
     setRound((round) =>
       round.cards.join() === linked.card && (linked.seed ?? round.seed) === round.seed
         ? round
-        : begin([linked.card], linked.seed),
+        : startRound([linked.card], linked.seed),
     );
   }, [hash, choose]);
-  const place = useRef<HTMLDivElement>(null);
-  useNextFocus(place);
+  const container = useRef<HTMLDivElement>(null);
+  useNextFocus(container);
 
   const { cards, seed, results, at, time } = round;
   const id = cards[at];
@@ -93,13 +108,13 @@ export function Reviews({ solved, met }: ReviewsProps) {
     return <Notice role="alert">This quiz link is incomplete. Ask the sender for the full link.</Notice>;
   if (id === undefined || !deck)
     return (
-      <div ref={place}>
-        <Between
+      <div ref={container}>
+        <RoundSummary
           results={results}
           time={time}
-          hasMet={known !== ''}
+          hasCards={availableIds !== ''}
           more={choose()}
-          onMore={(cards) => setRound(begin(cards))}
+          onMore={(cards) => setRound(startRound(cards))}
         />
       </div>
     );
@@ -107,17 +122,17 @@ export function Reviews({ solved, met }: ReviewsProps) {
   const kind = questionGenerators.find((kind) => kind.id === id);
   const props = {
     deck,
-    onJudged(right: boolean) {
+    onAnswered(right: boolean) {
       saveReview(pageStore(), session, id, { right, at: Date.now() });
       if (time) void saveAnswer(time, id, right);
       setRound((round) => ({ ...round, results: [...round.results, right] }));
     },
     onNext: () => setRound((round) => ({ ...round, at: round.at + 1 })),
-    next: at + 1 < cards.length ? 'Next card' : 'Finish',
+    nextLabel: at + 1 < cards.length ? 'Next card' : 'Finish',
   };
   return (
-    <div ref={place}>
-      {isCardHash(hash) && !cardIn(hash, all) && (
+    <div ref={container}>
+      {isCardHash(hash) && !cardIn(hash, allCardIds) && (
         <Notice role="status">
           The linked card isn’t in this version of the course, so you’re seeing other cards instead.
         </Notice>
@@ -131,23 +146,23 @@ export function Reviews({ solved, met }: ReviewsProps) {
   );
 }
 
-/** The questions of a team are predictions, too, so that their results are in every progress file. */
+/** Quiz answers are stored as predictions, so that every progress file includes them. */
 const saveAnswer = (time: QuizRound, question: string, right: boolean) =>
   loadProgress().then(
     (progress) => progress.savePrediction(...predictionKeyOf(time, question), right ? 'right' : 'wrong'),
     () => {},
   );
 
-interface BetweenProps {
+interface RoundSummaryProps {
   readonly results: readonly boolean[];
   readonly time: QuizRound | undefined;
-  readonly hasMet: boolean;
+  readonly hasCards: boolean;
   readonly more: readonly string[];
   readonly onMore: (cards: readonly string[]) => void;
 }
 
-/** Before the first card, and after the last one. */
-function Between({ results, time, hasMet, more, onMore }: BetweenProps) {
+/** Shown when there is no current card: before the first one, and after the last. */
+function RoundSummary({ results, time, hasCards, more, onMore }: RoundSummaryProps) {
   const right = results.filter(Boolean).length;
   return (
     <div role="status">
@@ -163,7 +178,7 @@ function Between({ results, time, hasMet, more, onMore }: BetweenProps) {
           )}
         </p>
       )}
-      {!hasMet ? (
+      {!hasCards ? (
         <>
           <p>
             Review helps you remember what you’ve learned. Each round has up to five cards and takes about

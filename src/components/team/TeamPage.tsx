@@ -5,16 +5,16 @@ import { corePath } from '../../features/course/core-page.ts';
 import { paymentsPath } from '../../features/team/learning-path.ts';
 import { ButtonRow } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
-import { BeforeAndAfter } from './BeforeAndAfter.tsx';
-import { NextHour } from './NextHour.tsx';
-import { Path } from './Path.tsx';
+import { QuizLinks } from './QuizLinks.tsx';
+import { SessionPlanner } from './SessionPlanner.tsx';
+import { LearningPath } from './LearningPath.tsx';
 import styles from './Team.module.css';
 
 const lessons = data as readonly LessonSummary[];
 const hoursOf = (some: readonly LessonSummary[]) =>
   Math.round(some.reduce((sum, { minutes }) => sum + minutes, 0) / 60);
 
-/** What somebody wants to know who gives the course to a team, and what a team does together. */
+/** The team guide: an overview for team leads, and tools for studying together. */
 export const TeamPage = () => (
   <main className={styles.page}>
     <h1>Team guide</h1>
@@ -34,8 +34,8 @@ export const TeamPage = () => (
       <dt>How long does it take?</dt>
       <dd>
         The core module takes about {(hours as CourseHours).core} hours. The path for payments teams, below,
-        takes {hoursOf(lessons.filter(({ path }) => paymentsPath.includes(path.slice(1, -1))))} hours of reading
-        and exercises. The whole course takes {(hours as CourseHours).course} hours.
+        takes {hoursOf(lessons.filter(({ path }) => paymentsPath.includes(path.slice(1, -1))))} hours of
+        reading and exercises. The whole course takes {(hours as CourseHours).course} hours.
       </dd>
       <dt>Who is it for?</dt>
       <dd>
@@ -54,8 +54,8 @@ export const TeamPage = () => (
         it. The course is free.
       </dd>
     </dl>
-    <NextHour lessons={lessons} />
-    <Path lessons={lessons} />
-    <BeforeAndAfter />
+    <SessionPlanner lessons={lessons} />
+    <LearningPath lessons={lessons} />
+    <QuizLinks />
   </main>
 );

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { Field } from './Field.tsx';
 
 /** The result of copying a link. */
-export interface Copied {
+export interface CopyLinkResult {
   readonly sentence: string;
   /** Present if the browser blocked the clipboard, so that the reader can copy it by hand. */
   readonly link?: string;
@@ -15,16 +15,19 @@ export interface Copied {
  * reader.
  * @param description what the recipient will see, such as “this card”
  */
-export async function copyLink(make: () => Promise<string>, shows: string): Promise<Copied> {
+export async function copyLink(
+  makePath: () => Promise<string>,
+  description: string,
+): Promise<CopyLinkResult> {
   let link: string;
   try {
-    link = location.origin + (await make());
+    link = location.origin + (await makePath());
   } catch (error) {
     return { sentence: (error as Error).message };
   }
   try {
     await navigator.clipboard.writeText(link);
-    return { sentence: `Link copied. Anyone who opens it sees ${shows}.` };
+    return { sentence: `Link copied. Anyone who opens it sees ${description}.` };
   } catch {
     return {
       sentence: 'The browser blocked access to the clipboard. Copy the link from the field below.',
@@ -39,7 +42,7 @@ export function CopiedLink({
   label,
   className,
 }: {
-  readonly copied: Copied | undefined;
+  readonly copied: CopyLinkResult | undefined;
   readonly label: string;
   readonly className?: string;
 }) {

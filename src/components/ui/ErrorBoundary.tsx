@@ -1,11 +1,11 @@
 import { Component, type ReactNode } from 'react';
 import { Notice } from './Notice.tsx';
 
-interface BoundaryProps {
+interface ErrorBoundaryProps {
   /** The data that the children show. The boundary resets when it changes. */
-  readonly of: unknown;
+  readonly resetKey: unknown;
   /** The message to show if rendering fails. */
-  readonly sentence: string;
+  readonly message: string;
   readonly children: ReactNode;
 }
 
@@ -13,19 +13,19 @@ interface BoundaryProps {
  * Wraps components that show data from a program, a link or storage. Invalid data must not crash the page,
  * because the learner needs the rest of the page to remove it.
  */
-export class Boundary extends Component<BoundaryProps, { readonly failed: boolean }> {
+export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly failed: boolean }> {
   override state = { failed: false };
 
   static getDerivedStateFromError() {
     return { failed: true };
   }
 
-  override componentDidUpdate(before: BoundaryProps) {
-    if (this.state.failed && before.of !== this.props.of) this.setState({ failed: false });
+  override componentDidUpdate(before: ErrorBoundaryProps) {
+    if (this.state.failed && before.resetKey !== this.props.resetKey) this.setState({ failed: false });
   }
 
   override render() {
-    const { sentence, children } = this.props;
+    const { message: sentence, children } = this.props;
     return this.state.failed ? <Notice role="alert">{sentence}</Notice> : children;
   }
 }

@@ -3,23 +3,23 @@ import clsx from 'clsx';
 import { Button } from './Button.tsx';
 import styles from './OverflowMenu.module.css';
 
-interface MoreProps {
+interface OverflowMenuProps {
   readonly className?: string;
   /** Buttons. Each of them closes the list. */
   readonly children: ReactNode;
 }
 
 /** A More button that opens a list of rarely used actions. */
-export function More({ className, children }: MoreProps) {
+export function OverflowMenu({ className, children }: OverflowMenuProps) {
   const [open, setOpen] = useState(false);
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!open) return;
-    const elsewhere = ({ target }: Event) => !box.current?.contains(target as Node) && setOpen(false);
-    document.addEventListener('pointerdown', elsewhere);
-    return () => document.removeEventListener('pointerdown', elsewhere);
+    const closeIfOutside = ({ target }: Event) => !box.current?.contains(target as Node) && setOpen(false);
+    document.addEventListener('pointerdown', closeIfOutside);
+    return () => document.removeEventListener('pointerdown', closeIfOutside);
   }, [open]);
   /** Returns the focus to the More button if it was inside the list. */
   function close() {

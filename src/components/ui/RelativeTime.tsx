@@ -1,7 +1,7 @@
 import { maxTimestamp } from '../../features/progress/progress-file.ts';
 import { relativeTime } from '../../features/course/relative-time.ts';
 
-interface WhenProps {
+interface RelativeTimeProps {
   /**
    * Both in milliseconds since the epoch. `at` can exceed the range of `Date`, because early versions didn't
    * validate imports.
@@ -11,7 +11,7 @@ interface WhenProps {
 }
 
 /** Shows how long ago something happened, with the exact time as its tooltip. */
-export function When({ at, now }: WhenProps) {
+export function RelativeTime({ at, now }: RelativeTimeProps) {
   const date = new Date(Math.min(at, maxTimestamp));
   return (
     <time

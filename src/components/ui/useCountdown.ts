@@ -7,21 +7,21 @@ import { useEffect, useState } from 'react';
  * @returns `clock`, formatted as `1:30`, and `press`, which starts or pauses the timer, or restarts it once
  * it has expired
  */
-export function useCountdown(seconds: number, begins = false) {
-  const [left, setLeft] = useState(seconds);
-  const [runs, setRuns] = useState(begins);
+export function useCountdown(seconds: number, autoStart = false) {
+  const [secondsLeft, setSecondsLeft] = useState(seconds);
+  const [runs, setRuns] = useState(autoStart);
   useEffect(() => {
-    if (!runs || left === 0) return;
-    const timer = setTimeout(() => setLeft(left - 1), 1_000);
+    if (!runs || secondsLeft === 0) return;
+    const timer = setTimeout(() => setSecondsLeft(secondsLeft - 1), 1_000);
     return () => clearTimeout(timer);
-  }, [runs, left]);
+  }, [runs, secondsLeft]);
   return {
-    clock: `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`,
-    isOver: left === 0,
+    clock: `${Math.floor(secondsLeft / 60)}:${String(secondsLeft % 60).padStart(2, '0')}`,
+    isOver: secondsLeft === 0,
     runs,
     press() {
-      if (left === 0) setLeft(seconds);
-      setRuns(left === 0 || !runs);
+      if (secondsLeft === 0) setSecondsLeft(seconds);
+      setRuns(secondsLeft === 0 || !runs);
     },
   };
 }

@@ -17,18 +17,18 @@ export const useIsBelow = (element: RefObject<Element | null>): boolean =>
 
 function useIntersection(
   element: RefObject<Element | null>,
-  before: boolean,
-  tell: (entry: IntersectionObserverEntry) => boolean,
+  initial: boolean,
+  predicate: (entry: IntersectionObserverEntry) => boolean,
 ): boolean {
-  const [told, setTold] = useState(before);
-  const latest = useRef(tell);
-  latest.current = tell;
+  const [matches, setMatches] = useState(initial);
+  const latest = useRef(predicate);
+  latest.current = predicate;
   useEffect(() => {
     const { current } = element;
     if (!current) return;
-    const observer = new IntersectionObserver((entries) => setTold(latest.current(entries.at(-1)!)));
+    const observer = new IntersectionObserver((entries) => setMatches(latest.current(entries.at(-1)!)));
     observer.observe(current);
     return () => observer.disconnect();
   }, [element]);
-  return told;
+  return matches;
 }

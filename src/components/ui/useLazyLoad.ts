@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useState, type RefObject } from 'react';
-import { replayEarlyPress } from '../../features/bootstrap/first-press.ts';
+import { replayEarlyPress } from '../../features/bootstrap/replay-early-press.ts';
 import { useNearView } from './useNearView.ts';
 
 /**
@@ -10,21 +10,21 @@ import { useNearView } from './useNearView.ts';
  * @param isEager whether to load immediately, wherever the element is
  * @returns the loaded value. Undefined until then, or if loading fails.
  */
-export function useLate<Parts extends object>(
+export function useLazyLoad<Loaded extends object>(
   element: RefObject<HTMLElement | null>,
-  load: () => Promise<Parts>,
-  isWanted = false,
-): Parts | undefined {
-  const isNear = useNearView(element, '500px') || isWanted;
-  const [parts, setParts] = useState<Parts>();
+  load: () => Promise<Loaded>,
+  isEager = false,
+): Loaded | undefined {
+  const isNear = useNearView(element, '500px') || isEager;
+  const [parts, setParts] = useState<Loaded>();
   useEffect(() => {
     if (!isNear) return;
-    let left = false;
+    let isCanceled = false;
     load().then(
-      (parts) => !left && setParts(parts),
+      (parts) => !isCanceled && setParts(parts),
       () => {},
     );
-    return () => void (left = true);
+    return () => void (isCanceled = true);
   }, [isNear, load]);
   useLayoutEffect(() => {
     if (parts) replayEarlyPress(element.current!);

@@ -14,9 +14,9 @@ export function useNearView(element: RefObject<Element | null>, margin = '200px'
     const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting && setNear(true), {
       rootMargin: `${margin} 0px`,
     });
-    const forget = onFirstInteraction(() => (isInView(target) ? setNear(true) : observer.observe(target)));
+    const cancel = onFirstInteraction(() => (isInView(target) ? setNear(true) : observer.observe(target)));
     return () => {
-      forget();
+      cancel();
       observer.disconnect();
     };
   }, [element, margin, near]);

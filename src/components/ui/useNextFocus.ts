@@ -4,16 +4,16 @@ import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
  * If a button that was activated by keyboard disappears, moves the focus to the first `data-next` element in
  * the container.
  */
-export function useNextFocus(place: RefObject<HTMLElement | null>): void {
+export function useNextFocus(container: RefObject<HTMLElement | null>): void {
   const isByKey = useRef(false);
   useEffect(() => {
-    const { current } = place;
+    const { current } = container;
     const listen = ({ detail }: MouseEvent) => (isByKey.current = detail === 0);
     current?.addEventListener('click', listen, true);
     return () => current?.removeEventListener('click', listen, true);
-  }, [place]);
+  }, [container]);
   useLayoutEffect(() => {
-    if (!isByKey.current || !place.current || place.current.contains(document.activeElement)) return;
-    place.current.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true });
+    if (!isByKey.current || !container.current || container.current.contains(document.activeElement)) return;
+    container.current.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true });
   });
 }

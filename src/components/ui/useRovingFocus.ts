@@ -8,7 +8,10 @@ import { flushSync } from 'react-dom';
  * @param go must give that position's element tabIndex 0. It then gets the focus.
  * @returns props for the group's container
  */
-export function useRovingFocus<Place>(find: (key: string) => Place | undefined, go: (to: Place) => void) {
+export function useRovingFocus<Position>(
+  find: (key: string) => Position | undefined,
+  go: (to: Position) => void,
+) {
   const ref = useRef<HTMLDivElement>(null);
   function onKeyDown(event: KeyboardEvent) {
     const to = find(event.key);
@@ -22,7 +25,7 @@ export function useRovingFocus<Place>(find: (key: string) => Place | undefined, 
 }
 
 /** The index that an arrow key, Home or End leads to from `at`. The row wraps around. */
-export function inRow(key: string, at: number, length: number): number | undefined {
+export function nextIndexInRow(key: string, at: number, length: number): number | undefined {
   const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: length - 1 }[key];
   return to === undefined ? undefined : (to + length) % length;
 }

@@ -1,13 +1,13 @@
 import { useEffect, useRef, type RefObject } from 'react';
 
 /** Scrolls back to the top of the container when `contentKey` changes, if the reader has scrolled past it. */
-export function useTop(place: RefObject<HTMLElement | null>, shown: string): void {
-  const before = useRef(shown);
+export function useScrollReset(container: RefObject<HTMLElement | null>, contentKey: string): void {
+  const previousKey = useRef(contentKey);
   useEffect(() => {
-    if (before.current === shown) return;
-    before.current = shown;
-    const { top } = place.current!.getBoundingClientRect();
-    if (top < parseFloat(getComputedStyle(place.current!).scrollMarginTop))
-      place.current!.scrollIntoView({ block: 'start' });
-  }, [place, shown]);
+    if (previousKey.current === contentKey) return;
+    previousKey.current = contentKey;
+    const { top } = container.current!.getBoundingClientRect();
+    if (top < parseFloat(getComputedStyle(container.current!).scrollMarginTop))
+      container.current!.scrollIntoView({ block: 'start' });
+  }, [container, contentKey]);
 }

@@ -2,20 +2,20 @@ import { Fragment, Suspense, useCallback, useEffect, useRef, useState, type Keyb
 import { flushSync } from 'react-dom';
 import { shortcutKey } from '../../../features/course/shortcut-key.ts';
 import type { EditorProps } from '../Editor.tsx';
-import { late } from '../../ui/lazy.ts';
-import { onPaper } from './onPaper.ts';
+import { lazyComponent } from '../../ui/lazyComponent.ts';
+import { onPrint } from './onPrint.ts';
 import { StaticCode } from './StaticCode.tsx';
 import styles from './code.module.css';
 
-const Editor = late(() =>
+const Editor = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-editor" */ '../Editor.tsx').then(({ Editor }) => Editor),
 );
 
-const PrintedCode = late(() =>
+const PrintedCode = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-print" */ './PrintedCode.tsx').then(({ PrintedCode }) => PrintedCode),
 );
 
-interface CodeAreaProps extends Omit<EditorProps, 'still' | 'onReady'> {
+interface CodeAreaProps extends Omit<EditorProps, 'placeholder' | 'onReady'> {
   /** True once the editor can load. Edits are saved from then on. */
   readonly editing: boolean;
   /**
@@ -33,7 +33,7 @@ interface CodeAreaProps extends Omit<EditorProps, 'still' | 'onReady'> {
 export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
   const [ready, setReady] = useState(false);
   const [inPlace, setInPlace] = useState(false);
-  const still = useRef<HTMLElement>(null);
+  const placeholder = useRef<HTMLElement>(null);
   // Put the editor on top before it takes the focus: when neither has the focus, a phone hides its keyboard.
   const onReady = useCallback((takeOver: () => void) => {
     flushSync(() => setInPlace(true));
@@ -44,13 +44,13 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
   const [printing, setPrinting] = useState(false);
   useEffect(
     () =>
-      onPaper(
+      onPrint(
         () => setPrinting(true),
         () => setPrinting(false),
       ),
     [],
   );
-  const { files, active, edition } = editor;
+  const { files, active, version } = editor;
   const shown = printing ? Object.keys(files) : [active];
 
   function onChange(path: string, code: string) {
@@ -79,10 +79,14 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
               label={path.slice(1)}
               folds={path === active && !printing ? editor.folds : undefined}
               wraps={editor.wraps}
-              turn={editor.turn?.(files[path]!)}
-              early={
+              lineToEdit={editor.findLineToEdit?.(files[path]!)}
+              editable={
                 path === active
-                  ? { element: still, edition, onType: editing ? (code) => onChange(path, code) : undefined }
+                  ? {
+                      element: placeholder,
+                      version,
+                      onType: editing ? (code) => onChange(path, code) : undefined,
+                    }
                   : undefined
               }
             />
@@ -91,12 +95,12 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
       {editing && (
         <Suspense>
           <div className={styles.editor} data-in-place={inPlace || undefined}>
-            <Editor {...editor} onChange={onChange} still={still} onReady={onReady} />
+            <Editor {...editor} onChange={onChange} placeholder={placeholder} onReady={onReady} />
           </div>
         </Suspense>
       )}
       {/* The text stays until the next key, so that a braille display has time to show it. */}
-      <div className={saved && styles.said} aria-live="polite">
+      <div className={saved && styles.status} aria-live="polite">
         {saved && <span key={saved.time}>{saved.sentence}</span>}
       </div>
     </div>

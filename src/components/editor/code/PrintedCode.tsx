@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { EditorView } from '@codemirror/view';
 import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
-import { onPaper } from './onPaper.ts';
+import { onPrint } from './onPrint.ts';
 import { highlight } from './prism.ts';
 import styles from './code.module.css';
 
@@ -13,19 +13,19 @@ interface PrintedCodeProps {
 
 /** Renders all files in full for printing, because the editor renders only the lines in view. */
 export function PrintedCode({ files, active }: PrintedCodeProps) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const [printed, setPrinted] = useState<SourceFiles>();
 
   useEffect(() => {
     const print = () => {
-      const editor = EditorView.findFromDOM(place.current!.parentElement!);
+      const editor = EditorView.findFromDOM(container.current!.parentElement!);
       setPrinted(editor ? { ...files, [active]: editor.state.doc.toString() } : { ...files });
     };
-    return onPaper(print, () => setPrinted(undefined));
+    return onPrint(print, () => setPrinted(undefined));
   }, [files, active]);
 
   return (
-    <div ref={place} className={printed && styles.printed}>
+    <div ref={container} className={printed && styles.printed}>
       {Object.entries(printed ?? {}).map(([path, code]) => (
         <section key={path} aria-label={path.slice(1)}>
           <p className={styles.file}>{path.slice(1)}</p>

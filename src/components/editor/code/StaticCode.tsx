@@ -1,8 +1,13 @@
 import { useLayoutEffect, useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { highlightNow } from '#highlight';
-import { carryOver } from '../minimalChange.ts';
-import { foldSays, type Folded, type Folds } from '../foldPlaceholder.ts';
-import { isComposing, redraw, typedIn, watchComposing } from './typedEarly.ts';
+import { mergeEdits } from '../minimalChange.ts';
+import { foldLabel, type FoldedRange, type FoldFinder } from '../foldPlaceholder.ts';
+import {
+  isComposing,
+  redrawKeepingCaret,
+  readEditableText,
+  compositionHandlers,
+} from './editablePlaceholder.ts';
 import styles from './code.module.css';
 
 interface StaticCodeProps {
@@ -10,19 +15,19 @@ interface StaticCodeProps {
   /** The accessible name. If it ends in `.scenario`, the code is highlighted as a scenario. */
   readonly label: string;
   /** Present if an editor will replace this code; until then, the reader can type in it. */
-  readonly early?: Early;
-  readonly folds?: Folds;
+  readonly editable?: EditablePlaceholder;
+  readonly folds?: FoldFinder;
   readonly wraps?: boolean;
   /** The 1-based line that the reader should edit. */
-  readonly turn?: number;
+  readonly lineToEdit?: number;
   /** The 1-based lines to highlight. */
   readonly marked?: readonly number[];
 }
 
-interface Early {
+interface EditablePlaceholder {
   readonly element: RefObject<HTMLElement | null>;
   /** Incrementing this replaces the text with `code`. Edits that haven't been reported yet are merged in. */
-  readonly edition: number;
+  readonly version: number;
   /** Present once typed text can be stored. */
   readonly onType?: (code: string) => void;
 }
@@ -30,21 +35,32 @@ interface Early {
 /**
  * Server-rendered code with highlighting and line numbers, laid out exactly as the editor will lay it out.
  */
-export function StaticCode({ code, label, early, folds, wraps = false, turn, marked }: StaticCodeProps) {
+export function StaticCode({
+  code,
+  label,
+  editable,
+  folds,
+  wraps = false,
+  lineToEdit,
+  marked,
+}: StaticCodeProps) {
   // The editor reserves the same width for its line numbers.
-  const digits = { '--digits': String(code.split('\n').length).length, '--turn': turn } as CSSProperties;
+  const digits = {
+    '--digits': String(code.split('\n').length).length,
+    '--turn': lineToEdit,
+  } as CSSProperties;
   return (
     // The code scrolls sideways on a phone, so the keyboard must be able to scroll it.
     <pre
       className={styles.code}
-      tabIndex={early ? undefined : 0}
+      tabIndex={editable ? undefined : 0}
       role="group"
       aria-label={label}
       style={digits}
       data-wraps={wraps || undefined}
     >
-      {early ? (
-        <EarlyLines key={label} code={code} label={label} folds={folds} {...early} />
+      {editable ? (
+        <EditableLines key={label} code={code} label={label} folds={folds} {...editable} />
       ) : (
         <Lines key={code} code={code} label={label} marked={marked} />
       )}
@@ -58,41 +74,41 @@ export function StaticCode({ code, label, early, folds, wraps = false, turn, mar
  */
 function Lines({ code, label, marked }: Pick<StaticCodeProps, 'code' | 'label' | 'marked'>) {
   const element = useRef<HTMLElement>(null);
-  const [drawn] = useState(() => ({ __html: mark(highlightNow(code, label), marked) }));
+  const [initialHtml] = useState(() => ({ __html: mark(highlightNow(code, label), marked) }));
   useLayoutEffect(() => {
     if (element.current && !element.current.firstChild)
-      draw(element.current, code, label, (html) => mark(html, marked));
+      renderCode(element.current, code, label, (html) => mark(html, marked));
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the marks belong to the code
   }, [code, label]);
-  return <code ref={element} dangerouslySetInnerHTML={drawn} suppressHydrationWarning />;
+  return <code ref={element} dangerouslySetInnerHTML={initialHtml} suppressHydrationWarning />;
 }
 
 /** Like `Lines`, but editable, so that the reader can start typing before the editor has loaded. */
-function EarlyLines({
+function EditableLines({
   code,
   label,
   folds,
   element,
-  edition,
+  version,
   onType,
-}: Early & { code: string; label: string; folds: Folds | undefined }) {
-  const [drawn] = useState(() => ({ __html: fold(highlightNow(code, label), folds?.(code)) }));
+}: EditablePlaceholder & { code: string; label: string; folds: FoldFinder | undefined }) {
+  const [initialHtml] = useState(() => ({ __html: fold(highlightNow(code, label), folds?.(code)) }));
   /** The last text that this element and its parent agreed on: the base for merging. */
   const known = useRef(code);
   useLayoutEffect(() => {
     const lines = element.current!;
     const show = () => {
-      if (!lines.firstChild) return draw(lines, code, label, (html) => fold(html, folds?.(code)));
-      const typed = typedIn(lines, known.current);
-      const next = carryOver(known.current, typed, code);
+      if (!lines.firstChild) return renderCode(lines, code, label, (html) => fold(html, folds?.(code)));
+      const typed = readEditableText(lines, known.current);
+      const next = mergeEdits(known.current, typed, code);
       known.current = code;
-      if (next !== typed) draw(lines, next, label, (html) => fold(html, folds?.(next)));
+      if (next !== typed) renderCode(lines, next, label, (html) => fold(html, folds?.(next)));
     };
     if (!isComposing(lines)) return show();
     lines.addEventListener('compositionend', show, { once: true });
     return () => lines.removeEventListener('compositionend', show);
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the code of this edition, and nothing typed since
-  }, [edition]);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the code of this version, and nothing typed since
+  }, [version]);
   return (
     <code
       ref={element}
@@ -108,26 +124,31 @@ function EarlyLines({
       translate="no"
       onInput={({ currentTarget }) => {
         if (!onType) return;
-        known.current = typedIn(currentTarget, known.current);
+        known.current = readEditableText(currentTarget, known.current);
         onType(known.current);
       }}
       onKeyDown={(event) => {
         const { key, ctrlKey, metaKey } = event;
         if (key.length === 1 && !ctrlKey && !metaKey) event.stopPropagation(); // not a shortcut of the page
       }}
-      {...watchComposing}
-      dangerouslySetInnerHTML={drawn}
+      {...compositionHandlers}
+      dangerouslySetInnerHTML={initialHtml}
       suppressHydrationWarning
     />
   );
 }
 
-function draw(lines: HTMLElement, code: string, label: string, dress: (html: string) => string): void {
-  redraw(lines, () => (lines.innerHTML = dress(plainLines(code))));
+function renderCode(
+  lines: HTMLElement,
+  code: string,
+  label: string,
+  decorate: (html: string) => string,
+): void {
+  redrawKeepingCaret(lines, () => (lines.innerHTML = decorate(plainLines(code))));
   import(/* webpackChunkName: "lockstep-prism" */ './prism.ts').then(
     ({ highlight }) => {
-      if (typedIn(lines, code) === code && !isComposing(lines))
-        redraw(lines, () => (lines.innerHTML = dress(highlight(code, label))));
+      if (readEditableText(lines, code) === code && !isComposing(lines))
+        redrawKeepingCaret(lines, () => (lines.innerHTML = decorate(highlight(code, label))));
     },
     () => {}, // without a network, the code stays plain
   );
@@ -148,11 +169,11 @@ function plainLines(code: string): string {
 }
 
 /** Wraps the folded lines in an element that is displayed as one line. They remain part of the text. */
-function fold(html: string, folded: Folded | undefined): string {
+function fold(html: string, folded: FoldedRange | undefined): string {
   if (!folded || html === '') return html;
   const starts = [...html.matchAll(/<span class="line">/g)].map(({ index }) => index);
   const [from, to] = [starts[folded.from - 1], starts[folded.to] ?? html.length];
-  return `${html.slice(0, from)}<span class="folded" data-says="${foldSays(folded)}">${html.slice(from, to)}</span>${html.slice(to)}`;
+  return `${html.slice(0, from)}<span class="folded" data-says="${foldLabel(folded)}">${html.slice(from, to)}</span>${html.slice(to)}`;
 }
 
 function mark(html: string, marked: readonly number[] = []): string {

@@ -9,7 +9,7 @@ describe('highlighted code', () => {
   });
 
   it.each(['a'.repeat(200_000), '`${\n'.repeat(50_000)])(
-    'is plain where colours would take minutes: case %#',
+    'is left plain if highlighting would take minutes: case %#',
     (code) => expect(highlight(code)).not.toContain('token'),
   );
 });

@@ -1,19 +1,21 @@
 import { Prism } from 'prism-react-renderer';
-import { isScenarioFile, wordsIn } from './scenarioWords.ts';
+import { isScenarioFile, tokenizeScenarioLine } from './scenarioTokens.ts';
 
 type Token = Prism.Token;
 
 /** Code as HTML: one `<span class="line">` for each line, and a span for each token. */
 export function highlight(code: string, file = ''): string {
   if (isScenarioFile(file)) return highlightScenario(code);
-  return isQuick(code) ? highlightTypeScript(code) : asLines(code.replace(/\n$/, '').split('\n').map(escape));
+  return isSafeToHighlight(code)
+    ? highlightTypeScript(code)
+    : asLines(code.replace(/\n$/, '').split('\n').map(escape));
 }
 
 /**
  * Prism's patterns take quadratic time on a long word, and a shared link can contain one of 200,000
  * characters, which would freeze the tab for minutes. Such code isn't handwritten, so it isn't highlighted.
  */
-const isQuick = (code: string): boolean => code.length <= 50_000 && !/[^\n]{400}/.test(code);
+const isSafeToHighlight = (code: string): boolean => code.length <= 50_000 && !/[^\n]{400}/.test(code);
 
 function highlightScenario(code: string): string {
   return asLines(
@@ -22,7 +24,7 @@ function highlightScenario(code: string): string {
       .split('\n')
       .map((line) => {
         let [html, done] = ['', 0];
-        for (const { kind, from, to } of wordsIn(line)) {
+        for (const { kind, from, to } of tokenizeScenarioLine(line)) {
           html += escape(line.slice(done, from)) + span(line.slice(from, to), [kind]);
           done = to;
         }

@@ -21,7 +21,7 @@ export type TypesStatus =
   | (TypeErrorSummary & { readonly path: string; readonly line: number })
   | { readonly trouble: string };
 
-const levelMarks: Record<ConsoleEntry['level'], string> = {
+const levelLabels: Record<ConsoleEntry['level'], string> = {
   log: '',
   info: 'info',
   warn: 'warning',
@@ -32,9 +32,9 @@ const levelMarks: Record<ConsoleEntry['level'], string> = {
 export function Console({ state, onGoTo, running, expected, types }: ConsoleProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const { rows, dropped, end } = state;
-  useEffect(() => (running && !expected ? follow(scroller.current!) : undefined), [running, expected]);
+  useEffect(() => (running && !expected ? followOutput(scroller.current!) : undefined), [running, expected]);
   useEffect(() => {
-    if (end?.how === 'failed') toEnd(scroller.current!);
+    if (end?.how === 'failed') scrollToEnd(scroller.current!);
   }, [end]);
 
   return (
@@ -58,7 +58,7 @@ export function Console({ state, onGoTo, running, expected, types }: ConsoleProp
             {dropped.toLocaleString('en')} more lines are not shown.
           </div>
         )}
-        {end?.how === 'failed' && <Trouble end={end} onGoTo={onGoTo} />}
+        {end?.how === 'failed' && <FailureRow end={end} onGoTo={onGoTo} />}
       </div>
       <p className={styles.status} role="status">
         {running
@@ -66,13 +66,13 @@ export function Console({ state, onGoTo, running, expected, types }: ConsoleProp
           : expected
             ? 'This is the expected output. The code hasn’t run yet.'
             : statusOf(end)}
-        {types && <Types types={types} runs={end?.how === 'finished'} onGoTo={onGoTo} />}
+        {types && <TypeErrorStatus types={types} runs={end?.how === 'finished'} onGoTo={onGoTo} />}
       </p>
     </div>
   );
 }
 
-const toEnd = (element: HTMLElement) => (element.scrollTop = element.scrollHeight);
+const scrollToEnd = (element: HTMLElement) => (element.scrollTop = element.scrollHeight);
 
 /**
  * Keeps the newest output in view until the reader scrolls. A program that finishes immediately stays
@@ -80,18 +80,18 @@ const toEnd = (element: HTMLElement) => (element.scrollTop = element.scrollHeigh
  *
  * @returns a function to call when the program ends
  */
-function follow(element: HTMLElement): () => void {
-  const begun = element.scrollTop;
-  let at = begun;
-  const look = () => {
+function followOutput(element: HTMLElement): () => void {
+  const initialScrollTop = element.scrollTop;
+  let at = initialScrollTop;
+  const scrollIfFollowing = () => {
     if (element.scrollTop !== at) return;
-    toEnd(element);
+    scrollToEnd(element);
     at = element.scrollTop;
   };
-  const timer = setInterval(look, 250);
+  const timer = setInterval(scrollIfFollowing, 250);
   return () => {
     clearInterval(timer);
-    if (at !== begun) look();
+    if (at !== initialScrollTop) scrollIfFollowing();
   };
 }
 
@@ -108,7 +108,7 @@ function statusOf(end: RunEnd | undefined): string {
   }
 }
 
-function Types({
+function TypeErrorStatus({
   types,
   runs,
   onGoTo,
@@ -131,7 +131,7 @@ function Types({
 }
 
 function Row({ row, onGoTo }: { row: ConsoleEntry; onGoTo: ConsoleProps['onGoTo'] }) {
-  const mark = levelMarks[row.level];
+  const mark = levelLabels[row.level];
   return (
     <div
       className={clsx(styles.row, styles[row.level], row.group && styles.group)}
@@ -141,12 +141,12 @@ function Row({ row, onGoTo }: { row: ConsoleEntry; onGoTo: ConsoleProps['onGoTo'
         {mark && <span className={styles.mark}>{mark} </span>}
         {row.text}
       </span>
-      {row.file && row.line !== undefined && <Place file={row.file} line={row.line} onGoTo={onGoTo} />}
+      {row.file && row.line !== undefined && <SourceLink file={row.file} line={row.line} onGoTo={onGoTo} />}
     </div>
   );
 }
 
-function Place({ file, line, onGoTo }: { file: string; line: number; onGoTo: ConsoleProps['onGoTo'] }) {
+function SourceLink({ file, line, onGoTo }: { file: string; line: number; onGoTo: ConsoleProps['onGoTo'] }) {
   return (
     <button type="button" className={styles.place} onClick={() => onGoTo(file, line)}>
       {file.slice(1)}:{line}
@@ -154,7 +154,7 @@ function Place({ file, line, onGoTo }: { file: string; line: number; onGoTo: Con
   );
 }
 
-function Trouble({
+function FailureRow({
   end,
   onGoTo,
 }: {
@@ -169,7 +169,7 @@ function Trouble({
         {message}
         {frame && <pre className={styles.frame}>{frame}</pre>}
       </span>
-      {file && line !== undefined && <Place file={file} line={line} onGoTo={onGoTo} />}
+      {file && line !== undefined && <SourceLink file={file} line={line} onGoTo={onGoTo} />}
     </div>
   );
 }

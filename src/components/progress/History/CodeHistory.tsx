@@ -1,13 +1,13 @@
 import { Suspense, useCallback, useRef, useState } from 'react';
-import { late } from '../../ui/lazy.ts';
+import { lazyComponent } from '../../ui/lazyComponent.ts';
 import type { SavedCode } from './useSavedCode.ts';
 import { useStorageWarningOwner } from './useStorageWarningOwner.ts';
 import { Button } from '../../ui/Button.tsx';
 
-const Notices = late(() =>
+const Notices = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-history" */ './Notices.tsx').then(({ Notices }) => Notices),
 );
-const HistoryPanel = late(() =>
+const HistoryPanel = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-history" */ './HistoryPanel.tsx').then(
     ({ HistoryPanel }) => HistoryPanel,
   ),
@@ -28,15 +28,15 @@ export function CodeHistory({ of, saved, history }: SavedProps & { readonly hist
   );
 }
 
-/** Says how the text was changed other than by typing, and whether it could not be stored. */
+/** Notices about changes that the learner didn't type, and about failures to save. */
 export function SavedNotices({ of, saved: { draft, state } }: SavedProps) {
-  const tells = useStorageWarningOwner(state.saved);
+  const showsStorageWarning = useStorageWarningOwner(state.saved);
   return (
-    // The exercise has one status, its verdict. These notices are announced separately.
+    // Not `role="status"`: an exercise's only status is its verdict.
     <div aria-live="polite">
-      {draft && (tells || state.notice || state.oldOriginal) && (
+      {draft && (showsStorageWarning || state.notice || state.oldOriginal) && (
         <Suspense>
-          <Notices of={of} draft={draft} state={state} tells={tells} />
+          <Notices of={of} draft={draft} state={state} showsStorageWarning={showsStorageWarning} />
         </Suspense>
       )}
     </div>

@@ -1,7 +1,7 @@
 import type { DiffLine } from '../../../features/progress/unified-diff.ts';
 import styles from './FilesDiff.module.css';
 
-/** Removed and added lines between those that stay, as rows of a table. */
+/** A unified diff, as a table with one row per line. */
 export const DiffLines = ({
   lines,
   caption,
@@ -12,21 +12,21 @@ export const DiffLines = ({
   <table className={styles.diff}>
     {caption !== undefined && <caption>{caption}</caption>}
     <tbody>
-      {lines.slice(0, mostLines).map((line, index) => (
+      {lines.slice(0, maxLines).map((line, index) => (
         <Line key={index} line={line} />
       ))}
-      {lines.length > mostLines && (
+      {lines.length > maxLines && (
         <tr data-kind="skipped">
           <td>⋯</td>
-          <td>{lines.length - mostLines} more lines</td>
+          <td>{lines.length - maxLines} more lines</td>
         </tr>
       )}
     </tbody>
   </table>
 );
 
-/** A text can have more lines than a page can show. */
-const mostLines = 2_000;
+/** Limits the size of the DOM for very long texts. */
+const maxLines = 2_000;
 
 const signs = { same: '', gone: '−', come: '+' } as const;
 

@@ -6,19 +6,22 @@ import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { saveProgress } from './saveProgress.ts';
 import styles from './History.module.css';
 
-/** After a few solved exercises, offers to save a copy of them, until the learner has one or wants no reminder. */
+/**
+ * After a few solved exercises, suggests exporting a backup, until the learner exports one or dismisses the
+ * reminder.
+ */
 export function ExportReminder() {
   const isDue = useSyncExternalStore(onStored, isExportDue, () => false);
-  const [isOver, setIsOver] = useState(false);
-  if (!isDue || isOver) return null;
+  const [isDismissed, setIsDismissed] = useState(false);
+  if (!isDue || isDismissed) return null;
 
   async function save() {
     saveProgress(await loadProgress());
-    setIsOver(true);
+    setIsDismissed(true);
   }
   function dismiss() {
     stopReminding();
-    setIsOver(true);
+    setIsDismissed(true);
   }
   return (
     <aside className={styles.reminder} aria-label="Back up your progress">

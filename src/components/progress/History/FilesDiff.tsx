@@ -6,19 +6,19 @@ import styles from './FilesDiff.module.css';
 interface FilesDiffProps {
   readonly before: SourceFiles;
   readonly after: SourceFiles;
-  /** What to call lines that exist on one side only. */
-  readonly words: { readonly before: string; readonly after: string };
+  /** The legend's labels for removed and added lines. */
+  readonly labels: { readonly before: string; readonly after: string };
 }
 
 /** The files that differ, one below the other, with removed and added lines. */
-export function FilesDiff({ before, after, words }: FilesDiffProps) {
+export function FilesDiff({ before, after, labels }: FilesDiffProps) {
   const paths = [...new Set([...Object.keys(before), ...Object.keys(after)])];
   return (
     // Wide code scrolls, so the keyboard must be able to reach it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div className={styles.scroll} tabIndex={0} role="group" aria-label="Changes">
       <p className={styles.legend}>
-        <span data-kind="gone">− {words.before}</span> <span data-kind="come">+ {words.after}</span>
+        <span data-kind="gone">− {labels.before}</span> <span data-kind="come">+ {labels.after}</span>
       </p>
       {paths
         .filter((path) => before[path] !== after[path])

@@ -5,7 +5,7 @@ import type { CodeVersion } from '../../../features/progress/versions.ts';
 import { relativeTime } from '../../../features/course/relative-time.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { Button } from '../../ui/Button.tsx';
-import { When } from '../../ui/RelativeTime.tsx';
+import { RelativeTime } from '../../ui/RelativeTime.tsx';
 import styles from './History.module.css';
 
 interface HistoryPanelProps {
@@ -63,7 +63,7 @@ export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
                   aria-pressed={each === version}
                   onClick={() => setChosen(each)}
                 >
-                  <When at={each.at} now={now} />
+                  <RelativeTime at={each.at} now={now} />
                   <span className={styles.mark} data-what={each.what}>
                     {versionLabel(each, of)}
                   </span>
@@ -81,7 +81,7 @@ export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
             <FilesDiff
               before={current}
               after={{ ...current, ...version.files }}
-              words={{ before: 'only in the editor', after: 'only in this version' }}
+              labels={{ before: 'only in the editor', after: 'only in this version' }}
             />
           </div>
         </div>
@@ -96,13 +96,13 @@ function useVersions(draft: Draft) {
   const [state, setState] = useState(read);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout>;
-    const leave = draft.onStored(() => {
+    const unsubscribe = draft.onStored(() => {
       clearTimeout(timer);
       timer = setTimeout(() => setState(read()), 100);
     });
     return () => {
       clearTimeout(timer);
-      leave();
+      unsubscribe();
     };
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `read` is made of `draft` alone
   }, [draft]);

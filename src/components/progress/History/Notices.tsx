@@ -11,34 +11,34 @@ interface NoticesProps {
   readonly of: 'exercise' | 'example';
   readonly draft: Draft;
   readonly state: DraftState;
-  /** Whether this component is the one to say that something could not be stored. */
-  readonly tells: boolean;
+  /** Whether this editor shows the storage warning, which appears only once per page. */
+  readonly showsStorageWarning: boolean;
 }
 
-/** Says how the learner's text was changed other than by typing, with a way to undo each change. */
-export function Notices({ of, draft, state, tells }: NoticesProps) {
+/** Notices about changes that the learner didn't type, each with a way to undo it. */
+export function Notices({ of, draft, state, showsStorageWarning }: NoticesProps) {
   const { notice, saved, oldOriginal } = state;
   return (
     <>
-      {tells && <StorageTrouble saved={saved} />}
-      {notice && <Happened notice={notice} of={of} draft={draft} />}
-      {oldOriginal && <NewEdition of={of} draft={draft} oldOriginal={oldOriginal} />}
+      {showsStorageWarning && <StorageWarning saved={saved} />}
+      {notice && <ChangeNotice notice={notice} of={of} draft={draft} />}
+      {oldOriginal && <OriginalChangedNotice of={of} draft={draft} oldOriginal={oldOriginal} />}
     </>
   );
 }
 
-const trouble: Record<Exclude<SaveStatus, 'saved'>, string> = {
+const storageWarnings: Record<Exclude<SaveStatus, 'saved'>, string> = {
   forbidden:
     'This browser is blocking storage, possibly because this is a private window. Your code will be lost when you close this tab.',
   full: 'The browser’s storage is full, so your last change was not saved. It will be lost when you close this tab.',
 };
 
-export function StorageTrouble({ saved }: { saved: SaveStatus }) {
+export function StorageWarning({ saved }: { saved: SaveStatus }) {
   const [name, setName] = useState<string>();
   if (saved === 'saved') return null;
   return (
-    <p className={styles.notice} data-kind="trouble">
-      {trouble[saved]}{' '}
+    <p className={styles.notice} data-kind="error">
+      {storageWarnings[saved]}{' '}
       {name !== undefined &&
         `Your work so far is saved in ${name}. To load it again, use “Import progress”. `}
       <Button look="link" onClick={() => setName(saveProgress(progress()))}>
@@ -48,11 +48,11 @@ export function StorageTrouble({ saved }: { saved: SaveStatus }) {
   );
 }
 
-function Happened({ notice, of, draft }: { notice: DraftNotice; of: NoticesProps['of']; draft: Draft }) {
+function ChangeNotice({ notice, of, draft }: { notice: DraftNotice; of: NoticesProps['of']; draft: Draft }) {
   const { before } = notice;
   return (
     <p className={styles.notice}>
-      {sentence(notice, of)}{' '}
+      {describeNotice(notice, of)}{' '}
       {before && (
         <Button look="link" onClick={() => draft.replace(before)}>
           {notice.kind === 'reset'
@@ -69,7 +69,7 @@ function Happened({ notice, of, draft }: { notice: DraftNotice; of: NoticesProps
   );
 }
 
-function sentence(notice: DraftNotice, of: NoticesProps['of']): string {
+function describeNotice(notice: DraftNotice, of: NoticesProps['of']): string {
   switch (notice.kind) {
     case 'reset':
       return `${of === 'exercise' ? 'Reset to the starter code.' : 'Reset to the original example.'} Your code is in the history.`;
@@ -90,11 +90,11 @@ function sentence(notice: DraftNotice, of: NoticesProps['of']): string {
   }
 }
 
-function NewEdition({
+function OriginalChangedNotice({
   of,
   draft,
   oldOriginal,
-}: Omit<NoticesProps, 'state' | 'tells'> & { oldOriginal: Draft['original'] }) {
+}: Omit<NoticesProps, 'state' | 'showsStorageWarning'> & { oldOriginal: Draft['original'] }) {
   const [shown, setShown] = useState(false);
   const what = of === 'exercise' ? 'starter code' : 'example';
   return (
@@ -113,7 +113,7 @@ function NewEdition({
           <FilesDiff
             before={oldOriginal}
             after={draft.original}
-            words={{ before: `only in the ${what} you started from`, after: `only in the new ${what}` }}
+            labels={{ before: `only in the ${what} you started from`, after: `only in the new ${what}` }}
           />
         </div>
       )}

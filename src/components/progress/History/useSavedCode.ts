@@ -12,14 +12,18 @@ export interface SavedCode {
   /** Present once the learner can type, so that nothing is typed that could not be stored. */
   readonly draft?: Draft;
   readonly state: DraftState;
-  /** Stores at once what was typed. @returns what to tell the learner */
+  /**
+   * Saves immediately.
+   *
+   * @returns a status message for the learner
+   */
   readonly save: () => string;
   /** Loads the code that stores drafts, for callers that need it before the editor has loaded. */
   readonly open: () => Promise<Draft>;
 }
 
-const untouched: DraftState = { edition: 0, edited: false, saved: 'saved' };
-const nobody = () => () => {};
+const initialState: DraftState = { edition: 0, edited: false, saved: 'saved' };
+const noopSubscribe = () => () => {};
 
 /**
  * The learner's text of an exercise or an example: read before the first paint, and stored as it is typed. The code
@@ -29,7 +33,7 @@ const nobody = () => () => {};
  */
 export function useSavedCode(subject: HistorySubject, original: SourceFiles, near: boolean): SavedCode {
   const shown = useRef(original);
-  const [begun, setBegun] = useState(0);
+  const [reloadCount, setReloadCount] = useState(0);
   const [draft, setDraft] = useState<Draft>();
   const live = useRef<Draft>(undefined);
   const opened = useRef<Promise<Draft>>(undefined);
@@ -40,7 +44,7 @@ export function useSavedCode(subject: HistorySubject, original: SourceFiles, nea
       const files = progressReader().readFiles(subject, original);
       if (sameFiles(files, shown.current)) return;
       shown.current = files;
-      setBegun((times) => times + 1);
+      setReloadCount((times) => times + 1);
     };
     read();
     return draft ? undefined : progressReader().subscribe(read);
@@ -69,12 +73,13 @@ export function useSavedCode(subject: HistorySubject, original: SourceFiles, nea
 
   useEffect(() => {
     if (!draft) return;
-    const hidden = () => (document.visibilityState === 'hidden' ? draft.flush() : draft.catchUp());
-    document.addEventListener('visibilitychange', hidden);
+    const onVisibilityChange = () =>
+      document.visibilityState === 'hidden' ? draft.flush() : draft.catchUp();
+    document.addEventListener('visibilitychange', onVisibilityChange);
     addEventListener('pagehide', draft.flush);
     addEventListener('pageshow', draft.catchUp);
     return () => {
-      document.removeEventListener('visibilitychange', hidden);
+      document.removeEventListener('visibilitychange', onVisibilityChange);
       removeEventListener('pagehide', draft.flush);
       removeEventListener('pageshow', draft.catchUp);
     };
@@ -90,13 +95,13 @@ export function useSavedCode(subject: HistorySubject, original: SourceFiles, nea
   );
 
   const state = useSyncExternalStore(
-    draft?.subscribe ?? nobody,
-    () => draft?.state() ?? untouched,
-    () => untouched,
+    draft?.subscribe ?? noopSubscribe,
+    () => draft?.state() ?? initialState,
+    () => initialState,
   );
   return {
     files: useCallback(() => live.current?.files() ?? shown.current, []),
-    edition: begun + state.edition,
+    edition: reloadCount + state.edition,
     draft,
     save: useCallback(() => {
       if (!live.current) return 'Not saved yet: the page is still loading.';

@@ -1,25 +1,30 @@
 import { useEffect, useState } from 'react';
 import type { SaveStatus } from '../../../features/progress/history.ts';
 
-/** Which part of the page says that something could not be stored: only the first one that noticed. */
-let teller: symbol | undefined;
+/** The component that shows the storage warning: the first one whose save failed. */
+let owner: symbol | undefined;
 
-/** @returns true if this part of the page should say it */
+/**
+ * Picks one component per page to show the storage warning, and asks for confirmation before leaving with
+ * unsaved code.
+ *
+ * @returns whether the calling component should show the warning
+ */
 export function useStorageWarningOwner(saved: SaveStatus): boolean {
-  const [me] = useState(() => Symbol());
-  const [tells, setTells] = useState(false);
+  const [componentId] = useState(() => Symbol());
+  const [isOwner, setIsOwner] = useState(false);
   useEffect(() => {
     if (saved === 'saved') return;
-    teller ??= me;
-    setTells(teller === me);
-    // A reload would lose it, too.
-    const ask = (event: Event) => event.preventDefault();
-    addEventListener('beforeunload', ask);
+    owner ??= componentId;
+    setIsOwner(owner === componentId);
+    // Reloading or closing the page would lose the unsaved code.
+    const confirmLeave = (event: Event) => event.preventDefault();
+    addEventListener('beforeunload', confirmLeave);
     return () => {
-      removeEventListener('beforeunload', ask);
-      if (teller === me) teller = undefined;
-      setTells(false);
+      removeEventListener('beforeunload', confirmLeave);
+      if (owner === componentId) owner = undefined;
+      setIsOwner(false);
     };
-  }, [saved, me]);
-  return tells;
+  }, [saved, componentId]);
+  return isOwner;
 }

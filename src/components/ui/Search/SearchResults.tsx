@@ -3,15 +3,15 @@ import { useHistory } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { excerptOf, highlightMatches } from '../../../features/course/search-excerpt.ts';
 import type { SearchResult, SearchHit } from '../../../features/course/search.ts';
-import { prepare } from './engine.ts';
+import { loadSearch } from './loadSearch.ts';
 import styles from './SearchResults.module.css';
 
 /** The state of the open result list. `active` is the ID of the option that Enter would open. */
-export interface Popup {
+export interface SearchPopupState {
   readonly active: string;
 }
 
-export interface FoundProps {
+export interface SearchResultsProps {
   readonly query: string;
   /** Enter was pressed, perhaps before the results arrived: the active result opens as soon as there is one. */
   readonly entered: boolean;
@@ -20,24 +20,24 @@ export interface FoundProps {
   readonly list: string;
   /** Receives the function that handles the other keys pressed in the search box. */
   readonly keysRef: RefObject<((event: React.KeyboardEvent) => void) | undefined>;
-  readonly onPopup: (popup: Popup | undefined) => void;
+  readonly onPopup: (popup: SearchPopupState | undefined) => void;
   /** Called when the reader opens a result. */
   readonly onLeave: () => void;
 }
 
-interface Answer {
+interface SearchResponse {
   readonly query: string;
   /** Undefined when the search failed. */
   readonly found: SearchResult | undefined;
 }
 
 /** The search results, as a list below the search box. */
-export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }: FoundProps) {
+export function SearchResults({ query, entered, open, list, keysRef, onPopup, onLeave }: SearchResultsProps) {
   const { baseUrl } = useDocusaurusContext().siteConfig;
   const history = useHistory();
-  const [answer, setAnswer] = useState<Answer>({ query: '', found: { hits: [] } });
-  const [at, setAt] = useState(0);
-  const hits = (query && answer.found?.hits) || [];
+  const [response, setResponse] = useState<SearchResponse>({ query: '', found: { hits: [] } });
+  const [activeIndex, setActiveIndex] = useState(0);
+  const hits = (query && response.found?.hits) || [];
   const option = (index: number) => `${list}${index}`;
 
   function go(hit: SearchHit) {
@@ -45,29 +45,29 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
     onLeave();
   }
 
-  useEffect(() => void prepare(baseUrl).catch(() => {}), [baseUrl]);
+  useEffect(() => void loadSearch(baseUrl).catch(() => {}), [baseUrl]);
   useEffect(() => {
     if (!query) return;
     let stale = false;
-    prepare(baseUrl)
+    loadSearch(baseUrl)
       .then((find) => find(query))
       .catch(() => undefined)
       .then((found) => {
         if (stale) return;
-        setAnswer({ query, found });
-        setAt(0);
+        setResponse({ query, found });
+        setActiveIndex(0);
       });
     return () => {
       stale = true;
     };
   }, [baseUrl, query]);
 
-  const isFresh = answer.query === query;
+  const isFresh = response.query === query;
   useEffect(() => {
-    if (entered && isFresh && hits[at]) go(hits[at]);
+    if (entered && isFresh && hits[activeIndex]) go(hits[activeIndex]);
   });
 
-  const active = hits.length > 0 ? option(at) : undefined;
+  const active = hits.length > 0 ? option(activeIndex) : undefined;
   useEffect(() => {
     onPopup(active === undefined ? undefined : { active });
     if (active !== undefined) document.getElementById(active)?.scrollIntoView({ block: 'nearest' });
@@ -78,7 +78,7 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
       const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
       if (step === undefined || hits.length === 0) return;
       event.preventDefault();
-      setAt((at + step + hits.length) % hits.length);
+      setActiveIndex((activeIndex + step + hits.length) % hits.length);
     };
   });
 
@@ -86,7 +86,7 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
   return (
     <div className={styles.panel}>
       <p className={styles.sentence} role="status">
-        {sentence(query, answer)}
+        {statusMessage(query, response)}
       </p>
       {hits.length > 0 && (
         <ul id={list} className={styles.list} role="listbox" aria-label="Search results">
@@ -98,8 +98,8 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
               id={option(index)}
               className={styles.hit}
               role="option"
-              aria-selected={index === at}
-              onPointerMove={() => setAt(index)}
+              aria-selected={index === activeIndex}
+              onPointerMove={() => setActiveIndex(index)}
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => go(hit)}
             >
@@ -110,15 +110,15 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
                     <mark>{hit.asked}</mark>: see{' '}
                   </span>
                 )}
-                <Marked hit={hit} text={hit.title} />
+                <Highlighted hit={hit} text={hit.title} />
               </span>
               {hit.below && (
                 <span className={styles.lesson}>
-                  <Marked hit={hit} text={hit.below} />
+                  <Highlighted hit={hit} text={hit.below} />
                 </span>
               )}
               <span className={styles.excerpt}>
-                <Marked hit={hit} text={excerptOf(hit.text, hit.isMatch)} />
+                <Highlighted hit={hit} text={excerptOf(hit.text, hit.isMatch)} />
               </span>
             </li>
           ))}
@@ -128,8 +128,8 @@ export function Found({ query, entered, open, list, keysRef, onPopup, onLeave }:
   );
 }
 
-function sentence(query: string, { found, ...answer }: Answer): string {
-  if (answer.query !== query && !found?.hits.length) return 'Searching…';
+function statusMessage(query: string, { found, ...response }: SearchResponse): string {
+  if (response.query !== query && !found?.hits.length) return 'Searching…';
   if (!found) return 'The search index didn’t load. Check your connection and try again.';
   const count = found.hits.length;
   if (count === 0) return `No results for “${query}”. Try a shorter or different search term.`;
@@ -137,5 +137,7 @@ function sentence(query: string, { found, ...answer }: Answer): string {
   return found.correctedQuery ? `${places} for “${found.correctedQuery}”` : places;
 }
 
-const Marked = ({ hit, text }: { hit: SearchHit; text: string }) =>
-  highlightMatches(text, hit.isMatch).map(({ text, marked }, nth) => (marked ? <mark key={nth}>{text}</mark> : text));
+const Highlighted = ({ hit, text }: { hit: SearchHit; text: string }) =>
+  highlightMatches(text, hit.isMatch).map(({ text, marked }, index) =>
+    marked ? <mark key={index}>{text}</mark> : text,
+  );

@@ -1,10 +1,12 @@
 import { Suspense, useCallback, useState } from 'react';
-import { late } from '../lazy.ts';
+import { lazyComponent } from '../lazyComponent.ts';
 import { useShortcuts } from './useShortcuts.ts';
 import styles from './Shortcuts.module.css';
 
-const Help = late(() =>
-  import(/* webpackChunkName: "lockstep-shortcuts" */ './Help.tsx').then(({ Help }) => Help),
+const ShortcutsDialog = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-shortcuts" */ './ShortcutsDialog.tsx').then(
+    ({ ShortcutsDialog }) => ShortcutsDialog,
+  ),
 );
 
 /**
@@ -41,7 +43,7 @@ export function ShortcutsItem({ mobile = false }: { mobile?: boolean }) {
       )}
       {open && (
         <Suspense>
-          <Help onClose={() => setOpen(false)} />
+          <ShortcutsDialog onClose={() => setOpen(false)} />
         </Suspense>
       )}
     </>

@@ -6,11 +6,11 @@ import { progressReader } from '../../../features/progress/read-progress.ts';
 import { createShortcutMatcher, exerciseShortcuts, shortcuts } from '../../../features/course/shortcuts.ts';
 import { shortcutKey } from '../../../features/course/shortcut-key.ts';
 import { createTypingGuard } from '../../../features/course/typing-guard.ts';
-import { offeredActions, offeredLessons, type Actions } from './offered.ts';
+import { registeredShortcutActions, registeredLessons, type ShortcutActions } from './registry.ts';
 
 const setting = 'single-key-shortcuts';
-export const singleKeysAreOn = () => progressReader().readSetting(setting) ?? true;
-export const switchSingleKeys = (on: boolean) => progressReader().saveSetting(setting, on);
+export const areSingleKeysEnabled = () => progressReader().readSetting(setting) ?? true;
+export const setSingleKeysEnabled = (on: boolean) => progressReader().saveSetting(setting, on);
 
 /** Handles the site's keyboard shortcuts while the component is mounted. */
 export function useShortcuts(onHelp: () => void): void {
@@ -19,8 +19,8 @@ export function useShortcuts(onHelp: () => void): void {
   useEffect(() => {
     const go = (href: string | undefined) => href !== undefined && history.push(href);
     // Read the URL, which is ahead of the rendered page when the key is pressed twice quickly.
-    const place = () => findLessonWithNeighbors(offeredLessons(), history.location.pathname);
-    const actions: Actions = {
+    const place = () => findLessonWithNeighbors(registeredLessons(), history.location.pathname);
+    const actions: ShortcutActions = {
       help: onHelp,
       next: () => go(place().next?.href),
       previous: () => go(place().previous?.href),
@@ -34,18 +34,20 @@ export function useShortcuts(onHelp: () => void): void {
     function onKeyDown(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, timeStamp: at } = event;
       const key = shortcutKey(event);
-      const offered = offeredActions();
-      const isShortcutKey = (offered ? exerciseShortcuts : shortcuts).some(({ keys }) => keys.includes(key));
+      const exerciseActions = registeredShortcutActions();
+      const isShortcutKey = (exerciseActions ? exerciseShortcuts : shortcuts).some(({ keys }) =>
+        keys.includes(key),
+      );
       // A key with Ctrl or Cmd, or in a field, is neither a single-key shortcut nor stray text.
-      const isStray = !ctrlKey && !metaKey && !isTaken(event.target);
+      const isStray = !ctrlKey && !metaKey && !consumesKeys(event.target);
       guard.press(isStray ? key : 'Control', at, isShortcutKey);
       if (event.defaultPrevented || event.isComposing || event.repeat) return;
-      if (key === 'Enter' && (ctrlKey || metaKey)) return runWhere(event);
-      if (!isStray || altKey || !singleKeysAreOn()) return;
-      const shortcut = (offered ? inExercise : inLesson)({ key, at });
+      if (key === 'Enter' && (ctrlKey || metaKey)) return runEnclosingEditor(event);
+      if (!isStray || altKey || !areSingleKeysEnabled()) return;
+      const shortcut = (exerciseActions ? inExercise : inLesson)({ key, at });
       if (!shortcut) return;
       event.preventDefault();
-      const act = offered?.[shortcut] ?? actions[shortcut];
+      const act = exerciseActions?.[shortcut] ?? actions[shortcut];
       if (act) guard.schedule(act, { focusesEditor: shortcut === 'editor' });
     }
     document.addEventListener('keydown', onKeyDown);
@@ -54,7 +56,7 @@ export function useShortcuts(onHelp: () => void): void {
 }
 
 /** True where keys enter text or make a choice: in editors, fields and lists, and while a dialog is open. */
-const isTaken = (target: EventTarget | null) =>
+const consumesKeys = (target: EventTarget | null) =>
   document.querySelector('dialog[open]') !== null ||
   (target instanceof Element &&
     target.closest(
@@ -62,7 +64,7 @@ const isTaken = (target: EventTarget | null) =>
     ) !== null);
 
 /** Mod+Enter outside the editor, for example on a tab or in the results, does the same as inside it. */
-function runWhere(event: KeyboardEvent) {
+function runEnclosingEditor(event: KeyboardEvent) {
   const region = event.target instanceof Element ? event.target.closest('[data-will]') : null;
   const button = region?.querySelector<HTMLButtonElement>('button[data-does-it]');
   if (!button) return;

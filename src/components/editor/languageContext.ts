@@ -1,0 +1,43 @@
+import type { EditorView } from '@codemirror/view';
+import type { LanguageResponses } from '../../grading/typecheck/protocol.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
+
+/** The type checker's result for the files, or why there is none. */
+export type TypecheckResult =
+  | { readonly problems: LanguageResponses['diagnose'] }
+  | { readonly trouble: string };
+
+/** The lines that a check flagged, and the exact text that they apply to. */
+export interface CheckProblems {
+  readonly text: string;
+  readonly places: readonly {
+    readonly line: number;
+    readonly message: string;
+    /** A short note to show at the end of the line. */
+    readonly note?: string | undefined;
+  }[];
+}
+
+export interface EditorLocation {
+  readonly path: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** What the editor's language features need from their parent component. */
+export interface LanguageContext {
+  readonly path: string;
+  /** The files of the example or exercise, as the parent component last saw them. */
+  readonly files: () => SourceFiles;
+  /** The problems found by the last check. */
+  readonly found?: () => CheckProblems | undefined;
+  readonly onTypes: (now: TypecheckResult) => void;
+  /** Shows another file. */
+  readonly onOpen: (place: EditorLocation) => void;
+}
+
+/** The files as they are now, including this editor's current text. */
+export const currentFiles = ({ path, files }: LanguageContext, { state }: EditorView): SourceFiles => ({
+  ...files(),
+  [path]: state.doc.toString(),
+});

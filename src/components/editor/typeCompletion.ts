@@ -1,0 +1,38 @@
+import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import type { Extension } from '@codemirror/state';
+import { language } from '../../grading/typecheck/client.ts';
+import { autocomplete } from './autocomplete.ts';
+import { currentFiles, type LanguageContext } from './languageContext.ts';
+import { renderTypeInfo } from './typeTips.ts';
+
+/** Completion from the type checker. */
+export function typeCompletion(context: LanguageContext): Extension {
+  const complete = language.latestOnly('complete');
+
+  async function source(at: CompletionContext): Promise<CompletionResult | null> {
+    const previousCharacter = at.matchBefore(/[\w$.'"`]$/);
+    if (!at.view || (!previousCharacter && !at.explicit)) return null;
+    // Abort on every edit. Otherwise, an empty result that arrives after the next keystroke leaves the list
+    // pending forever.
+    at.addEventListener('abort', () => {}, { onDocChange: true });
+    const place = { files: currentFiles(context, at.view), path: context.path, offset: at.pos };
+    const typed = at.explicit ? undefined : previousCharacter?.text;
+    const found = await complete({ ...place, typed }).catch(() => undefined);
+    if (!found || found.options.length === 0) return null;
+    return {
+      from: found.from,
+      validFor: /^[\w$]*$/,
+      options: found.options.map(({ label, kind, rank }) => ({
+        label,
+        detail: kind,
+        boost: -Math.min(rank, 99),
+        info: async () => {
+          const details = await language.request('describe', { ...place, label }).catch(() => undefined);
+          return details ? renderTypeInfo(details) : null;
+        },
+      })),
+    };
+  }
+
+  return autocomplete(source);
+}

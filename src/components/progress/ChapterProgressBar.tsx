@@ -1,0 +1,45 @@
+import {
+  countSolved,
+  describeSolvedCount,
+  type ChapterOverview,
+  type ExerciseOverview,
+} from '../../features/course/progress-overview.ts';
+import styles from './ChapterProgressBar.module.css';
+
+/** ARIA attributes for an element that shows a chapter's progress. */
+export const progressBarAttributes = ({ title, exercises }: ChapterOverview) => ({
+  role: 'progressbar',
+  'aria-label': title,
+  'aria-valuemin': 0,
+  'aria-valuemax': exercises.length,
+  'aria-valuenow': countSolved(exercises),
+  'aria-valuetext': describeSolvedCount(exercises),
+});
+
+/** A chapter's solved exercises, as a progress bar and as text. */
+export function ChapterProgressBar({ chapter }: { chapter: ChapterOverview }) {
+  const { exercises } = chapter;
+  const solved = countSolved(exercises);
+  const label = describeSolvedCount(exercises);
+  return (
+    <div className={styles.progress} data-all={solved === exercises.length || undefined}>
+      <div className={styles.bar} {...progressBarAttributes(chapter)}>
+        <span style={{ width: `${(100 * solved) / exercises.length}%` }} />
+      </div>
+      <p className={styles.words}>{solved > 0 ? label : `${exercises.length} exercises`}</p>
+    </div>
+  );
+}
+
+/** How many tests of an exercise pass; before the first check, how many tests it has. */
+export function ExerciseStatus({ exercise: { status, tests } }: { exercise: ExerciseOverview }) {
+  return (
+    <span className={styles.standing} data-solved={status.kind === 'solved' || undefined}>
+      {status.kind === 'solved'
+        ? '✓ solved'
+        : status.kind === 'in-progress'
+          ? `${status.passed} of ${status.total} tests`
+          : `${tests} tests`}
+    </span>
+  );
+}

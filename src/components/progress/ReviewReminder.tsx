@@ -1,0 +1,30 @@
+import { useEffect, useState } from 'react';
+import Link from '@docusaurus/Link';
+import { countSolved, type ChapterOverview } from '../../features/course/progress-overview.ts';
+import { pageStore } from '../../features/progress/read-progress.ts';
+import { readReviews } from '../../features/progress/reviews.ts';
+
+/** A link to `/review/`, with the number of cards that are due. Hidden until there is something to review. */
+export function ReviewReminder({ map }: { readonly map: readonly ChapterOverview[] }) {
+  const [dueCount, setDueCount] = useState(0);
+  useEffect(() => {
+    const reviews = readReviews(pageStore());
+    if (Object.keys(reviews).length === 0) return;
+    // Load the scheduler only for learners who have reviewed a card.
+    import(/* webpackChunkName: "lockstep-schedule" */ '../../features/review/schedule.ts').then(
+      ({ dueCards }) => setDueCount(dueCards(reviews, Date.now()).length),
+      () => {},
+    );
+  }, []);
+  const hasSolved = map.some(({ exercises }) => countSolved(exercises) > 0);
+  if (dueCount === 0 && !hasSolved) return null;
+  return (
+    <p>
+      <Link to="/review/">
+        {dueCount === 0
+          ? 'Review what you’ve learned (about 3 minutes)'
+          : `${dueCount === 1 ? '1 review card is' : `${dueCount} review cards are`} due`}
+      </Link>
+    </p>
+  );
+}

@@ -1,0 +1,80 @@
+import { useMemo, useSyncExternalStore } from 'react';
+import { useDocsData } from '@docusaurus/plugin-content-docs/client';
+import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
+import { usePluginData } from '@docusaurus/useGlobalData';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { ChapterSummary } from '../../features/course/catalogue.ts';
+import { lastLesson } from '../../features/course/last-lesson.ts';
+import {
+  buildOverview,
+  nextStep,
+  type ChapterOverview,
+  type NextStep,
+} from '../../features/course/progress-overview.ts';
+import { currentLessonName } from '../../features/course/renamed-lessons.ts';
+import { progressReader, type ExerciseProgress } from '../../features/progress/read-progress.ts';
+
+/**
+ * The course's chapters, with the status of every exercise. On the server and during hydration, all exercises
+ * are not started.
+ */
+export function useCourseOverview(): readonly ChapterOverview[] {
+  const { chapters } = usePluginData('lockstep-exercises') as { chapters: ChapterSummary[] };
+  const entries = useSyncExternalStore(subscribe, read, readOnServer);
+  return useMemo(() => buildOverview(chapters, entries), [chapters, entries]);
+}
+
+/** The title of an exercise, or its id if no lesson contains it. */
+export const useExerciseTitle = (id: ExerciseId): string =>
+  useCourseOverview()
+    .flatMap(({ exercises }) => exercises)
+    .find((exercise) => exercise.id === id)?.title ?? id;
+
+/**
+ * The learner's next step. On the server and during hydration, it's the first exercise.
+ *
+ * @param within a path prefix. The most recently opened lesson counts only if its path starts with it.
+ */
+export function useNextStep(chapters: readonly ChapterOverview[], within = '/'): NextStep {
+  const { siteConfig } = useDocusaurusContext();
+  const { versions } = useDocsData(undefined);
+  const isLoaded = useSyncExternalStore(subscribe, read, readOnServer) !== noProgress;
+  return useMemo(() => {
+    const stored = isLoaded ? lastLesson().read() : undefined;
+    const opened = stored && { ...stored, path: `/${currentLessonName(stored.path.slice(1, -1))}/` };
+    const exists = versions[0]!.docs.some(({ path }) => path === siteConfig.baseUrl + opened?.path.slice(1));
+    return nextStep(chapters, exists && opened?.path.startsWith(within) ? opened : undefined);
+  }, [isLoaded, chapters, versions, siteConfig.baseUrl, within]);
+}
+
+/**
+ * All components share one snapshot of the stored progress. Every keystroke is saved and notifies
+ * subscribers, so refreshing the snapshot is throttled.
+ */
+const noProgress: readonly ExerciseProgress[] = [];
+const listeners = new Set<() => void>();
+let entries: readonly ExerciseProgress[] | undefined;
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+function read(): readonly ExerciseProgress[] {
+  if (!entries) {
+    progressReader().subscribe(scheduleRefresh);
+    entries = progressReader().readProgress();
+  }
+  return entries;
+}
+
+const readOnServer = () => noProgress;
+
+function scheduleRefresh() {
+  timer ??= setTimeout(() => {
+    timer = undefined;
+    entries = progressReader().readProgress();
+    listeners.forEach((listener) => listener());
+  }, 250);
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}

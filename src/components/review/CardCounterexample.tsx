@@ -1,0 +1,65 @@
+import { useEffect, useState } from 'react';
+import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
+import { modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
+import { exerciseOf, bugIdOf } from '../../features/review/card.ts';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
+import {
+  simulateSolution,
+  searchForCounterexample,
+  type ShownSimulation,
+} from '../../features/exercise/simulate.ts';
+import styles from './Review.module.css';
+
+const buggySolutions = data as Readonly<Record<string, string>>;
+
+interface CardCounterexampleProps {
+  readonly card: string;
+  /** Whether the card's change is a fix, so that the buggy code is the old version. */
+  readonly isFix: boolean;
+}
+
+/**
+ * Shows the shortest run in which a card's buggy code violates an invariant. Renders nothing if the exercise
+ * has no simulated system, or if no such run is found.
+ */
+export function CardCounterexample({ card, isFix }: CardCounterexampleProps) {
+  const [shown, setShown] = useState<ShownSimulation>();
+  useEffect(() => {
+    const text = buggySolutions[bugIdOf(card)];
+    if (text === undefined) return;
+    const exercise = exerciseOf(card);
+    const system = systems.find((system) => system.exercise === exercise);
+    const hasModelCheck = modelCheckSpecs.some((spec) => spec.exercise === exercise);
+    let stopSimulation = () => {};
+    const stop = searchForCounterexample(
+      exercise,
+      { [exercise]: text },
+      system && defaultScenarioOf(system),
+      hasModelCheck,
+      {
+        onPass: () => {},
+        onCounterexample: (counterexample) =>
+          (stopSimulation = simulateSolution(exercise, counterexample.solutions!, counterexample, (run) =>
+            setShown({ ...counterexample, run }),
+          )),
+      },
+    );
+    return () => {
+      stop();
+      stopSimulation();
+    };
+  }, [card]);
+  if (shown?.run.judgement.kind !== 'broken') return null;
+  return (
+    <section className={styles.run}>
+      <h2>{isFix ? 'What the old code did' : 'What this code does'}</h2>
+      <p>{shown.run.judgement.sentence}</p>
+      <Timeline
+        isQuiet
+        trace={shown.run.trace}
+        title="A run that violates the guarantee"
+        at={shown.run.trace.events.at(-1)?.at}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,120 @@
+import { useEffect, useState, type ReactNode, type RefObject } from 'react';
+import Link from '@docusaurus/Link';
+import useBaseUrl from '@docusaurus/useBaseUrl';
+import { shortcutKey } from '../../features/course/shortcut-key.ts';
+import type { ReviewDeck } from '../../features/review/card.ts';
+import { areSingleKeysEnabled } from '../ui/Shortcuts/useShortcuts.ts';
+import { Button, ButtonRow } from '../ui/Button.tsx';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
+import styles from './Review.module.css';
+
+export interface CardResult {
+  readonly isCorrect: boolean;
+  readonly message: string;
+}
+
+/** The props that all kinds of review card share. */
+export interface ReviewCardProps {
+  readonly deck: ReviewDeck;
+  readonly onAnswered: (right: boolean) => void;
+  readonly onNext: () => void;
+  /** The label of the button that goes to the next card. */
+  readonly nextLabel: string;
+}
+
+interface CardFeedbackProps extends Omit<ReviewCardProps, 'onAnswered'> {
+  /** Undefined until the reader has answered. */
+  readonly result: CardResult | undefined;
+  /** The URL hash that links to this card. */
+  readonly hash: string;
+  /** The explanation. */
+  readonly children: ReactNode;
+}
+
+/**
+ * The feedback after an answer: whether it was correct, the explanation, and the button for the next card.
+ */
+export const CardFeedback = ({ result, hash, deck, onNext, nextLabel, children }: CardFeedbackProps) => (
+  <>
+    <div role="status">
+      {result && (
+        <div className={styles.told} data-right={result.isCorrect}>
+          <p className={styles.verdict}>
+            {result.isCorrect ? 'Correct.' : 'Not quite.'} {result.message}
+          </p>
+          {children}
+        </div>
+      )}
+    </div>
+    {result && (
+      <ButtonRow className={styles.answers}>
+        <Button look="primary" data-next data-key="n" onClick={onNext}>
+          {nextLabel} <kbd>N</kbd>
+        </Button>
+        <ShareCard hash={hash} />
+        <Link to={deck.lesson.to}>{deck.lesson.title}</Link>
+      </ButtonRow>
+    )}
+  </>
+);
+
+function ShareCard({ hash }: { readonly hash: string }) {
+  const page = useBaseUrl('/review/');
+  const [copied, setCopied] = useState<CopyLinkResult>();
+  const copy = async () =>
+    setCopied(await copyLink(async () => page + hash, 'this card without your answer'));
+  return (
+    <>
+      <Button onClick={copy}>Copy link to this card</Button>
+      <CopiedLink copied={copied} label="Link to this card" className={styles.copied!} />
+    </>
+  );
+}
+
+/** A multiple-choice question. Each choice's number is its keyboard shortcut. */
+export const MultipleChoice = ({
+  question,
+  answers,
+  onAnswer,
+}: {
+  readonly question: string;
+  readonly answers: readonly string[];
+  readonly onAnswer: (answer: string) => void;
+}) => (
+  <div role="group" aria-labelledby="question" className={styles.promises}>
+    <h2 id="question">{question}</h2>
+    {answers.map((answer, index) => (
+      <Button
+        key={answer}
+        data-next={index === 0 || undefined}
+        data-key={index + 1}
+        onClick={() => onAnswer(answer)}
+      >
+        <kbd>{index + 1}</kbd> {answer}
+      </Button>
+    ))}
+  </div>
+);
+
+/**
+ * Clicks the button whose `data-key` matches a key press. These are single-key shortcuts, so the setting that
+ * disables those applies (WCAG 2.1.4).
+ */
+export function useButtonShortcuts(container: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    function press(event: KeyboardEvent) {
+      const { ctrlKey, metaKey, altKey, repeat } = event;
+      if (ctrlKey || metaKey || altKey || repeat || !areSingleKeysEnabled()) return;
+      if (document.querySelector('dialog[open]') || (event.target as Element).closest('input, textarea'))
+        return;
+      const button = [...(container.current?.querySelectorAll<HTMLElement>('[data-key]') ?? [])].find(
+        ({ dataset }) => dataset['key'] === shortcutKey(event).toLowerCase(),
+      );
+      if (!button) return;
+      event.preventDefault();
+      button.click();
+    }
+    document.addEventListener('keydown', press, true);
+    return () => document.removeEventListener('keydown', press, true);
+  }, [container]);
+}

@@ -1,0 +1,101 @@
+import { useEffect, useId, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { exerciseShortcuts, keyLabel, shortcuts } from '../../../features/course/shortcuts.ts';
+import { registeredShortcutActions } from './registry.ts';
+import { areSingleKeysEnabled, setSingleKeysEnabled } from './useShortcuts.ts';
+import { Button } from '../Button.tsx';
+import { Checkbox } from '../Checkbox.tsx';
+import styles from './Shortcuts.module.css';
+
+const editorShortcuts = [
+  { keys: ['Mod', 'Enter'], joined: '+', words: 'Run the example, or check the exercise' },
+  { keys: ['Esc', 'Tab'], joined: 'then', words: 'Leave the editor' },
+  { keys: ['Mod', 'Z'], joined: '+', words: 'Undo' },
+  {
+    keys: ['F8', 'Shift F8'],
+    joined: 'or',
+    words: 'Go to the next or previous problem',
+  },
+  {
+    keys: ['F6'],
+    joined: '+',
+    words: 'Switch between an exercise’s editor and its results',
+  },
+  { keys: ['F2'], joined: '+', words: 'Show the type at the cursor' },
+  { keys: ['F12'], joined: '+', words: 'Go to definition' },
+  { keys: ['Ctrl', 'Space'], joined: '+', words: 'Show completions' },
+] as const;
+
+/** A dialog that lists all shortcuts. When it closes, the focus returns to where it was. */
+export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const title = useId();
+  const [on, setOn] = useState(areSingleKeysEnabled);
+  useEffect(() => dialog.current?.showModal(), []);
+  const close = () => dialog.current?.close();
+
+  return createPortal(
+    // A click outside the dialog closes it; for the keyboard, the browser provides Esc.
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
+    <dialog
+      ref={dialog}
+      className={styles.help}
+      aria-labelledby={title}
+      onClose={onClose}
+      onClick={(event) => event.target === dialog.current && close()}
+    >
+      <div className={styles.inside}>
+        <header>
+          <h2 id={title}>Keyboard shortcuts</h2>
+          <Button onClick={close}>Close</Button>
+        </header>
+        <h3>In an editor</h3>
+        <dl>
+          {editorShortcuts.map(({ keys, joined, words }) => (
+            <Row key={words} keys={keys} joined={joined} words={words} />
+          ))}
+        </dl>
+        <h3>Outside an editor</h3>
+        <dl data-off={!on || undefined}>
+          {(registeredShortcutActions() ? exerciseShortcuts : shortcuts).map(
+            ({ id, keys, description: words }) => (
+              <Row key={id} keys={keys} joined="then" words={words} />
+            ),
+          )}
+        </dl>
+        <Checkbox
+          className={styles.switch}
+          checked={on}
+          onChange={(on) => {
+            setOn(on);
+            setSingleKeysEnabled(on);
+          }}
+        >
+          Enable single-key shortcuts
+        </Checkbox>
+        <p className={styles.aside}>
+          These shortcuts are inactive while you type. Turn them off if you use voice control, or if they
+          conflict with another program.
+        </p>
+      </div>
+    </dialog>,
+    document.body,
+  );
+}
+
+function Row({ keys, joined, words }: { keys: readonly string[]; joined: string; words: string }) {
+  const { platform } = navigator;
+  return (
+    <div>
+      <dt>{words}</dt>
+      <dd>
+        {keys.map((key, index) => (
+          <span key={key}>
+            {index > 0 && <span className={styles.joined}> {joined} </span>}
+            <kbd>{keyLabel(key, platform)}</kbd>
+          </span>
+        ))}
+      </dd>
+    </div>
+  );
+}
