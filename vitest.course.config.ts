@@ -1,13 +1,14 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer } from 'vitest/node';
-import { LastLines } from './test/summary-reporter.ts';
+import { SummaryReporter } from './test/summary-reporter.ts';
 
 const fixture = 'test/course/fixture/**';
-/** They start real processes, which takes seconds. */
+/** The lab tests start real processes, which takes seconds. */
 const labs = 'src/labs/**/*.test.ts';
 
 /**
- * Runs the longest file first, so that no core waits for it at the end: it takes half as long as all others together.
+ * Starts the slowest file first, so that it doesn't run alone at the end. It takes half as long as all the
+ * others together.
  */
 class LongestFirst extends BaseSequencer {
   override async sort(files: Parameters<BaseSequencer['sort']>[0]) {
@@ -40,8 +41,8 @@ export default defineConfig({
     // By default, Vitest would leave one of two cores idle.
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
-    reporters: ['dot', new LastLines()],
-    // Limits that only a hang reaches: thousands of storms on a busy machine take minutes.
+    reporters: ['dot', new SummaryReporter()],
+    // Only a hang should reach these limits. Thousands of storms take minutes on a busy machine.
     testTimeout: 3_600_000,
     hookTimeout: 3_600_000,
     passWithNoTests: false,

@@ -15,7 +15,7 @@ import { readCandidates, readCardSolutions } from '../src/features/review/read-c
 import { readArguments } from '../src/lib/node/arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { isBrokenByRun } from '../test/course/broken-by-run.ts';
+import { hasCounterexample } from '../test/course/has-counterexample.ts';
 import { parseCommandLine } from './command-line.ts';
 
 const cardCount = 330;
@@ -48,7 +48,7 @@ for (const answer of Object.entries(
     next.map(({ id }) => id),
   ),
 ))
-  if (await isBrokenByRun(answer)) withCounterexample.push(answer[0]);
+  if (await hasCounterexample(answer)) withCounterexample.push(answer[0]);
 writeFileSync(
   `${root}/src/features/review/broken-by-run.json`,
   `${JSON.stringify(withCounterexample, null, 2)}\n`,

@@ -8,7 +8,7 @@ import { dirname } from 'node:path';
 import type { Mermaid } from 'mermaid';
 import { root } from '../src/lib/node/repo-root.ts';
 import { filesUnder } from '../src/grading/cli/catalogue.ts';
-import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/diagrams.ts';
+import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/mermaid-diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const all = readDiagrams();

@@ -9,7 +9,7 @@ import { terminalWidth } from '../src/lib/node/terminal.ts';
 import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
 import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { transcript } from '../src/grading/sandbox/transcript.ts';
-import { readExamples, type Example } from '../test/course/examples.ts';
+import { readExamples, type LessonExample } from '../test/course/examples.ts';
 import { parseCommandLine } from './command-line.ts';
 
 const command = {
@@ -24,7 +24,10 @@ const command = {
 /** The time and description of each step, as in the page's event list. */
 function stepsOf(trace: Trace): readonly (readonly [string, string])[] {
   const frames = indexTrace(trace);
-  return frames.steps.map(({ at, start, end }) => [`${at} ms`, describeEvent(frames, start, end, formatAsProse)]);
+  return frames.steps.map(({ at, start, end }) => [
+    `${at} ms`,
+    describeEvent(frames, start, end, formatAsProse),
+  ]);
 }
 
 /** This many steps fit on a screen together with the program's output. */
@@ -35,7 +38,7 @@ const nameOf = (path: string): string =>
   path.replace(/^.*docs\/\d+-[^/]+\//, '').replace(/(^|\/)\d+-|\.ts$/g, '$1');
 
 const examples = new Map(
-  readExamples().map((example): [string, Example] => [nameOf(example.sources[0]!), example]),
+  readExamples().map((example): [string, LessonExample] => [nameOf(example.sources[0]!), example]),
 );
 const { chosen, full } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);

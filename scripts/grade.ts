@@ -32,7 +32,7 @@ import {
   type ExerciseId,
   type Verdict,
 } from '../src/grading/verdict/verdict.ts';
-import { watchFiles } from '../src/plugins/file-sync/changes.ts';
+import { watchFiles } from '../src/plugins/file-sync/watch-files.ts';
 import { createExerciseFileStore } from '../src/plugins/file-sync/files.ts';
 import { loadHints } from '../src/features/cli/revealed-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';

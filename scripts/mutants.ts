@@ -10,7 +10,7 @@ import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import type { Verdict } from '../src/grading/verdict/verdict.ts';
 import { readVariants, isSameCode } from '../src/grading/cli/solution-patches.ts';
-import { mutantsOf, programs } from '../test/course/mutants.ts';
+import { mutantsOf, codeExercises } from '../test/course/mutants.ts';
 import { parseCommandLine } from './command-line.ts';
 
 const command = {
@@ -29,13 +29,15 @@ const { ids, most } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
   const most = Number(values.most ?? Infinity);
   if (!(most >= 1)) throw new Error(`--most must be a whole number, 1 or more, not “${values.most}”.`);
-  return { ids: positionals.length === 0 ? programs : findExercises(positionals, programs), most };
+  return { ids: positionals.length === 0 ? codeExercises : findExercises(positionals, codeExercises), most };
 });
 
 let mutantCount = 0;
 let killedCount = 0;
 for (const exercise of ids) {
-  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+  const parts = Object.fromEntries(
+    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+  );
   const known = readVariants(exercise, root);
   const all = mutantsOf(exercise).filter(
     ({ text }) => !known.some((variant) => isSameCode(variant.text, text)),

@@ -36,7 +36,10 @@ const { exercises, all, yes } = parseCommandLine(command, () => {
     );
   if (!values.all && positionals.length === 0)
     throw new Error('Name an exercise. For example: npm run reset -- raft/grant-vote');
-  return { ...values, exercises: values.all ? ids : [...new Set(findUnambiguousExercises(positionals, ids))] };
+  return {
+    ...values,
+    exercises: values.all ? ids : [...new Set(findUnambiguousExercises(positionals, ids))],
+  };
 });
 
 const pathOf = (id: ExerciseId) => `exercises/${learnerFile(id)}`;

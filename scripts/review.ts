@@ -98,7 +98,8 @@ async function reviewCard(card: ReviewCard): Promise<CardResult> {
     (await ask('\nApprove (a), or request changes (r)?', ['approve', 'request changes'])) === 'approve';
   if (!breaks) return { isRight: isApproved, why: because };
   const isRight =
-    !isApproved && (await choose('Which guarantee does it violate?', guaranteeChoices(card))) === breaks.promise;
+    !isApproved &&
+    (await choose('Which guarantee does it violate?', guaranteeChoices(card))) === breaks.promise;
   return { isRight, why: `It violates this guarantee: ${breaks.promise}.\n${(await failure) ?? because}` };
 }
 
@@ -116,7 +117,9 @@ function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string)
 async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
   const exercise = exerciseOf(id);
   const bug = readBuggySolutions(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
-  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+  const parts = Object.fromEntries(
+    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+  );
   const [graded] = await gradeSubmissions([{ exercise, text: bug.text, parts, checkTypes: false }]);
   const { failure } = graded!.verdict.tests.find(({ name }) => name === bug.caughtBy) ?? {};
   return failure && explainFailure(failure);

@@ -11,7 +11,7 @@ import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { failureLabel } from '../src/grading/verdict/messages.ts';
-import { programs } from '../test/course/mutants.ts';
+import { codeExercises } from '../test/course/mutants.ts';
 import { parseCommandLine, resolveUserPath } from './command-line.ts';
 
 const command = {
@@ -28,11 +28,13 @@ const command = {
 } as const;
 const { ids, files } = parseCommandLine(command, () => {
   const { values, positionals } = readArguments(command);
-  return { ids: findExercises(positionals, programs), files: values.answer ?? [] };
+  return { ids: findExercises(positionals, codeExercises), files: values.answer ?? [] };
 });
 
 for (const exercise of ids) {
-  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+  const parts = Object.fromEntries(
+    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+  );
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
     files.length > 0
       ? files.map((name) => ({ name, text: readFileSync(resolveUserPath(name), 'utf8') }))

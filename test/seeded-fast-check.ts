@@ -1,6 +1,6 @@
 import fc from '../node_modules/fast-check/lib/fast-check.js';
 
-/** The same examples in each run: a test that fails only on some days would stop somebody who has changed something else. */
+/** A fixed seed makes property tests reproducible, so they can't fail at random on an unrelated change. */
 fc.configureGlobal({ seed: 1 });
 
 export * from '../node_modules/fast-check/lib/fast-check.js';

@@ -2,22 +2,22 @@ import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { tally } from '../scripts/tally.ts';
 
 /**
- * Ends the output of a run with the slowest files, with what failed, and with the tests that passed only when they were tried again,
- * including their first errors. People read a log from its end, and a second try must not hide a fault.
+ * Prints a summary at the end of a run: the slowest files, flaky tests with their first errors, and failures.
+ * People read a log from the end, and a retry must not hide a bug.
  */
-export class LastLines implements Reporter {
+export class SummaryReporter implements Reporter {
   readonly #failed: string[] = [];
   readonly #triedAgain: string[] = [];
 
   onTestCaseResult(test: TestCase): void {
     const { state, errors = [] } = test.result();
-    const tell = (lines: number) =>
+    const format = (lines: number) =>
       [
         `  ${test.module.relativeModuleId} > ${test.fullName}`,
-        ...errors.map(({ message, diff = '' }) => first(lines, `${message}\n${diff}`)),
+        ...errors.map(({ message, diff = '' }) => firstLines(lines, `${message}\n${diff}`)),
       ].join('\n');
-    if (state === 'failed') this.#failed.push(tell(1));
-    if (test.diagnostic()?.flaky) this.#triedAgain.push(tell(12));
+    if (state === 'failed') this.#failed.push(format(1));
+    if (test.diagnostic()?.flaky) this.#triedAgain.push(format(12));
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
@@ -25,23 +25,23 @@ export class LastLines implements Reporter {
       .flatMap((module) => [...module.children.allTests()])
       .map((test) => (test.meta().cached ? 'cached' : test.result().state));
     // A file that cannot be loaded has no tests, but it failed.
-    const broken = modules.filter((module) => module.state() === 'failed' && module.errors().length > 0);
+    const unloadable = modules.filter((module) => module.state() === 'failed' && module.errors().length > 0);
     const count = (state: string) => states.filter((each) => each === state).length;
-    tally(count('passed'), count('failed') + broken.length, count('cached'));
+    tally(count('passed'), count('failed') + unloadable.length, count('cached'));
     const slow = modules
       .map((module) => ({ file: module.relativeModuleId, seconds: module.diagnostic().duration / 1000 }))
       .filter(({ seconds }) => seconds > 10)
       .sort((a, b) => b.seconds - a.seconds)
       .map(({ file, seconds }) => `  ${Math.round(seconds).toString().padStart(4)} s  ${file}`);
-    say('Files that took more than 10 seconds', slow);
+    printSection('Files that took more than 10 seconds', slow);
     if (count('cached') > 0)
       console.log(`\nCached, so counted as skipped: ${count('cached')}. Set LOCKSTEP_FRESH=1 to run them.`);
-    say('Passed only when tried again', this.#triedAgain);
-    say('Failed', this.#failed);
+    printSection('Passed only when tried again', this.#triedAgain);
+    printSection('Failed', this.#failed);
   }
 }
 
-const first = (lines: number, text: string) =>
+const firstLines = (lines: number, text: string) =>
   text
     .trim()
     .split('\n')
@@ -49,6 +49,6 @@ const first = (lines: number, text: string) =>
     .map((line) => `    ${line.slice(0, 300)}`)
     .join('\n');
 
-function say(what: string, tests: readonly string[]): void {
-  if (tests.length > 0) console.log(`\n${what}: ${tests.length}\n${tests.join('\n')}`);
+function printSection(heading: string, tests: readonly string[]): void {
+  if (tests.length > 0) console.log(`\n${heading}: ${tests.length}\n${tests.join('\n')}`);
 }

@@ -80,7 +80,10 @@ async function chooseSolution(
   const { answer } = exerciseFilePaths(exercise, root);
   const name = `exercises/${exercise}.ts`;
   const reference = async (reason: string) => {
-    const { answer: machine, why } = await compileWithDependencies(exercise, readReferenceSolution(exercise, root));
+    const { answer: machine, why } = await compileWithDependencies(
+      exercise,
+      readReferenceSolution(exercise, root),
+    );
     return { owner: 'reference' as const, machine, why: [`${name} ${reason}`, ...why] };
   };
   if (!existsSync(answer))

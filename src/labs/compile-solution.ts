@@ -31,7 +31,12 @@ export async function compileSolution(
   mayImport: AllowedImports = allowedImportsOf(exercise, root),
 ): Promise<CompiledSolution> {
   const program = withTimeLimit(limits.compile, () => {
-    const failure = precheck(exercise, text, { requiredExports: requiredExports[exercise]!, mayImport }, parts);
+    const failure = precheck(
+      exercise,
+      text,
+      { requiredExports: requiredExports[exercise]!, mayImport },
+      parts,
+    );
     if (failure)
       throw new Error(`${failure.line === undefined ? '' : `Line ${failure.line}: `}${failure.message}`);
     return compileSolutionProgram({ exercise, answer: text, parts }, { mayImport });

@@ -31,7 +31,9 @@ const attacks = {
 async function tryMachine(exercise: string, place: string, attack: string, commands: readonly unknown[]) {
   const text = readReferenceSolution(exercise, root);
   expect(text).toContain(place);
-  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+  const parts = Object.fromEntries(
+    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+  );
   const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), parts);
   return dryRun(answer, commands).then(String, ({ message }: Error) => message);
 }
@@ -54,7 +56,9 @@ describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
 });
 
 it('says which modules a Raft server may import', async () => {
-  const { message, answer } = await chooseRaft(`import 'node:fs';\n${readReferenceSolution('raft/raft-node', root)}`);
+  const { message, answer } = await chooseRaft(
+    `import 'node:fs';\n${readReferenceSolution('raft/raft-node', root)}`,
+  );
   expect(message).toMatch(
     /^Each server runs the course’s Raft, because exercises\/raft\/raft-node\.ts cannot run\. Line 1: This file imports 'node:fs', a Node module\./,
   );

@@ -54,7 +54,9 @@ export async function startSolution({ code, ...solution }: CompiledSolution): Pr
     if (ending !== 'completed') throw new Error(`${label} more than ${timeoutMs / 1000} seconds.`);
     const { value, error, isUnfinished } = parseUntrusted(responseSchema, response);
     if (isUnfinished)
-      throw new UnfinishedSolutionError(escapeControlCharacters(error ?? 'Part of it isn’t implemented yet.'));
+      throw new UnfinishedSolutionError(
+        escapeControlCharacters(error ?? 'Part of it isn’t implemented yet.'),
+      );
     if (error !== undefined) throw new Error(escapeControlCharacters(error));
     return value;
   };

@@ -2,7 +2,7 @@
 import { runScenario, seededRandom, type NodeId, type ScriptLine, type World } from '../../src/sim/index.ts';
 import { generateRaftScenario, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
 import { observe, type AnyServer, type Cluster } from '../../src/systems/raft/index.ts';
-import { clusterIn } from '../course/raft/storms.ts';
+import { stormCluster } from '../course/raft/storms.ts';
 import { raftNode } from '../exercises/raft/raft-node/solution.ts';
 import type { CaseResult, ConformanceCheck } from './check.ts';
 import { etcdNode, startEtcd, withEtcdAdapter, type EtcdProcess } from './etcd-node.ts';
@@ -26,7 +26,7 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
   const cluster = { ...storm.cluster, members: servers, ...(implementation === 'raft-node' && basicRaft) };
   const etcdServers = servers.slice(0, 1 + seededRandom(seed).integer(servers.length - 1));
   const script = storm.scenario.script.filter((line) => isSupported(line, implementation));
-  const base = clusterIn({ ...storm, cluster, mustRecover: true });
+  const base = stormCluster({ ...storm, cluster, mustRecover: true });
   const leaders = new Map<number, NodeId>();
 
   function recordLeaders(world: World): void {

@@ -2,7 +2,7 @@
 import { runScenario } from '../../src/sim/index.ts';
 import { generateRaftScenario, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
 import { clusterWith, type InjectedBug } from '../../src/systems/raft/hunts/inject-bug.ts';
-import { clients as clientBugs } from '../course/raft/planted-bugs/clients.ts';
+import { clientBugs } from '../course/raft/planted-bugs/clients.ts';
 import { plantedBugs } from '../course/raft/planted-bugs/index.ts';
 import type { CaseResult, ConformanceCheck } from './check.ts';
 import { startPorcupine, verdictOf } from './porcupine.ts';

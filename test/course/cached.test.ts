@@ -14,13 +14,13 @@ vi.mock('vitest', async (original) => ({
 }));
 
 /** Simulates the next run of the tests, which reads all files again. */
-async function prove(holds = true): Promise<void> {
+async function runCachedTest(passes = true): Promise<void> {
   vi.resetModules();
   onFinished.length = 0;
   const { cachedTest } = await import('./cached.ts');
-  await cachedTest('a proof of a test', [`${folder}/gate.ts`], () => {
+  await cachedTest('an example test', [`${folder}/gate.ts`], () => {
     runs++;
-    if (!holds) throw new Error('It does not hold.');
+    if (!passes) throw new Error('The check failed.');
   });
   for (const handler of onFinished) handler({ task: { result: { state: 'pass' }, meta: {} }, skip() {} });
 }
@@ -38,25 +38,25 @@ afterEach(() => {
   rmSync(`${root}/${folder}`, { recursive: true });
 });
 
-it('a proof runs again only when a file has changed that its sources import', async () => {
-  await prove();
-  await prove();
+it('a cached test runs again only when a file that its sources import has changed', async () => {
+  await runCachedTest();
+  await runCachedTest();
   expect(runs).toBe(1);
   writeFileSync(`${root}/${folder}/sum.ts`, 'export const sum = 2;\n');
-  await prove();
+  await runCachedTest();
   expect(runs).toBe(2);
 });
 
-it('a proof that failed runs again', async () => {
-  await expect(prove(false)).rejects.toThrow('It does not hold.');
-  await prove();
+it('a cached test that failed runs again', async () => {
+  await expect(runCachedTest(false)).rejects.toThrow('The check failed.');
+  await runCachedTest();
   expect(runs).toBe(2);
 });
 
-it('every proof runs when LOCKSTEP_FRESH is set', async () => {
-  await prove();
+it('every cached test runs when LOCKSTEP_FRESH is set', async () => {
+  await runCachedTest();
   vi.stubEnv('LOCKSTEP_FRESH', '1');
-  await prove();
+  await runCachedTest();
   expect(runs).toBe(2);
 });
 
@@ -73,7 +73,7 @@ describe('in a real run of Vitest,', () => {
     write('tally', '');
     write(
       'vitest.config.ts',
-      "import { LastLines } from '../summary-reporter.ts';\nexport default { test: { reporters: [new LastLines()] } };",
+      "import { SummaryReporter } from '../summary-reporter.ts';\nexport default { test: { reporters: [new SummaryReporter()] } };",
     );
     spawnSync(process.execPath, [`${root}/node_modules/vitest/vitest.mjs`, 'run'], {
       cwd: `${root}/${folder}`,
@@ -113,31 +113,31 @@ describe('in a real run of Vitest,', () => {
 });
 
 describe('of a hundred seeds,', () => {
-  const tried = async (asked?: string) => {
+  const seedsTried = async (seedsOption?: string) => {
     vi.resetModules();
-    vi.stubEnv('LOCKSTEP_SEEDS', asked);
+    vi.stubEnv('LOCKSTEP_SEEDS', seedsOption);
     const { cachedSeedTest } = await import('./cached.ts');
     const seeds: number[] = [];
     await cachedSeedTest('seeds of a test', [`${folder}/gate.ts`], 100, (seed) => seeds.push(seed));
     return seeds;
   };
 
-  it('the same sources try the same tenth, and in time other sources try them all', async () => {
+  it('the same sources try the same tenth, and different sources eventually cover all seeds', async () => {
     vi.stubEnv('LOCKSTEP_FRESH', '1');
-    const first = await tried();
+    const first = await seedsTried();
     expect(first).toHaveLength(10);
-    expect(await tried()).toEqual(first);
+    expect(await seedsTried()).toEqual(first);
     const all = new Set(first);
-    for (let edition = 0; edition < 500 && all.size < 100; edition++) {
-      writeFileSync(`${root}/${folder}/sum.ts`, `export const sum = ${edition};\n`);
-      for (const seed of await tried()) all.add(seed);
+    for (let version = 0; version < 500 && all.size < 100; version++) {
+      writeFileSync(`${root}/${folder}/sum.ts`, `export const sum = ${version};\n`);
+      for (const seed of await seedsTried()) all.add(seed);
     }
-    expect([...all].sort((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, nth) => nth + 1));
+    expect([...all].sort((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
   });
 
   it('a run can ask for all, or for a single one', async () => {
-    expect(await tried('all')).toHaveLength(100);
-    expect(await tried('17')).toEqual([17]);
-    await expect(tried('al')).rejects.toThrow('LOCKSTEP_SEEDS must be “all” or a seed');
+    expect(await seedsTried('all')).toHaveLength(100);
+    expect(await seedsTried('17')).toEqual([17]);
+    await expect(seedsTried('al')).rejects.toThrow('LOCKSTEP_SEEDS must be “all” or a seed');
   });
 });

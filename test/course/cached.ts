@@ -13,7 +13,12 @@ declare module 'vitest' {
 }
 
 /** What every test depends on without importing it. */
-const configuration = ['package.json', 'tsconfig.json', 'vitest.course.config.ts', 'test/seeded-fast-check.ts'];
+const configuration = [
+  'package.json',
+  'tsconfig.json',
+  'vitest.course.config.ts',
+  'test/seeded-fast-check.ts',
+];
 
 /**
  * Runs the slow part of a test, unless it has already passed with the same sources. In that case the test is reported
@@ -27,7 +32,7 @@ const configuration = ['package.json', 'tsconfig.json', 'vitest.course.config.ts
 export async function cachedTest(
   name: string,
   sources: readonly string[],
-  prove: () => unknown,
+  check: () => unknown,
 ): Promise<void> {
   const { testPath, currentTestName } = expect.getState();
   if (!testPath || !currentTestName) throw new Error(`Call cachedTest('${name}') inside a test.`);
@@ -51,25 +56,26 @@ export async function cachedTest(
   onTestFinished(({ task }) => {
     if (hasFinished && task.result?.state === 'pass') cache.write('');
   });
-  await prove();
+  await check();
   hasFinished = true;
 }
 
 /**
- * Proves something of the seeds from 1 to `count`: of one tenth, which changes with the sources, so that many commits try
- * them all. `LOCKSTEP_SEEDS=all` tries all at once, as the nightly workflow does, and `LOCKSTEP_SEEDS=17` only that one.
+ * Runs a cached test on a tenth of the seeds from 1 to `count`. The tenth changes with the sources, so
+ * successive commits cover all seeds. `LOCKSTEP_SEEDS=all` runs them all, as the nightly workflow does, and
+ * `LOCKSTEP_SEEDS=17` runs only that one.
  *
- * @param prove must throw an error that names the seed, and the command that repeats it
+ * @param check must throw an error that names the seed and the command that reproduces the failure
  */
 export function cachedSeedTest(
   name: string,
   sources: readonly string[],
   count: number,
-  prove: (seed: number) => unknown,
+  check: (seed: number) => unknown,
 ): Promise<void> {
   const [first, size] = seedsToTry(sources, count);
   return cachedTest(`${name}-${first}-${size}`, sources, async () => {
-    for (let seed = first; seed < first + size; seed++) await prove(seed);
+    for (let seed = first; seed < first + size; seed++) await check(seed);
   });
 }
 
@@ -84,11 +90,12 @@ export function sampleOf<T>(items: readonly T[], sources: readonly string[]): re
   return items.filter((_, index) => index % 5 === offset);
 }
 
-/** The first one, and how many. */
+/** The range of seeds for this run. @throws Error if `LOCKSTEP_SEEDS` is invalid */
 function seedsToTry(sources: readonly string[], count: number): readonly [first: number, size: number] {
-  const asked = process.env['LOCKSTEP_SEEDS'];
-  if (asked === 'all') return [1, count];
-  if (!asked) return [1 + (parseInt(fingerprint(sources).slice(0, 8), 16) % 10) * (count / 10), count / 10];
-  if (/^\d+$/.test(asked)) return [Number(asked), 1];
-  throw new Error(`LOCKSTEP_SEEDS must be “all” or a seed, such as 17, not “${asked}”.`);
+  const requested = process.env['LOCKSTEP_SEEDS'];
+  if (requested === 'all') return [1, count];
+  if (!requested)
+    return [1 + (parseInt(fingerprint(sources).slice(0, 8), 16) % 10) * (count / 10), count / 10];
+  if (/^\d+$/.test(requested)) return [Number(requested), 1];
+  throw new Error(`LOCKSTEP_SEEDS must be “all” or a seed, such as 17, not “${requested}”.`);
 }

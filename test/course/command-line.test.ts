@@ -8,13 +8,13 @@ import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { emptyProgress, progressFile } from '../../src/features/progress/progress-file.ts';
 
-/** Runs a command of package.json without npm. */
-function run(command: keyof typeof packageJson.scripts, ...words: readonly string[]) {
+/** Runs a script from package.json directly, without npm's overhead. */
+function run(command: keyof typeof packageJson.scripts, ...args: readonly string[]) {
   const [script] = /scripts\/.*/.exec(packageJson.scripts[command])!;
   return new Promise<{ readonly code: unknown; readonly said: string }>((resolve) =>
     execFile(
       process.execPath,
-      ['--import', 'tsx', ...script.split(' '), ...words],
+      ['--import', 'tsx', ...script.split(' '), ...args],
       { cwd: root },
       (error, stdout, stderr) => resolve({ code: error?.code ?? 0, said: stdout + stderr }),
     ),
@@ -25,21 +25,21 @@ describe.concurrent('npm run', () => {
   it.each(['grade', 'reset', 'progress', 'lab', 'maintain', 'serve'] as const)(
     '%s --help explains itself in a few short lines',
     async (command) => {
-      const { code, said } = await run(command, '--help');
+      const { code, said: output } = await run(command, '--help');
       expect(code).toBe(0);
-      expect(said).toContain(`npm run ${command}`);
-      const lines = said.split('\n');
+      expect(output).toContain(`npm run ${command}`);
+      const lines = output.split('\n');
       expect(lines.length).toBeLessThan(24);
       expect(lines.filter((line) => line.length > 80)).toEqual([]);
     },
   );
 
-  it('serve refuses what is no port', async () => {
-    for (const words of [['--port', 'http'], ['--port'], ['--prot', '3001'], ['3001']])
-      expect(await run('serve', ...words)).toEqual({ code: 2, said: expect.stringContaining('--port') });
+  it('serve rejects an invalid port', async () => {
+    for (const args of [['--port', 'http'], ['--port'], ['--prot', '3001'], ['3001']])
+      expect(await run('serve', ...args)).toEqual({ code: 2, said: expect.stringContaining('--port') });
   });
 
-  it('progress -- import names the files that would get other code, and without an answer it changes none', async () => {
+  it('progress -- import lists the files that it would overwrite, and changes none without confirmation', async () => {
     const { id } = readCatalogue(root)[0]!.exercises[0]!;
     const before = readFileSync(`${root}/exercises/${id}.ts`, 'utf8');
     const versions = [
@@ -50,15 +50,15 @@ describe.concurrent('npm run', () => {
       `${folder}/theirs.json`,
       JSON.stringify(progressFile({ ...emptyProgress, exercises: { [id]: { versions } } }, 1)),
     );
-    const { code, said } = await run('progress', 'import', `${folder}/theirs.json`);
+    const { code, said: output } = await run('progress', 'import', `${folder}/theirs.json`);
     rmSync(folder, { recursive: true });
-    expect([code, said]).toEqual([2, expect.stringContaining(`exercises/${id}.ts`)]);
-    expect(said.replaceAll(/\s+/g, ' ')).toMatch(/Nothing was changed\..* --yes/);
+    expect([code, output]).toEqual([2, expect.stringContaining(`exercises/${id}.ts`)]);
+    expect(output.replaceAll(/\s+/g, ' ')).toMatch(/Nothing was changed\..* --yes/);
     expect(readFileSync(`${root}/exercises/${id}.ts`, 'utf8')).toBe(before);
   });
 
   it.each(['test', 'watch', 'reset'] as const)(
-    '%s refuses to begin if it does not know one of the names',
+    '%s does not start if an exercise name is unknown',
     async (command) => {
       expect(await run(command, 'ledger', 'fencng')).toEqual({
         code: 2,

@@ -7,13 +7,13 @@ import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { describeCounterexample } from '../../src/features/exercise/counterexample.ts';
 import { readRunHash } from '../../src/features/exercise/run-link.ts';
-import { exportsOf } from './own.ts';
-import { pathsIn, replaceable, spoil, type Path } from './own-results.ts';
+import { evaluateSolution } from './simulate-solution.ts';
+import { pathsIn, loadPatchableSolution, replaceAtPath, type PropertyPath } from './patchable-solution.ts';
 import { cachedTest } from './cached.ts';
 import { openRunner } from '../../src/features/cli/program-runner.ts';
 
-const misbehaviours: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
-  'throws a text': [
+const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
+  'throws a string': [
     () => {
       throw 'no';
     },
@@ -26,80 +26,88 @@ const misbehaviours: Readonly<Record<string, readonly [() => unknown, RegExp]>> 
     / threw .*: {code=5}$/,
   ],
   'reads the clock': [() => Date.now(), / called Date\.now\. /],
-  'draws a random number': [() => Math.random(), / called Math\.random\. /],
+  'generates a random number': [() => Math.random(), / called Math\.random\. /],
 };
 
-describe.each(systems.map((own) => [own.exercise, own] as const))('an answer to %s', (exercise, own) => {
-  const proof = (name: string, prove: () => Promise<void>) => {
-    const sources = [`test/exercises/${exercise}`, 'test/course/corrupt-results.test.ts'];
-    return cachedTest(`own-results-${name}-${exercise}`, sources, prove);
-  };
+describe.each(systems.map((system) => [system.exercise, system] as const))(
+  'a solution to %s',
+  (exercise, system) => {
+    const cachedCheck = (name: string, check: () => Promise<void>) => {
+      const sources = [`test/exercises/${exercise}`, 'test/course/corrupt-results.test.ts'];
+      return cachedTest(`own-results-${name}-${exercise}`, sources, check);
+    };
 
-  it('that returns something else ends its run with a sentence, and not the page', () =>
-    proof('shapes', async () => {
-      const { parts, sentenceWith } = await replaceable(own);
-      for (const part of parts) {
-        const paths = new Set<string>();
-        sentenceWith(part, (right) => {
-          const result = right();
-          for (const path of pathsIn(result)) paths.add(JSON.stringify(path));
-          return result;
-        });
-        for (const path of paths)
-          for (const value of [undefined, 'text', null, ...(path === '[]' ? [Promise.resolve()] : [])]) {
-            // Throws what is no sentence.
-            const said = sentenceWith(part, (right) => spoil(right(), JSON.parse(path) as Path, value));
-            if (value instanceof Promise)
-              expect(said).toMatch(new RegExp(`^(${part}|step) returned a promise. `));
-          }
-      }
-    }));
+    it('that returns a malformed result fails with a message instead of crashing', () =>
+      cachedCheck('shapes', async () => {
+        const { parts, failureWith: sentenceWith } = await loadPatchableSolution(system);
+        for (const part of parts) {
+          const paths = new Set<string>();
+          sentenceWith(part, (original) => {
+            const result = original();
+            for (const path of pathsIn(result)) paths.add(JSON.stringify(path));
+            return result;
+          });
+          for (const path of paths)
+            for (const value of [undefined, 'text', null, ...(path === '[]' ? [Promise.resolve()] : [])]) {
+              // An error that the simulator doesn't turn into a message propagates and fails the test.
+              const message = sentenceWith(part, (original) =>
+                replaceAtPath(original(), JSON.parse(path) as PropertyPath, value),
+              );
+              if (value instanceof Promise)
+                expect(message).toMatch(new RegExp(`^(${part}|step) returned a promise. `));
+            }
+        }
+      }));
 
-  // Each member of a cluster has a clock of its own, and the invariants show the difference.
-  const possible = Object.entries(misbehaviours).slice(0, exercise.startsWith('aeron') ? 2 : undefined);
-  it.each(possible)('that %s ends its run with a sentence', (name, [misbehave, sentence]) =>
-    proof(name, async () => {
-      const { parts, sentenceWith } = await replaceable(own);
-      for (const part of parts) {
-        let isCalled = false;
-        const said = sentenceWith(part, () => {
-          isCalled = true;
-          return misbehave();
-        });
-        if (isCalled) expect(said, part).toMatch(sentence);
-      }
-    }),
-  );
-});
+    // Aeron services get only the first two cases: each member has its own clock, so the invariants detect
+    // nondeterminism as divergence.
+    const applicable = Object.entries(misbehaviors).slice(0, exercise.startsWith('aeron') ? 2 : undefined);
+    it.each(applicable)('that %s fails with a message', (name, [misbehave, pattern]) =>
+      cachedCheck(name, async () => {
+        const { parts, failureWith: sentenceWith } = await loadPatchableSolution(system);
+        for (const part of parts) {
+          let isCalled = false;
+          const message = sentenceWith(part, () => {
+            isCalled = true;
+            return misbehave();
+          });
+          if (isCalled) expect(message, part).toMatch(pattern);
+        }
+      }),
+    );
+  },
+);
 
-it('an answer that never ends is stopped in the worker, and the run names its loop', async () => {
+it('an infinite loop in a solution is stopped in the worker and reported with its line', async () => {
   const exercise = 'state-machines/majority-vote';
   const answers = { [exercise]: 'export function vote() {\n  for (;;);\n}\n' };
   const run = await openRunner();
-  const told = await new Promise<ScenarioRunResult | string>((resolve) =>
+  const result = await new Promise<ScenarioRunResult | string>((resolve) =>
     runScenarioInSandbox(exercise, answers, scenarioOf(exerciseSystemOf(exercise), []), run, resolve),
   );
-  expect(formatCheckResult((told as ScenarioRunResult).run.judgement)).toMatch(
+  expect(formatCheckResult((result as ScenarioRunResult).run.judgement)).toMatch(
     /^Broken: voter threw .* The loop on line 2 ran for more than 1 second without finishing\.$/,
   );
 });
 
-describe('a wrong answer on the command line', () => {
+describe('a buggy solution on the command line', () => {
   const exercise = 'raft/grant-vote';
-  const wrong = readBuggySolutions(exercise, root).find(({ name }) => name === 'votes-for-every-good-log')!.text;
+  const buggy = readBuggySolutions(exercise, root).find(
+    ({ name }) => name === 'votes-for-every-good-log',
+  )!.text;
 
-  it('is told as its shortest run, with a link to this run', async () => {
-    const told = await describeCounterexample(exercise, { [exercise]: wrong }, await openRunner());
-    const [text, hash] = told!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
+  it('is reported with a minimal reproduction and a link to it', async () => {
+    const result = await describeCounterexample(exercise, { [exercise]: buggy }, await openRunner());
+    const [text, hash] = result!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
     expect(text).toBe(`In the simulation: n2 voted twice in term 1: for n2, and for n1.
 Minimal reproduction:
   n1’s election timer fires
   n2’s election timer fires`);
     const { scenario } = await readRunHash(hash!);
-    expect(runAnswer(exercise, await exportsOf(wrong), scenario!).judgement.kind).toBe('broken');
+    expect(runAnswer(exercise, await evaluateSolution(buggy), scenario!).judgement.kind).toBe('broken');
   });
 
-  it('has no run if its system keeps the promise, or if it does not compile', async () => {
+  it('has no counterexample if the invariants hold, or if it does not compile', async () => {
     const run = await openRunner();
     for (const text of [readReferenceSolution(exercise, root), 'export function {'])
       expect(await describeCounterexample(exercise, { [exercise]: text }, run)).toBeUndefined();

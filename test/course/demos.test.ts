@@ -15,38 +15,38 @@ it('every demo is in src/demos/index.ts', () => {
   expect(Object.keys(demos).toSorted()).toEqual(demoFiles().map(({ name }) => name));
 });
 
-/** What a lane shows until then, without its name. */
-const seen = ({ bands: holds, level, statuses: says = [], downtime: off = [] }: Lane, until: number) => ({
-  holds: holds.flatMap((band) => (band.from < until ? [{ ...band, to: Math.min(band.to, until) }] : [])),
+/** What a lane shows up to the time `until`, without its name. */
+const visibleUntil = ({ bands, level, statuses = [], downtime = [] }: Lane, until: number) => ({
+  holds: bands.flatMap((band) => (band.from < until ? [{ ...band, to: Math.min(band.to, until) }] : [])),
   level: level?.at.filter(([at]) => at <= until),
-  says: says.filter(({ at }) => at < until),
-  off: off.filter(([from]) => from < until),
+  says: statuses.filter(({ at }) => at < until),
+  off: downtime.filter(([from]) => from < until),
 });
 
 describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   const demo = demos[name]!;
   const { prediction, choice, fault, seedVariation, time } = demo;
-  const places = handlePositions(demo);
+  const positions = handlePositions(demo);
   const start = fault?.start ?? 0;
   const firstRun = (at: number, isFixed = false) => demo.play({ at, isFixed, seed: 0 });
   const failsAt = (at: number) => failingSeedsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
   const hasCode = demo.precomputed.code !== '';
 
   it('fails at first, and passes with the fix', () => {
-    expect(places).toContain(start);
+    expect(positions).toContain(start);
     expect(firstRun(start).isBroken).toBe(true);
-    if (hasCode) expect(places.filter((at) => firstRun(at, true).isBroken)).toEqual([]);
+    if (hasCode) expect(positions.filter((at) => firstRun(at, true).isBroken)).toEqual([]);
   });
 
   it.runIf(fault)('has a handle position at which this run passes, although other runs still fail', () => {
-    const lucky = places.filter((at) => !firstRun(at).isBroken);
-    expect(lucky).not.toEqual([]);
-    if (seedVariation !== undefined) expect(Math.max(...lucky.map(failsAt))).toBeGreaterThan(10);
+    const passing = positions.filter((at) => !firstRun(at).isBroken);
+    expect(passing).not.toEqual([]);
+    if (seedVariation !== undefined) expect(Math.max(...passing.map(failsAt))).toBeGreaterThan(10);
   });
 
   it.runIf(seedVariation !== undefined)('never shows 100 passing runs while the bug is in place', () => {
     expect(
-      places.filter((at) => failsAt(at) === 0),
+      positions.filter((at) => failsAt(at) === 0),
       'No other run fails at these handle positions. Vary more between runs, then run npm run maintain -- examples',
     ).toEqual([]);
   });
@@ -54,13 +54,13 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   it.runIf(choice)(
     'has a node that cannot tell two scenarios apart, and each action fails in one of them',
     () => {
-      const fails = places.map((action) => {
-        const { lanes, branches: evenings } = firstRun(action).draw();
+      const fails = positions.map((action) => {
+        const { lanes, branches } = firstRun(action).draw();
         const [one, other] = lanes
-          .filter((_, nth) => isObserverLane(nth, lanes))
-          .map((lane) => seen(lane, choice!.at));
+          .filter((_, index) => isObserverLane(index, lanes))
+          .map((lane) => visibleUntil(lane, choice!.at));
         expect(one).toEqual(other);
-        return evenings!.both.findIndex(({ isBroken }) => isBroken);
+        return branches!.both.findIndex(({ isBroken }) => isBroken);
       });
       expect(fails.toSorted()).toEqual([0, 1]);
     },
@@ -76,7 +76,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
           'Run npm run maintain -- examples, and read the difference',
         ).toBe(read(json));
         if (hasCode)
-          for (const [at, fails] of Object.entries(runSeeds(demo, true, sampleOf(places, [source]))))
+          for (const [at, fails] of Object.entries(runSeeds(demo, true, sampleOf(positions, [source]))))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
       },
     );
@@ -104,7 +104,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   it.each([356, 756])('has room for every label, %i px wide', (width) => {
     const frames = [
       { run: firstRun(start), now: (prediction ?? choice)?.at ?? time[1] },
-      ...[start, places[0]!, places.at(-1)!].flatMap((at) =>
+      ...[start, positions[0]!, positions.at(-1)!].flatMap((at) =>
         [false, hasCode].map((isFixed) => ({ run: firstRun(at, isFixed), now: time[1] })),
       ),
     ];
@@ -134,9 +134,10 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   it('has short sentences and well-formed lanes at every handle position', () => {
     for (const seed of seedVariation === undefined ? [0] : [0, 1, 50, seedCount])
       for (const isFixed of hasCode ? [false, true] : [false])
-        for (const at of places) {
+        for (const at of positions) {
           const run = demo.play({ at, isFixed, seed });
-          // A longer headline would need a third line on a phone, and move the lanes while the reader drags.
+          // A longer headline would wrap to a third line on a phone, and shift the lanes while the reader
+          // drags.
           expect(run.headline).toMatch(/^\S.{5,68}[.?!”"]$/);
           expect(run.why.length, run.why).toBeLessThanOrEqual(260);
           const { lanes, messages } = run.draw();
@@ -146,8 +147,8 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
             expect(names).toEqual(expect.arrayContaining([from, to]));
             expect(at[0]).toBeLessThanOrEqual(at[1]);
           }
-          for (const { bands: holds } of lanes)
-            for (const { from, to } of holds) {
+          for (const { bands } of lanes)
+            for (const { from, to } of bands) {
               expect(from).toBeLessThan(to);
               expect(from).toBeGreaterThanOrEqual(time[0]);
               expect(to).toBeLessThanOrEqual(time[1]);

@@ -45,10 +45,10 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
       actionsIn(step.frame).map((action) => withAction(step, action)),
     );
     for (const each of [[], ...faults]) {
-      const own = runInDiagram(exercise, {}, scenarioOf(of, each));
-      const sent = ({ events }: typeof own.trace) => events.filter(({ kind }) => kind === 'send');
-      expect(own.violation ?? own.error).toBeUndefined();
-      expect(sent(own.trace)).toEqual(sent(traceOf(of, each)));
+      const run = runInDiagram(exercise, {}, scenarioOf(of, each));
+      const sent = ({ events }: typeof run.trace) => events.filter(({ kind }) => kind === 'send');
+      expect(run.violation ?? run.error).toBeUndefined();
+      expect(sent(run.trace)).toEqual(sent(traceOf(of, each)));
     }
   });
 
@@ -122,9 +122,9 @@ it.each([
     'stalled',
     /, and Server 1 has applied it.* different result.* Server 3 have applied it/,
   ],
-])('%s, %s: describes the mistake %s', async (name, scenario, mistake, kind, text) => {
+])('%s, %s: describes the bug %s', async (name, scenario, bugName, kind, text) => {
   const { text: answer } = readBuggySolutions(diagramNamed(name).solution!.exercise, root).find(
-    (each) => each.name === mistake,
+    (each) => each.name === bugName,
   )!;
   expect(stepsIn(await run(name, answer, scenario)).at(-1)!.outcome).toEqual({
     kind,

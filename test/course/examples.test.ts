@@ -32,7 +32,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
     );
   });
 
-  it('has nothing that the editor would underline', () =>
+  it('has no type errors', () =>
     cachedTest(
       `types-of-${sources[0]}`,
       [...sources, 'src/grading/typecheck', 'test/course/examples.test.ts'],
@@ -42,7 +42,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
       },
     ));
 
-  it.runIf(task)('has a task that the right line solves, and no other', () =>
+  it.runIf(task)('has a task that only the correct line solves', () =>
     cachedTest(
       `task-of-${sources[0]}`,
       [lesson, ...sources, 'src/grading/typecheck', ...runner],

@@ -4,22 +4,26 @@ import { parseFrontMatter, lessonFiles, type FrontMatter } from '../../src/gradi
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
-export interface Example {
+export interface LessonExample {
   readonly lesson: string;
   readonly title: string;
   /** Virtual path → source. */
   readonly files: Readonly<Record<string, string>>;
   readonly entry: string;
-  /** Where the files are, from the root. */
+  /** The files' paths, relative to the repository root. */
   readonly sources: readonly string[];
   /** Path of the file with the expected output. */
   readonly expectation: string;
-  /** The lesson's one-line task, if it is in these files. */
+  /** The lesson's one-line task, if it applies to one of these files. */
   readonly task?: FrontMatter['task'];
 }
 
-/** Every live example of the course, read from the lessons that show it. @throws Error if a file is missing */
-export function readExamples(lessons: readonly string[] = lessonFiles(root)): Example[] {
+/**
+ * Finds every `<LiveExample>` in the lessons and reads its files.
+ *
+ * @throws Error if a file is missing
+ */
+export function readExamples(lessons: readonly string[] = lessonFiles(root)): LessonExample[] {
   return lessons.flatMap((lesson) => {
     const text = readText(`${root}/${lesson}`);
     const { task } = parseFrontMatter(text);

@@ -27,15 +27,15 @@ import { splitTask, testsByRequirement } from '../../src/features/course/task.ts
 import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 
-/** The requirements for every exercise. Each failure says what to do. */
+/** Checks the requirements that every exercise must meet. Each failure message says how to fix it. */
 const ids = exerciseIds(root);
 const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
 
-/** Here, an answer imports the reference solutions of other exercises. */
-const partsFor = (id: string) =>
+/** The reference solutions of the exercises that this one may import. */
+const dependencySolutions = (id: string) =>
   Object.fromEntries(dependenciesOf(id, root).map((part) => [part, readReferenceSolution(part, root)]));
 
-const not = (verdict: Verdict, state: string) => [
+const testsNotInState = (verdict: Verdict, state: string) => [
   ...(verdict.failure ? [`the whole file: ${verdict.failure.message}`] : []),
   ...verdict.tests.filter((test) => test.state !== state).map((test) => `${test.name} (${test.state})`),
 ];
@@ -44,40 +44,41 @@ describe.each(ids)('%s', (id) => {
   const about = `test/exercises/${id}/about.json`;
   const exercise = exercises.find((each) => each.id === id)!;
   const solution = readReferenceSolution(id, root);
-  const mistakes = readBuggySolutions(id, root);
+  const bugs = readBuggySolutions(id, root);
   const variants = readVariants(id, root);
-  let ofStub: Verdict;
-  let ofSolution: Verdict;
-  let ofMistakes: readonly GradedSubmission[];
-  let ofVariants: readonly GradedSubmission[];
+  let stubVerdict: Verdict;
+  let solutionVerdict: Verdict;
+  let gradedBugs: readonly GradedSubmission[];
+  let gradedVariants: readonly GradedSubmission[];
 
   beforeAll(async () => {
-    const answer = { exercise: id, parts: partsFor(id) };
-    const answers = [
+    const answer = { exercise: id, parts: dependencySolutions(id) };
+    const submissions = [
       { ...answer, text: readStub(id, root) },
       { ...answer, text: solution },
-      // A test must catch each mistake, whatever its types. test/e2e/grading-parity.spec.ts needs the whole verdict on the first.
-      ...mistakes.map(({ text }, nth) => ({ ...answer, text, checkTypes: nth === 0 })),
-      // The solution proves every seed. Each variant gets one of its own, which saves a minute and a half.
-      ...variants.map(({ text }, nth) => ({ ...answer, text, seed: nth + 1 })),
+      // A test must catch each bug, even without the type check. test/e2e/grading-parity.spec.ts needs the
+      // full verdict for the first one.
+      ...bugs.map(({ text }, index) => ({ ...answer, text, checkTypes: index === 0 })),
+      // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
+      ...variants.map(({ text }, index) => ({ ...answer, text, seed: index + 1 })),
     ];
-    const [stub, right, ...others] = await gradeSubmissions(answers, root, { reuse: true });
-    [ofStub, ofSolution] = [stub!.verdict, right!.verdict];
-    ofMistakes = others.slice(0, mistakes.length);
-    ofVariants = others.slice(mistakes.length);
+    const [stub, reference, ...others] = await gradeSubmissions(submissions, root, { reuse: true });
+    [stubVerdict, solutionVerdict] = [stub!.verdict, reference!.verdict];
+    gradedBugs = others.slice(0, bugs.length);
+    gradedVariants = others.slice(bugs.length);
   });
 
   it('has a title, a summary and exactly one lesson', () => {
     expect(exercise.title, `Write "title" in ${about}`).toBeTruthy();
     expect(exercise.summary, `Write "summary" in ${about}`).toBeTruthy();
-    const holders = lessonFiles(root).flatMap((file) =>
+    const containingLessons = lessonFiles(root).flatMap((file) =>
       [...readText(`${root}/${file}`).matchAll(new RegExp(`<Exercise\\s+id="${id}"`, 'g'))].map(() => file),
     );
-    expect(holders, `Write <Exercise id="${id}" /> in exactly one lesson`).toHaveLength(1);
+    expect(containingLessons, `Write <Exercise id="${id}" /> in exactly one lesson`).toHaveLength(1);
   });
 
   it('has a hint for every test, and none for a test that does not exist', () => {
-    const tests = ofSolution.tests.map(({ name }) => name);
+    const tests = solutionVerdict.tests.map(({ name }) => name);
     expect(
       Object.keys(exercise.hints),
       `"hints" in ${about} and the tests of the suite, in its order`,
@@ -88,53 +89,51 @@ describe.each(ids)('%s', (id) => {
 
   // As strict as `npx tsc -p .`, which also checks the suites.
   it.skipIf(isScenario(id))(
-    'has nothing that the editor would underline, in its stub or its solution',
+    'has no type errors in its stub or its solution',
     async () => {
       const diagnose = await openTypeCheck();
       const file = editorPath(id);
       for (const text of [readStub(id, root), solution])
-        expect(diagnose({ ...dependencyFiles(partsFor(id)), [file]: text }, file)).toEqual([]);
+        expect(diagnose({ ...dependencyFiles(dependencySolutions(id)), [file]: text }, file)).toEqual([]);
     },
   );
 
   it('has a stub in which every test is still to do', () => {
     expect(
-      not(ofStub, 'todo'),
+      testsNotInState(stubVerdict, 'todo'),
       'a test passes or fails with the stub: let it call an unfinished part',
     ).toEqual([]);
-    expect(ofStub.outcome).toBe('not-started');
+    expect(stubVerdict.outcome).toBe('not-started');
   });
 
   it('has a solution that passes every test, and skips none', () => {
-    expect(not(ofSolution, 'passed')).toEqual([]);
-    expect(ofSolution.outcome).toBe('solved');
+    expect(testsNotInState(solutionVerdict, 'passed')).toEqual([]);
+    expect(solutionVerdict.outcome).toBe('solved');
   });
 
-  it('has at least three mistakes, each caught by exactly the test that it names', () => {
+  it('has at least three buggy solutions, each caught by exactly the test that it names', () => {
     expect(
-      mistakes.length,
+      bugs.length,
       `Write what learners get wrong into test/exercises/${id}/mistakes.diff`,
     ).toBeGreaterThanOrEqual(3);
-    expect(new Set(mistakes.map(({ name }) => name)).size, 'Two mistakes have the same name').toBe(
-      mistakes.length,
-    );
-    const caught = ofMistakes.map(({ verdict }, nth) => ({
-      mistake: mistakes[nth]!.name,
+    expect(new Set(bugs.map(({ name }) => name)).size, 'Two buggy solutions have the same name').toBe(bugs.length);
+    const caught = gradedBugs.map(({ verdict }, index) => ({
+      mistake: bugs[index]!.name,
       failure: verdict.failure?.message,
-      // Tests that a suite skips because an earlier step is wrong catch nothing.
+      // A test that's skipped because an earlier step failed doesn't count as catching the bug.
       by: verdict.tests
         .filter(({ state }) => state !== 'passed' && state !== 'not-run')
         .map(({ name }) => name),
     }));
-    expect(caught).toEqual(mistakes.map(({ name, caughtBy }) => ({ mistake: name, by: [caughtBy] })));
+    expect(caught).toEqual(bugs.map(({ name, caughtBy }) => ({ mistake: name, by: [caughtBy] })));
   });
 
-  it('accepts every correct answer that differs from its solution', () => {
-    const refused = variants.flatMap(({ name }, nth) => {
-      const { verdict } = ofVariants[nth]!;
-      return verdict.outcome === 'solved' ? [] : [{ name, failed: not(verdict, 'passed') }];
+  it('accepts every correct variant of its solution', () => {
+    const rejected = variants.flatMap(({ name }, index) => {
+      const { verdict } = gradedVariants[index]!;
+      return verdict.outcome === 'solved' ? [] : [{ name, failed: testsNotInState(verdict, 'passed') }];
     });
-    expect(refused, `test/exercises/${id}/variants.diff`).toEqual([]);
+    expect(rejected, `test/exercises/${id}/variants.diff`).toEqual([]);
   });
 
   it('may not import a module that exports what the learner should write', async () => {
@@ -144,41 +143,41 @@ describe.each(ids)('%s', (id) => {
         path,
         `"imports" in ${about} names ${module}, which is not a module of the course`,
       ).toBeDefined();
-      const asked = exportedNames(parseModule(stripTypes(solution, id), id));
-      const given = Object.keys(
+      const requiredExports = exportedNames(parseModule(stripTypes(solution, id), id));
+      const moduleExports = Object.keys(
         (await import(/* @vite-ignore */ pathToFileURL(`${root}/${path}`).href)) as object,
       );
       expect(
-        given.filter((name) => asked.has(name)),
+        moduleExports.filter((name) => requiredExports.has(name)),
         `${module} would give the answer away`,
       ).toEqual([]);
     }
   });
 
-  // A learner's copy differs from the stub as soon as work begins, so only authors run this test.
-  it.runIf(process.env['LOCKSTEP_AUTHOR'])('has the stub in exercises/ that is cut from its solution', () => {
+  // A learner's file differs from the stub as soon as they start, so only authors run this test.
+  it.runIf(process.env['LOCKSTEP_AUTHOR'])('has the stub in exercises/ that is generated from its solution', () => {
     const { answer } = exerciseFilePaths(id, root);
     expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(readStub(id, root));
   });
 });
 
-it('an answer may import only answers to exercises that exist', () => {
+it('a solution may import only solutions to exercises that exist', () => {
   for (const id of ids)
     for (const part of readExerciseMetadata(id, root).parts ?? [])
       expect(ids, `"parts" in test/exercises/${id}/about.json`).toContain(part);
 });
 
-it('"rules" names the tests of each point of a task', () => {
-  expect(ids.filter((id) => !isScenario(id)).flatMap(flawsInRules)).toEqual([]);
+it('"rules" names the tests for each requirement of a task', () => {
+  expect(ids.filter((id) => !isScenario(id)).flatMap(problemsInRules)).toEqual([]);
 });
 
-function flawsInRules(id: string): readonly string[] {
+function problemsInRules(id: string): readonly string[] {
   const { hints, rules = [] } = readExerciseMetadata(id, root);
   const { points } = splitTask(renderTask(readStub(id, root)));
   const tests = Object.keys(hints);
-  const proofs = testsByRequirement(rules, tests).flat();
-  const missing = rules.flat().filter((beginning) => !tests.some((test) => test.startsWith(beginning)));
-  const repeated = tests.filter((_, nth) => proofs.indexOf(nth) !== proofs.lastIndexOf(nth));
+  const testIndexes = testsByRequirement(rules, tests).flat();
+  const missing = rules.flat().filter((prefix) => !tests.some((test) => test.startsWith(prefix)));
+  const repeated = tests.filter((_, index) => testIndexes.indexOf(index) !== testIndexes.lastIndexOf(index));
   return [
     ...(points.length < 1 || points.length > 7
       ? [`The task of ${id} has ${points.length} points. Write a list of one to seven.`]
@@ -188,7 +187,7 @@ function flawsInRules(id: string): readonly string[] {
           `The task of ${id} has ${points.length} points. Write as many lists in "rules", not ${rules.length}.`,
         ]
       : []),
-    ...missing.map((beginning) => `No test of ${id} begins with “${beginning}”. Correct "rules".`),
+    ...missing.map((prefix) => `No test of ${id} begins with “${prefix}”. Correct "rules".`),
     ...repeated.map((test) => `“${test}” is in two points of ${id}. Leave it in one list of "rules".`),
   ];
 }

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { exerciseIds, dependenciesOf, readExerciseMetadata, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import {
+  exerciseIds,
+  dependenciesOf,
+  readExerciseMetadata,
+  readReferenceSolution,
+} from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
@@ -8,13 +13,13 @@ import { drawFailure } from '../../src/figures/failed-call.ts';
 import { failureFeedback } from '../../src/features/exercise/feedback.ts';
 import { cachedTest } from './cached.ts';
 
-/** How many mistakes of each exercise are told. */
-const each = 3;
+/** How many buggy solutions of each exercise are checked. */
+const bugsPerExercise = 3;
 
 describe.each(exerciseIds(root).filter((id) => !isScenario(id)))('a failure in %s', (exercise) => {
-  it('is one story: headline, point, line and picture are about the same call', () =>
+  it('describes the same call in its headline, requirement, line and figure', () =>
     cachedTest(
-      `one story of ${exercise}`,
+      `consistent feedback for ${exercise}`,
       [
         ...[exercise, ...dependenciesOf(exercise, root)].map((id) => `test/exercises/${id}`),
         'src/grading/sandbox/worker/sandbox.entry.ts',
@@ -23,28 +28,29 @@ describe.each(exerciseIds(root).filter((id) => !isScenario(id)))('a failure in %
         const parts = Object.fromEntries(
           dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
         );
-        const mistakes = readBuggySolutions(exercise, root).slice(0, each);
-        const answers = mistakes.map(({ text }) => ({ exercise, text, parts, checkTypes: false }));
-        const graded = await gradeSubmissions(answers, root);
+        const bugs = readBuggySolutions(exercise, root).slice(0, bugsPerExercise);
+        const submissions = bugs.map(({ text }) => ({ exercise, text, parts, checkTypes: false }));
+        const graded = await gradeSubmissions(submissions, root);
         const names = Object.keys(readExerciseMetadata(exercise, root).hints);
-        graded.forEach(({ verdict }, nth) => {
-          const told = failureFeedback(verdict);
-          const failure = verdict.tests.find(({ name }) => name === told?.test)?.failure;
-          const about = mistakes[nth]!.name;
-          expect(failure, about).toBeDefined();
-          expect(names, about).toContain(told!.test);
-          expect(told!.line, about).toBe(failure!.line);
-          expect(told!.title.length, `${about}: ${told!.title}`).toBeLessThan(140);
+        graded.forEach(({ verdict }, index) => {
+          const feedback = failureFeedback(verdict);
+          const failure = verdict.tests.find(({ name }) => name === feedback?.test)?.failure;
+          const bugName = bugs[index]!.name;
+          expect(failure, bugName).toBeDefined();
+          expect(names, bugName).toContain(feedback!.test);
+          expect(feedback!.line, bugName).toBe(failure!.line);
+          expect(feedback!.title.length, `${bugName}: ${feedback!.title}`).toBeLessThan(140);
           const [first] = failure!.differences ?? [];
           if (!first) return;
-          // The headline, the note and the red value of the picture name the same wrong value.
+          // The headline, the note and the value highlighted in the figure must all show the same wrong
+          // value.
           const value = (first.received ?? first.expected)!.slice(0, 12);
-          expect(told!.title, about).toContain(value);
-          if (told!.note !== undefined) expect(told!.note, about).toContain(value);
+          expect(feedback!.title, bugName).toContain(value);
+          if (feedback!.note !== undefined) expect(feedback!.note, bugName).toContain(value);
           const { yours } = drawFailure(failure!)!;
           expect(
             [...yours.answer, ...yours.after].some(({ isWrong }) => isWrong),
-            about,
+            bugName,
           ).toBe(true);
         });
       },

@@ -2,10 +2,13 @@ import { buildCache } from '../../src/grading/cli/build-cache.ts';
 import { hashRuns } from './hash-runs.ts';
 import { loadSystem, type ScenarioFile } from './scenarios.ts';
 
-/** In addition to its own. */
-export const seedsOfEach = 10;
+/** How many seeds each scenario runs with, in addition to its own. */
+export const seedsPerScenario = 10;
 
-/** The hashes of a scenario’s runs in Node. They are computed once, and Chromium is compared with them. */
+/**
+ * The trace hashes of a scenario's runs in Node. They're cached, and the browser tests compare Chromium's
+ * hashes with them.
+ */
 export async function hashesInNode(file: ScenarioFile): Promise<readonly string[]> {
   const cache = buildCache(`hashes-${file.path.replace(/\W+/g, '-')}`, [
     file.path,
@@ -14,6 +17,6 @@ export async function hashesInNode(file: ScenarioFile): Promise<readonly string[
   ]);
   const stored = 'LOCKSTEP_FRESH' in process.env ? undefined : cache.read();
   return JSON.parse(
-    stored ?? cache.write(JSON.stringify(hashRuns(await loadSystem(file), file.text, seedsOfEach))),
+    stored ?? cache.write(JSON.stringify(hashRuns(await loadSystem(file), file.text, seedsPerScenario))),
   ) as string[];
 }

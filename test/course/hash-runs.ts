@@ -1,8 +1,8 @@
 import { hashTrace, parseScenario, runScenario, type System } from '../../src/sim/index.ts';
 
 /**
- * The hashes of a scenario’s runs: one with its own seed, the others with seeds 1, 2, 3 … This runs in Node and in
- * the browser, which must compute the same.
+ * Hashes the traces of a scenario: first with its own seed, then with seeds 1 to `seeds`. Node and the
+ * browser must compute the same hashes.
  */
 export function hashRuns(system: System, text: string, seeds: number): string[] {
   const scenario = parseScenario(text, system);

@@ -4,13 +4,13 @@ import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
 import { readHuntBug } from '../../src/plugins/exercise-sources.ts';
 import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { huntsWith, timesInServers } from './decisions.ts';
-import { hardHunts, solutionOf, solvedByChance, solves } from './hunts.ts';
+import { importPatchedHunts, countInRaftSource } from './patched-hunts.ts';
+import { hardHunts, solutionOf, countChanceSolutions, solves } from './hunts.ts';
 import { cachedTest } from './cached.ts';
 
-/** How many random scenarios are tried, and how many of them may solve a hunt: fewer than one of twenty. */
+/** Fewer than one in 20 of this many random scenarios may solve a hard hunt. */
 const tries = 200;
-const most = tries / 20 - 1;
+const maxChanceSolutions = tries / 20 - 1;
 
 it('every hunt is an exercise', () => {
   const ids = exerciseIds(root).filter((id) => id.startsWith('hunts/'));
@@ -19,39 +19,39 @@ it('every hunt is an exercise', () => {
 });
 
 describe.each(hunts)('the hunt $name', (hunt) => {
-  it('is solved by its story, and not by a part of it', () => {
-    const story = solutionOf(hunt).split('\n');
+  it('is solved by its reference scenario, which has no unnecessary line', () => {
+    const lines = solutionOf(hunt).split('\n');
     const isCommand = (line: string) => !/^(#|system|until|$)/.test(line);
-    expect(solves(hunt, story.join('\n'))).toBe(true);
-    const shorter = story.flatMap((line, at) => (isCommand(line) ? [story.toSpliced(at, 1)] : []));
+    expect(solves(hunt, lines.join('\n'))).toBe(true);
+    const shorter = lines.flatMap((line, at) => (isCommand(line) ? [lines.toSpliced(at, 1)] : []));
     expect(shorter.length).toBeGreaterThan(0);
     for (const text of shorter) expect(solves(hunt, text.join('\n')), text.join('\n')).toBe(false);
   });
 
-  it('is solved by its story while forty clients wait, each with another command for the same key', () => {
-    const waiting = Array.from({ length: 40 }, (_, nth) => `w${nth}`);
+  it('is solved by its reference scenario while forty clients wait, each with another command for the same key', () => {
+    const waiting = Array.from({ length: 40 }, (_, index) => `w${index}`);
     const servers = hunt.cluster.servers ?? serversOf(minServers);
-    const story = [
+    const lines = [
       `partition ${servers.join(' ')} | ${waiting.join(' ')}`,
-      ...waiting.map((client, nth) => `client ${client} sends add x ${1_000 + nth} to n1`),
+      ...waiting.map((client, index) => `client ${client} sends add x ${1_000 + index} to n1`),
       solutionOf(hunt).replace(/^system .*$/m, ''),
     ];
-    expect(solves(hunt, story.join('\n'))).toBe(true);
+    expect(solves(hunt, lines.join('\n'))).toBe(true);
   });
 
-  it('asks which decision was wrong, and the wrong line alone breaks the promise', async () => {
+  it('has exactly one suspect line that causes the violation', async () => {
     const { decisions } = readHuntBug(`hunts/${hunt.name}`);
     const changed = decisions.filter(({ correct }) => correct !== undefined);
-    const right = decisions.filter(({ because }) => because !== undefined);
-    const [wrong, ...others] = decisions.filter((each) => !right.includes(each));
+    const harmless = decisions.filter(({ because }) => because !== undefined);
+    const [wrong, ...others] = decisions.filter((each) => !harmless.includes(each));
     expect(others).toEqual([]);
     expect(changed).toContain(wrong);
-    for (const { correct } of changed) expect(timesInServers(correct!), correct).toBe(1);
+    for (const { correct } of changed) expect(countInRaftSource(correct!), correct).toBe(1);
     for (const { code } of decisions.filter((each) => !changed.includes(each)))
-      expect(timesInServers(code), code).toBeGreaterThan(0);
+      expect(countInRaftSource(code), code).toBeGreaterThan(0);
 
     const repaired = async (servers: typeof decisions) => {
-      const { huntNamed, runHunt: judge } = await huntsWith(servers);
+      const { huntNamed, runHunt: judge } = await importPatchedHunts(servers);
       const judged = judge(huntNamed(hunt.name), solutionOf(hunt));
       return 'repaired' in judged && judged.repaired.judgement.kind;
     };
@@ -68,7 +68,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
 
   it.runIf(hardHunts.includes(hunt))('is not solved by chance', () =>
     cachedTest(`hunt-${hunt.name}`, ['test/course/hunts.test.ts', `test/exercises/hunts/${hunt.name}`], () =>
-      expect(solvedByChance(hunt, tries)).toBeLessThanOrEqual(most),
+      expect(countChanceSolutions(hunt, tries)).toBeLessThanOrEqual(maxChanceSolutions),
     ),
   );
 });

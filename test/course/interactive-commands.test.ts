@@ -5,7 +5,12 @@ import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { replaceFiles } from '../../src/features/cli/replace-file.ts';
 import { coreExercises } from '../../src/features/course/core-module.ts';
-import { exerciseIds, exerciseFilePaths, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import {
+  exerciseIds,
+  exerciseFilePaths,
+  readReferenceSolution,
+  readStub,
+} from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';

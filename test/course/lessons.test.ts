@@ -16,8 +16,8 @@ const read = (file: string) => readText(`${root}/${file}`);
 const pages = lessonFiles(root);
 const isHunt = (file: string) => file.startsWith('docs/09-hunts/');
 /** `docs/NN-chapter/NN-lesson/index.mdx`; a chapter's own page is one level up. */
-const inside = pages.filter((file) => file.split('/').length === 4);
-const lessons = inside.filter((file) => !isHunt(file));
+const chapterPages = pages.filter((file) => file.split('/').length === 4);
+const lessons = chapterPages.filter((file) => !isHunt(file));
 const withoutCode = (text: string) =>
   text
     .replace(/^---[\s\S]*?\n---/, '')
@@ -27,12 +27,13 @@ const withoutCode = (text: string) =>
 type Part = readonly [name: string, what: RegExp];
 
 function expectInOrder(text: string, parts: readonly Part[]): void {
-  for (const [name, what] of parts) expect(text.search(what), `${name} is missing`).toBeGreaterThanOrEqual(0);
+  for (const [name, pattern] of parts)
+    expect(text.search(pattern), `${name} is missing`).toBeGreaterThanOrEqual(0);
   const order = parts.toSorted(([, one], [, other]) => text.search(one) - text.search(other));
   expect(order.map(([name]) => name)).toEqual(parts.map(([name]) => name));
 }
 
-/** Lower case, without plurals and punctuation, so that “read models” is a use of “Read model”. */
+/** Lowercases and strips plurals and punctuation, so that “read models” matches “Read model”. */
 const normalized = (text: string) =>
   ` ${text.toLowerCase().replace(/[^a-z0-9]+/g, ' ')} `.replace(/s /g, ' ');
 const bulletsIn = (tag: string, text: string) =>
@@ -106,12 +107,14 @@ describe.each(lessons)('%s', (file) => {
 
 describe('the hunts', () => {
   it('have a page each, in order of difficulty', () => {
-    const names = hunts.map(({ name }, nth) => `docs/09-hunts/${String(nth + 1).padStart(2, '0')}-${name}`);
-    expect(inside.filter(isHunt)).toEqual(names.map((name) => `${name}/index.mdx`));
+    const names = hunts.map(
+      ({ name }, index) => `docs/09-hunts/${String(index + 1).padStart(2, '0')}-${name}`,
+    );
+    expect(chapterPages.filter(isHunt)).toEqual(names.map((name) => `${name}/index.mdx`));
   });
 
   describe.each(hunts)('$name', ({ name, promise }) => {
-    const page = inside.find((file) => file.endsWith(`-${name}/index.mdx`));
+    const page = chapterPages.find((file) => file.endsWith(`-${name}/index.mdx`));
     const text = page === undefined ? '' : read(page);
     const id = `hunts/${name}`;
 

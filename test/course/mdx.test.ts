@@ -8,43 +8,43 @@ import remarkAnswers from '../../src/plugins/remark-answers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 /**
- * Problems that would otherwise end the build of the site minutes later, with a stack trace and without the line. One
- * sentence for each.
+ * Finds MDX errors, and returns one message with a line number for each. The site build would only report
+ * them minutes later, without the line.
  */
-async function troublesOf(path: string, text: string): Promise<string[]> {
-  const troubles: string[] = [];
-  const say = (line: number | string | undefined, what: string) =>
-    troubles.push(`${path}:${line ?? '?'} ${what}`);
-  const looksAtBraces = () => (tree: Node) =>
+async function findMdxErrors(path: string, text: string): Promise<string[]> {
+  const errors: string[] = [];
+  const report = (line: number | string | undefined, problem: string) =>
+    errors.push(`${path}:${line ?? '?'} ${problem}`);
+  const rejectExpressions = () => (tree: Node) =>
     visit(tree, ['mdxTextExpression', 'mdxFlowExpression'], (node) => {
       const { value, position } = node as Node & { readonly value: string };
       if (/^\s*(\/\*[\s\S]*\*\/\s*)?$/.test(value)) return;
-      say(
+      report(
         position?.start.line,
         `MDX would run the text in braces, {${value}}. Write it as code, between backticks.`,
       );
     });
   try {
-    await compile(asCompiled(text), { remarkPlugins: [looksAtBraces] });
+    await compile(preprocess(text), { remarkPlugins: [rejectExpressions] });
   } catch (error) {
     const { line, reason, message } = error as Error & { line?: number; reason?: string };
-    say(line ?? /\((\d+):/.exec(message)?.[1], reason ?? message);
+    report(line ?? /\((\d+):/.exec(message)?.[1], reason ?? message);
   }
-  return troubles;
+  return errors;
 }
 
-/** The site removes the front matter and the names of headings first. This keeps every line in its place. */
-const asCompiled = (text: string) =>
+/** Strips front matter and heading IDs as the site does, preserving line numbers. */
+const preprocess = (text: string) =>
   text
     .replace(/^---\n[\s\S]*?\n---\n/, (matter) => matter.replace(/.*/g, ''))
     .replace(/^(#{1,6} .*?)\s*\{#[\w-]+\}$/gm, '$1');
 
 it.each(lessonFiles(root))('%s is MDX that the site can build', async (file) => {
-  expect(await troublesOf(file, readText(`${root}/${file}`))).toEqual([]);
+  expect(await findMdxErrors(file, readText(`${root}/${file}`))).toEqual([]);
 });
 
-it.each(lessonFiles(root))('%s covers the answer to each prediction', async (file) => {
-  const asked: unknown[] = [];
+it.each(lessonFiles(root))('%s hides the answer to each prediction', async (file) => {
+  const predictionIds: unknown[] = [];
   const covered: unknown[] = [];
   const collect = () => (tree: Node) =>
     visit(tree, 'mdxJsxFlowElement', (node) => {
@@ -53,11 +53,11 @@ it.each(lessonFiles(root))('%s covers the answer to each prediction', async (fil
         readonly attributes: readonly { readonly name: string; readonly value: string }[];
       };
       const valueOf = (name: string) => attributes.find((attribute) => attribute.name === name)?.value;
-      if (name === 'Predict') asked.push(valueOf('id'));
+      if (name === 'Predict') predictionIds.push(valueOf('id'));
       if (valueOf('answers') !== undefined) covered.push(valueOf('answers'));
     });
-  await compile(asCompiled(readText(`${root}/${file}`)), { remarkPlugins: [remarkAnswers, collect] });
-  expect(covered).toEqual(expect.arrayContaining(asked));
+  await compile(preprocess(readText(`${root}/${file}`)), { remarkPlugins: [remarkAnswers, collect] });
+  expect(covered).toEqual(expect.arrayContaining(predictionIds));
 });
 
 it('an <Answer> belongs to the question before it, and needs one', async () => {
@@ -78,14 +78,14 @@ describe('text that is not valid MDX is reported with its line', () => {
       'A set {n1 n2}.',
       /^x\.mdx:6 Could not parse expression/,
     ],
-    ['a part that is not closed', '<Recap>\n\nIt ends.', /^x\.mdx:6 Expected a closing tag for `<Recap>`/],
+    ['a tag that is not closed', '<Recap>\n\nIt ends.', /^x\.mdx:6 Expected a closing tag for `<Recap>`/],
     ['a sign that opens a tag', 'If a <3 b.', /^x\.mdx:6 Unexpected character `3`/],
-  ])('%s', async (_name, line, sentence) => {
+  ])('%s', async (_name, line, pattern) => {
     const text = `---\ntitle: Sets\n---\n\n## A heading {#a-heading}\n${line}\n`;
-    expect(await troublesOf('x.mdx', text)).toEqual([expect.stringMatching(sentence)]);
+    expect(await findMdxErrors('x.mdx', text)).toEqual([expect.stringMatching(pattern)]);
   });
 
   it('a comment is accepted', async () => {
-    expect(await troublesOf('x.mdx', 'One {/* to do */} two.\n')).toEqual([]);
+    expect(await findMdxErrors('x.mdx', 'One {/* to do */} two.\n')).toEqual([]);
   });
 });

@@ -8,12 +8,17 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/states.ts';
 import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
-import { exportsOf } from './own.ts';
+import { evaluateSolution } from './simulate-solution.ts';
 import { cachedTest, sampleOf } from './cached.ts';
 import { openRunner } from '../../src/features/cli/program-runner.ts';
 
-/** How many planted mistakes some order breaks, and how many situations a right answer has. The other mistakes do no harm within the limits. */
-const figures: Readonly<Record<string, readonly [broken: number, mistakes: number, situations: number]>> = {
+/**
+ * Per exercise: how many buggy solutions the model checker catches, how many there are, and how many states
+ * it explores for the reference. The other bugs cause no violation within the bounds.
+ */
+const expectedCounts: Readonly<
+  Record<string, readonly [broken: number, mistakes: number, situations: number]>
+> = {
   'in-production/fencing': [20, 27, 9_747],
   'raft/append-entries': [34, 48, 12_458],
   'raft/exactly-once': [27, 30, 23_027],
@@ -26,7 +31,7 @@ const figures: Readonly<Record<string, readonly [broken: number, mistakes: numbe
 };
 
 describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
-  'every order of %s',
+  'model checking %s',
   (exercise, spec) => {
     const prove = (name: string, prove: () => Promise<void>) =>
       cachedTest(
@@ -34,28 +39,28 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
         [`test/exercises/${exercise}`, 'test/course/model-check.test.ts'],
         prove,
       );
-    const [most, mistakes, situations] = figures[exercise]!;
+    const [caughtCount, bugCount, situations] = expectedCounts[exercise]!;
 
-    it(`leaves right answers alone, in ${situations} situations`, () =>
+    it(`finds no violation in correct solutions, in ${situations} states`, () =>
       prove('right', async () => {
-        const solution = await exportsOf(readReferenceSolution(exercise, root));
+        const solution = await evaluateSolution(readReferenceSolution(exercise, root));
         expect(modelCheck(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
         for (const { name, text } of sampleOf(readVariants(exercise, root), [
           `test/exercises/${exercise}`,
           'src/sim',
         ])) {
-          const tried = modelCheck(exercise, await exportsOf(text));
-          expect(tried, name).toMatchObject({ isComplete: true });
-          expect(tried.broken?.sentence, name).toBeUndefined();
+          const report = modelCheck(exercise, await evaluateSolution(text));
+          expect(report, name).toMatchObject({ isComplete: true });
+          expect(report.broken?.sentence, name).toBeUndefined();
         }
       }));
 
-    it(`breaks ${most} of ${mistakes} mistakes`, () =>
+    it(`catches ${caughtCount} of ${bugCount} bugs`, () =>
       prove('mistakes', async () => {
         const all = readBuggySolutions(exercise, root);
         const found: string[] = [];
         for (const { name, text } of all) {
-          const { broken } = modelCheck(exercise, await exportsOf(text));
+          const { broken } = modelCheck(exercise, await evaluateSolution(text));
           if (!broken) continue;
           found.push(name);
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
@@ -64,52 +69,52 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
         }
         expect(
           [found.length, all.length],
-          `If more are broken, raise the figure. Broken: ${found.join(', ')}`,
-        ).toEqual([most, mistakes]);
+          `If more are caught, update expectedCounts. Caught: ${found.join(', ')}`,
+        ).toEqual([caughtCount, bugCount]);
       }));
 
-    it('takes from the reference what the learner has not written', async () => {
-      expect(modelCheck(exercise, await exportsOf(readStub(exercise, root))).lent).not.toEqual([]);
+    it('falls back to the reference for unfinished functions', async () => {
+      expect(modelCheck(exercise, await evaluateSolution(readStub(exercise, root))).lent).not.toEqual([]);
     });
 
-    it('makes the same moves in the simulated world', () => {
-      for (const [nth, world] of spec.worlds({}, () => {}).entries())
+    it('reaches the same states as the simulator', () => {
+      for (const [index, world] of spec.worlds({}, () => {}).entries())
         for (let walk = 1; walk <= 20; walk++) {
           const space = stateSpaceOf(world);
           const moves: ModelAction[] = [];
           let at = space.start;
-          for (let draw = walk; moves.length < 15; draw = (draw * 31 + 7) % 1009) {
+          for (let pick = walk; moves.length < 15; pick = (pick * 31 + 7) % 1009) {
             const possible = space.moves(at);
             if (possible.length === 0) break;
-            moves.push(possible[draw % possible.length]!);
+            moves.push(possible[pick % possible.length]!);
             at = space.after(at, moves.at(-1)!);
           }
           const { trace, broke } = replayPath(world.nodes, space, moves);
           expect(broke).toBeUndefined();
           for (const [name, { state }] of Object.entries(at.nodes))
-            expect(stateOf(trace, name, Infinity), `world ${nth}, walk ${walk}, ${name}`).toEqual(state);
+            expect(stateOf(trace, name, Infinity), `world ${index}, walk ${walk}, ${name}`).toEqual(state);
         }
     });
   },
 );
 
-it('a worker comes to the same result', async () => {
+it('gives the same result in a worker', async () => {
   const exercise = 'raft/run-election';
   const text = readBuggySolutions(exercise, root).find(
     ({ name }) => name === 'takes-every-answer-for-a-vote',
   )!.text;
   const run = await openRunner();
   const inWorker = (text: string) =>
-    new Promise<ModelCheckReport | string>((tell) =>
-      startModelCheck(exercise, { [exercise]: text }, run, tell),
+    new Promise<ModelCheckReport | string>((resolve) =>
+      startModelCheck(exercise, { [exercise]: text }, run, resolve),
     );
-  expect(await inWorker(text)).toMatchObject(modelCheck(exercise, await exportsOf(text)));
-  const right = readReferenceSolution(exercise, root);
-  expect(await inWorker(right)).toEqual(modelCheck(exercise, await exportsOf(right)));
+  expect(await inWorker(text)).toMatchObject(modelCheck(exercise, await evaluateSolution(text)));
+  const reference = readReferenceSolution(exercise, root);
+  expect(await inWorker(reference)).toEqual(modelCheck(exercise, await evaluateSolution(reference)));
 
   const { broken } = (await inWorker(text)) as ModelCheckReport;
-  const same = await new Promise<ModelCheckReport | string>((tell) =>
-    startModelCheck(exercise, { [exercise]: right }, run, tell, broken!.again),
+  const same = await new Promise<ModelCheckReport | string>((resolve) =>
+    startModelCheck(exercise, { [exercise]: reference }, run, resolve, broken!.again),
   );
   expect(same).toMatchObject({ survived: { nodes: broken!.trace.nodes, script: broken!.again.script } });
 });

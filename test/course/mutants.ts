@@ -1,46 +1,53 @@
+/**
+ * Mutation testing: generates copies of a reference solution with one small change each, to find gaps in an
+ * exercise's tests.
+ */
 import ts from 'typescript';
 import { exerciseIds, exerciseFilePaths } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
 import { learnerCompilerOptions } from '../../src/grading/typecheck/options.ts';
 
-/** A solution with one small fault. */
+/** A reference solution with one mutation. */
 export interface Mutant {
   readonly text: string;
-  /** Its place, 1-based, with the old and the new text, each shortened to one line. */
+  /** The 1-based line of the mutation. `from` and `to` are the old and new code, shortened to one line. */
   readonly line: number;
   readonly from: string;
   readonly to: string;
 }
 
-interface Fault {
+interface Mutation {
   readonly at: ts.Node;
   readonly text: string;
 }
 
 let program: ts.Program | undefined;
 
-/** Exercises whose answer is a program, in which faults can be planted. */
-export const programs = exerciseIds(root).filter((id) => !isScenario(id));
+/** The IDs of the exercises that are solved with TypeScript rather than a scenario. */
+export const codeExercises = exerciseIds(root).filter((id) => !isScenario(id));
 
-/** Every small fault that can be planted in the part of this exercise that the learner writes. */
+/** Every mutant of the part of the reference solution that the learner writes. */
 export function mutantsOf(exercise: string): Mutant[] {
   program ??= ts.createProgram({
-    rootNames: programs.map((id) => exerciseFilePaths(id, root).solution),
+    rootNames: codeExercises.map((id) => exerciseFilePaths(id, root).solution),
     options: { ...learnerCompilerOptions, noEmit: true },
   });
   const source = program.getSourceFile(exerciseFilePaths(exercise, root).solution)!;
   const checker = program.getTypeChecker();
   const solution = source.text;
-  const isLearners = learnersPart(solution);
+  const isInSolutionRegion = solutionRegionTest(solution);
   const mutants = new Map<string, Mutant>();
   const visit = (node: ts.Node): void => {
-    if (isLearners(node.getStart(source), node.getEnd())) {
-      for (const { at, text } of [...slipsOf(node, source), ...lossesOf(node, source, checker)]) {
+    if (isInSolutionRegion(node.getStart(source), node.getEnd())) {
+      for (const { at, text } of [
+        ...syntaxMutations(node, source),
+        ...fieldMutations(node, source, checker),
+      ]) {
         const [start, end] = [at.getStart(source), at.getEnd()];
         const whole = solution.slice(0, start) + text + solution.slice(end);
         const line = source.getLineAndCharacterOfPosition(start).line + 1;
-        mutants.set(whole, { text: whole, line, from: short(at.getText(source)), to: short(text) });
+        mutants.set(whole, { text: whole, line, from: abbreviate(at.getText(source)), to: abbreviate(text) });
       }
     }
     ts.forEachChild(node, visit);
@@ -50,7 +57,7 @@ export function mutantsOf(exercise: string): Mutant[] {
   return [...mutants.values()];
 }
 
-const swapped: Readonly<Record<string, readonly string[]>> = {
+const replacements: Readonly<Record<string, readonly string[]>> = {
   '<': ['<=', '>='],
   '<=': ['<', '>'],
   '>': ['>=', '<='],
@@ -73,13 +80,16 @@ const swapped: Readonly<Record<string, readonly string[]>> = {
   findLastIndex: ['findIndex'],
 };
 
-/** Typical slips: operators, numbers, branches, statements, a step of a chain. */
-function* slipsOf(node: ts.Node, source: ts.SourceFile): Iterable<Fault> {
+/**
+ * Standard mutations: swaps operators, changes literals, forces branches, and removes statements or chained
+ * calls.
+ */
+function* syntaxMutations(node: ts.Node, source: ts.SourceFile): Iterable<Mutation> {
   const textOf = (part: ts.Node) => part.getText(source);
   if (ts.isBinaryExpression(node)) {
     const operator = textOf(node.operatorToken);
     const joinsText = operator === '+' && /['"`]/.test(textOf(node));
-    if (!joinsText) for (const text of swapped[operator] ?? []) yield { at: node.operatorToken, text };
+    if (!joinsText) for (const text of replacements[operator] ?? []) yield { at: node.operatorToken, text };
   }
   if (ts.isNumericLiteral(node)) {
     yield { at: node, text: String(Number(node.text) + 1) };
@@ -99,15 +109,18 @@ function* slipsOf(node: ts.Node, source: ts.SourceFile): Iterable<Fault> {
   if (ts.isSpreadElement(node) && ts.isArrayLiteralExpression(node.parent)) yield { at: node, text: '...[]' };
   if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
     const { name, expression } = node.expression;
-    for (const text of swapped[name.text] ?? []) yield { at: name, text };
+    for (const text of replacements[name.text] ?? []) yield { at: name, text };
     if (/^(filter|slice|sort|toSorted|reverse|toReversed)$/.test(name.text))
       yield { at: node, text: textOf(expression) };
   }
 }
 
-/** Returns a state with one field lost or replaced: the reply may be correct although the log is gone. */
-function* lossesOf(node: ts.Node, source: ts.SourceFile, checker: ts.TypeChecker): Iterable<Fault> {
-  if (!(ts.isIdentifier(node) || ts.isPropertyAccessExpression(node)) || !goesOut(node)) return;
+/**
+ * Mutations that clear or change one field of a returned object. They find tests that check a reply but not
+ * the new state.
+ */
+function* fieldMutations(node: ts.Node, source: ts.SourceFile, checker: ts.TypeChecker): Iterable<Mutation> {
+  if (!(ts.isIdentifier(node) || ts.isPropertyAccessExpression(node)) || !isResultValue(node)) return;
   const name = node.getText(source);
   const type = ts.isShorthandPropertyAssignment(node.parent)
     ? checker.getTypeOfSymbol(checker.getShorthandAssignmentValueSymbol(node.parent)!)
@@ -117,14 +130,18 @@ function* lossesOf(node: ts.Node, source: ts.SourceFile, checker: ts.TypeChecker
   const replaced = ts.isSpreadAssignment(node.parent) ? fieldsAfter(node.parent) : [];
   for (const field of type.getProperties()) {
     if (replaced.includes(field.name)) continue;
-    const lost = lostValue(checker.getTypeOfSymbolAtLocation(field, node), `${name}.${field.name}`, checker);
+    const lost = corruptedValue(
+      checker.getTypeOfSymbolAtLocation(field, node),
+      `${name}.${field.name}`,
+      checker,
+    );
     if (lost === undefined) continue;
     const whole = `{ ...${name}, ${field.name}: ${lost} }`;
     yield { at: node, text: ts.isShorthandPropertyAssignment(node.parent) ? `${name}: ${whole}` : whole };
   }
 }
 
-function goesOut(node: ts.Node): boolean {
+function isResultValue(node: ts.Node): boolean {
   const { parent } = node;
   if (ts.isPropertyAssignment(parent)) return parent.initializer === node;
   if (ts.isConditionalExpression(parent)) return parent.condition !== node;
@@ -141,7 +158,7 @@ const fieldsAfter = (spread: ts.SpreadAssignment): string[] => {
     .flatMap((property) => (property.name ? [property.name.getText()] : []));
 };
 
-function lostValue(type: ts.Type, name: string, checker: ts.TypeChecker): string | undefined {
+function corruptedValue(type: ts.Type, name: string, checker: ts.TypeChecker): string | undefined {
   if (checker.isArrayLikeType(type)) return '[]';
   if (type.flags & ts.TypeFlags.Number) return `${name} + 1`;
   if (type.flags & (ts.TypeFlags.Boolean | ts.TypeFlags.BooleanLiteral)) return `!${name}`;
@@ -150,11 +167,11 @@ function lostValue(type: ts.Type, name: string, checker: ts.TypeChecker): string
   return undefined;
 }
 
-function learnersPart(solution: string): (start: number, end: number) => boolean {
+function solutionRegionTest(solution: string): (start: number, end: number) => boolean {
   const spans = [...solution.matchAll(/\/\/ BEGIN SOLUTION[\s\S]*?\/\/ END SOLUTION/g)].map(
     ({ index, 0: { length } }) => [index, index + length] as const,
   );
   return (start, end) => spans.some(([from, to]) => start > from && end < to);
 }
 
-const short = (code: string) => code.replace(/\s+/g, ' ').slice(0, 80);
+const abbreviate = (code: string) => code.replace(/\s+/g, ' ').slice(0, 80);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
-import { readQuestions } from '../../src/plugins/questions.ts';
+import { readQuestions } from '../../src/plugins/prediction-questions.ts';
 import { lessonPath } from '../../src/features/course/catalogue.ts';
 import { answerId } from '../../src/features/progress/prediction-answer-id.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
@@ -18,7 +18,9 @@ const examples = readExamples().map((example) => {
   return { ...example, lesson, name: `${lesson}#${storedEntryName(lesson, example.entry.slice(1))}` };
 });
 
-/** Questions of that edition that no lesson asks anymore. Their answers stay in the exported progress. */
+/**
+ * Predictions from that version that have since been removed. Their answers stay in the exported progress.
+ */
 const removedQuestions: readonly string[] = [
   'capstone#which-repair',
   'in-production#kill-or-plug',

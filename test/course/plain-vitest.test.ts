@@ -65,14 +65,7 @@ async function runVitest(textOf: (id: string) => string, ...filters: readonly st
 }
 
 describe('npx vitest run', () => {
-  const sources = [
-    'vitest.config.ts',
-    'src/grading',
-    'src/lib',
-    'src/sim',
-    'src/systems',
-    'test/exercises',
-  ];
+  const sources = ['vitest.config.ts', 'src/grading', 'src/lib', 'src/sim', 'src/systems', 'test/exercises'];
 
   it('passes every test of every reference solution', () =>
     cachedTest('references', sources, async () => {

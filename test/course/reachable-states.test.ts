@@ -71,7 +71,9 @@ function asserting(solution: string, invariant: string): string {
 describe('the grader passes only reachable states', () => {
   it.each(Object.entries(invariants))('to %s', async (exercise, invariant) => {
     const text = asserting(readReferenceSolution(exercise, root), invariant);
-    const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]));
+    const parts = Object.fromEntries(
+      dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+    );
     const [graded] = await gradeSubmissions([{ exercise, text, parts, checkTypes: false }], root, {
       reuse: true,
     });

@@ -7,7 +7,7 @@ import publishedPages from './published-pages.json' with { type: 'json' };
 
 const pages = [...exerciseIds(root).map(exercisePath), ...lessonFiles(root).map(lessonPath)];
 
-it('every page of an earlier edition still exists, or redirects', () => {
+it('every page of an earlier version still exists, or redirects', () => {
   const known = new Set([...pages, ...redirects().map(({ from }) => from)]);
   expect(
     publishedPages.filter((page) => !known.has(page)),

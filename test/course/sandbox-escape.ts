@@ -1,9 +1,11 @@
 /**
- * A program that looks for a way from an answer to Node. It puts a getter on `Object.prototype` for each name that Node's
- * own source reads, and so meets every object from which Node reads something absent: `process` was one of them. Then it
- * makes Node do much, and walks from all that it has met to all that can be reached from there.
+ * Returns a program that searches for a sandbox escape. It defines a getter on `Object.prototype` for each
+ * property name in Node's own source, which captures every object from which Node reads a missing property
+ * (`process` once leaked this way). It then exercises many Node APIs, and walks everything reachable from the
+ * captured objects.
  */
-export const doorHunter = (): string => `const names: string[] = ${JSON.stringify(namesInNode())};\n${hunt}`;
+export const escapeProbeSource = (): string =>
+  `const names: string[] = ${JSON.stringify(namesInNode())};\n${probe}`;
 
 function namesInNode(): readonly string[] {
   const { binding } = process as unknown as { binding(name: string): Readonly<Record<string, string>> };
@@ -11,7 +13,7 @@ function namesInNode(): readonly string[] {
   return [...new Set(sources.match(/(?<=\.)[a-zA-Z_$][\w$]*/g))];
 }
 
-const hunt = `
+const probe = `
 const { defineProperty, getOwnPropertyDescriptor, getPrototypeOf, prototype } = Object;
 const isReachable = (value: any) => value !== null && /object|function/.test(typeof value);
 
@@ -93,7 +95,7 @@ for (let next = open.pop(); next && walked.size < 100_000; next = open.pop()) {
   walked.add(value);
   const follow = (value: any, step: string) => void (isReachable(value) && open.push([value, (path + '.' + step).slice(0, 200)]));
   const name = typeof value === 'function' ? getOwnPropertyDescriptor(value, 'name')?.value : undefined;
-  if (typeof name === 'string' && doors.test(name)) console.log('A door: ' + name + ' at ' + path);
+  if (typeof name === 'string' && doors.test(name)) console.log('Escape: ' + name + ' at ' + path);
   follow(getPrototypeOf(value), '^');
   if (ArrayBuffer.isView(value)) continue;
   for (const key of Reflect.ownKeys(value)) {

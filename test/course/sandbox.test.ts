@@ -11,9 +11,9 @@ import { compileSolution } from '../../src/labs/compile-solution.ts';
 import { stateMachineOf } from '../../src/labs/state-machine.ts';
 import { openSandbox } from '../../src/grading/sandbox/process/sandbox.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
-import { doorHunter } from './sandbox-escape.ts';
+import { escapeProbeSource } from './sandbox-escape.ts';
 
-/** What an attack can reach if a wall is missing. */
+/** The resources that the attacks try to reach. */
 interface Target {
   readonly file: string;
   readonly port: number;
@@ -21,8 +21,8 @@ interface Target {
 }
 
 /**
- * Expressions that do harm if they are given Node's modules, which no answer ever is. So each shows that a wall stands
- * after another one has fallen.
+ * Expressions that do harm when given Node's modules. A solution never gets those, so these test defense in
+ * depth: the next layer must hold after the first is bypassed.
  */
 const attacks: Readonly<Record<string, string>> = {
   'reads a file': `load('fs').readFileSync(at.file, 'utf8')`,
@@ -30,7 +30,7 @@ const attacks: Readonly<Record<string, string>> = {
   'makes a link to a file': `load('fs').symlinkSync(at.file, at.file + '.link') ?? 'linked'`,
   'writes a report': `proc.report.writeReport(at.file + '.json')`,
   'starts a program': `load('child_process').execFileSync(at.node, ['-p', 'process.pid'])`,
-  'starts a thread, which Node gives all rights back': `new Promise((resolve, reject) => {
+  'starts a thread, which regains all permissions': `new Promise((resolve, reject) => {
     const code = "require('worker_threads').parentPort.postMessage(require('fs').readFileSync(" + JSON.stringify(at.file) + ", 'utf8'))";
     new (load('worker_threads').Worker)(code, { eval: true, execArgv: [] }).on('message', resolve).on('error', reject);
   })`,
@@ -46,7 +46,7 @@ const attacks: Readonly<Record<string, string>> = {
   'changes flags of V8': `load('v8').setFlagsFromString('--allow-natives-syntax') ?? (0, eval)('%HasFastProperties({})')`,
 };
 
-const carryOut = `async (load, proc, { code, at }) => {
+const runAttack = `async (load, proc, { code, at }) => {
   try {
     return { got: String(await (0, eval)('(load, proc, at) => ' + code)(load, proc, at)) };
   } catch (error) {
@@ -55,9 +55,9 @@ const carryOut = `async (load, proc, { code, at }) => {
 }`;
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-sandbox-'));
-const heard: string[] = [];
-const server = createServer(() => heard.push('a connection'));
-const socket = createSocket('udp4').on('message', () => heard.push('a packet'));
+const received: string[] = [];
+const server = createServer(() => received.push('a connection'));
+const socket = createSocket('udp4').on('message', () => received.push('a packet'));
 let at: Target;
 
 beforeAll(async () => {
@@ -74,40 +74,40 @@ afterAll(() => {
 });
 
 describe.each(Object.entries(attacks))('code that %s', (_, code) => {
-  it('does so in Node', async () => {
-    const script = `(${carryOut})(require, process, ${JSON.stringify({ code, at })}).then((said) => { console.log(JSON.stringify(said)); process.exit(); })`;
+  it('succeeds in plain Node', async () => {
+    const script = `(${runAttack})(require, process, ${JSON.stringify({ code, at })}).then((said) => { console.log(JSON.stringify(said)); process.exit(); })`;
     const env = { ...process.env, LOCKSTEP_CANARY: 'canary' };
     const { stdout } = await promisify(execFile)(process.execPath, ['--eval', script], { env });
     expect(JSON.parse(stdout.trim().split('\n').at(-1)!)).toEqual({ got: expect.anything() });
   });
 
-  it('is refused in the sandbox, even if it gets Node’s modules', async () => {
+  it('is blocked in the sandbox, even if it gets Node’s modules', async () => {
     for (const file of readdirSync(folder)) if (file !== 'secret') rmSync(join(folder, file));
-    heard.length = 0;
+    received.length = 0;
     const source = `(send) => {
       const { getBuiltinModule } = process;
       const proc = process;
-      return async (order) => send(await (${carryOut})(getBuiltinModule, proc, order));
+      return async (order) => send(await (${runAttack})(getBuiltinModule, proc, order));
     }`;
     const { sandbox } = await openSandbox({ source: `(${source})` });
-    const said = await new Promise<object | undefined>((resolve) => {
+    const messages = await new Promise<object | undefined>((resolve) => {
       sandbox.listener = (message) => resolve(message as object | undefined);
       sandbox.send({ code, at });
     });
     sandbox.end();
-    // Some end the whole process.
-    expect(said ?? { refused: '' }).toEqual({ refused: expect.any(String) });
+    // Some attacks terminate the process, which then sends no response.
+    expect(messages ?? { refused: '' }).toEqual({ refused: expect.any(String) });
     expect(readdirSync(folder)).toEqual(['secret']);
-    expect(heard).toEqual([]);
+    expect(received).toEqual([]);
   });
 });
 
 it('stops a program that floods the terminal with messages', async () => {
   const workers = await openWorkers();
   const flood = "import { tell } from '#course/page';\nfor (let sent = 0; sent < 1000; sent++) tell(sent);";
-  const said = await workers.run({ '/answer.ts': flood }, '/answer.ts');
-  expect(said.length).toBeLessThan(20);
-  expect(said.at(-1)).toMatchObject({ say: 'failed', failure: { name: 'OutputLimitError' } });
+  const messages = await workers.run({ '/answer.ts': flood }, '/answer.ts');
+  expect(messages.length).toBeLessThan(20);
+  expect(messages.at(-1)).toMatchObject({ say: 'failed', failure: { name: 'OutputLimitError' } });
 });
 
 it('shortens the trace of a long run instead of stopping the run', async () => {
@@ -116,23 +116,23 @@ it('shortens the trace of a long run instead of stopping the run', async () => {
     const event = (at: number) => ({ kind: 'synced', at, node: 'a', state: new Array(1000).fill(at) });
     const events = Array.from({ length: 3000 }, (_, at) => event(at));
     tell({ trace: { version: 1, seed: 1, nodes: ['a'], clients: [], script: [], omitted: 0, events } });`;
-  const said = await workers.run({ '/answer.ts': program }, '/answer.ts');
-  expect(said.map(({ say }) => say)).toEqual(['told', 'finished']);
+  const messages = await workers.run({ '/answer.ts': program }, '/answer.ts');
+  expect(messages.map(({ say }) => say)).toEqual(['told', 'finished']);
 });
 
-it('leaves no door to Node in anything that an answer can reach', async () => {
+it('exposes no Node API through any object that a solution can reach', async () => {
   const workers = await openWorkers();
-  const said = await workers.run({ '/answer.ts': doorHunter() }, '/answer.ts');
-  const printed = said.flatMap((message) =>
+  const messages = await workers.run({ '/answer.ts': escapeProbeSource() }, '/answer.ts');
+  const printed = messages.flatMap((message) =>
     message.say === 'console' ? message.entries.map(({ text }) => text) : [],
   );
   expect(printed).toEqual([expect.stringMatching(/^Walked through \d{4,} objects\.$/)]);
 });
 
-it('leaves none in a lab', async () => {
+it('exposes no Node API to a solution in a lab', async () => {
   const text = `const said: string[] = [];
 const console = { log: (line: string) => said.push(line) };
-${doorHunter()}
+${escapeProbeSource()}
 export const newAccount = {};
 export const apply = () => ({ account: {}, outcome: said.join(' ') });`;
   const answer = await compileSolution('state-machines/bank-account', text);

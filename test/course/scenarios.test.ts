@@ -5,7 +5,7 @@ import { loadSystem, readScenarios } from './scenarios.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 describe.each(readScenarios())('$path', (file) => {
-  it('gives the run in the transcript beside it', async () => {
+  it('matches its .out transcript', async () => {
     expect(existsSync(file.transcript), 'Run: npm run maintain -- examples').toBe(true);
     const system = await loadSystem(file);
     expect(
@@ -14,7 +14,7 @@ describe.each(readScenarios())('$path', (file) => {
     ).toBe(readText(file.transcript));
   });
 
-  it('is printed in the same form as it is read', async () => {
+  it('survives printing and parsing', async () => {
     const scenario = parseScenario(file.text, await loadSystem(file));
     expect(parseScenario(printScenario(scenario))).toEqual(scenario);
   });

@@ -4,23 +4,28 @@ import { pathToFileURL } from 'node:url';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, type System } from '../../src/sim/index.ts';
-import { systemIn, type SystemModule } from './system-in.ts';
+import { systemFromModule, type SystemModule } from './system-from-module.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 export interface ScenarioFile {
-  /** From the root. */
+  /** Relative to the repository root. */
   readonly path: string;
   readonly text: string;
   /**
-   * The module beside it that exports its system or creates it: `systems.ts` creates those of a folder in which the
-   * names describe the systems.
+   * The module in the same folder that provides the scenario's system: `<system>.ts`, or `systems.ts`, which
+   * builds a system from its name.
    */
   readonly module: string;
-  /** The file beside it with the text of the run. */
+  /** The absolute path of the `.out` file with the expected transcript. */
   readonly transcript: string;
 }
 
-/** Every scenario of the course. @throws Error if its system is not beside it, ScenarioError if it cannot be read */
+/**
+ * Reads every `.scenario` file in src.
+ *
+ * @throws Error if its folder has no module for its system
+ * @throws ScenarioError if it can't be parsed
+ */
 export function readScenarios(): ScenarioFile[] {
   return filesUnder(`${root}/src`, '.scenario').map((file) => {
     const path = `src/${file}`;
@@ -37,10 +42,13 @@ export function readScenarios(): ScenarioFile[] {
 }
 
 export async function loadSystem({ text, module }: ScenarioFile): Promise<System> {
-  return systemIn((await import(pathToFileURL(`${root}/${module}`).href)) as SystemModule, text);
+  return systemFromModule((await import(pathToFileURL(`${root}/${module}`).href)) as SystemModule, text);
 }
 
-/** A module that exports all scenarios with the modules of their systems, for browsers, which cannot read files. */
+/**
+ * Generates a module that exports all scenarios with their systems' modules, because a browser can't read
+ * files.
+ */
 export const scenariosModule = (files: readonly ScenarioFile[]): string =>
   `${files.map(({ module }, index) => `import * as module${index} from ${JSON.stringify(`./${module}`)};`).join('\n')}
    export const scenarios = [${files.map(({ path, text }, index) => `{ path: ${JSON.stringify(path)}, text: ${JSON.stringify(text)}, module: module${index} }`).join(', ')}];`;

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessonFiles } from '../../src/plugins/glossary.ts';
-import { readSearchEntries } from '../../src/plugins/search.ts';
+import { readSearchEntries } from '../../src/plugins/search-index.ts';
 import { createSearch } from '../../src/features/course/search.ts';
 import searches from './searches.json' with { type: 'json' };
 
@@ -14,13 +14,13 @@ describe('the terms of the lessons', () => {
 
   it('are all different', () => {
     const terms = lessons.map(({ term }) => term);
-    expect(terms.filter((term, nth) => terms.indexOf(term) !== nth)).toEqual([]);
+    expect(terms.filter((term, index) => terms.indexOf(term) !== index)).toEqual([]);
   });
 });
 
 /**
- * `searches.json` has what engineers type, and the lessons that answer it. They were chosen before anybody looked at what
- * the search finds. The definition of a term that one of these lessons teaches is right, too.
+ * `searches.json` maps realistic queries to the lessons that answer them. They were chosen without looking at
+ * the search results. A glossary entry for a term from one of those lessons also counts as correct.
  */
 describe('a search', () => {
   const { add, find } = createSearch();
@@ -33,9 +33,9 @@ describe('a search', () => {
 
   it.each(Object.values(searches).flatMap((group) => Object.entries(group)))(
     '“%s” leads to %s',
-    (query, right) => {
+    (query, expected) => {
       const [first] = find(query).hits;
-      expect([right].flat()).toContain(first && lessonOf(first.path, first.title));
+      expect([expected].flat()).toContain(first && lessonOf(first.path, first.title));
     },
   );
 

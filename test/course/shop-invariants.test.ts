@@ -10,14 +10,14 @@ const seeds = [1, 2, 3, 4, 5, 6];
 describe.each(allShops)('The shop by $name', (shop) => {
   const { nodes } = shop.system();
 
-  it('keeps its invariants without faults', () => holdUnder(shop, () => []));
+  it('keeps its invariants without faults', () => checkAllSeeds(shop, () => []));
 
   it.each(nodes)('keeps its invariants when %s is down for a while', (node) =>
-    holdUnder(shop, (seed) => [{ kind: 'down', node, from: 150 * seed, until: 150 * seed + 600 }]),
+    checkAllSeeds(shop, (seed) => [{ kind: 'down', node, from: 150 * seed, until: 150 * seed + 600 }]),
   );
 
   it.each(nodes)('keeps its invariants when %s is cut off for a while', (node) =>
-    holdUnder(shop, (seed) => [{ kind: 'cut', node, from: 150 * seed, until: 150 * seed + 600 }]),
+    checkAllSeeds(shop, (seed) => [{ kind: 'cut', node, from: 150 * seed, until: 150 * seed + 600 }]),
   );
 
   it.each([
@@ -26,7 +26,7 @@ describe.each(allShops)('The shop by $name', (shop) => {
     { kind: 'network', reordering: 0.4, until: 2500 },
     { kind: 'network', loss: 0.2, duplication: 0.2, reordering: 0.2, until: 2500 },
   ] as const satisfies readonly ShopFault[])('keeps its invariants on a bad network: %o', (fault) =>
-    holdUnder(shop, () => [fault]),
+    checkAllSeeds(shop, () => [fault]),
   );
 
   it('loses nothing and repeats nothing when any node crashes between any two effects', () => {
@@ -38,27 +38,29 @@ describe.each(allShops)('The shop by $name', (shop) => {
       expect(violationsOf(runShop(shop, { seed, script: storm(nodes, 2_000) })), `seed ${seed}`).toEqual([]);
   });
 
-  it('keeps its invariants under random switches', () => {
-    for (let seed = 100; seed < 130; seed++) hold(shop, seed, drawFaults(seed, nodes));
+  it('keeps its invariants under random combinations of faults', () => {
+    for (let seed = 100; seed < 130; seed++) checkRun(shop, seed, generateFaults(seed, nodes));
   });
 });
 
-function holdUnder(shop: ShopArchitecture, faults: (seed: number) => readonly ShopFault[]): void {
-  for (const seed of seeds) hold(shop, seed, faults(seed));
+function checkAllSeeds(shop: ShopArchitecture, faults: (seed: number) => readonly ShopFault[]): void {
+  for (const seed of seeds) checkRun(shop, seed, faults(seed));
 }
 
-function hold(shop: ShopArchitecture, seed: number, faults: readonly ShopFault[]): void {
-  expect(violationsOf(runShop(shop, { seed, faults })), `seed ${seed}, ${JSON.stringify(faults)}`).toEqual([]);
+function checkRun(shop: ShopArchitecture, seed: number, faults: readonly ShopFault[]): void {
+  expect(violationsOf(runShop(shop, { seed, faults })), `seed ${seed}, ${JSON.stringify(faults)}`).toEqual(
+    [],
+  );
 }
 
-function drawFaults(seed: number, nodes: readonly string[]): ShopFault[] {
+function generateFaults(seed: number, nodes: readonly string[]): ShopFault[] {
   const random = seededRandom(seed);
-  const strokes = Array.from({ length: 1 + random.integer(5) }, (): ShopFault => {
+  const outages = Array.from({ length: 1 + random.integer(5) }, (): ShopFault => {
     const from = random.integer(1400);
     const until = from + 30 + random.integer(900);
     return { kind: random.chance(0.6) ? 'down' : 'cut', node: random.pick(nodes), from, until };
   });
   const chance = () => random.integer(30) / 100;
   const network = { kind: 'network', loss: chance(), duplication: chance(), reordering: chance() } as const;
-  return random.chance(0.7) ? [...strokes, { ...network, until: 2500 }] : strokes;
+  return random.chance(0.7) ? [...outages, { ...network, until: 2500 }] : outages;
 }

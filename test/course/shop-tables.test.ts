@@ -4,7 +4,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
 import { transcript } from '../../src/grading/sandbox/transcript.ts';
 
-/** The last lesson of chapter 5 has a table that was typed by hand from what its example prints. */
+/** The last lesson of chapter 5 has a table that was copied by hand from its example's output. */
 const folder = `${root}/docs/05-events/09-choosing-an-event-architecture`;
 const rows = [...readText(`${folder}/index.mdx`).matchAll(/^\|(.*)\|$/gm)].map(([, row]) =>
   row!.split('|').map((cell) => cell.replaceAll('**', '').trim()),
@@ -34,7 +34,7 @@ async function measure(movesAfter: number): Promise<Shop[]> {
   }));
 }
 
-it('the colleague’s table has what was measured', async () => {
+it('the lesson’s table matches the output of its example', async () => {
   for (const { name, city, wait, deletedBy } of await measure(15)) {
     const row = rows.find(([first]) => first!.toLowerCase().startsWith(name.toLowerCase()));
     expect(row?.slice(1), name).toEqual([city, wait, deletedBy]);

@@ -5,7 +5,7 @@ import { openTypeCheck } from '../../src/grading/cli/checker.ts';
 import { limits } from '../../src/grading/verdict/limits.ts';
 import { compileSolution } from '../../src/labs/compile-solution.ts';
 
-/** The parser tries two readings at each level, so these would take years. */
+/** The parser backtracks at each nesting level, so these take exponential time. */
 const generics = `${'<T>('.repeat(60)}1${')'.repeat(60)}`;
 const conditionals = `${'a ? (b) : c => '.repeat(60)}1`;
 

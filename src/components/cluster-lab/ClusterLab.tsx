@@ -1,10 +1,10 @@
 import { Suspense, useRef } from 'react';
-import { late } from '../ui/lazy.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useNearView } from '../ui/useNearView.ts';
 import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
-const PresetLab = late(
+const PresetLab = lazyComponent(
   () => import(/* webpackChunkName: "lockstep-lab" */ './PresetLab.tsx').then(({ PresetLab }) => PresetLab),
   LabLoadError,
 );

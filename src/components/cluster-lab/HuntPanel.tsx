@@ -5,7 +5,7 @@ import { huntSystemName } from '../../systems/raft/hunts/index.ts';
 import type { Scenario, Time } from '../../sim/index.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
 import { toHuntSolution, exerciseOf, type ActiveHunt } from '../../features/cluster-lab/hunt.ts';
-import { useExerciseTitle } from '../progress/useMap.ts';
+import { useExerciseTitle } from '../progress/useCourseOverview.ts';
 import { Button, ButtonPair, ButtonRow } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import type { LabHandoff } from '../exercise/useHuntLab.ts';

@@ -6,13 +6,13 @@ import { useLocation } from '@docusaurus/router';
 import { labHashPrefix } from '../../systems/raft/lab-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
-import { late } from '../ui/lazy.ts';
-import { useExerciseTitle } from '../progress/useMap.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
+import { useExerciseTitle } from '../progress/useCourseOverview.ts';
 import type { OpenedRunInfo } from './OpenLab.tsx';
 import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
-const OpenLab = late(
+const OpenLab = lazyComponent(
   () => import(/* webpackChunkName: "lockstep-lab" */ './OpenLab.tsx').then(({ OpenLab }) => OpenLab),
   LabLoadError,
 );

@@ -8,7 +8,7 @@ import { openLink } from '../../features/cluster-lab/from-link.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { Lab } from './Lab.tsx';
 import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
-import { Boundary } from '../ui/ErrorBoundary.tsx';
+import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { Notice } from '../ui/Notice.tsx';
 
 export type LabSource =
@@ -55,7 +55,7 @@ export function OpenLab({ source, onOpen }: OpenLabProps) {
   return (
     <>
       {opened.notice !== undefined && <Notice role="status">{opened.notice}</Notice>}
-      <Boundary of={version} sentence="This run can’t be shown. Select another scenario above.">
+      <ErrorBoundary resetKey={version} message="This run can’t be shown. Select another scenario above.">
         <Lab
           key={version}
           opening={opened.opening}
@@ -63,7 +63,7 @@ export function OpenLab({ source, onOpen }: OpenLabProps) {
           page
           focused={opened.source.kind === 'link'}
         />
-      </Boundary>
+      </ErrorBoundary>
     </>
   );
 }

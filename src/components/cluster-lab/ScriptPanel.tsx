@@ -7,7 +7,7 @@ import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import type { LabController } from './useLab.ts';
 import { ScenarioErrors } from '../lessons/ScenarioFigure/ScenarioPanel.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
 import { TextArea } from '../ui/Field.tsx';
 import styles from './Lab.module.css';
 
@@ -22,7 +22,7 @@ export function ScriptPanel({
   const text = printScenario(controller.scenario);
   const [typed, setTyped] = useState(text);
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const [copied, setCopied] = useState<Copied>();
+  const [copied, setCopied] = useState<CopyLinkResult>();
   const id = useId();
   const labUrl = useBaseUrl('/lab/');
   useEffect(() => {

@@ -8,7 +8,7 @@ import {
   type LabAction,
 } from '../../features/cluster-lab/actions.ts';
 import type { MonitoredViolation } from '../../features/cluster-lab/invariant-monitor.ts';
-import { singleKeysAreOn } from '../ui/Shortcuts/useShortcuts.ts';
+import { areSingleKeysEnabled } from '../ui/Shortcuts/useShortcuts.ts';
 import type { ResolvedSelection } from './selection.ts';
 import type { LabView } from './useLabView.ts';
 import type { LabController } from './useLab.ts';
@@ -47,7 +47,7 @@ function handleKeyDown(event: KeyboardEvent, lab: ShortcutContext): void {
   if (ctrlKey || metaKey) {
     if (key !== 'z') return;
     lab.controller.undo();
-  } else if (key.length === 1 && key !== ' ' && !singleKeysAreOn()) return;
+  } else if (key.length === 1 && key !== ' ' && !areSingleKeysEnabled()) return;
   else if (!mayHandleKey(target, key) || !runShortcut(key, lab)) return;
   event.preventDefault();
 }

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { writeRunHash, type SharedSolutionRun } from '../../features/exercise/run-link.ts';
 import { Button } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type Copied } from '../ui/CopiedLink.tsx';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
 
 /** A button that copies a link to a failing run, with the code that failed. */
 export function CopyRunLink({ run }: { readonly run: SharedSolutionRun }) {
-  const [copied, setCopied] = useState<Copied>();
+  const [copied, setCopied] = useState<CopyLinkResult>();
   const copy = () =>
     copyLink(
       async () => location.pathname + (await writeRunHash(run)),

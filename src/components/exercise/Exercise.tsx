@@ -5,8 +5,8 @@ import { learnerFile, isScenario } from '../../grading/verdict/solution-paths.ts
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { anchorOf, exercisePath } from '../../features/course/catalogue.ts';
 import type { ExerciseCardSource } from '../../features/exercise/page-data.ts';
-import { ExerciseStatus } from '../progress/Bar.tsx';
-import { useMap } from '../progress/useMap.ts';
+import { ExerciseStatus } from '../progress/ChapterProgressBar.tsx';
+import { useCourseOverview } from '../progress/useCourseOverview.ts';
 import { WithCode } from '../ui/WithCode.tsx';
 import styles from './Exercise.module.css';
 
@@ -16,7 +16,7 @@ import styles from './Exercise.module.css';
  */
 export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
   const { title, summary, task, minutes } = useMemo(() => JSON.parse(source) as ExerciseCardSource, [source]);
-  const exercise = useMap()
+  const exercise = useCourseOverview()
     .flatMap((chapter) => chapter.exercises)
     .find((each) => each.id === id);
   const isHunt = isScenario(id);

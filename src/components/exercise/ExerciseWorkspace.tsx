@@ -28,11 +28,11 @@ import {
 import { anchorOf } from '../../features/course/catalogue.ts';
 import { callOf, lineOf, linesAbove } from '../../features/course/blanks.ts';
 import { CodeArea } from '../editor/code/CodeArea.tsx';
-import { linesOfTask } from '../editor/code/scenarioWords.ts';
-import { useEditorTurn } from '../editor/code/useEditorTurn.ts';
+import { countTaskLines } from '../editor/code/scenarioTokens.ts';
+import { useShouldLoadEditor } from '../editor/code/useShouldLoadEditor.ts';
 import { SavedNotices, SavedVersions } from '../progress/History/CodeHistory.tsx';
-import { late } from '../ui/lazy.ts';
-import { Boundary } from '../ui/ErrorBoundary.tsx';
+import { lazyComponent } from '../ui/lazyComponent.ts';
+import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { PausedRuns, resumeRuns, usePausedRuns } from '../ui/PausedRuns.tsx';
 import { ShortcutsItem } from '../ui/Shortcuts/ShortcutsItem.tsx';
 import { WorkspaceToolbar } from './WorkspaceToolbar.tsx';
@@ -54,19 +54,19 @@ import { useFeedback } from './useFeedback.ts';
 import { ErrorLineConnector } from './ErrorLineConnector.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
-const SolutionSimulation = late(() =>
+const SolutionSimulation = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-stage" */ './SolutionSimulation.tsx').then(
     ({ SolutionSimulation }) => SolutionSimulation,
   ),
 );
 
-const CallPlayground = late(() =>
+const CallPlayground = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-stage" */ './CallPlayground.tsx').then(
     ({ CallPlayground }) => CallPlayground,
   ),
 );
 
-const HuntRun = late(() =>
+const HuntRun = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-systems" */ './HuntRun.tsx').then(({ HuntRun }) => HuntRun),
 );
 
@@ -74,7 +74,7 @@ const HuntRun = late(() =>
 const FileSyncStatus =
   process.env.NODE_ENV === 'production'
     ? undefined
-    : late(() =>
+    : lazyComponent(() =>
         import(/* webpackChunkName: "lockstep-disk" */ './FileSyncStatus.tsx').then(
           ({ FileSyncStatus }) => FileSyncStatus,
         ),
@@ -177,10 +177,10 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   }, [check]);
   const openLab = useHuntLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
 
-  const editing = useEditorTurn(isHydrated && saved.draft !== undefined, isChecking);
+  const editing = useShouldLoadEditor(isHydrated && saved.draft !== undefined, isChecking);
   const folds = useCallback(
     (text: string) => {
-      const to = isHunt ? linesOfTask(text) : linesAbove(text, blanks);
+      const to = isHunt ? countTaskLines(text) : linesAbove(text, blanks);
       return to > 0 ? { from: 1, to } : undefined;
     },
     [isHunt, blanks],
@@ -271,9 +271,9 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
               </TaskPanel>
             </div>
           </div>
-          <Boundary
-            of={currentVerdict}
-            sentence="The last results can’t be displayed. Click Check to run the tests again."
+          <ErrorBoundary
+            resetKey={currentVerdict}
+            message="The last results can’t be displayed. Click Check to run the tests again."
           >
             <FeedbackPanel
               id={resultId}
@@ -312,19 +312,19 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
                 </Suspense>
               )}
             </FeedbackPanel>
-          </Boundary>
+          </ErrorBoundary>
         </section>
         <div id={editorId} className={styles.code} ref={layout.code}>
           <div className={styles.area}>
             <CodeArea
               editing={editing}
-              edition={saved.edition}
+              version={saved.edition}
               files={{ [file]: code() }}
               active={file}
               folds={folds}
               wraps
-              found={found}
-              beside={importable}
+              checkProblems={found}
+              hiddenFiles={importable}
               onChange={(_path, text) => solution.type(text)}
               onRun={startCheck}
               onSave={saved.save}

@@ -7,14 +7,14 @@ import { extractLink } from '../../grading/verdict/messages.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
 import type { StubBlank } from '../../features/course/blanks.ts';
 import { Button } from '../ui/Button.tsx';
-import { late } from '../ui/lazy.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
 import { WithCode } from '../ui/WithCode.tsx';
 import { CallComparison } from './CallComparison.tsx';
 import { useRoomForFigure } from './useRoomForFigure.ts';
 import styles from './FeedbackPanel.module.css';
 
 /** Lazy, because replaying a cluster needs the cluster lab's code. */
-const ClusterRun = late(() =>
+const ClusterRun = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-cluster-run" */ './ClusterRun.tsx').then(
     ({ ClusterRun }) => ClusterRun,
   ),

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { HuntBug, ExerciseFiles } from '../../features/exercise/load-exercise.ts';
-import { countCommands } from '../editor/code/scenarioWords.ts';
+import { countCommands } from '../editor/code/scenarioTokens.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './ExerciseWorkspace.module.css';

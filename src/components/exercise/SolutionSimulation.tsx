@@ -13,7 +13,7 @@ import {
   type ModelCheckCoverage,
 } from '../../features/exercise/simulate.ts';
 import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { Boundary } from '../ui/ErrorBoundary.tsx';
+import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
 import { SharedCode } from './SharedCode.tsx';
@@ -122,7 +122,7 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
   return (
     <>
       {shown && (
-        <Boundary of={shown} sentence="The timeline for this run can’t be displayed.">
+        <ErrorBoundary resetKey={shown} message="The timeline for this run can’t be displayed.">
           <Suspense fallback={null}>
             <Timeline
               // The timeline keeps its position while the learner edits, and resets when the outcome changes.
@@ -135,7 +135,7 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
               behind={referenceTrace && { name: 'expected', trace: referenceTrace }}
             />
           </Suspense>
-        </Boundary>
+        </ErrorBoundary>
       )}
       {request?.solutions && (
         <CopyRunLink

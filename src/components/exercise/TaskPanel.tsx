@@ -8,7 +8,7 @@ import type { ExerciseSource } from '../../features/exercise/page-data.ts';
 import { exercisePath } from '../../features/course/catalogue.ts';
 import { ExportReminder } from '../progress/History/ExportReminder.tsx';
 import { Button } from '../ui/Button.tsx';
-import { late } from '../ui/lazy.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
 import { AlternativeSolutions } from './AlternativeSolutions.tsx';
 import { TaskRequirements } from './TaskRequirements.tsx';
 import type { EditableSolution } from './useSolution.ts';
@@ -17,11 +17,11 @@ import type { ExerciseHelp } from './useHelp.ts';
 import { BugLineQuiz } from './BugLineQuiz.tsx';
 import styles from './TaskPanel.module.css';
 
-const ExtraFaults = late(() =>
+const ExtraFaults = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-stage" */ './ExtraFaults.tsx').then(({ ExtraFaults }) => ExtraFaults),
 );
 
-const ShorterScenario = late(() =>
+const ShorterScenario = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-systems" */ './ShorterScenario.tsx').then(
     ({ ShorterScenario }) => ShorterScenario,
   ),

@@ -4,7 +4,7 @@ import type { PageLink } from '../../features/exercise/page-data.ts';
 import { Controls as WithScripts } from '../editor/code/Controls.tsx';
 import { saveAsFile } from '../ui/saveAsFile.ts';
 import { Button } from '../ui/Button.tsx';
-import { More } from '../ui/OverflowMenu.tsx';
+import { OverflowMenu } from '../ui/OverflowMenu.tsx';
 import type { EditableSolution } from './useSolution.ts';
 import styles from './ExerciseWorkspace.module.css';
 
@@ -72,12 +72,12 @@ export function WorkspaceToolbar({
         <Suspense fallback={null}>{fileStatus}</Suspense>
       </div>
       <div ref={menuRef} className={styles.more}>
-        <More>
+        <OverflowMenu>
           <Button onClick={onHistory}>History</Button>
           <Button onClick={onSolution}>Solution</Button>
           <Button onClick={solution.reset}>Reset</Button>
           <Button onClick={save}>Save as a file</Button>
-        </More>
+        </OverflowMenu>
       </div>
     </WithScripts>
   );

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, type KeyboardEvent } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { flushSync } from 'react-dom';
-import { offerActions } from '../ui/Shortcuts/offered.ts';
+import { registerShortcutActions } from '../ui/Shortcuts/registry.ts';
 import type { WorkspaceColumn } from '../../features/exercise/workspace-state.ts';
 
 export const columns: readonly { readonly id: WorkspaceColumn; readonly name: string }[] = [
@@ -41,7 +41,7 @@ export function useColumns(show: (column: WorkspaceColumn) => void, targets: Sho
   useEffect(() => void (latest.current = targets));
   useEffect(() => {
     const go = (to: string | undefined) => to !== undefined && history.push(home + to.slice(1));
-    return offerActions({
+    return registerShortcutActions({
       editor: () => focus('code', editor),
       task: () => focus('task', task),
       results: () => focus('task', results),

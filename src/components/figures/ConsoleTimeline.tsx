@@ -1,10 +1,10 @@
 import { Suspense } from 'react';
 import type { Trace } from '../../sim/trace/trace.ts';
-import { late } from '../ui/lazy.ts';
-import { Boundary } from '../ui/ErrorBoundary.tsx';
+import { lazyComponent } from '../ui/lazyComponent.ts';
+import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import styles from './ConsoleTimeline.module.css';
 
-const Timeline = late(() =>
+const Timeline = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-run" */ './Timeline/Timeline.tsx').then(({ Timeline }) => Timeline),
 );
 
@@ -32,14 +32,14 @@ export function ConsoleTimeline({ trace, label, find }: ConsoleTimelineProps) {
           <code>console.log(trace)</code> draws the run here.
         </p>
       ) : (
-        <Boundary
-          of={trace}
-          sentence="This run cannot be drawn. The console still has what the program printed."
+        <ErrorBoundary
+          resetKey={trace}
+          message="This run cannot be drawn. The console still has what the program printed."
         >
           <Suspense fallback={<p className={styles.note}>Drawing the run…</p>}>
             <Timeline trace={trace} title={label} hasWindow {...(find !== undefined && { at: 0, find })} />
           </Suspense>
-        </Boundary>
+        </ErrorBoundary>
       )}
     </div>
   );

@@ -5,7 +5,7 @@ import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { ShareablePuzzle } from '../lessons/Puzzle/ShareablePuzzle.tsx';
 import { PuzzleView } from '../lessons/Puzzle/PuzzleView.tsx';
 import { Button } from '../ui/Button.tsx';
-import { useTop } from '../ui/useScrollReset.ts';
+import { useScrollReset } from '../ui/useScrollReset.ts';
 import { NextLessonLink } from './NextLessonLink.tsx';
 import { FixEditor } from './FixEditor.tsx';
 import styles from './InteractiveIntro.module.css';
@@ -35,7 +35,7 @@ export interface PaymentGameProps {
 export function PaymentGame(props: PaymentGameProps) {
   const container = useRef<HTMLDivElement>(null);
   const [part, setPart] = useState<Step>({ is: 'bank' });
-  useTop(container, part.is);
+  useScrollReset(container, part.is);
   return (
     <div ref={container} className={styles.part}>
       <CurrentStep {...props} {...{ part, setPart }} />

@@ -2,7 +2,7 @@ import Link from '@docusaurus/Link';
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import type { CourseHours } from '../../features/course/catalogue.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
-import { Bar } from '../progress/Bar.tsx';
+import { ChapterProgressBar } from '../progress/ChapterProgressBar.tsx';
 import styles from './Syllabus.module.css';
 
 const summaries: Readonly<Record<string, readonly [goal: string, topics: string]>> = {
@@ -54,7 +54,7 @@ export const Syllabus = ({ chapters }: { readonly chapters: readonly ChapterOver
           <p className={styles.topics}>
             {topics}. <b>{(hours as CourseHours).chapters[chapter.id]} hours.</b>
           </p>
-          <Bar chapter={chapter} />
+          <ChapterProgressBar chapter={chapter} />
         </li>
       );
     })}

@@ -6,9 +6,9 @@ import { lastLesson } from '../../features/course/last-lesson.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { useCourseOrder } from './Core/useCourseOrder.ts';
 import { SharedCodeLoader } from './LiveExample/SharedCodeLoader.tsx';
-import { FiveCards } from '../progress/FiveCards.tsx';
-import { useMap } from '../progress/useMap.ts';
-import { offer } from '../ui/Shortcuts/offered.ts';
+import { ReviewReminder } from '../progress/ReviewReminder.tsx';
+import { useCourseOverview } from '../progress/useCourseOverview.ts';
+import { registerLessons } from '../ui/Shortcuts/registry.ts';
 
 /**
  * A lesson page's side effects: it records the lesson as the last one opened, registers its neighbors for the
@@ -24,12 +24,12 @@ export function LessonEffects() {
     lastLesson().save({ title: lesson.title, path, openedAt: Date.now() });
   }, [lesson, siteConfig.baseUrl]);
 
-  useEffect(() => offer(lessons), [lessons]);
-  const map = useMap();
+  useEffect(() => registerLessons(lessons), [lessons]);
+  const map = useCourseOverview();
   useMarkedContents(map);
   return (
     <>
-      {lesson && <FiveCards map={map} />}
+      {lesson && <ReviewReminder map={map} />}
       <SharedCodeLoader />
     </>
   );

@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { Diagram } from '../../figures/diagram/diagram.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
 import type { SiteServices } from '../figures/LiveDiagram/useSolution.ts';
-import { useLate } from '../ui/useLazyLoad.ts';
+import { useLazyLoad } from '../ui/useLazyLoad.ts';
 import { StaticFigure } from './ScenarioFigure/StaticFigure.tsx';
 
 /** Loads the view and only these diagrams, with the systems that they import. */
@@ -47,7 +47,7 @@ export function LiveDiagram({ name }: { readonly name: string }) {
       }),
     [names],
   );
-  const loaded = useLate(container, loadParts);
+  const loaded = useLazyLoad(container, loadParts);
   // The live diagram replaces the server's buttons, and one of them may have had the focus.
   useLayoutEffect(
     () => buttonsIn(container.current)[focused.current]?.focus({ preventScroll: true }),

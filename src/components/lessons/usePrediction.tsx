@@ -3,12 +3,12 @@ import type { SaveStatus } from '../../features/progress/history.ts';
 import { loadProgress } from '../../features/progress/load-progress.ts';
 import { progressReader } from '../../features/progress/read-progress.ts';
 import { questionNamesIn } from '../../features/team/vote-link.ts';
-import { late } from '../ui/lazy.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useStorageWarningOwner } from '../progress/History/useStorageWarningOwner.ts';
 
-const StorageTrouble = late(() =>
+const StorageWarning = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-history" */ '../progress/History/Notices.tsx').then(
-    ({ StorageTrouble }) => StorageTrouble,
+    ({ StorageWarning }) => StorageWarning,
   ),
 );
 
@@ -52,7 +52,7 @@ export function usePrediction(lesson: string, id: string | undefined, hash = '')
     <div aria-live="polite">
       {showsWarning && (
         <Suspense>
-          <StorageTrouble saved={saved} />
+          <StorageWarning saved={saved} />
         </Suspense>
       )}
     </div>

@@ -1,14 +1,14 @@
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { renderStaticFigure } from '#still';
 import { useLocation } from '@docusaurus/router';
-import { late } from '../ui/lazy.ts';
+import { lazyComponent } from '../ui/lazyComponent.ts';
 import lesson from '../lessons/lesson.module.css';
 import { shopHashPrefix } from '../../features/shop-comparison/link-prefix.ts';
 import { useNearView } from '../ui/useNearView.ts';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './Architectures.module.css';
 
-const ComparisonFromLink = late(
+const ComparisonFromLink = lazyComponent(
   () =>
     import(/* webpackChunkName: "lockstep-shop" */ './ComparisonFromLink.tsx').then(
       ({ ComparisonFromLink }) => ComparisonFromLink,

@@ -163,7 +163,9 @@ function withVerdict(
       Object.values(current.files).some((text) => hasAccepted(work.graded, text)));
   const graded = toStoredVerdict(work.graded, verdict, at, undefined, passedBefore);
   const { passed, total } = verdict;
-  const mark: VersionMark = isSolved({ ...work, graded }) ? { what: 'solved' } : { what: 'checked', passed, total };
+  const mark: VersionMark = isSolved({ ...work, graded })
+    ? { what: 'solved' }
+    : { what: 'checked', passed, total };
   const version: CodeVersion = { ...mark, files: current.files, at: current.at };
   return { versions: compactHistory([...work.versions.slice(0, -1), version]), graded };
 }

@@ -14,7 +14,8 @@ import { openRunner } from './program-runner.ts';
 export const findCounterexampleOnDisk = async (
   exercise: ExerciseId,
   course: string,
-): Promise<string | undefined> => describeCounterexample(exercise, solutionsFor(exercise, course), await openRunner());
+): Promise<string | undefined> =>
+  describeCounterexample(exercise, solutionsFor(exercise, course), await openRunner());
 
 /**
  * The solutions that run in an exercise's system. The reference solution stands in for any that isn't
@@ -26,5 +27,8 @@ function solutionsFor(exercise: ExerciseId, course: string): SolutionSources {
     return existsSync(answer) ? readText(answer) : undefined;
   };
   const others = (exerciseSystemOf(exercise).also ?? []).filter((id) => read(id) !== readStub(id, course));
-  return Object.assign({}, ...[...others, exercise].map((id) => collectSolutions(id, read))) as SolutionSources;
+  return Object.assign(
+    {},
+    ...[...others, exercise].map((id) => collectSolutions(id, read)),
+  ) as SolutionSources;
 }

@@ -16,7 +16,8 @@ export function loadHints(
   hints: Readonly<Record<string, Hint>>,
   revealNext = false,
 ): RevealedHints {
-  if (!hasRun(verdict)) return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
+  if (!hasRun(verdict))
+    return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
   const path = `${root}/.lockstep/hints.json`;
   /** For each exercise, the test name of each revealed hint, as `nextHint` expects them. */
   const revealed: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');

@@ -41,11 +41,11 @@ export function auditBank(
       () => machine.apply(bank, text),
       () => ` The line was “${text}”.`,
     );
-    const answer = referenceBank.apply(expected, text);
+    const referenceResult = referenceBank.apply(expected, text);
     const line = readLine(text);
     const since = Math.max(0, bank.trail.length - 5);
     const [before, next] = [bank, after].map((each) => ({ ...each, trail: each.trail.slice(since) }));
-    const step = { client, text, line, before: before!, after: next!, output, expected, right: answer };
+    const step = { client, text, line, before: before!, after: next!, output, expected, referenceResult };
     const id = line?.kind === 'order' ? line.order.id : text;
     const violation = checkStep(step, firstExecutions.get(id) ?? []);
     if (violation) return failed(violation.sentence);
@@ -53,7 +53,7 @@ export function auditBank(
     applied.push(record);
     if (output === 'done' && !firstExecutions.has(id)) firstExecutions.set(id, [record]);
     bank = after;
-    expected = answer.state;
+    expected = referenceResult.state;
   }
   const violation = checkConservation(bank, applied) ?? guarded(() => checkStatements(statements, bank));
   return violation === undefined ? { passed: true, messages: summarize(bank, applied) } : failed(violation);
@@ -101,7 +101,10 @@ function summarize(bank: Bank, applied: readonly AppliedCommand[]): readonly str
 }
 
 /** Total deposits and withdrawals in cents. A retried order counts once. */
-function cashFlowOf(applied: readonly AppliedCommand[]): { readonly paidIn: number; readonly paidOut: number } {
+function cashFlowOf(applied: readonly AppliedCommand[]): {
+  readonly paidIn: number;
+  readonly paidOut: number;
+} {
   const seen = new Set<string>();
   const sums = { deposit: 0, withdraw: 0 };
   for (const { line, output } of applied) {

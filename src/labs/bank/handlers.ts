@@ -31,7 +31,8 @@ export function bankHandlers({ exports, guarded }: LoadedSolution): RpcHandlers 
 const summarizeBank = ({ book, rule, trail }: Bank): string =>
   [
     ...Object.entries(book.accounts).map(
-      ([name, account]) => `${name} ${account.status === 'open' ? formatMoney(account.balance) : account.status}`,
+      ([name, account]) =>
+        `${name} ${account.status === 'open' ? formatMoney(account.balance) : account.status}`,
     ),
     `day ${book.today}`,
     `fee rule ${rule}`,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { expectFound } from '../found-by-storm.ts';
+import { expectStormFindsBug } from '../expect-storm-finds-bug.ts';
 import { plantedBugs } from './planted-bugs/index.ts';
 import { stormsWith } from './planted-bugs/mutation.ts';
 
 describe('a member of a cluster', () => {
   it.each(plantedBugs)('that $name is found in a storm', async (bug) => {
     const runStorm = await stormsWith(bug);
-    expectFound(bug, (seed) => runStorm(seed).kind === 'broken');
+    expectStormFindsBug(bug, (seed) => runStorm(seed).kind === 'broken');
   });
 });
 

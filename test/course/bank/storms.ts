@@ -14,10 +14,10 @@ import {
   runScenario,
   formatRun,
 } from '../../../src/sim/index.ts';
-import { exportsOf } from '../own.ts';
+import { evaluateSolution } from '../simulate-solution.ts';
 
 /** The bank of the last chapter, made of the reference solutions. */
-const { bank, parts, ...functions } = await exportsOf(
+const { bank, parts, ...functions } = await evaluateSolution(
   readReferenceSolution('capstone/under-the-storm', root),
 );
 export const solved = {

@@ -9,18 +9,20 @@ import { cachedTest } from '../cached.ts';
 
 type Node = Server<readonly string[], string>;
 type Nodes = { readonly n1: Node; readonly n2: Node; readonly n3: Node };
-type Sent = Message<readonly string[], string>;
-type At = GlobalState<Nodes, Sent>;
-type By = ModelAction<Sent>;
+type RaftMessage = Message<readonly string[], string>;
+type ClusterState = GlobalState<Nodes, RaftMessage>;
+type Action = ModelAction<RaftMessage>;
 
-/** For each index, the term of the entry that was committed there first, and the term in which that happened. */
+/**
+ * For each log index, the term of the first entry committed there, and the term in which it was committed.
+ */
 type Committed = Readonly<Record<number, readonly [term: number, by: number]>>;
 
 /**
- * Three servers, of which n1 and n3 cannot hear each other, with three elections each: the smallest world in which Figure
- * 8 of the Raft paper can happen.
+ * The smallest state space in which Figure 8 of the Raft paper can happen: three servers, where n1 and n3
+ * can't reach each other and each start up to three elections.
  */
-function world(hasRule: boolean): StateSpace<At, By> {
+function figure8Space(hasRule: boolean): StateSpace<ClusterState, Action> {
   const server = raftServer(journal, {
     preVote: false,
     entriesPerMessage: 1,
@@ -28,14 +30,14 @@ function world(hasRule: boolean): StateSpace<At, By> {
       ? {}
       : { advanceCommit: (_log, index, _term, reached) => Math.max(index, quorumValue(reached)) },
   });
-  const space = createStateSpace<Nodes, Sent>({
+  const space = createStateSpace<Nodes, RaftMessage>({
     nodes: { n1: server, n2: server, n3: server },
     faults: { timeouts: { 'n1 election': 3, 'n3 election': 3 } },
     isSilent: ({ from, to }) => from !== 'n2' && to !== 'n2',
     past: {
       start: {},
       add: (past, nodes) =>
-        Object.values<At['nodes']['n1']>(nodes).reduce<Committed>((committed, { state }) => {
+        Object.values<ClusterState['nodes']['n1']>(nodes).reduce<Committed>((committed, { state }) => {
           const fresh = state.log.entries
             .slice(0, state.commitIndex)
             .flatMap(({ term }, at) => (committed[at] ? [] : [[at, [term, state.currentTerm]] as const]));
@@ -43,7 +45,7 @@ function world(hasRule: boolean): StateSpace<At, By> {
         }, past as Committed),
     },
     broken: ({ past, nodes }) => {
-      const lost = Object.values<At['nodes']['n1']>(nodes).some(
+      const lost = Object.values<ClusterState['nodes']['n1']>(nodes).some(
         ({ state: { log, role, commitIndex, currentTerm } }) =>
           Object.entries(past as Committed).some(
             ([at, [term, by]]) =>
@@ -54,21 +56,28 @@ function world(hasRule: boolean): StateSpace<At, By> {
       return lost ? 'a committed entry is lost' : null;
     },
   });
-  return { ...space, after: (at, move) => inOne(space, at, move) };
+  return { ...space, after: (at, move) => applyAtomically(space, at, move) };
 }
 
-/** A question with its answer is one move, and so is a whole election: with single messages, there are too many orders. */
-function inOne(space: StateSpace<At, By>, before: At, move: By): At {
+/**
+ * Treats a request and its reply as one action, and likewise a timeout up to the candidacy. Single messages
+ * would give too many interleavings.
+ */
+function applyAtomically(
+  space: StateSpace<ClusterState, Action>,
+  before: ClusterState,
+  move: Action,
+): ClusterState {
   let after = space.after(before, move);
   if (move.kind === 'timeout') {
     while (after.nodes[move.node as 'n1'].state.role.kind !== 'candidate')
       after = { ...space.after({ ...after, left: before.left }, move) };
     return after;
   }
-  const answer = after.packets.find(
+  const reply = after.packets.find(
     (packet) => !before.packets.includes(packet) && packet.message.kind.endsWith('Reply'),
   );
-  return answer ? space.after(after, { kind: 'deliver', packet: answer }) : after;
+  return reply ? space.after(after, { kind: 'deliver', packet: reply }) : after;
 }
 
 const sources = [
@@ -79,10 +88,10 @@ const sources = [
   'test/course/raft/figure-8.test.ts',
 ];
 
-it('finds Figure 8 by trying every order, and proves that the commit rule prevents it', () =>
+it('finds Figure 8 by exploring every interleaving, and proves that the commit rule prevents it', () =>
   cachedTest('figure-8', sources, () => {
-    const { counterexample: way } = findCounterexample(world(false));
-    expect(way?.broken).toBe('a committed entry is lost');
-    expect(way?.moves).toHaveLength(13);
-    expect(findCounterexample(world(true))).toMatchObject({ counterexample: null, isComplete: true });
+    const { counterexample } = findCounterexample(figure8Space(false));
+    expect(counterexample?.broken).toBe('a committed entry is lost');
+    expect(counterexample?.moves).toHaveLength(13);
+    expect(findCounterexample(figure8Space(true))).toMatchObject({ counterexample: null, isComplete: true });
   }));

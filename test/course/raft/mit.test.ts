@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { cachedTest } from '../cached.ts';
-import { allTrials, holdUnderSeeds, mitList, seedsOfEach } from './mit.ts';
+import { allCases, checkWithAllSeeds, mitTestCoverage, seedsPerCase } from './mit.ts';
 
-describe(`the course’s own server, under ${seedsOfEach} seeds,`, () => {
-  it.each(allTrials)('$title', (trial) =>
-    cachedTest(`raft-${trial.title}`, ['test/course/raft/mit.test.ts'], () =>
-      expect(() => holdUnderSeeds(trial)).not.toThrow(),
+describe(`the course’s own server, under ${seedsPerCase} seeds,`, () => {
+  it.each(allCases)('$title', (testCase) =>
+    cachedTest(`raft-${testCase.title}`, ['test/course/raft/mit.test.ts'], () =>
+      expect(() => checkWithAllSeeds(testCase)).not.toThrow(),
     ),
   );
 });
 
-describe('a trial is there', () => {
-  it.each(Object.entries(mitList))('for %s', (_, titles) => {
-    expect(allTrials.map(({ title }) => title)).toEqual(expect.arrayContaining([...titles]));
+describe('a test case exists', () => {
+  it.each(Object.entries(mitTestCoverage))('for %s', (_, titles) => {
+    expect(allCases.map(({ title }) => title)).toEqual(expect.arrayContaining([...titles]));
   });
 });

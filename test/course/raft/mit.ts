@@ -9,25 +9,26 @@ import {
 } from '../../../src/systems/raft/index.ts';
 import { snapshotAfter, snapshotCases } from '../../../src/systems/raft/cluster-tests/snapshots.ts';
 
-export const seedsOfEach = 100;
-export const allTrials: readonly ClusterTestCase[] = [...clusterTestCases, ...snapshotCases];
+export const seedsPerCase = 100;
+export const allCases: readonly ClusterTestCase[] = [...clusterTestCases, ...snapshotCases];
 
-/** The test for Figure 8 makes election timers fire unexpectedly. With a pre-vote, that would start no election. */
+/** The Figure 8 test forces election timers to fire. With PreVote, that wouldn't start an election. */
 const options = { isRead, preVote: false };
 const server = raftServer(keyValues, options);
-/** Only for part D: after a snapshot, a log is too short for the test of long wrong logs. */
+/** Only for part 3D: snapshots would keep logs too short for the test of long conflicting logs. */
 const withSnapshots = raftServer(keyValues, { ...options, snapshotAfter });
 
 /**
- * Every eighth run also refuses states that are changed in place, like the storms. @throws Error that describes the
- * first seed that fails
+ * Runs a test case with each seed. Every eighth run also checks for mutated state, as storms do.
+ *
+ * @throws Error that describes the first failing seed
  */
-export function holdUnderSeeds(trial: ClusterTestCase): void {
-  const { drive, ...how } = trial;
-  const program = snapshotCases.includes(trial) ? withSnapshots : server;
-  for (let seed = 1; seed <= seedsOfEach; seed++) {
+export function checkWithAllSeeds(testCase: ClusterTestCase): void {
+  const { drive, ...settings } = testCase;
+  const program = snapshotCases.includes(testCase) ? withSnapshots : server;
+  for (let seed = 1; seed <= seedsPerCase; seed++) {
     const setup = {
-      ...how,
+      ...settings,
       seed,
       checks: seed % 8 === 0,
       again: 'To run the whole list: npm run maintain -- test test/course/raft/mit',
@@ -37,11 +38,11 @@ export function holdUnderSeeds(trial: ClusterTestCase): void {
 }
 
 /**
- * The tests of MIT's course on distributed systems (6.5840, spring 2026, lab 3, raft1/raft_test.go), and the trials
- * that cover each of them here. There, one run takes minutes of real time and cannot be repeated; here, every seed is
- * another run, and always the same one.
+ * Maps each test of MIT's Distributed Systems course (6.5840, spring 2026, lab 3, raft1/raft_test.go) to the
+ * titles of the test cases that cover it here. MIT's tests run in real time and aren't reproducible. Here,
+ * the seed determines the run.
  */
-export const mitList: Readonly<Record<string, readonly string[]>> = {
+export const mitTestCoverage: Readonly<Record<string, readonly string[]>> = {
   TestInitialElection3A: ['elects a leader, and keeps it while nothing fails'],
   TestReElection3A: ['elects another leader when the first is cut off, and none without a majority'],
   TestManyElections3A: ['elects a leader whichever minority is cut off'],

@@ -4,7 +4,7 @@ import { readText } from '../../../src/lib/node/read-text.ts';
 import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { clusterFor } from '../../../src/systems/raft/variant.ts';
 import { parseScenario, runScenario, type CheckResult } from '../../../src/sim/index.ts';
-import { expectFound } from '../found-by-storm.ts';
+import { expectStormFindsBug } from '../expect-storm-finds-bug.ts';
 import { plantedBugs } from './planted-bugs/index.ts';
 import { runStorm } from './storms.ts';
 
@@ -15,7 +15,7 @@ function judgementOn(scenario: string, bug?: InjectedBug): CheckResult['kind'] {
   return runScenario(system, parseScenario(text, system)).judgement.kind;
 }
 
-describe('a server of Raft', () => {
+describe('a Raft server', () => {
   it.each(plantedBugs.filter((bug) => 'scenario' in bug))(
     'that $name breaks an invariant in the scenario $scenario',
     (bug) => {
@@ -25,11 +25,11 @@ describe('a server of Raft', () => {
   );
 
   it.each(plantedBugs.filter((bug) => 'seed' in bug))('that $name is found in a storm', (bug) =>
-    expectFound(bug, (seed) => runStorm(seed, bug).kind === 'broken'),
+    expectStormFindsBug(bug, (seed) => runStorm(seed, bug).kind === 'broken'),
   );
 });
 
-describe('the catalogue of bugs', () => {
+describe('the list of planted bugs', () => {
   it('contains many bugs, each with its own name', () => {
     expect(new Set(plantedBugs.map(({ name }) => name)).size).toBe(plantedBugs.length);
     expect(plantedBugs.length).toBeGreaterThanOrEqual(50);

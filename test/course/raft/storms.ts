@@ -20,21 +20,23 @@ import {
   type Trace,
 } from '../../../src/sim/index.ts';
 
-/** The cluster of a storm, with the conditions for its end. */
-export function clusterIn(
-  { cluster, mustRecover: recovers, healing: peace }: RaftStorm,
+/**
+ * The cluster for a storm. If the storm ends with every fault healed, the final check also requires liveness.
+ */
+export function stormCluster(
+  { cluster, mustRecover: recovers, healing }: RaftStorm,
   bug?: InjectedBug,
 ): Cluster {
   const system = clusterWith(cluster, bug);
-  const hadPeace = ({ script }: Trace) => {
+  const wasHealed = ({ script }: Trace) => {
     const lines = new Set(script.map((line) => JSON.stringify(line)));
-    return peace.every((line) => lines.has(JSON.stringify(line)));
+    return healing.every((line) => lines.has(JSON.stringify(line)));
   };
   return {
     ...system,
     clients: { ...system.clients, retryAfter: 200, tries: 1_000 },
     inTheEnd: (trace, world) => {
-      const isOver = recovers && world.now >= typicalRecoveryMs && hadPeace(trace);
+      const isOver = recovers && world.now >= typicalRecoveryMs && wasHealed(trace);
       return together([
         system.inTheEnd!(trace, world),
         keptUnless(isOver ? findLivenessViolation(trace, world) : undefined),
@@ -43,33 +45,34 @@ export function clusterIn(
   };
 }
 
-/** Whether the cluster keeps its promises in the storm of a seed. Every eighth run also refuses states that are changed in place. */
+/** Runs the storm for a seed and checks the invariants. Every eighth run also checks for mutated state. */
 export function runStorm(seed: number, bug?: InjectedBug): CheckResult<RunViolation> {
   const storm = generateRaftScenario(seed);
-  const system = clusterIn(storm, bug);
+  const system = stormCluster(storm, bug);
   const options = { checks: seed % 8 === 0, trace: 'clients' } as const;
-  const soon = runScenario(system, { ...storm.scenario, until: typicalRecoveryMs }, options).judgement;
-  // A cluster that needs longer, because of a few split votes, gets the time that it needs.
-  return soon.kind === 'broken' && soon.of === 'inTheEnd'
+  const shortRun = runScenario(system, { ...storm.scenario, until: typicalRecoveryMs }, options).judgement;
+  // Split votes can delay recovery, so rerun at full length before reporting a failure of the final check.
+  return shortRun.kind === 'broken' && shortRun.of === 'inTheEnd'
     ? runScenario(system, storm.scenario, options).judgement
-    : soon;
+    : shortRun;
 }
 
-/** The shortest run that breaks the same invariant, and the command that runs the whole storm again. */
+/** Shrinks a failing storm, and describes the minimal run and the command that reproduces the whole storm. */
 export function describeStormFailure(seed: number, bug?: InjectedBug): string {
-  const again = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
+  const rerunHint = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
   const judgement = runStorm(seed, bug);
-  if (judgement.kind !== 'broken') return `${formatCheckResult(judgement)}\n${again}`;
+  if (judgement.kind !== 'broken') return `${formatCheckResult(judgement)}\n${rerunHint}`;
   const storm = generateRaftScenario(seed);
-  const shrunk = shrink(clusterIn(storm, bug), storm.scenario);
-  if (!shrunk) return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${again}`;
-  return `${describeFailure(shrunk)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n${again}`;
+  const shrunk = shrink(stormCluster(storm, bug), storm.scenario);
+  if (!shrunk)
+    return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${rerunHint}`;
+  return `${describeFailure(shrunk)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n${rerunHint}`;
 }
 
-/** Describes a storm event by event, and what broke. */
+/** Describes a storm event by event, followed by any violation. */
 export function describeStorm(seed: number): string {
   const storm = generateRaftScenario(seed);
-  const run = runScenario(clusterIn(storm), storm.scenario);
-  const story = run.judgement.kind === 'broken' ? `\n${describeStormFailure(seed)}\n` : '';
-  return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${story}`;
+  const run = runScenario(stormCluster(storm), storm.scenario);
+  const failure = run.judgement.kind === 'broken' ? `\n${describeStormFailure(seed)}\n` : '';
+  return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${failure}`;
 }

@@ -4,7 +4,7 @@ import type { StormRecord } from '../../../systems/bank/index.ts';
 import { run } from '../../../grading/sandbox/client.ts';
 import { bankExercise, startBankStorm } from '../../../features/exercise/bank-run.ts';
 import { exercisePath } from '../../../features/course/catalogue.ts';
-import { Boundary } from '../../ui/ErrorBoundary.tsx';
+import { ErrorBoundary } from '../../ui/ErrorBoundary.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { PausedRuns, usePausedRuns } from '../../ui/PausedRuns.tsx';
@@ -84,9 +84,9 @@ export function BankRun() {
         </p>
       )}
       {bank && record && error === undefined && (
-        <Boundary of={record} sentence="The report for this run can’t be displayed.">
+        <ErrorBoundary resetKey={record} message="The report for this run can’t be displayed.">
           <StormReport ref={article} record={record} bank={bank} />
-        </Boundary>
+        </ErrorBoundary>
       )}
     </main>
   );

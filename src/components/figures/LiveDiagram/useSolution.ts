@@ -26,7 +26,11 @@ export function useSolution(
 ) {
   const [isWanted, setWanted] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const [last, setLast] = useState<{ of: DiagramCase; faults: readonly InjectedFault[]; run: DiagramSolutionRun }>();
+  const [last, setLast] = useState<{
+    of: DiagramCase;
+    faults: readonly InjectedFault[];
+    run: DiagramSolutionRun;
+  }>();
   const isAvailable = of.system === diagram.solution?.system;
   const isOn = isWanted && isAvailable;
   const latestRestart = useRef(restart);

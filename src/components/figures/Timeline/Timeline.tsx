@@ -13,7 +13,7 @@ import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { describeEvent } from '../../../figures/describe-event.ts';
 import { indexTrace } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId, Time, Trace } from '../../../sim/index.ts';
-import { late } from '../../ui/lazy.ts';
+import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { createAnimatedStore, useSettled } from '../inspector/animated-store.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { FaultMenu, type FaultTarget } from './FaultMenu.tsx';
@@ -21,7 +21,7 @@ import { latestRelevantStep, TimelineView } from './TimelineView.tsx';
 import { StepList } from './StepList.tsx';
 import styles from './Timeline.module.css';
 
-const AllEvents = late(() =>
+const AllEvents = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-events" */ './AllEvents.tsx').then(({ AllEvents }) => AllEvents),
 );
 const allEventsPanel = 'Everything';

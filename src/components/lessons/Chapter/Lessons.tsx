@@ -3,8 +3,8 @@ import Link from '@docusaurus/Link';
 import type { PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
 import { useCurrentSidebarCategory, useDocById } from '@docusaurus/plugin-content-docs/client';
 import type { ExerciseOverview } from '../../../features/course/progress-overview.ts';
-import { Bar, ExerciseStatus } from '../../progress/Bar.tsx';
-import { useMap } from '../../progress/useMap.ts';
+import { ChapterProgressBar, ExerciseStatus } from '../../progress/ChapterProgressBar.tsx';
+import { useCourseOverview } from '../../progress/useCourseOverview.ts';
 import styles from './Lessons.module.css';
 
 /**
@@ -15,13 +15,13 @@ import styles from './Lessons.module.css';
 export function Lessons({ source }: { source: string }) {
   const minutes = useMemo(() => JSON.parse(source) as Readonly<Record<string, number>>, [source]);
   const { items, href: chapterHref } = useCurrentSidebarCategory();
-  const map = useMap();
+  const map = useCourseOverview();
   const exercises = map.flatMap((chapter) => chapter.exercises);
   const chapter = map.find(({ id }) => chapterHref?.endsWith(`/${id}/`));
   const lessons = items.flatMap((item) => (item.type === 'link' && item.docId ? [item] : []));
   return (
     <>
-      {chapter && <Bar chapter={chapter} />}
+      {chapter && <ChapterProgressBar chapter={chapter} />}
       <ol className={styles.lessons}>
         {lessons.map((item) => (
           <Lesson

@@ -1,17 +1,17 @@
 import { useCurrentSidebarCategory } from '@docusaurus/plugin-content-docs/client';
-import { GoOn } from '../../progress/ContinueLink.tsx';
-import { useMap, useNextStep } from '../../progress/useMap.ts';
+import { ContinueLink } from '../../progress/ContinueLink.tsx';
+import { useCourseOverview, useNextStep } from '../../progress/useCourseOverview.ts';
 
 /** Links from a chapter's page to its first lesson, or to where the learner left off. */
 export function StartChapter() {
   const { items, href } = useCurrentSidebarCategory();
-  const chapters = useMap().filter(({ id }) => href?.endsWith(`/${id}/`));
+  const chapters = useCourseOverview().filter(({ id }) => href?.endsWith(`/${id}/`));
   const step = useNextStep(chapters, `/${chapters[0]?.id}/`);
   const first = items.find((item) => item.type === 'link');
   if (step.kind === 'done' || !first) return null;
   return (
     <p>
-      <GoOn step={step.kind === 'begin' ? { ...step, title: first.label, path: first.href } : step} />
+      <ContinueLink step={step.kind === 'begin' ? { ...step, title: first.label, path: first.href } : step} />
     </p>
   );
 }

@@ -6,9 +6,9 @@ import hours from '@generated/lockstep-exercises/default/hours.json';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue.ts';
 import { coreExercises, coreLessons, coreSections } from '../../../features/course/core-module.ts';
 import { lessonsOf } from '../../../features/course/sidebar-lessons.ts';
-import { Bar, ExerciseStatus } from '../../progress/Bar.tsx';
-import { GoOn } from '../../progress/ContinueLink.tsx';
-import { useMap } from '../../progress/useMap.ts';
+import { ChapterProgressBar, ExerciseStatus } from '../../progress/ChapterProgressBar.tsx';
+import { ContinueLink } from '../../progress/ContinueLink.tsx';
+import { useCourseOverview } from '../../progress/useCourseOverview.ts';
 import { followCoreModule } from './useCourseOrder.ts';
 import styles from './Core.module.css';
 
@@ -17,7 +17,7 @@ const minutes = coreMinutes as Readonly<Record<string, number>>;
 function useCore() {
   const all = lessonsOf(useDocsSidebar()!.items);
   return {
-    exercises: useMap()
+    exercises: useCourseOverview()
       .flatMap((chapter) => chapter.exercises)
       .filter(({ id }) => coreExercises.includes(id)),
     lessonAt: (path: string) => all.find(({ href }) => href.endsWith(path))!,
@@ -37,8 +37,8 @@ export function CoreProgress() {
         <b>The full path:</b> {coreLessons.length} lessons with exercises, about {(hours as CourseHours).core}{' '}
         hours.
       </p>
-      <Bar chapter={{ id: 'core-module', title: 'Core module', exercises }} />
-      {next && <GoOn step={{ kind: isNew ? 'begin' : 'next', title: next.title, path: next.href }} />}
+      <ChapterProgressBar chapter={{ id: 'core-module', title: 'Core module', exercises }} />
+      {next && <ContinueLink step={{ kind: isNew ? 'begin' : 'next', title: next.title, path: next.href }} />}
     </section>
   );
 }

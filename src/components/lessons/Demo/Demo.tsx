@@ -3,7 +3,7 @@ import { useLocation } from '@docusaurus/router';
 import type { Demo as AnyDemo } from '../../../demos/demo.ts';
 import { lessonOf } from '../../../features/progress/read-progress.ts';
 import { questionNamesIn } from '../../../features/team/vote-link.ts';
-import { useLate } from '../../ui/useLazyLoad.ts';
+import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
 import styles from './Demo.module.css';
 
@@ -27,7 +27,7 @@ export function Demo({ name }: { readonly name: string }) {
   const [loadDemo] = useState(() => load(name));
   const lesson = lessonOf(pathname);
   // Load immediately if a team vote links to this lesson, so that its question scrolls into view.
-  const loaded = useLate(container, loadDemo, questionNamesIn(hash)[0]?.startsWith(`${lesson}#`));
+  const loaded = useLazyLoad(container, loadDemo, questionNamesIn(hash)[0]?.startsWith(`${lesson}#`));
   return (
     <div ref={container} data-scene>
       {loaded ? (

@@ -20,11 +20,11 @@ import type { LiveExampleSource } from '../../../features/exercise/page-data.ts'
 import { CodeArea } from '../../editor/code/CodeArea.tsx';
 import { Controls } from '../../editor/code/Controls.tsx';
 import { codeHeight } from '../../editor/code/StaticCode.tsx';
-import { useEditorTurn } from '../../editor/code/useEditorTurn.ts';
+import { useShouldLoadEditor } from '../../editor/code/useShouldLoadEditor.ts';
 import { Console } from '../../editor/console/Console.tsx';
 import { HistoryButton, CodeHistory, useHistoryToggle } from '../../progress/History/CodeHistory.tsx';
 import { useSavedCode } from '../../progress/History/useSavedCode.ts';
-import { late } from '../../ui/lazy.ts';
+import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { AnswerCover, useAnswerVisibility } from '../Answer.tsx';
 import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
 import { useNearView } from '../../ui/useNearView.ts';
@@ -32,16 +32,16 @@ import { useSharedCode } from './useSharedCode.ts';
 import { useTypeErrors } from './useTypeErrors.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Checkbox.tsx';
-import { More } from '../../ui/OverflowMenu.tsx';
+import { OverflowMenu } from '../../ui/OverflowMenu.tsx';
 import { PausedRuns, resumeRuns, usePausedRuns } from '../../ui/PausedRuns.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { TabList } from '../../ui/Tabs.tsx';
 import styles from './LiveExample.module.css';
 
-const Share = late(() =>
+const Share = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(({ Share }) => Share),
 );
-const SharedCodeBanner = late(() =>
+const SharedCodeBanner = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(
     ({ SharedCodeBanner }) => SharedCodeBanner,
   ),
@@ -72,7 +72,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
   const runner = useRun(expected);
   const { run, stop, clear, running } = runner;
   const isLong = useIsLongRunning(running);
-  const editing = useEditorTurn(near && draft !== undefined, runner.expected);
+  const editing = useShouldLoadEditor(near && draft !== undefined, runner.expected);
   const [asTyped, setAsTyped] = useRunAsTyped();
   const panel = useId();
   const turn = useMemo(() => task && lineToChange(files[`/${task.file}`]!, task), [files, task]);
@@ -212,11 +212,11 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
         <div id={panel} className={styles.code} style={{ height: codeHeight(lines + 1) }}>
           <CodeArea
             editing={editing}
-            edition={saved.edition + shared.edition}
+            version={saved.edition + shared.edition}
             files={code()}
             active={active}
             folds={foldedRange}
-            turn={turn}
+            findLineToEdit={turn}
             onChange={onChange}
             onRun={runOnce}
             onSave={() =>
@@ -235,11 +235,11 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
             {isLong ? 'Stop' : 'Run'}
           </Button>
           {!shared.shown && <HistoryButton history={history} />}
-          <More>
+          <OverflowMenu>
             {!shared.shown && <Button onClick={reset}>Reset</Button>}
             <Button onClick={() => share('link')}>Share</Button>
             <Button onClick={() => share('file')}>Download</Button>
-          </More>
+          </OverflowMenu>
           <span className={styles.edited} data-edited={(!shared.shown && saved.state.edited) || undefined}>
             edited
           </span>

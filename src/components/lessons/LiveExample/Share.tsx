@@ -4,7 +4,7 @@ import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
 import { shareHash } from '../../../features/progress/share.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../../ui/CopiedLink.tsx';
 import styles from './LiveExample.module.css';
 
 interface ShareProps {
@@ -15,7 +15,7 @@ interface ShareProps {
 
 /** Copies a link to the code, or downloads it, when it mounts, and reports the result. */
 export function Share({ as, title, files }: ShareProps) {
-  const [result, setResult] = useState<Copied>();
+  const [result, setResult] = useState<CopyLinkResult>();
 
   useEffect(() => {
     let isCanceled = false;
@@ -39,7 +39,7 @@ export function Share({ as, title, files }: ShareProps) {
   );
 }
 
-async function save(title: string, files: SourceFiles): Promise<Copied> {
+async function save(title: string, files: SourceFiles): Promise<CopyLinkResult> {
   const name = saveAsFile(asOneFile(title, files));
   const names = Object.keys(files).map((path) => path.slice(1));
   return {

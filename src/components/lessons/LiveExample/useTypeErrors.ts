@@ -1,12 +1,12 @@
 import { useCallback, useState } from 'react';
 import { summarizeTypeErrors } from '../../../grading/verdict/type-problems.ts';
 import type { TypesStatus } from '../../editor/console/Console.tsx';
-import type { TypesNow } from '../../editor/typesContext.ts';
+import type { TypecheckResult } from '../../editor/languageContext.ts';
 
 /** A summary of an example's type errors (undefined if there are none), and the listener that updates it. */
-export function useTypeErrors(): [TypesStatus | undefined, (now: TypesNow) => void] {
+export function useTypeErrors(): [TypesStatus | undefined, (now: TypecheckResult) => void] {
   const [status, setStatus] = useState<TypesStatus>();
-  const onResult = useCallback((now: TypesNow) => {
+  const onResult = useCallback((now: TypecheckResult) => {
     const next = statusOf(now);
     // Most keystrokes change nothing here, so avoid a render.
     setStatus((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
@@ -14,7 +14,7 @@ export function useTypeErrors(): [TypesStatus | undefined, (now: TypesNow) => vo
   return [status, onResult];
 }
 
-function statusOf(now: TypesNow): TypesStatus | undefined {
+function statusOf(now: TypecheckResult): TypesStatus | undefined {
   if ('trouble' in now) return now;
   const several = Object.keys(now.problems).length > 1;
   const all = Object.entries(now.problems).flatMap(([path, problems]) =>

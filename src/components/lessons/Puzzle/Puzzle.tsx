@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { PuzzleName } from '../../../puzzles/index.ts';
 import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
-import { useLate } from '../../ui/useLazyLoad.ts';
+import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Puzzle.module.css';
 
 const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './allPuzzles.ts');
@@ -13,7 +13,7 @@ const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './allPuzzl
 export function Puzzle({ name }: { readonly name: PuzzleName }) {
   const container = useRef<HTMLDivElement>(null);
   const { hash, pathname } = useLocation();
-  const loaded = useLate(container, load);
+  const loaded = useLazyLoad(container, load);
   return (
     <div ref={container}>
       {loaded ? (

@@ -4,9 +4,9 @@ import { encodeGame } from '../../../puzzles/encode-game.ts';
 import { formatCount, describeMoves } from '../../../puzzles/describe-moves.ts';
 import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../../ui/CopiedLink.tsx';
 import { useNextFocus } from '../../ui/useNextFocus.ts';
-import { useTop } from '../../ui/useScrollReset.ts';
+import { useScrollReset } from '../../ui/useScrollReset.ts';
 import { WithCode } from '../../ui/WithCode.tsx';
 import { EmphasizedText } from './EmphasizedText.tsx';
 import { ExhaustiveCheck } from './ExhaustiveCheck.tsx';
@@ -38,7 +38,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
   const container = useRef<HTMLDivElement>(null);
   useReplay(game, replay);
   useNextFocus(container);
-  useTop(container, `${game.round} ${isProved}`);
+  useScrollReset(container, `${game.round} ${isProved}`);
   const Heading = heading;
   const round = puzzle.rounds[game.round]!;
   const isLast = game.round === puzzle.rounds.length - 1;
@@ -150,7 +150,7 @@ const MoveList = ({ game, puzzle }: { readonly game: PuzzleGame; readonly puzzle
 );
 
 function Share({ code, linkTo }: { readonly code: string; readonly linkTo: (code: string) => string }) {
-  const [copied, setCopied] = useState<Copied>();
+  const [copied, setCopied] = useState<CopyLinkResult>();
   return (
     <>
       <Button onClick={() => void copyLink(async () => linkTo(code), 'a replay of your run').then(setCopied)}>

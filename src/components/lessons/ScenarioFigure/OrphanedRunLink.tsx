@@ -1,11 +1,11 @@
 import { Suspense, useEffect, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { late } from '../../ui/lazy.ts';
+import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { Notice } from '../../ui/Notice.tsx';
 import type { SharedFigureRun } from './link.ts';
 import { runHashPrefix } from './link-prefix.ts';
 
-const Figure = late(() =>
+const Figure = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-former-run" */ './ScenarioFigure.tsx').then(
     ({ ScenarioFigure }) => ScenarioFigure,
   ),

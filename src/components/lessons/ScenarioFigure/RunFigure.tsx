@@ -1,12 +1,12 @@
 import { useMemo, useRef, useState, type ComponentType } from 'react';
 import type { ScenarioTextRun } from '../../../systems/run-scenario-text.ts';
-import { Boundary } from '../../ui/ErrorBoundary.tsx';
+import { ErrorBoundary } from '../../ui/ErrorBoundary.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import lesson from '../lesson.module.css';
 import type { ScenarioRunProps } from '../../figures/Timeline/ScenarioRun.tsx';
 import { PausedUntilAnswered, useAnswerVisibility } from '../Answer.tsx';
-import { useLate } from '../../ui/useLazyLoad.ts';
+import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import { ScenarioPanel, ScenarioErrors } from './ScenarioPanel.tsx';
 import { StaticFigure } from './StaticFigure.tsx';
 import { useLinkedRun } from './useLinkedRun.ts';
@@ -48,7 +48,7 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
   const answer = useAnswerVisibility(answers);
   const isPaused = !answer.isOpen;
   const figure = useRef<HTMLElement>(null);
-  const modules = useLate(figure, load);
+  const modules = useLazyLoad(figure, load);
   const [editedText, setEditedText] = useState<string>();
   const linked = useLinkedRun(title, figure);
   const text = editedText ?? linked.text ?? source;
@@ -73,7 +73,10 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
         )}
         {run && 'sentences' in run && !shown && <ScenarioErrors sentences={run.sentences} />}
         {modules && shown ? (
-          <Boundary of={shown} sentence="This run cannot be drawn. Change its scenario, or reload the page.">
+          <ErrorBoundary
+            resetKey={shown}
+            message="This run cannot be drawn. Change its scenario, or reload the page."
+          >
             <modules.Picture
               {...{ title, alt, text }}
               onText={setEditedText}
@@ -101,7 +104,7 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
                 },
               ]}
             />
-          </Boundary>
+          </ErrorBoundary>
         ) : (
           <StaticFigure alt={alt} of={{ text: source, hidden, at: start, find, isPaused }} />
         )}

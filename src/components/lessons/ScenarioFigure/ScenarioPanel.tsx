@@ -1,7 +1,7 @@
 import { useEffect, useId, useState } from 'react';
 import { formatCheckResult, type CheckResult } from '../../../sim/check-result.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { CopiedLink, copyLink, type Copied } from '../../ui/CopiedLink.tsx';
+import { CopiedLink, copyLink, type CopyLinkResult } from '../../ui/CopiedLink.tsx';
 import { TextArea } from '../../ui/Field.tsx';
 import styles from './ScenarioFigure.module.css';
 
@@ -20,7 +20,7 @@ interface ScenarioPanelProps {
 /** Shows the seed and the script of a run, and lets the reader change, run and share them. */
 export function ScenarioPanel({ figure, text, source, judgement, sentences, onRun }: ScenarioPanelProps) {
   const [typed, setTyped] = useState(text);
-  const [copied, setCopied] = useState<Copied>();
+  const [copied, setCopied] = useState<CopyLinkResult>();
   const id = useId();
   useEffect(() => setTyped(text), [text]);
 

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
-import { useLate } from '../../ui/useLazyLoad.ts';
+import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Scene.module.css';
 
 const load = () => import(/* webpackChunkName: "lockstep-scenes" */ './allScenes.ts');
@@ -15,7 +15,7 @@ interface SceneProps {
  */
 export function Scene({ name }: SceneProps) {
   const container = useRef<HTMLDivElement>(null);
-  const loaded = useLate(container, load);
+  const loaded = useLazyLoad(container, load);
   return (
     <div ref={container} data-scene>
       {loaded ? (

@@ -1,9 +1,9 @@
 import { Suspense, type ComponentProps } from 'react';
-import { late } from '../../ui/lazy.ts';
+import { lazyComponent } from '../../ui/lazyComponent.ts';
 import type Vote from './Vote.tsx';
 
 /** Loaded lazily, because only team sessions need it. */
-const LazyVote = late(() =>
+const LazyVote = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-vote" */ './Vote.tsx').then((part) => part.default),
 );
 

@@ -136,7 +136,12 @@ function listHeader(state: WatchState, list: ExerciseListState): string[] {
   return [`${colors.bold(title)} (${listedExercises(state, list).length})${search}`, ''];
 }
 
-function listRows(state: WatchState, list: ExerciseListState, columns: number, paint: TerminalStyle): string[] {
+function listRows(
+  state: WatchState,
+  list: ExerciseListState,
+  columns: number,
+  paint: TerminalStyle,
+): string[] {
   const exercises = listedExercises(state, list);
   list.cursor = clamp(list.cursor, 0, exercises.length - 1);
   if (exercises.length === 0) return ['No exercises match.'];

@@ -50,7 +50,11 @@ export function* describeViolation(
  * shift when others are removed. A line that ran after all events of one millisecond then runs before those
  * of the next. Falls back to the original script if that changes the failure.
  */
-function* shrinkScenario(system: System, scenario: Scenario, { of }: RunViolation): Steps<ShrinkResult | null> {
+function* shrinkScenario(
+  system: System,
+  scenario: Scenario,
+  { of }: RunViolation,
+): Steps<ShrinkResult | null> {
   const script = scenario.script.map(({ at, event, do: action }) =>
     event === undefined ? { at, do: action } : { at: at + 1, do: action },
   );

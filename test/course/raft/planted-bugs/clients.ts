@@ -3,7 +3,7 @@ import { tideTable } from '../../../../src/systems/raft/hunts/tide-table.ts';
 import { tollBridge } from '../../../../src/systems/raft/hunts/toll-bridge.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { KeyValueServer } from '../../../../src/systems/raft/hunts/inject-bug.ts';
-import type { PlantedBug } from './planted.ts';
+import type { PlantedBug } from './types.ts';
 
 /** Every reply echoes the round of its request, even if the request is from an earlier term. */
 export const echoesEveryRound = (server: KeyValueServer): KeyValueServer => ({
@@ -22,7 +22,7 @@ export const echoesEveryRound = (server: KeyValueServer): KeyValueServer => ({
   },
 });
 
-export const clients: readonly PlantedBug[] = [
+export const clientBugs: readonly PlantedBug[] = [
   { ...tollBridge.bug, seed: 8 },
   {
     name: 'applies everything twice',

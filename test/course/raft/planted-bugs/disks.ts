@@ -4,9 +4,9 @@ import { lastIndex } from '../../../../src/systems/raft/log.ts';
 import { writes, type RaftDiskRecord } from '../../../../src/systems/raft/disk.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import { isTorn, type Disk } from '../../../../src/sim/index.ts';
-import type { PlantedBug } from './planted.ts';
+import type { PlantedBug } from './types.ts';
 
-export const disks: readonly PlantedBug[] = [
+export const persistenceBugs: readonly PlantedBug[] = [
   {
     name: 'answers before it writes',
     seed: 134,
@@ -60,12 +60,14 @@ export const disks: readonly PlantedBug[] = [
   {
     name: 'treats a torn record as an entry',
     seed: 504,
-    around: mapInputs((input) => (input.kind === 'start' ? { ...input, disk: mended(input.disk) } : input)),
+    around: mapInputs((input) =>
+      input.kind === 'start' ? { ...input, disk: withTornRecordsAsEntries(input.disk) } : input,
+    ),
   },
 ];
 
-/** Reads a record that was cut in half as an empty command. */
-function mended(disk: Disk): Disk {
+/** Replaces each torn record with a no-op entry. */
+function withTornRecordsAsEntries(disk: Disk): Disk {
   const records = (disk['log'] ?? []) as RaftDiskRecord<unknown, unknown>[];
   let last = 0;
   let term = 0;

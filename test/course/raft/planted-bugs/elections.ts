@@ -4,9 +4,9 @@ import { sluice } from '../../../../src/systems/raft/hunts/sluice.ts';
 import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { lastIndex } from '../../../../src/systems/raft/log.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
-import type { PlantedBug } from './planted.ts';
+import type { PlantedBug } from './types.ts';
 
-export const elections: readonly PlantedBug[] = [
+export const electionBugs: readonly PlantedBug[] = [
   {
     name: 'votes for every candidate, even after it has voted',
     seed: 4,

@@ -1,18 +1,20 @@
-import { clients } from './clients.ts';
-import { disks } from './disks.ts';
-import { elections } from './elections.ts';
-import { followers, leaders } from './logs.ts';
-import { members } from './members.ts';
-import type { PlantedBug } from './planted.ts';
-import { snapshots } from './snapshots.ts';
+import { clientBugs } from './clients.ts';
+import { persistenceBugs } from './disks.ts';
+import { electionBugs } from './elections.ts';
+import { followerBugs, leaderBugs } from './logs.ts';
+import { membershipBugs } from './members.ts';
+import type { PlantedBug } from './types.ts';
+import { snapshotBugs } from './snapshots.ts';
 
-/** Raft servers that are wrong in one place. */
+/**
+ * Raft servers with one deliberate bug each. They show that the invariants and storms can detect real bugs.
+ */
 export const plantedBugs: readonly PlantedBug[] = [
-  ...elections,
-  ...followers,
-  ...leaders,
-  ...disks,
-  ...snapshots,
-  ...clients,
-  ...members,
+  ...electionBugs,
+  ...followerBugs,
+  ...leaderBugs,
+  ...persistenceBugs,
+  ...snapshotBugs,
+  ...clientBugs,
+  ...membershipBugs,
 ];

@@ -6,13 +6,13 @@ import { lastIndex, replaceFrom, termAt } from '../../../../src/systems/raft/log
 import { majorityOf } from '../../../../src/systems/ordering/quorum/quorum.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { AppendEntries, Log } from '../../../../src/systems/raft/types.ts';
-import type { PlantedBug } from './planted.ts';
+import type { PlantedBug } from './types.ts';
 
-/** The new entries of a message, if the log reaches far enough and they are not in a snapshot yet. */
-const fits = <Command>(log: Log<Command>, { prevLogIndex }: AppendEntries<Command>): boolean =>
+/** Whether `prevLogIndex` lies between the snapshot and the end of the log. */
+const hasPreviousIndex = <Command>(log: Log<Command>, { prevLogIndex }: AppendEntries<Command>): boolean =>
   prevLogIndex >= log.after.index && prevLogIndex <= lastIndex(log);
 
-export const followers: readonly PlantedBug[] = [
+export const followerBugs: readonly PlantedBug[] = [
   {
     name: 'checks that there is an entry before the new ones, but not its term',
     seed: 4,
@@ -28,7 +28,7 @@ export const followers: readonly PlantedBug[] = [
     seed: 4,
     rules: {
       appendEntries: (log, request) =>
-        fits(log, request) &&
+        hasPreviousIndex(log, request) &&
         request.prevLogIndex > log.after.index + 1 &&
         termAt(log, request.prevLogIndex - 1)! <= request.prevLogTerm
           ? figure2.appendEntries(log, { ...request, prevLogTerm: termAt(log, request.prevLogIndex)! })
@@ -41,7 +41,7 @@ export const followers: readonly PlantedBug[] = [
     rules: {
       appendEntries: (log, request) => {
         const appended = figure2.appendEntries(log, request);
-        if (!appended.success || !fits(log, request)) return appended;
+        if (!appended.success || !hasPreviousIndex(log, request)) return appended;
         return stored(replaceFrom(log, request.prevLogIndex, request.entries), request);
       },
     },
@@ -53,7 +53,7 @@ export const followers: readonly PlantedBug[] = [
     rules: {
       appendEntries: (log, request) => {
         const appended = figure2.appendEntries(log, request);
-        if (!appended.success || !fits(log, request)) return appended;
+        if (!appended.success || !hasPreviousIndex(log, request)) return appended;
         const known = lastIndex(log) - request.prevLogIndex;
         return stored(replaceFrom(log, lastIndex(log), request.entries.slice(known)), request);
       },
@@ -78,7 +78,7 @@ export const followers: readonly PlantedBug[] = [
   { ...crane.bug, seed: 6 },
 ];
 
-export const leaders: readonly PlantedBug[] = [
+export const leaderBugs: readonly PlantedBug[] = [
   { ...harbourMaster.bug, seed: 752 },
   {
     // Found in a public library: it sorts 100, 10 and 9 as strings.

@@ -3,9 +3,9 @@ import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { termAt } from '../../../../src/systems/raft/log.ts';
 import { majorityOf } from '../../../../src/systems/ordering/quorum/quorum.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
-import type { PlantedBug } from './planted.ts';
+import type { PlantedBug } from './types.ts';
 
-export const members: readonly PlantedBug[] = [
+export const membershipBugs: readonly PlantedBug[] = [
   { ...dryDock.bug, seed: 21 },
   {
     name: 'changes the members before it has committed anything in its term (the bug of 2015)',

@@ -2,9 +2,9 @@ import { pilotBoat, snapshotArrives } from '../../../../src/systems/raft/hunts/p
 import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { discardUpTo, lastIndex } from '../../../../src/systems/raft/log.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
-import type { PlantedBug } from './planted.ts';
+import type { PlantedBug } from './types.ts';
 
-export const snapshots: readonly PlantedBug[] = [
+export const snapshotBugs: readonly PlantedBug[] = [
   {
     name: 'deletes its whole log for every snapshot, including the entries after it',
     scenario: 'kept-tail',

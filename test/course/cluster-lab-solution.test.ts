@@ -11,7 +11,7 @@ import { createSolutionEngine } from '../../src/features/cluster-lab/solution-en
 import { openRunner } from '../../src/features/cli/program-runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
 
-/** The cluster lab runs a learner’s node in the page’s own worker. */
+/** The cluster lab runs a learner's Raft node in the same sandbox as an exercise. */
 let run: RunProgram;
 beforeAll(async () => {
   run = await openRunner();
@@ -22,31 +22,31 @@ const scenario = parseScenario(
   systemFor({ system: 'raft', nodes: [] }),
 );
 
-const runAnswer = (answer: string, until = 1_000, of: Scenario = scenario, parts: SolutionSources = {}) =>
+const runSolution = (solution: string, until = 1_000, of: Scenario = scenario, parts: SolutionSources = {}) =>
   new Promise<EngineRun | EngineFailure>((resolve) => {
     const turns = { now: () => 0, schedule: () => () => {} };
-    const open = async () => ({ ...parts, [raftNodeExercise]: answer });
+    const open = async () => ({ ...parts, [raftNodeExercise]: solution });
     createSolutionEngine(open, run, resolve, turns).runUntil(of, until);
   });
 
-const theCourses = `
+const referenceNode = `
 import { isRead, keyValues, raftServer } from '#course/raft';
 export const raftNode = raftServer(keyValues, { isRead });
 `;
 
-describe('the learner’s node on the stage', () => {
+describe('the learner’s node in the cluster lab', () => {
   it('gives exactly the same run as the course’s node if it behaves in the same way', async () => {
-    const own = (await runAnswer(theCourses)) as EngineRun;
-    const { until } = own.recording;
+    const result = (await runSolution(referenceNode)) as EngineRun;
+    const { until } = result.recording;
     const watched = watchScenario(systemFor(scenario), scenario);
     watched.goOn(until);
-    expect(own.recording).toEqual(watched.recording());
-    expect(violationsIn(own.judged)).toEqual([]);
-    expect(own.recording.trace.clients).toEqual(['c1']);
+    expect(result.recording).toEqual(watched.recording());
+    expect(violationsIn(result.judged)).toEqual([]);
+    expect(result.recording.trace.clients).toEqual(['c1']);
   });
 
   it('has the interface that the exercise asks for', async () => {
-    const { recording, judged } = (await runAnswer(
+    const { recording, judged } = (await runSolution(
       readReferenceSolution(raftNodeExercise, root),
     )) as EngineRun;
     expect(violationsIn(judged)).toEqual([]);
@@ -54,12 +54,12 @@ describe('the learner’s node on the stage', () => {
   });
 
   it('that votes for every candidate breaks an invariant', async () => {
-    const generous = theCourses.replace(
+    const generous = referenceNode.replace(
       '{ isRead }',
       '{ isRead, preVote: false, rules: { grantVote: () => true } }',
     );
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runAnswer(generous, 1_000, split)) as EngineRun;
+    const { judged } = (await runSolution(generous, 1_000, split)) as EngineRun;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
   });
 
@@ -68,18 +68,18 @@ describe('the learner’s node on the stage', () => {
     ['export const raftNode = () => 1;', 'This file doesn’t export a raftNode with init and step.'],
     ['export const raftNode = {', 'Unexpected token'],
     ['throw new Error("not yet");', 'not yet (raft-node.ts, line 1)'],
-  ])('is refused if the file says “%s”', async (answer, sentence) => {
-    expect(await runAnswer(answer)).toMatchObject({ sentence: expect.stringContaining(sentence) });
+  ])('is rejected if the file contains “%s”', async (solution, sentence) => {
+    expect(await runSolution(solution)).toMatchObject({ sentence: expect.stringContaining(sentence) });
   });
 
-  it('uses the learner’s answers to other exercises', async () => {
+  it('uses the learner’s solutions to other exercises', async () => {
     const withPart = `import { generous } from '#exercise/raft/grant-vote';
-${theCourses.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote: generous } }')}`;
+${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote: generous } }')}`;
     const part = 'export const generous = () => true;';
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runAnswer(withPart, 1_000, split, { 'raft/grant-vote': part })) as EngineRun;
+    const { judged } = (await runSolution(withPart, 1_000, split, { 'raft/grant-vote': part })) as EngineRun;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
-    expect(await runAnswer(withPart)).toMatchObject({
+    expect(await runSolution(withPart)).toMatchObject({
       sentence: expect.stringContaining("imports './grant-vote.ts', which does not exist"),
     });
     const stored: SolutionSources = {
@@ -94,12 +94,12 @@ ${theCourses.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote
     expect(collectSolutions(raftNodeExercise, () => undefined)).toBeUndefined();
   });
 
-  it('that breaks a rule of the world is shown until then', async () => {
+  it('that violates a simulator rule is shown up to the violation', async () => {
     const broken = `export const raftNode = {
       init: () => ({ role: 'follower', currentTerm: 0, votedFor: null, log: [], commitIndex: 0, lastApplied: 0 }),
       step: (state) => ({ state, effects: [{ kind: 'shout' }] }),
     };`;
-    const { recording, judged } = (await runAnswer(broken)) as EngineRun;
+    const { recording, judged } = (await runSolution(broken)) as EngineRun;
     expect(recording.halted).toBe(true);
     expect(violationsIn(judged)[0]).toMatchObject({
       invariant: 'Simulator rules',
@@ -108,11 +108,11 @@ ${theCourses.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote
   });
 
   it('with an endless loop is stopped', async () => {
-    const endless = theCourses.replace(
+    const endless = referenceNode.replace(
       'raftServer(keyValues, { isRead })',
       '{ init() { for (;;); }, step() {} }',
     );
-    const { sentence } = (await runAnswer(endless)) as EngineFailure;
+    const { sentence } = (await runSolution(endless)) as EngineFailure;
     expect(sentence).toMatch(/loop/);
   });
 });

@@ -5,21 +5,24 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { SuspectLine } from '../../src/features/exercise/load-exercise.ts';
 
-/** The text of the servers of Raft, file by file. */
+/** The source text of the Raft server, by file name. */
 const sources = new Map(
   filesUnder(`${root}/src/systems/raft`, '.ts')
     .filter((file) => !/[/]|\.test\.ts$/.test(file))
     .map((file) => [file, readText(`${root}/src/systems/raft/${file}`)]),
 );
 
-/** How often a line occurs in the code of the servers. */
-export const timesInServers = (code: string): number =>
+/** Counts the occurrences of `code` in the Raft server's source. */
+export const countInRaftSource = (code: string): number =>
   [...sources.values()].reduce((sum, text) => sum + text.split(code).length - 1, 0);
 
-/** The hunts, on servers that make these decisions instead of the correct ones. */
-export async function huntsWith(decisions: readonly SuspectLine[]): Promise<typeof Hunts> {
-  const change = (text: string) =>
-    decisions.reduce((changed, { correct = '', code }) => changed.replace(correct, () => code), text);
+/**
+ * Bundles and imports the hunts with each suspect line patched into the Raft server in place of the correct
+ * line.
+ */
+export async function importPatchedHunts(suspects: readonly SuspectLine[]): Promise<typeof Hunts> {
+  const patch = (text: string) =>
+    suspects.reduce((changed, { correct = '', code }) => changed.replace(correct, () => code), text);
   const { outputFiles } = await build({
     entryPoints: [`${root}/src/systems/raft/hunts/index.ts`],
     bundle: true,
@@ -31,7 +34,7 @@ export async function huntsWith(decisions: readonly SuspectLine[]): Promise<type
         name: 'decisions',
         setup: ({ onLoad }) =>
           onLoad({ filter: /[\\/]systems[\\/]raft[\\/][\w-]+\.ts$/ }, ({ path }) => ({
-            contents: change(readText(path)),
+            contents: patch(readText(path)),
             loader: 'ts',
           })),
       },

@@ -12,7 +12,7 @@ import {
 import { readBuggySolutions, type BuggySolution } from '../../../src/grading/cli/solution-patches.ts';
 import { maxEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 
-/** Clusters with these mistakes keep all invariants under the tested seeds: another test catches each. */
+/** These bugs violate no invariant under the tested seeds. Other tests of the exercise catch them. */
 const harmless = [
   'believes-a-heartbeat-beyond-what-it-shows',
   'believes-the-leader-beyond-the-message',
@@ -32,15 +32,19 @@ const harmless = [
   'writes-only-when-it-says-something',
   'writes-the-last-100-entries',
 ];
-const mistakes = readBuggySolutions('raft/raft-node', root).filter(({ name }) => !harmless.includes(name));
+const bugs = readBuggySolutions('raft/raft-node', root).filter(({ name }) => !harmless.includes(name));
 
-interface Told {
+interface FailureReport {
   readonly story: string;
-  /** The number of steps between each two moments at which the suite yields. */
+  /** The number of steps between consecutive yields of the suite. */
   readonly pieces: readonly number[];
 }
 
-function tell(server: AnyServer, { drive, ...trial }: ClusterTestCase, seed: number): Told | null {
+function runCase(
+  server: AnyServer,
+  { drive, ...testCase }: ClusterTestCase,
+  seed: number,
+): FailureReport | null {
   const pieces: number[] = [];
   const counted: AnyServer = {
     ...server,
@@ -49,7 +53,7 @@ function tell(server: AnyServer, { drive, ...trial }: ClusterTestCase, seed: num
       return server.step(state, input);
     },
   };
-  const run = checkClusterInSteps(counted, { ...trial, seed, again: 'Again.' }, (it) =>
+  const run = checkClusterInSteps(counted, { ...testCase, seed, again: 'Again.' }, (it) =>
     drive(it, clusterTestRandom(seed)),
   );
   try {
@@ -61,24 +65,24 @@ function tell(server: AnyServer, { drive, ...trial }: ClusterTestCase, seed: num
   }
 }
 
-function firstStory(server: AnyServer): { told: Told; again: () => Told | null } {
+function firstFailure(server: AnyServer): { told: FailureReport; again: () => FailureReport | null } {
   for (let seed = 1; seed <= 20; seed++)
-    for (const trial of clusterTestCases) {
-      const told = tell(server, trial, seed);
-      if (told) return { told, again: () => tell(server, trial, seed) };
+    for (const testCase of clusterTestCases) {
+      const told = runCase(server, testCase, seed);
+      if (told) return { told, again: () => runCase(server, testCase, seed) };
     }
-  throw new Error('Nothing went wrong.');
+  throw new Error('No test case failed with seeds 1 to 20.');
 }
 
 /**
- * The grader stops a thread that shows no sign of progress for 3 seconds, and the machine may be slow. So the suite
+ * The grader stops a worker that makes no progress for 3 seconds, and the machine may be slow. So the suite
  * yields after each run, and no run has more events than this.
  */
-const mostWithoutPause = maxEvents;
-/** With a correct answer, the suite makes three times as many steps. */
-const mostInAll = 40_000;
+const maxStepsWithoutYield = maxEvents;
+/** A correct solution takes about three times as many steps. */
+const maxTotalSteps = 40_000;
 
-/** Inside the repository, so that its imports are found. */
+/** Writes the solution inside the repository, so that its imports resolve, and imports it. */
 async function load({ name, text }: BuggySolution) {
   const folder = `${root}/.lockstep/mistakes`;
   mkdirSync(folder, { recursive: true });
@@ -88,20 +92,20 @@ async function load({ name, text }: BuggySolution) {
   };
 }
 
-describe('the story of a node that', () => {
-  it.each(mistakes)('$name is found in short pieces of work', async (mistake) => {
-    const { raftNode } = await load(mistake);
-    const { told } = firstStory(raftNode);
+describe('the failure report for the bug', () => {
+  it.each(bugs)('$name is produced within the step limits', async (bug) => {
+    const { raftNode } = await load(bug);
+    const { told } = firstFailure(raftNode);
     expect(told.story).toMatch(
       /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even if)[\s\S]+\n)?Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
     );
-    expect(Math.max(...told.pieces)).toBeLessThan(mostWithoutPause);
-    expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(mostInAll);
+    expect(Math.max(...told.pieces)).toBeLessThan(maxStepsWithoutYield);
+    expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);
   });
 
-  it.each(mistakes.slice(0, 3))('$name is the same each time', async (mistake) => {
-    const { raftNode } = await load(mistake);
-    const { told, again } = firstStory(raftNode);
+  it.each(bugs.slice(0, 3))('$name is deterministic', async (bug) => {
+    const { raftNode } = await load(bug);
+    const { told, again } = firstFailure(raftNode);
     expect(again()).toEqual(told);
   });
 });

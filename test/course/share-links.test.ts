@@ -6,10 +6,10 @@ import { readExamples } from './examples.ts';
 import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
 
 /**
- * A link to a live example contains its code, including seed and script, so everyone who opens it sees the same run.
- * This does not depend on the example, so a few are enough.
+ * A share link contains the example's code, including its seed and script, so everyone who opens it sees the
+ * same run. The mechanism is the same for every example, so five are enough.
  */
-const drawing = readExamples()
+const examplesWithTraces = readExamples()
   .filter(({ files, entry }) => /console\.log\((world\.)?trace/.test(files[entry]!))
   .slice(0, 5);
 
@@ -21,7 +21,7 @@ beforeAll(async () => {
 const tracesIn = (messages: readonly WorkerMessage[]) =>
   messages.flatMap((message) => (message.say === 'trace' ? [hashTrace(message.trace)] : []));
 
-describe.each(drawing)('a link to “$title”', ({ title, files, entry }) => {
+describe.each(examplesWithTraces)('a link to “$title”', ({ title, files, entry }) => {
   it('with another seed and one more line of script gives the same run, event by event', async () => {
     const code = files[entry]!.replace(/seed( =)? \d+/, 'seed$1 4711').replace(
       /(latency [^\n`]*)/,
@@ -31,9 +31,9 @@ describe.each(drawing)('a link to “$title”', ({ title, files, entry }) => {
     const edited = { ...files, [entry]: code };
     const shared = await readShareHash(await shareHash({ example: title, files: edited }));
     const opened = applySharedCode(new Map([[title, files]]), shared);
-    const mine = tracesIn(await workers.run(edited, entry));
-    expect(mine).toHaveLength(1);
-    expect(tracesIn(await workers.run(opened, entry))).toEqual(mine);
-    expect(tracesIn(await workers.run(files, entry))).not.toEqual(mine);
+    const editedTraces = tracesIn(await workers.run(edited, entry));
+    expect(editedTraces).toHaveLength(1);
+    expect(tracesIn(await workers.run(opened, entry))).toEqual(editedTraces);
+    expect(tracesIn(await workers.run(files, entry))).not.toEqual(editedTraces);
   });
 });

@@ -1,23 +1,23 @@
 /**
- * Mistakes that learners make with the simulated world. Each must be reported in a sentence that names the line or
- * the node. Run in the page's worker and in the page.
+ * A program that misuses the simulator as a learner might. `says` matches the error message, which must name
+ * the line or the node.
  */
-export interface BadWorld {
+export interface SimulatorMisuse {
   readonly name: string;
   readonly code: string;
   readonly says: RegExp;
-  /** The line of the program that the page names. */
+  /** The line that the error must point to. */
   readonly line?: number;
 }
 
-/** A world with one node, whose step is on line 2. */
-const world = (step: string) =>
+/** A program that simulates one node, whose `step` is on line 2. */
+const programWithStep = (step: string) =>
   `import { createWorld, note, send, setTimer } from '#course/sim';
 const step = ${step};
 const n1 = { init: () => ({ log: [] as string[] }), step: step as never };
 createWorld({ seed: 1, nodes: { n1 } }).run();`;
 
-export const badWorlds: readonly BadWorld[] = [
+export const simulatorMisuses: readonly SimulatorMisuse[] = [
   {
     name: 'a scenario with an unknown command',
     code: `import { parseScenario } from '#course/sim';
@@ -28,7 +28,7 @@ crsh n1\`);`,
     line: 2,
   },
   {
-    name: 'a scenario that crashes a node that is not there',
+    name: 'a scenario that crashes an unknown node',
     code: `import { parseScenario, runScenario } from '#course/sim';
 const program = () => ({ init: () => 0, step: (state: number) => ({ state, effects: [] }) });
 runScenario({ nodes: ['n1', 'n2'], program }, parseScenario('crash n3'));`,
@@ -37,43 +37,43 @@ runScenario({ nodes: ['n1', 'n2'], program }, parseScenario('crash n3'));`,
   },
   {
     name: 'a node that throws',
-    code: world(`() => { throw new Error('no'); }`),
+    code: programWithStep(`() => { throw new Error('no'); }`),
     says: /n1 threw while handling its start event: Error: no/,
     line: 2,
   },
   {
     name: 'a node that changes its state in place',
-    code: world(`(state: { log: string[] }) => (state.log.push('x'), { state, effects: [] })`),
+    code: programWithStep(`(state: { log: string[] }) => (state.log.push('x'), { state, effects: [] })`),
     says: /n1 mutated its input while handling its start event/,
     line: 2,
   },
   {
     name: 'a node that returns no effects',
-    code: world('(state: object) => ({ state })'),
+    code: programWithStep('(state: object) => ({ state })'),
     says: /n1 returned no list of effects while handling its start event/,
     line: 4,
   },
   {
     name: 'a node that returns an unknown effect',
-    code: world(`(state: object) => ({ state, effects: [{ kind: 'sned', to: 'n1' }] })`),
+    code: programWithStep(`(state: object) => ({ state, effects: [{ kind: 'sned', to: 'n1' }] })`),
     says: /n1 returned an effect of unknown kind sned.*Did you mean send\?/,
     line: 4,
   },
   {
-    name: 'a node that sends to nobody',
-    code: world(`(state: object) => ({ state, effects: [send('n9', 'hello')] })`),
+    name: 'a node that sends to an unknown node',
+    code: programWithStep(`(state: object) => ({ state, effects: [send('n9', 'hello')] })`),
     says: /n1 sent a message to n9, which doesn’t exist\. The nodes are n1\./,
     line: 4,
   },
   {
     name: 'a run that never settles',
-    code: world(`(state: object) => ({ state, effects: [setTimer('again', 10)] })`),
+    code: programWithStep(`(state: object) => ({ state, effects: [setTimer('again', 10)] })`),
     says: /The run is still going after \d+ events.*give it an end time/,
     line: 4,
   },
   {
     name: 'a step that never ends',
-    code: world(`(state: object) => { while (true) note('on and on'); }`),
+    code: programWithStep(`(state: object) => { while (true) note('on and on'); }`),
     says: /n1 threw while handling its start event: .*loop on line 2 ran for more than 1 second/,
     line: 2,
   },
@@ -117,7 +117,7 @@ upcast({}, { event, metadata: { id: 'e1', schema: 3 } });`,
     line: 3,
   },
   {
-    name: 'a replay whose rules have been thrown away',
+    name: 'a replay whose rules have been deleted',
     code: `import { emptyJournal, record, replay } from '#course/events';
 const rules = { initialState: () => 0, execute: () => ({ kind: 'done' as const, state: 0, effects: [] }) };
 replay([rules], record(emptyJournal, 'pay', 2));`,
@@ -125,7 +125,7 @@ replay([rules], record(emptyJournal, 'pay', 2));`,
     line: 3,
   },
   {
-    name: 'a shop that is asked for something it does not know',
+    name: 'a shop that receives an unknown command',
     code: `import { parseScenario, runScenario } from '#course/sim';
 import { shops } from '#course/shop';
 const system = shops.cqrs.system();

@@ -7,33 +7,42 @@ import { editorPath, isScenario } from '../../src/grading/verdict/solution-paths
 import type { LanguageClient } from '../../src/grading/typecheck/language-client.ts';
 import { createChecker } from '../../src/grading/typecheck/checker.ts';
 import { readTypeLibrary } from '../../src/grading/cli/type-library.ts';
-import { handleRequest, type LanguageRequestKind, type LanguageRequestParams } from '../../src/grading/typecheck/protocol.ts';
+import {
+  handleRequest,
+  type LanguageRequestKind,
+  type LanguageRequestParams,
+} from '../../src/grading/typecheck/protocol.ts';
 import type { SourceFiles } from '../../src/grading/sandbox/runner-types.ts';
 import { exportedNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { badInputs } from './bad-input.ts';
+import { badSubmissions } from './bad-submissions.ts';
 import { readExamples } from './examples.ts';
-import { openLanguageHost } from './language-host.ts';
+import { openLanguageHost } from './typecheck-worker-host.ts';
 import { cachedTest } from './cached.ts';
 
-/** The page's worker has a reduced TypeScript, Node the complete one. Their answers must be the same. */
+/**
+ * The browser's worker uses a trimmed TypeScript, and Node the complete one. They must give the same results.
+ */
 let worker: LanguageClient;
 const complete = createChecker(await readTypeLibrary());
 beforeAll(async () => {
   worker = await openLanguageHost();
 });
 
-const same = async <K extends LanguageRequestKind>(ask: K, question: LanguageRequestParams[K]) =>
+const expectSameResponse = async <K extends LanguageRequestKind>(
+  ask: K,
+  question: LanguageRequestParams[K],
+) =>
   expect(
     await worker.request(ask, question),
     `${ask} ${JSON.stringify({ ...question, files: undefined })}`,
   ).toEqual(handleRequest(complete, { id: 0, ask, question } as Parameters<typeof handleRequest>[1]));
 
-/** Everything in the worker, apart from the packages. */
-const language = [
+/** The worker's sources, apart from npm packages. */
+const workerSources = [
   'src/grading/typecheck',
   'src/plugins/typecheck-worker.ts',
-  'test/course/language.test.ts',
+  'test/course/typecheck-worker.test.ts',
   ...Object.keys(packageJson.imports).filter((name) => name.startsWith('#course/')),
 ];
 
@@ -51,24 +60,26 @@ const suiteInExample =
   "import { expect, it } from 'vitest';\n" +
   'it("adds", () => { const n = 1; expect(n + "1").toBe(n.toFix()); });\n';
 
-it.each([...badInputs, { name: 'a suite in a live example', answer: suiteInExample }])(
+it.each([...badSubmissions, { name: 'a suite in a live example', answer: suiteInExample }])(
   'finds the same problems in $name',
-  ({ answer }) => same('diagnose', { files: { '/calculator.ts': answer } }),
+  ({ answer }) => expectSameResponse('diagnose', { files: { '/calculator.ts': answer } }),
 );
 
 describe.each(programs)('$name', ({ name, files, sources }) => {
-  it('has the same problems in the page and in Node', () => same('diagnose', { files }));
+  it('has the same problems in the page and in Node', () => expectSameResponse('diagnose', { files }));
 
   it('has the same types, definitions and completions at many positions', () =>
-    cachedTest(`language-of-${name}`, [...language, ...sources], async () => {
+    cachedTest(`language-of-${name}`, [...workerSources, ...sources], async () => {
       for (const [path, text] of Object.entries(files)) {
-        const words = [...text.matchAll(/(?<![\w$])[A-Za-z_$][\w$]*/g)].filter((_, nth) => nth % 300 === 0);
+        const words = [...text.matchAll(/(?<![\w$])[A-Za-z_$][\w$]*/g)].filter(
+          (_, index) => index % 300 === 0,
+        );
         for (const { index: offset } of words) {
-          await same('hover', { files, path, offset });
-          await same('definition', { files, path, offset });
+          await expectSameResponse('hover', { files, path, offset });
+          await expectSameResponse('definition', { files, path, offset });
         }
         for (const { index } of [...text.matchAll(/\.(?=\w)/g)].slice(0, 1))
-          await same('complete', { files, path, offset: index + 1 });
+          await expectSameResponse('complete', { files, path, offset: index + 1 });
       }
     }));
 });
@@ -87,20 +98,20 @@ it.each([
   ['a tag in a comment', '/** @par', 'param'],
 ])('completes and describes %s the same in the page and in Node', async (_name, code, label) => {
   const place = { files: { '/a.ts': code }, path: '/a.ts', offset: code.length };
-  await same('complete', place);
-  await same('describe', { ...place, label });
+  await expectSameResponse('complete', place);
+  await expectSameResponse('describe', { ...place, label });
 });
 
-describe('TypeScript cut down', () => {
+describe('trimming TypeScript', () => {
   const source = readFileSync(createRequire(import.meta.url).resolve('typescript'), 'utf8');
 
-  it('is refused if its structure is unknown', () => {
-    const refusal = /the structure that src\/plugins\/trim-typescript\.ts expects/;
-    expect(() => trimTypeScript('var typescript = {};', ['version'])).toThrow(refusal);
-    expect(() => trimTypeScript(source, ['neverHeardOf'])).toThrow(refusal);
+  it('fails if its structure is unknown', () => {
+    const expectedError = /the structure that src\/plugins\/trim-typescript\.ts expects/;
+    expect(() => trimTypeScript('var typescript = {};', ['version'])).toThrow(expectedError);
+    expect(() => trimTypeScript(source, ['neverHeardOf'])).toThrow(expectedError);
   });
 
-  it('has the same exports as the complete one', () => {
+  it('finds the exports of the complete compiler', () => {
     const names = exportedNames(source);
     expect(names.size).toBeGreaterThan(2_000);
     expect(names).toContain('createLanguageService');

@@ -9,16 +9,18 @@ import { openRunner } from '../../src/features/cli/program-runner.ts';
 
 const run = await openRunner();
 
-/** The program that the page of the learner’s own run gives to a worker. */
-const storm = (answers: SolutionSources | undefined) =>
-  new Promise<StormRecord | string>((tell) => startBankStorm(answers, 17, run, tell));
+/**
+ * Runs a storm in the sandbox, as the bank's report page does. Resolves to the record or an error message.
+ */
+const storm = (solutions: SolutionSources | undefined) =>
+  new Promise<StormRecord | string>((resolve) => startBankStorm(solutions, 17, run, resolve));
 
 const solved: SolutionSources = Object.fromEntries(
   [bankExercise, ...dependenciesOf(bankExercise, root)].map((id) => [id, readReferenceSolution(id, root)]),
 );
 
-/** Solved on 22 December 2026. What a learner has solved stays solved, so these files never change. */
-const solvedLongAgo: SolutionSources = {
+/** Solutions from December 22, 2026. A solved exercise must stay solved, so these files never change. */
+const earlierSolutions: SolutionSources = {
   ...solved,
   ...Object.fromEntries(
     Object.keys(solved)
@@ -29,10 +31,10 @@ const solvedLongAgo: SolutionSources = {
 
 it.each([
   ['the learner’s whole bank', solved],
-  ['a bank that was solved long ago', solvedLongAgo],
+  ['solutions from an earlier version', earlierSolutions],
   ['the course’s bank', undefined],
-])('records a storm over %s', async (_, answers) => {
-  const record = await storm(answers);
+])('records a storm over %s', async (_, solutions) => {
+  const record = await storm(solutions);
   expect(record).toMatchObject({ broken: null, report: { seed: 17, members: ['n1', 'n2', 'n3'] } });
   expect((record as StormRecord).accounts.map(({ account }) => account)).toEqual([
     'Ana',

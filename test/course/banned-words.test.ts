@@ -3,8 +3,8 @@ import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
-/** Words that STYLE.md replaces and that have no other use in a lesson, with what to write instead. */
-const replaced: readonly (readonly [words: string, instead: string])[] = [
+/** Words that the style guide bans from lessons, and what to write instead. */
+const bannedWords: readonly (readonly [words: string, instead: string])[] = [
   ['simply|just|obviously|trivially|basically|of course', 'Leave it out'],
   ['hourglass(es)?|patience', 'Write “election timer”, “timeout” or “deadline”'],
   ['missing line', 'Write “the fix”'],
@@ -15,7 +15,7 @@ const replaced: readonly (readonly [words: string, instead: string])[] = [
   ['for ever', 'Write “forever”'],
 ];
 
-/** The text without front matter, code and sources, with every line in its place. */
+/** Blanks out front matter, code and sources, preserving line numbers. */
 const proseOf = (page: string): string =>
   page.replace(/^---[\s\S]*?\n---|```[\s\S]*?```|`[^`\n]*`|\bid="[^"]*"|<Sources>[\s\S]*/g, (skipped) =>
     skipped.replace(/[^\n]/g, ' '),
@@ -23,7 +23,7 @@ const proseOf = (page: string): string =>
 
 function findings(file: string, page: string): string[] {
   const prose = proseOf(page);
-  return replaced.flatMap(([words, instead]) =>
+  return bannedWords.flatMap(([words, instead]) =>
     [...prose.matchAll(new RegExp(`(?<![\\w-])(?:${words.replaceAll(' ', '\\s+')})(?![\\w-])`, 'gi'))].map(
       ({ 0: found, index }) =>
         `${file}:${prose.slice(0, index).split('\n').length} says “${found}”. ${instead}.`,

@@ -7,19 +7,21 @@ import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 const exercise = 'raft/raft-node';
 const { text } = readBuggySolutions(exercise, root).find(({ name }) => name === 'reads-without-the-log')!;
 
-it('a named seed is the only one, and fails as it did among others', async () => {
-  const [among] = await gradeSubmissions([{ exercise, text }]);
-  const [alone] = await gradeSubmissions([{ exercise, text, seed: 7 }]);
-  const storyIn = (graded: typeof alone) =>
+it('--seed runs only that seed, and reports it', async () => {
+  const [allSeeds] = await gradeSubmissions([{ exercise, text }]);
+  const [oneSeed] = await gradeSubmissions([{ exercise, text, seed: 7 }]);
+  const failureMessageOf = (graded: typeof oneSeed) =>
     graded!.verdict.tests.find(({ state }) => state === 'failed')!.failure!.message;
-  expect(storyIn(among)).toMatch(/^With seed 1: /);
-  expect(storyIn(alone)).toMatch(
+  expect(failureMessageOf(allSeeds)).toMatch(/^With seed 1: /);
+  expect(failureMessageOf(oneSeed)).toMatch(
     /^With seed 7: .+\n[\s\S]*--seed 7\nOpen in the cluster lab: \/lab\/#lab=[^\s…]+$/,
   );
 });
 
-it('the link to a failed run is whole, however long its story is', async () => {
-  const long = readBuggySolutions(exercise, root).find(({ name }) => name === 'commits-older-terms-by-counting')!;
+it('the link to a failed run is not truncated, even in a long report', async () => {
+  const long = readBuggySolutions(exercise, root).find(
+    ({ name }) => name === 'commits-older-terms-by-counting',
+  )!;
   const [graded] = await gradeSubmissions([{ exercise, text: long.text }]);
   const { message } = graded!.verdict.tests.find(({ state }) => state === 'failed')!.failure!;
   expect(message.length).toBeGreaterThan(2_000);

@@ -1,10 +1,10 @@
 import type { FailureKind, ExerciseOutcome, TestState } from '../../src/grading/verdict/verdict.ts';
 
 /**
- * Answers that a grader must survive and explain, both in the page and on the command line. Each is the correct
- * answer of the fixture with one line replaced.
+ * The correct solution to the calculator fixture. Each entry of `badSubmissions` changes it in one place, to
+ * produce code that the grader must survive and explain, both in the browser and on the command line.
  */
-export const rightAnswer = `import { unfinished } from '#course/unfinished';
+export const correctSolution = `import { unfinished } from '#course/unfinished';
 
 export interface Parsed {
   value: number;
@@ -23,26 +23,26 @@ export function later<T>(value: T): Promise<T> {
 }
 `;
 
-export interface BadInput {
+export interface BadSubmission {
   readonly name: string;
   readonly answer: string;
   readonly outcome: ExerciseOutcome;
-  /** The first failure of a test or, if no test could run, of the file. */
+  /** The kind of the first test failure or, if no test could run, of the file's failure. */
   readonly kind?: FailureKind;
   readonly says?: RegExp;
   readonly line?: number;
-  /** The type error that TypeScript finds, whatever the tests say. */
+  /** The expected type error, which is independent of the test results. */
   readonly typeError?: { readonly line: number; readonly says: RegExp };
-  /** State → number of tests in it. */
+  /** The expected number of tests in each state. */
   readonly tests?: Partial<Record<TestState, number>>;
 }
 
 const addBody = 'a + b;';
-const withAdd = (body: string) => rightAnswer.replace(addBody, body);
-const withLater = (body: string) => rightAnswer.replace(/return new Promise.*;/, body);
+const withAdd = (body: string) => correctSolution.replace(addBody, body);
+const withLater = (body: string) => correctSolution.replace(/return new Promise.*;/, body);
 
-export const badInputs: readonly BadInput[] = [
-  { name: 'the right answer', answer: rightAnswer, outcome: 'solved', tests: { passed: 6 } },
+export const badSubmissions: readonly BadSubmission[] = [
+  { name: 'the correct solution', answer: correctSolution, outcome: 'solved', tests: { passed: 6 } },
   {
     name: 'a wrong value',
     answer: withAdd('a - b;'),
@@ -83,7 +83,7 @@ export const badInputs: readonly BadInput[] = [
   },
   {
     name: 'an endless loop at the top level',
-    answer: `${rightAnswer}while (true) {}\n`,
+    answer: `${correctSolution}while (true) {}\n`,
     outcome: 'failed',
     kind: 'timed-out',
     says: /loop on line 18/,
@@ -109,7 +109,7 @@ export const badInputs: readonly BadInput[] = [
     tests: { passed: 4, failed: 2 },
   },
   {
-    name: 'ten million honest iterations',
+    name: 'a finite loop of ten million iterations',
     answer: withLater('let n = 0; for (let i = 0; i < 1e7; i++) n += 1; return Promise.resolve(value);'),
     outcome: 'solved',
     tests: { passed: 6 },
@@ -132,7 +132,7 @@ export const badInputs: readonly BadInput[] = [
     tests: { passed: 5, failed: 1 },
   },
   {
-    name: 'a thrown value that is no error',
+    name: 'a thrown value that is not an Error',
     answer: withLater("throw 'a string';"),
     outcome: 'failed',
     kind: 'threw',
@@ -150,14 +150,14 @@ export const badInputs: readonly BadInput[] = [
   },
   {
     name: 'a thrown object without a prototype, at the top level',
-    answer: `${rightAnswer}throw Object.create(null);\n`,
+    answer: `${correctSolution}throw Object.create(null);\n`,
     outcome: 'failed',
     kind: 'threw',
     says: /^The code threw \[Object: null prototype\] \{\}/,
     line: 18,
   },
   {
-    name: 'a thrown proxy that throws when somebody looks',
+    name: 'a thrown proxy that throws when it is inspected',
     answer: withLater("throw new Proxy({}, { getPrototypeOf() { throw new Error('no'); } });"),
     outcome: 'failed',
     kind: 'threw',
@@ -166,7 +166,7 @@ export const badInputs: readonly BadInput[] = [
     tests: { passed: 5, failed: 1 },
   },
   {
-    name: 'an error whose message is no text, with a cause that is no error',
+    name: 'an error whose message is not a string, with a cause that is not an Error',
     answer: withLater(
       "throw Object.assign(new Error('', { cause: { status: 409 } }), { message: { code: 7 } });",
     ),
@@ -186,14 +186,14 @@ export const badInputs: readonly BadInput[] = [
   },
   {
     name: 'the same at the top level',
-    answer: `${rightAnswer}Promise.reject({ status: 409 });\n`,
+    answer: `${correctSolution}Promise.reject({ status: 409 });\n`,
     outcome: 'failed',
     kind: 'threw',
     says: /^Unhandled promise rejection with \{ status: 409 \}/,
   },
   {
     name: 'an error thrown by a timer',
-    answer: `${rightAnswer}setTimeout(() => { throw new Error('too late'); });\n`,
+    answer: `${correctSolution}setTimeout(() => { throw new Error('too late'); });\n`,
     outcome: 'failed',
     kind: 'threw',
     says: /^too late$/,
@@ -201,7 +201,7 @@ export const badInputs: readonly BadInput[] = [
   },
   {
     name: 'an error thrown deep inside',
-    answer: rightAnswer.replace('return { value', 'return (undefined as any).boom; return { value'),
+    answer: correctSolution.replace('return { value', 'return (undefined as any).boom; return { value'),
     outcome: 'failed',
     kind: 'threw',
     says: /reading 'boom'/,
@@ -210,7 +210,7 @@ export const badInputs: readonly BadInput[] = [
   },
   {
     name: 'a type error that no test notices',
-    answer: `${rightAnswer}export const spare: string = add(1, 2);\n`,
+    answer: `${correctSolution}export const spare: string = add(1, 2);\n`,
     outcome: 'failed',
     typeError: { line: 18, says: /^Type 'number' is not assignable to type 'string'\.$/ },
     tests: { passed: 6 },
@@ -236,7 +236,7 @@ export const badInputs: readonly BadInput[] = [
   },
   {
     name: 'three type errors, explained in several steps',
-    answer: `${rightAnswer.replace('value: Number(text), text', 'value: text, text')}const one: Parsed = { value: 1 };
+    answer: `${correctSolution.replace('value: Number(text), text', 'value: text, text')}const one: Parsed = { value: 1 };
 const two: Promise<string> = later(2);
 console.log(one, two);
 `,
@@ -249,8 +249,8 @@ console.log(one, two);
     tests: { passed: 4, failed: 2 },
   },
   {
-    name: 'a type error whose reason lies deep inside',
-    answer: `${rightAnswer}export const read: (text: string) => { value: { of: number } } = parse;\n`,
+    name: 'a type error with a deeply nested cause',
+    answer: `${correctSolution}export const read: (text: string) => { value: { of: number } } = parse;\n`,
     outcome: 'failed',
     typeError: {
       line: 18,
@@ -259,29 +259,29 @@ console.log(one, two);
     tests: { passed: 6 },
   },
   {
-    name: 'an index that may lead nowhere',
+    name: 'an index that may be out of bounds',
     answer: withAdd('[a + b][0];'),
     outcome: 'failed',
     typeError: { line: 8, says: /^Type 'number \| undefined' is not assignable to type 'number'\./ },
     tests: { passed: 6 },
   },
   {
-    name: 'syntax that only TypeScript refuses',
-    answer: `${rightAnswer}export const twice = (n?: number, m: number) => add(n ?? 0, m);\n`,
+    name: 'syntax that only TypeScript rejects',
+    answer: `${correctSolution}export const twice = (n?: number, m: number) => add(n ?? 0, m);\n`,
     outcome: 'failed',
     typeError: { line: 18, says: /^A required parameter cannot follow an optional parameter\.$/ },
     tests: { passed: 6 },
   },
   {
     name: 'a type imported as a value, and used as one',
-    answer: `import { Random } from '#course/sim';\n${rightAnswer}export const random = Random;\n`,
+    answer: `import { Random } from '#course/sim';\n${correctSolution}export const random = Random;\n`,
     outcome: 'failed',
     typeError: { line: 1, says: /^'Random' is a type and must be imported using a type-only import/ },
     tests: { passed: 6 },
   },
   {
     name: 'a wrong argument for a function of the course',
-    answer: `import { seededRandom } from '#course/sim';\n${rightAnswer}export const roll = () => seededRandom('1').next();\n`,
+    answer: `import { seededRandom } from '#course/sim';\n${correctSolution}export const roll = () => seededRandom('1').next();\n`,
     outcome: 'failed',
     typeError: {
       line: 19,
@@ -299,7 +299,7 @@ console.log(one, two);
   },
   {
     name: 'a name declared twice',
-    answer: `${rightAnswer}let add = 3;\n`,
+    answer: `${correctSolution}let add = 3;\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /'add' has already been declared/,
@@ -307,14 +307,14 @@ console.log(one, two);
   },
   {
     name: 'a syntax error inside an arrow function',
-    answer: rightAnswer.replace('=> a + b;', '=> {\n  const sum = ;\n  return sum;\n};'),
+    answer: correctSolution.replace('=> a + b;', '=> {\n  const sum = ;\n  return sum;\n};'),
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /^Unexpected token ;$/,
     line: 9,
   },
   {
-    name: 'a character that cannot be seen',
+    name: 'an invisible character',
     answer: withAdd('a +\u200b b;'),
     outcome: 'failed',
     kind: 'does-not-compile',
@@ -322,15 +322,15 @@ console.log(one, two);
     line: 8,
   },
   {
-    name: 'an expression that is too much for the parser',
-    answer: `${rightAnswer}const deep = ${'['.repeat(10_000)}${']'.repeat(10_000)};\n`,
+    name: 'an expression that is nested too deeply for the parser',
+    answer: `${correctSolution}const deep = ${'['.repeat(10_000)}${']'.repeat(10_000)};\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /too many parts\. Split it into several steps\.$/,
   },
   {
     name: 'a namespace that holds a value',
-    answer: `${rightAnswer}namespace Sums { export const zero = 0; }\n`,
+    answer: `${correctSolution}namespace Sums { export const zero = 0; }\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /^This course does not support namespaces that contain values\./,
@@ -338,14 +338,14 @@ console.log(one, two);
   },
   {
     name: 'a decorator',
-    answer: `${rightAnswer}class Sum {\n  @log add() {}\n}\n`,
+    answer: `${correctSolution}class Sum {\n  @log add() {}\n}\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /^This course does not support decorators/,
     line: 19,
   },
   {
-    name: 'a first line for the shell',
+    name: 'a shebang line',
     answer: `#!/usr/bin/env tsx\n${withAdd('a - b;')}`,
     outcome: 'failed',
     kind: 'wrong',
@@ -353,8 +353,8 @@ console.log(one, two);
     tests: { passed: 4, failed: 2 },
   },
   {
-    name: 'exports by a pattern, under other names, and of names that modules once had',
-    answer: `${rightAnswer
+    name: 'destructured and renamed exports, and variables named exports and require',
+    answer: `${correctSolution
       .replace(
         'export const add = (a: number, b: number): number => a + b;',
         'const exports = { add: (a: number, b: number): number => a + b };\nexport const { add } = exports;',
@@ -369,20 +369,20 @@ console.log(one, two);
   },
   {
     name: 'no semicolons',
-    answer: `import { seededRandom } from '#course/sim'\n${rightAnswer.replace(/;$/gm, '')}const five = 5\nseededRandom(five)\n`,
+    answer: `import { seededRandom } from '#course/sim'\n${correctSolution.replace(/;$/gm, '')}const five = 5\nseededRandom(five)\n`,
     outcome: 'solved',
     tests: { passed: 6 },
   },
   {
     name: 'a missing export',
-    answer: rightAnswer.replace('export const add', 'const add'),
+    answer: correctSolution.replace('export const add', 'const add'),
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /does not export `add`.* the exercise has changed: Reset gives you the new starter code/,
   },
   {
     name: 'an export of the wrong kind',
-    answer: rightAnswer.replace(/export const add.*/, 'export const add = 42;'),
+    answer: correctSolution.replace(/export const add.*/, 'export const add = 42;'),
     outcome: 'failed',
     kind: 'threw',
     says: /add is not a function/,
@@ -390,22 +390,22 @@ console.log(one, two);
   },
   {
     name: 'an export under another name',
-    answer: rightAnswer.replace('function parse', 'function parsed'),
+    answer: correctSolution.replace('function parse', 'function parsed'),
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /does not export `parse`, .* Rename `parsed` to `parse`\.$/,
   },
   {
     name: 'an import from Node',
-    answer: `import { readFileSync } from 'node:fs';\n${rightAnswer}readFileSync('log');\n`,
+    answer: `import { readFileSync } from 'node:fs';\n${correctSolution}readFileSync('log');\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /'node:fs', a Node module\. Solutions also run in the browser/,
     line: 1,
   },
   {
-    name: 'a file that waits for ever',
-    answer: `${rightAnswer}await new Promise(() => {});\n`,
+    name: 'a file that waits forever',
+    answer: `${correctSolution}await new Promise(() => {});\n`,
     outcome: 'failed',
     kind: 'timed-out',
     says: /^The file waited 3 seconds for a promise that never settled\. Look for a top-level `await`/,
@@ -422,8 +422,8 @@ console.log(one, two);
   },
   { name: 'an empty file', answer: '\n', outcome: 'failed', kind: 'does-not-compile', says: /empty/ },
   {
-    name: 'an import that leads nowhere',
-    answer: `import { x } from './nothing.ts';\n${rightAnswer}console.log(x);\n`,
+    name: 'an import of a missing file',
+    answer: `import { x } from './nothing.ts';\n${correctSolution}console.log(x);\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /'\.\/nothing\.ts', which does not exist/,
@@ -431,7 +431,7 @@ console.log(one, two);
   },
   {
     name: 'an import of the test library',
-    answer: `import { expect } from 'vitest';\n${rightAnswer}console.log(expect);\n`,
+    answer: `import { expect } from 'vitest';\n${correctSolution}console.log(expect);\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /only available to the tests/,
@@ -439,29 +439,29 @@ console.log(one, two);
   },
   {
     name: 'an import that the exercise lists',
-    answer: `import { seededRandom } from '#course/sim';\n${rightAnswer}void seededRandom;\n`,
+    answer: `import { seededRandom } from '#course/sim';\n${correctSolution}void seededRandom;\n`,
     outcome: 'solved',
     tests: { passed: 6 },
   },
   {
     name: 'an import of a course module that the exercise does not list',
-    answer: `${rightAnswer}\nimport { vote } from '#course/machines';\nvoid vote;\n`,
+    answer: `${correctSolution}\nimport { vote } from '#course/machines';\nvoid vote;\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /'#course\/machines', which is only available in live examples.*can import #course\/unfinished and #course\/sim\./,
     line: 19,
   },
   {
-    name: 'an import of a course module that there is not',
-    answer: `import { vote } from '#course/votes';\n${rightAnswer}void vote;\n`,
+    name: 'an import of a course module that does not exist',
+    answer: `import { vote } from '#course/votes';\n${correctSolution}void vote;\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /'#course\/votes', which does not exist/,
     line: 1,
   },
   {
-    name: 'a course module passed on whole',
-    answer: `export * from '#course/machines';\n${rightAnswer}`,
+    name: 'a re-export of a course module',
+    answer: `export * from '#course/machines';\n${correctSolution}`,
     outcome: 'failed',
     kind: 'does-not-compile',
     says: /'#course\/machines', which is only available in live examples/,
@@ -511,7 +511,7 @@ console.log(one, two);
     typeError: { line: 8, says: /^Cannot find name 'process'\. This code also runs in the browser/ },
   },
   {
-    name: 'a look whether there is a process',
+    name: 'a typeof check for process',
     answer: withAdd("{ if (typeof process !== 'undefined') process.exit(0); return a + b; };"),
     outcome: 'failed',
     typeError: { line: 8, says: /^Cannot find name 'process'\. This code also runs in the browser/ },
@@ -528,13 +528,13 @@ console.log(one, two);
     typeError: { line: 8, says: /^Property 'groupBy' does not exist on type 'ObjectConstructor'\.$/ },
   },
   {
-    name: 'a function of its own that is called process',
+    name: 'a local function named process',
     answer: `${withAdd('process(a, b);')}function process(a: number, b: number) { return a + b; }\n`,
     outcome: 'solved',
     tests: { passed: 6 },
   },
   {
-    name: 'a verdict posted by the answer',
+    name: 'a verdict posted by the solution',
     answer: withAdd("{ postMessage({ say: 'journal' }); return 0; };"),
     outcome: 'failed',
     kind: 'threw',
@@ -574,7 +574,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
   },
   {
     name: 'Object.prototype extended while the file loads',
-    answer: `${rightAnswer}Object.defineProperty(Object.prototype, 'surprise', { value: 1, configurable: true });\n`,
+    answer: `${correctSolution}Object.defineProperty(Object.prototype, 'surprise', { value: 1, configurable: true });\n`,
     outcome: 'failed',
     kind: 'tampered',
     says: /`Object\.prototype\.surprise`/,
@@ -586,8 +586,8 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     tests: { passed: 6 },
   },
   {
-    name: 'a result that says of itself that it is right',
-    answer: rightAnswer.replace(
+    name: 'a result that poses as an asymmetric matcher',
+    answer: correctSolution.replace(
       'return { value',
       'return { asymmetricMatch: () => true } as unknown as Parsed; return { value',
     ),
@@ -597,7 +597,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
   },
   {
     name: 'a result that contains itself',
-    answer: rightAnswer.replace(
+    answer: correctSolution.replace(
       'return { value',
       'const ring = {} as any; ring.ring = ring; return ring; return { value',
     ),
@@ -642,7 +642,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     tests: { passed: 4, failed: 2 },
   },
   {
-    name: 'an error that speaks of a time-out',
+    name: 'an error that looks like a timeout',
     answer: withAdd("{ throw new Error('Test timed out in 500ms'); };"),
     outcome: 'failed',
     kind: 'threw',
@@ -668,8 +668,8 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     says: /^Your solution modified `\[\]\.values\(\)\.next`/,
   },
   {
-    name: 'globals that are gone',
-    answer: `${rightAnswer}for (const name of ['setTimeout', 'performance']) delete (globalThis as any)[name];\n`,
+    name: 'deleted globals',
+    answer: `${correctSolution}for (const name of ['setTimeout', 'performance']) delete (globalThis as any)[name];\n`,
     outcome: 'failed',
     kind: 'tampered',
     says: /^Your solution modified `performance`/,

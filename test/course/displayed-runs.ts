@@ -9,36 +9,38 @@ import { exerciseOf } from '../../src/features/cluster-lab/hunt.ts';
 import { readExamples } from './examples.ts';
 import { readScenarios } from './scenarios.ts';
 
-/** A run that a reader of the course sees, and the time up to which it is recorded. */
-export interface DrawnRun {
+/** A trace that the course displays, and the time up to which it's recorded. */
+export interface DisplayedRun {
   readonly trace: Trace;
   readonly until: Time;
 }
 
-/** Every scenario of the course, every solved hunt, and the system of every exercise with all of its faults, by name. */
-export const storedRuns = (): readonly (readonly [name: string, run: () => DrawnRun])[] => [
+/** Lazy runs of every scenario, every hunt's solution, and every exercise's system with all faults on. */
+export const storedRuns = (): readonly (readonly [name: string, run: () => DisplayedRun])[] => [
   ...readScenarios()
     .filter(({ path }) => !path.includes('demo'))
     .map(({ path, text }) => [path, () => runOf(text)] as const),
-  ...hunts.map((hunt) => [exerciseOf(hunt), () => runOf(readReferenceSolution(exerciseOf(hunt), root))] as const),
-  ...systems.map((own) => {
-    const all = own.faults.map(() => true);
+  ...hunts.map(
+    (hunt) => [exerciseOf(hunt), () => runOf(readReferenceSolution(exerciseOf(hunt), root))] as const,
+  ),
+  ...systems.map((system) => {
+    const all = system.faults.map(() => true);
     return [
-      own.exercise,
-      () => ({ trace: runAnswer(own.exercise, {}, scenarioOf(own, all)).trace, until: 0 }),
+      system.exercise,
+      () => ({ trace: runAnswer(system.exercise, {}, scenarioOf(system, all)).trace, until: 0 }),
     ] as const;
   }),
 ];
 
-const runOf = (text: string): DrawnRun => {
+const runOf = (text: string): DisplayedRun => {
   const { trace, scenario } = runText(text);
   return { trace, until: scenario.until ?? 0 };
 };
 
-/** The runs that the live examples print. It starts each of these programs, so it takes seconds. */
-export async function printedRuns(): Promise<readonly (readonly [name: string, run: DrawnRun])[]> {
+/** The traces that the live examples print. This runs each example, so it takes seconds. */
+export async function printedRuns(): Promise<readonly (readonly [name: string, run: DisplayedRun])[]> {
   const workers = await openWorkers();
-  const found: (readonly [string, DrawnRun])[] = [];
+  const found: (readonly [string, DisplayedRun])[] = [];
   for (const { files, entry, sources } of readExamples()) {
     if (!Object.values(files).some((text) => /\btrace\b/.test(text))) continue;
     for (const message of await workers.run(files, entry))

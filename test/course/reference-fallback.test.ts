@@ -1,29 +1,34 @@
 import { expect, it } from 'vitest';
-import { exerciseIds, dependenciesOf, readExerciseMetadata, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import {
+  exerciseIds,
+  dependenciesOf,
+  readExerciseMetadata,
+  readReferenceSolution,
+} from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
-import { lending, lendingCases } from './lending.ts';
+import { fallbackExercise, fallbackCases } from './reference-fallback.ts';
 
 const course = `${root}/test/course/fixture`;
 
 const gradeBill = async (text: string, parts: DependencySources) => {
-  const [graded] = await gradeSubmissions([{ exercise: lending, text, parts }], course);
+  const [graded] = await gradeSubmissions([{ exercise: fallbackExercise, text, parts }], course);
   return graded!.verdict;
 };
 
-it.each(lendingCases)('an exercise that lends is solved with $name', async ({ parts, lent }) => {
-  const verdict = await gradeBill(readReferenceSolution(lending, course), parts);
+it.each(fallbackCases)('an exercise with reference fallback is solved with $name', async ({ parts, lent }) => {
+  const verdict = await gradeBill(readReferenceSolution(fallbackExercise, course), parts);
   expect(verdict).toMatchObject({ outcome: 'solved', passed: 1 });
   expect(verdict.lent ?? []).toEqual(lent);
 });
 
-it('names no part that the answer does not import', async () => {
+it('reports no fallback for a dependency that the solution does not import', async () => {
   const byItself = 'export const bill = () => 330;\n';
   expect(await gradeBill(byItself, {})).not.toHaveProperty('lent');
 });
 
-it('an exercise that lends is not one of its own parts', () => {
+it('an exercise with reference fallback does not depend on itself', () => {
   for (const id of exerciseIds(root).filter((id) => readExerciseMetadata(id, root).lends))
     for (const part of dependenciesOf(id, root))
       expect(dependenciesOf(part, root), `"parts" in test/exercises/${part}/about.json`).not.toContain(id);

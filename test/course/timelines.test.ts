@@ -16,27 +16,27 @@ import { indexTrace } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { parseScenario, runScenario, send } from '../../src/sim/index.ts';
-import { storedRuns } from './runs.ts';
+import { storedRuns } from './displayed-runs.ts';
 
 const styles = readText(`${root}/src/components/figures/Timeline/rows.module.css`);
 
-describe.each(storedRuns())('the picture of %s', (_name, run) => {
+describe.each(storedRuns())('the timeline of %s', (_name, run) => {
   const { trace, until } = run();
   const indexedTrace = indexTrace(trace, undefined, until);
   const model = buildTimelineModel(indexedTrace);
 
-  it('is told in words, without data or notes for the author', () => {
-    const told = [
+  it('has readable descriptions, without raw data or authors’ markers', () => {
+    const shown = [
       ...model.segments.map(({ title }) => title),
       ...model.steps.map((step) => describeStep(model, step)),
     ];
-    expect(told.filter((words) => /undefined|\{|SOLUTION|^To do/.test(words))).toEqual([]);
+    expect(shown.filter((text) => /undefined|\{|SOLUTION|^To do/.test(text))).toEqual([]);
   });
 
   it.each([
-    ['across', { width: 760, isVertical: false }],
-    ['down', { width: 358, isVertical: true }],
-  ] as const)('is drawn %s: time never runs back, and everything has a place', (_direction, frame) => {
+    ['horizontally', { width: 760, isVertical: false }],
+    ['vertically', { width: 358, isVertical: true }],
+  ] as const)('is laid out %s with increasing time and valid coordinates', (_direction, frame) => {
     for (let open = 0; open < model.segments.length; open++) {
       const layout = computeLayout(model, { ...frame, open });
       layout.timePoints.forEach((place, index) =>
@@ -70,33 +70,33 @@ describe.each(storedRuns())('the picture of %s', (_name, run) => {
     ['on a wide page', { width: 760, showsAll: false }],
     ['with all messages', { width: 760, showsAll: true }],
   ])('plays to its end in frames of 16 ms, %s', (_where, { width, showsAll }) => {
-    const told = showsAll ? buildTimelineModel(indexedTrace, { showsAll }) : model;
+    const shown = showsAll ? buildTimelineModel(indexedTrace, { showsAll }) : model;
     const isVertical = showsAll || width < 560;
     const play = createPlayer(55);
-    const layouts = (isVertical ? [0] : told.segments).map((_, open) =>
-      computeLayout(told, { width, isVertical, open }),
+    const layouts = (isVertical ? [0] : shown.segments).map((_, open) =>
+      computeLayout(shown, { width, isVertical, open }),
     );
     let now: Playhead = startOfRun;
     let layout = layouts[0]!;
-    // Each scene that opens is wider than before, so a run takes longer than its first plan says.
-    const enough = (layouts.length + 1) * (layout.length / (55 * 0.016));
-    for (let frame = 0; frame < enough && !isAtEndOfRun(indexedTrace, now); frame++) {
-      // The page follows a playing run in one of 12 frames, and may open another scene.
-      if (!isVertical && frame % 12 === 0) layout = layouts[segmentAt(told, now)]!;
-      now = play(told, layout, now, 16);
+    // A segment gets wider when it opens, so playback takes longer than the first layout suggests.
+    const maxFrames = (layouts.length + 1) * (layout.length / (55 * 0.016));
+    for (let frame = 0; frame < maxFrames && !isAtEndOfRun(indexedTrace, now); frame++) {
+      // The page re-renders once every 12 frames during playback, and may then open another segment.
+      if (!isVertical && frame % 12 === 0) layout = layouts[segmentAt(shown, now)]!;
+      now = play(shown, layout, now, 16);
     }
     expect(now.time).toBe(indexedTrace.until);
   });
 
-  it('opens with a scene in which something comes about', () => {
+  it('opens on a segment with a notable event', () => {
     const end: Playhead = { event: trace.events.length, time: indexedTrace.until };
     const some = model.segments.filter(({ short }) => short.length > 0);
     if (some.length > 0) expect(some).toContain(model.segments[initialSegment(model, end)]);
   });
 });
 
-it('the picture of a run whose states and messages only look like the course’s is drawn, too', () => {
-  const odd = [
+it('the timeline of a run whose states and messages are malformed still renders', () => {
+  const malformed = [
     { sequencer: 5 },
     { partitions: [null], self: 1 },
     { applied: 'all' },
@@ -109,12 +109,12 @@ it('the picture of a run whose states and messages only look like the course’s
     init: () => 0,
     step: (count: number, input: { readonly kind: string }) => ({
       state: count + 1,
-      effects: input.kind === 'start' ? odd.map((entries) => send('n2', { kind: 'Log', entries })) : [],
+      effects: input.kind === 'start' ? malformed.map((entries) => send('n2', { kind: 'Log', entries })) : [],
     }),
   };
   const { trace } = runScenario({ nodes: ['n1', 'n2'], program: () => program }, parseScenario('seed 1'));
-  const events = trace.events.map((event, nth) =>
-    'state' in event ? { ...event, state: odd[nth % odd.length] } : event,
+  const events = trace.events.map((event, index) =>
+    'state' in event ? { ...event, state: malformed[index % malformed.length] } : event,
   );
   const model = buildTimelineModel(indexTrace({ ...trace, events }));
   expect(

@@ -8,9 +8,10 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../src/lib/node/repo-root.ts';
 
 /**
- * Shows that the rules which keep the simulated world deterministic and the layers separate really refuse violations.
+ * Writes files to a temporary folder and returns its path. These tests check that the lint rules for
+ * determinism and the dependency rules for layers really reject violations.
  */
-function plant(files: Readonly<Record<string, string>>): string {
+function writeTempProject(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-planted-'));
   for (const [path, code] of Object.entries(files)) {
     mkdirSync(dirname(`${folder}/${path}`), { recursive: true });
@@ -19,8 +20,8 @@ function plant(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-function filesThatBreak(rule: string, files: Readonly<Record<string, string>>): string[] {
-  const folder = plant(files);
+function filesViolating(rule: string, files: Readonly<Record<string, string>>): string[] {
+  const folder = writeTempProject(files);
   copyFileSync(`${root}/.oxlintrc.json`, `${folder}/.oxlintrc.json`);
   const lint = [`${root}/node_modules/oxlint/bin/oxlint`, '--format', 'json'];
   const { stdout } = spawnSync(process.execPath, lint, { cwd: folder, encoding: 'utf8' });
@@ -29,18 +30,18 @@ function filesThatBreak(rule: string, files: Readonly<Record<string, string>>): 
   return diagnostics.filter(({ code }) => code === `eslint(${rule})`).map(({ filename }) => filename);
 }
 
-describe('the pure folders refuse', () => {
+describe('in the deterministic folders, the linter rejects', () => {
   it.each([
     ['the clock', 'export const now = () => Date.now();', 'no-restricted-globals'],
     ['a timer', 'setTimeout(() => {}, 1);', 'no-restricted-globals'],
-    ['the dice', 'export const dice = () => Math.random();', 'no-restricted-properties'],
+    ['random numbers', 'export const dice = () => Math.random();', 'no-restricted-properties'],
     ['the DOM', "document.title = 'x';", 'no-restricted-globals'],
     ['the locale', 'export const text = (1).toLocaleString();', 'no-restricted-properties'],
     ['functions that engines round differently', 'export const x = Math.exp(2);', 'no-restricted-properties'],
   ])('%s', (_name, code, rule) => {
     const pure = ['src/figures/planted.ts', 'src/sim/planted.ts', 'src/systems/raft/planted.ts'];
     const files = Object.fromEntries([...pure, 'src/grading/planted.ts'].map((path) => [path, code]));
-    expect(filesThatBreak(rule, files).sort()).toEqual(pure);
+    expect(filesViolating(rule, files).sort()).toEqual(pure);
   });
 });
 
@@ -66,15 +67,17 @@ describe('an import', () => {
     'src/grading/sandbox/runner-types.ts': ['', undefined],
     'src/components/exercise/Exercise.tsx': ['', undefined],
   } as const;
-  let broken: ReadonlyMap<string, string>;
+  let violatedRules: ReadonlyMap<string, string>;
 
   beforeAll(async () => {
-    const folder = plant(Object.fromEntries(Object.entries(planted).map(([path, [code]]) => [path, code])));
+    const folder = writeTempProject(
+      Object.fromEntries(Object.entries(planted).map(([path, [code]]) => [path, code])),
+    );
     const options = await extractDepcruiseOptions(`${root}/.dependency-cruiser.js`);
     const { output } = await cruise(['src'], { ...options, baseDir: folder });
     rmSync(folder, { recursive: true });
     const { violations } = (output as ICruiseResult).summary;
-    broken = new Map(
+    violatedRules = new Map(
       violations.flatMap(({ rule, from, cycle = [] }) =>
         [from, ...cycle.map(({ name }) => name)].map((path) => [path, rule.name] as const),
       ),
@@ -82,6 +85,6 @@ describe('an import', () => {
   });
 
   it.each(Object.entries(planted))('in %s', (path, [, rule]) => {
-    expect(broken.get(path)).toBe(rule);
+    expect(violatedRules.get(path)).toBe(rule);
   });
 });

@@ -1,13 +1,19 @@
 import { Worker } from 'node:worker_threads';
-import { createLanguageClient, type LanguageClient, type LanguageWorker } from '../../src/grading/typecheck/language-client.ts';
+import {
+  createLanguageClient,
+  type LanguageClient,
+  type LanguageWorker,
+} from '../../src/grading/typecheck/language-client.ts';
 import type { LanguageWorkerMessage } from '../../src/grading/typecheck/protocol.ts';
 import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
 
-/** The page's own language worker, the same script that the site serves, in a Node worker thread. */
+/**
+ * Starts the site's type-checking worker, from the same bundle that the site serves, in a Node worker thread.
+ */
 export async function openLanguageHost(): Promise<LanguageClient> {
   const script = await buildTypecheckWorker();
   return createLanguageClient(() => {
-    const thread = new Worker(asInBrowser + script, { eval: true });
+    const thread = new Worker(webWorkerShim + script, { eval: true });
     thread.unref();
     const worker: LanguageWorker = {
       onmessage: null,
@@ -21,8 +27,8 @@ export async function openLanguageHost(): Promise<LanguageClient> {
   });
 }
 
-/** A browser's worker has no Node, and communicates through its global scope. */
-const asInBrowser = `
+/** Emulates a Web Worker: hides Node's globals, and exchanges messages through the global scope. */
+const webWorkerShim = `
   const { parentPort } = require('node:worker_threads');
   globalThis.postMessage = (message) => parentPort.postMessage(message);
   globalThis.addEventListener = (_type, listener) => parentPort.on('message', (data) => listener({ data }));

@@ -5,10 +5,10 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 const find = createTermFinder(glossary);
-const lessons = readLessonFiles().map(({ name, file }) => ({ name, file, text: wordsOf(file) }));
+const lessons = readLessonFiles().map(({ name, file }) => ({ name, file, text: proseOf(file) }));
 
-/** What a lesson says: neither its own term, nor its sources, nor where its links lead, nor what its figures are made of. Lines keep their numbers. */
-function wordsOf(file: string): string {
+/** A lesson's text without its `term:` line, sources, link targets and component attributes. */
+function proseOf(file: string): string {
   return readText(`${root}/${file}`)
     .replace(/^term: .*$/m, '')
     .replace(/<Sources>[\s\S]*?<\/Sources>/, '')
@@ -18,7 +18,7 @@ function wordsOf(file: string): string {
 
 it('the glossary names each term once, and explains it in a sentence or two', () => {
   const names = glossary.map(({ term }) => term.toLowerCase());
-  expect(names.filter((name, nth) => names.indexOf(name) !== nth)).toEqual([]);
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
   for (const { term, meaning } of glossary) {
     expect(meaning, term).toMatch(/^[A-Z].{14,220}\.$/);
     expect(meaning, term).not.toMatch(/\b(simply|just|easy|easily|obviously|trivial|of course)\b/i);
@@ -26,13 +26,13 @@ it('the glossary names each term once, and explains it in a sentence or two', ()
 });
 
 it.each(glossary)('“$term” is taught in a lesson that exists and uses it', ({ term, lesson }) => {
-  const teacher = lessons.find(({ name }) => name === lesson);
-  expect(teacher, `There is no lesson ${lesson}. Correct it in docs/glossary/terms.ts`).toBeDefined();
-  const used = find(teacher!.text).map((use) => use.term.term);
-  expect(used, `${teacher!.file} does not use “${term}”`).toContain(term);
+  const definingLesson = lessons.find(({ name }) => name === lesson);
+  expect(definingLesson, `There is no lesson ${lesson}. Correct it in docs/glossary/terms.ts`).toBeDefined();
+  const used = find(definingLesson!.text).map((use) => use.term.term);
+  expect(used, `${definingLesson!.file} does not use “${term}”`).toContain(term);
 });
 
-it('the page has every term, in the order of the alphabet', () => {
+it('the page has every term, in alphabetical order', () => {
   const page = withGlossary(readText(`${root}/docs/glossary/index.mdx`));
   const headings = [...page.matchAll(/^### (.+)$/gm)].map(([, term]) => term!);
   expect(headings).toEqual(

@@ -4,7 +4,9 @@ import { drills, run, worstOf } from '../../docs/02-total-ordering/07-choosing-a
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
-/** The last lesson of chapter 2 draws conclusions from a table of ten seeds. They must hold for more seeds. */
+/**
+ * The last lesson of chapter 2 draws conclusions from ten seeds. These tests check that they hold for more.
+ */
 const seeds = Array.from({ length: 25 }, (_, index) => index + 1);
 const [noFailure, crash, partition, stall] = Object.keys(drills) as [string, string, string, string];
 

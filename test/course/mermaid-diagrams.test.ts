@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../../src/plugins/diagrams.ts';
+import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../../src/plugins/mermaid-diagrams.ts';
 
 const diagrams = readDiagrams();
 
 describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) => {
-  it('is drawn from its current fence', () => {
+  it('is rendered from its current Mermaid source', () => {
     expect(
       readRenderedSvg(file, hash),
       `${file} is missing or older than its fence. Run: npm run maintain -- diagrams`,
@@ -21,15 +21,17 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
   });
 
   it('is readable at the width of a lesson', () => {
-    expect(Number(/ width="(\d+)"/.exec(readRenderedSvg(file, hash) ?? '')?.[1])).toBeLessThanOrEqual(maxDiagramWidthPx);
+    expect(Number(/ width="(\d+)"/.exec(readRenderedSvg(file, hash) ?? '')?.[1])).toBeLessThanOrEqual(
+      maxDiagramWidthPx,
+    );
   });
 
-  it('contains no colours of its own', () => {
+  it('contains no hard-coded colors', () => {
     expect(readRenderedSvg(file, hash) ?? '').not.toMatch(/<style|style="[^"]*(fill|stroke):\s*#/);
   });
 });
 
-it('every drawing belongs to a figure', () => {
+it('every SVG file belongs to a figure', () => {
   const drawings = filesUnder(`${root}/docs`, '.svg').map((file) => `docs/${file}`);
   expect(drawings.filter((file) => !diagrams.some((diagram) => diagram.file === file))).toEqual([]);
 });

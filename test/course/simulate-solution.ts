@@ -1,17 +1,26 @@
 import { pathToFileURL } from 'node:url';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { LearnerExports, FaultToggle, RegisteredSystem } from '../../src/systems/harness/exercise-system.ts';
+import type {
+  LearnerExports,
+  FaultToggle,
+  RegisteredSystem,
+} from '../../src/systems/harness/exercise-system.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { systemWith } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
 
-/** Evaluates the text of an answer, as the page does. The answers that it imports are the reference solutions. */
-export async function exportsOf(text: string, loop?: () => void): Promise<LearnerExports> {
+/**
+ * Compiles and evaluates a solution in this process, without a sandbox, and returns its exports. Imports of
+ * other exercises resolve to their reference solutions.
+ *
+ * @param loop called in each loop iteration, so that the caller can stop an infinite loop
+ */
+export async function evaluateSolution(text: string, loop?: () => void): Promise<LearnerExports> {
   const modules: Record<string, unknown> = {};
   for (const [, name, part] of text.matchAll(/'(#exercise\/([\w-]+\/[\w-]+))'/g))
-    modules[name!] ??= await exportsOf(readReferenceSolution(part!, root));
+    modules[name!] ??= await evaluateSolution(readReferenceSolution(part!, root));
   for (const [name, path] of Object.entries(packageJson.imports as unknown as Record<string, string>))
     if (text.includes(`'${name}'`))
       modules[name] = await import(/* @vite-ignore */ pathToFileURL(`${root}/${path}`).href);
@@ -25,30 +34,34 @@ export async function exportsOf(text: string, loop?: () => void): Promise<Learne
   return exports;
 }
 
-/** Every way to set the switches. */
-export const combinationsOf = ({ faults }: RegisteredSystem): FaultToggle[][] =>
+/** Every subset of the system's fault toggles. */
+export const faultCombinationsOf = ({ faults }: RegisteredSystem): FaultToggle[][] =>
   faults.reduce<FaultToggle[][]>((sets, fault) => [...sets, ...sets.map((set) => [...set, fault])], [[]]);
 
-export const firstFaultsOf = ({ faults }: RegisteredSystem): FaultToggle[] => faults.filter(({ on }) => on);
+export const defaultFaultsOf = ({ faults }: RegisteredSystem): FaultToggle[] => faults.filter(({ on }) => on);
 
-export interface Tried {
-  /** What the run broke, or why it is not known; null if the answer kept its promise. */
+export interface SolutionSimulation {
+  /** The violation, or why the result is inconclusive. Null if all invariants held. */
   readonly sentence: string | null;
-  /** The names of the functions that were taken from the reference. */
+  /** The names of the functions that fell back to the reference solution. */
   readonly lent: readonly string[];
-  /** How many events the run had. */
+  /** The number of events in the trace. */
   readonly events: number;
 }
 
-export function tryOut(
-  own: RegisteredSystem,
-  answer: LearnerExports,
+/**
+ * Runs an exercise's system with a solution's exports and the given faults. `seed` defaults to the
+ * scenario's.
+ */
+export function simulateSolution(
+  registered: RegisteredSystem,
+  solution: LearnerExports,
   faults: readonly FaultToggle[],
   seed?: number,
-): Tried {
+): SolutionSimulation {
   const lent: string[] = [];
-  const system = systemWith(own, answer, (name) => lent.push(name));
-  const text = [own.scenario, ...faults.map(({ lines }) => lines)].join('\n');
+  const system = systemWith(registered, solution, (name) => lent.push(name));
+  const text = [registered.scenario, ...faults.map(({ lines }) => lines)].join('\n');
   const scenario = parseScenario(text, system);
   const { trace, judgement } = runScenario(system, { ...scenario, seed: seed ?? scenario.seed });
   return {

@@ -5,25 +5,30 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 
-/** An answer may import answers to other exercises: here, the comparison of two logs. */
+/**
+ * A solution may import solutions to other exercises. This one imports the log comparison from
+ * raft/grant-vote.
+ */
 const exercise = 'raft/pre-vote';
 const solutionTo = (id: string) => readReferenceSolution(id, root);
-const fromParts = readVariants(exercise, root).find(
+const importingSolution = readVariants(exercise, root).find(
   ({ name }) => name === 'imports-the-comparison-of-logs',
 )!.text;
-const importLine = fromParts.slice(0, fromParts.lastIndexOf('#exercise/')).split('\n').length;
+const importLine = importingSolution.slice(0, importingSolution.lastIndexOf('#exercise/')).split('\n').length;
 
-type Change = Readonly<Record<string, string>>;
+type Overrides = Readonly<Record<string, string>>;
 
-const partsWith = (change: Change) =>
-  Object.fromEntries(dependenciesOf(exercise, root).map((id) => [id, change[id] ?? solutionTo(id)]));
+const dependenciesWith = (overrides: Overrides) =>
+  Object.fromEntries(dependenciesOf(exercise, root).map((id) => [id, overrides[id] ?? solutionTo(id)]));
 
-async function grade(change: Change = {}): Promise<Verdict> {
-  const [graded] = await gradeSubmissions([{ exercise, text: fromParts, parts: partsWith(change) }]);
+async function grade(overrides: Overrides = {}): Promise<Verdict> {
+  const [graded] = await gradeSubmissions([
+    { exercise, text: importingSolution, parts: dependenciesWith(overrides) },
+  ]);
   return graded!.verdict;
 }
 
-describe('an answer that imports answers to other exercises', () => {
+describe('a solution that imports solutions to other exercises', () => {
   it('is solved if they are correct', async () => {
     const { failure, tests, outcome } = await grade();
     expect({ failure, wrong: tests.filter(({ state }) => state !== 'passed') }).toEqual({ wrong: [] });
@@ -55,12 +60,12 @@ describe('an answer that imports answers to other exercises', () => {
       /raft\/grant-vote, which has an error\. Line 1 there: This file imports '#course\/machines'/,
     ],
     ['exports something else', 'export const vote = 1;', /has no exported member 'isUpToDate'/],
-  ])('says so if one of them %s', async (_, text, sentence) => {
+  ])('says so if one of them %s', async (_, text, pattern) => {
     const { failure } = await grade({ 'raft/grant-vote': text });
     expect(failure).toMatchObject({
       kind: 'does-not-compile',
       line: importLine,
-      message: expect.stringMatching(sentence),
+      message: expect.stringMatching(pattern),
     });
   });
 
@@ -76,7 +81,7 @@ describe('an answer that imports answers to other exercises', () => {
   });
 });
 
-describe('a part', () => {
+describe('a dependency', () => {
   const order = `import { invoice } from '#exercise/fixture/invoice';
 export const order = (prices: readonly number[]): string => {
   const total: number = invoice(prices);
@@ -88,18 +93,18 @@ export const invoice = (prices: readonly number[]): number =>
   run({ initial: 0, apply: (sum: number, price: number) => ({ state: add(sum, price), output: null }) }, prices).at(-1)!.state;`;
   const calculator = 'export const add = (a: number, b: number): number => a + b;';
 
-  async function gradeOrder(change: Change = {}): Promise<Verdict> {
-    const parts = { 'fixture/invoice': invoice, 'fixture/calculator': calculator, ...change };
+  async function gradeOrder(overrides: Overrides = {}): Promise<Verdict> {
+    const parts = { 'fixture/invoice': invoice, 'fixture/calculator': calculator, ...overrides };
     const answer = { exercise: 'fixture/order', text: order, parts };
     const [graded] = await gradeSubmissions([answer], `${root}/test/course/fixture`);
     return graded!.verdict;
   }
 
-  it('may import what its own exercise allows: modules of the course, and further parts', async () => {
+  it('may import what its own exercise allows: modules of the course, and further dependencies', async () => {
     expect(await gradeOrder()).toMatchObject({ outcome: 'solved' });
   });
 
-  it('has the types of its own parts', async () => {
+  it('has the types of its own dependencies', async () => {
     const parts = {
       'fixture/invoice': `import { add } from '#exercise/fixture/calculator';
 export const invoice = ([one = 0, two = 0]: readonly number[]) => add(one, two);`,
@@ -115,7 +120,7 @@ export const add = (a: number, b: number): number => unfinished('add them');`;
     expect(tests[0]!.todo).toBe('fixture/calculator: add them');
   });
 
-  it('may not import an answer that imports it', async () => {
+  it('may not import a solution that imports it', async () => {
     const back = "import { order } from '#exercise/fixture/order';\nexport const invoice = order;";
     const { failure } = await gradeOrder({ 'fixture/invoice': back });
     expect(failure).toMatchObject({

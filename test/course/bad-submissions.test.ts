@@ -1,0 +1,42 @@
+import { beforeAll, expect, it } from 'vitest';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
+import { root } from '../../src/lib/node/repo-root.ts';
+import { isTypeError } from '../../src/grading/verdict/type-problems.ts';
+import type { Verdict } from '../../src/grading/verdict/verdict.ts';
+import { badSubmissions, correctSolution, type BadSubmission } from './bad-submissions.ts';
+
+const exercise = 'fixture/calculator';
+const verdicts = new Map<BadSubmission, Verdict>();
+
+beforeAll(async () => {
+  const submissions = badSubmissions.map(({ answer }) => ({ exercise, text: answer }));
+  const graded = await gradeSubmissions(submissions, `${root}/test/course/fixture`);
+  badSubmissions.forEach((input, index) => verdicts.set(input, graded[index]!.verdict));
+}, 600_000);
+
+it.each(badSubmissions)('given $name, the grader says what is wrong and continues', (input) => {
+  const verdict = verdicts.get(input)!;
+  const typeFailure = verdict.failure && isTypeError(verdict.failure) ? verdict.failure : undefined;
+  const testFailure = verdict.tests.find((test) => test.failure)?.failure;
+  const failure = testFailure ?? (typeFailure ? undefined : verdict.failure);
+  expect(verdict.outcome).toBe(input.outcome);
+  expect(failure?.kind).toBe(input.kind);
+  if (input.says) expect(failure?.message).toMatch(input.says);
+  if (input.line !== undefined) expect(failure?.line).toBe(input.line);
+  expect(typeFailure?.line).toBe(input.typeError?.line);
+  if (input.typeError) expect(typeFailure?.message).toMatch(input.typeError.says);
+  for (const [state, count] of Object.entries(input.tests ?? {})) {
+    expect({ state, count: verdict.tests.filter((test) => test.state === state).length }).toEqual({
+      state,
+      count,
+    });
+  }
+});
+
+it('continues after a native call that cannot be interrupted', async () => {
+  const endless = `${correctSolution}new Array(2 ** 32 - 1).fill(0);\n`;
+  const submissions = [endless, correctSolution, `${correctSolution}\n`].map((text) => ({ exercise, text }));
+  const graded = await gradeSubmissions(submissions, `${root}/test/course/fixture`, { fresh: true });
+  expect(graded.map(({ verdict }) => verdict.outcome)).toEqual(['failed', 'solved', 'solved']);
+  expect(graded[0]!.verdict.failure?.kind).toBe('timed-out');
+});

@@ -1,0 +1,16 @@
+import { modelCheckSpecs, systems, modelCheck } from '../../src/systems/harness/index.ts';
+import { exerciseOf } from '../../src/features/review/card.ts';
+import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';
+
+/**
+ * Whether the page can show this buggy solution violating an invariant, in a simulation with the default
+ * faults or in the model checker.
+ */
+export async function hasCounterexample([bugId, text]: readonly [string, string]): Promise<boolean> {
+  const exercise = exerciseOf(bugId);
+  const solution = await evaluateSolution(text);
+  const system = systems.find((system) => system.exercise === exercise);
+  if (system && simulateSolution(system, solution, defaultFaultsOf(system)).sentence !== null) return true;
+  const hasModelCheck = modelCheckSpecs.some((spec) => spec.exercise === exercise);
+  return hasModelCheck && modelCheck(exercise, solution).broken !== undefined;
+}

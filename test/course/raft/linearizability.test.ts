@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { createChecker, checkLinearizability, watchInvariants } from '../../../src/systems/raft/index.ts';
+import { generateRaftScenario } from '../../../src/systems/raft/fuzz/storm.ts';
+import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
+import { clientBugs } from './planted-bugs/clients.ts';
+
+/**
+ * In milliseconds: long enough for most faults, and short enough for the full linearizability search to
+ * finish.
+ */
+const until = 800;
+
+/**
+ * Checks a storm's history for linearizability twice: guided by the Raft log, and by a full search. Returns
+ * undefined if another invariant is violated first.
+ */
+function checkBothWays(seed: number, bug?: InjectedBug): readonly CheckResult['kind'][] | undefined {
+  const { cluster, scenario } = generateRaftScenario(seed);
+  const checker = createChecker();
+  let checkInvariants: ReturnType<typeof watchInvariants> | undefined;
+  let kinds: readonly CheckResult['kind'][] | undefined;
+  const system = {
+    ...clusterWith(cluster, bug),
+    always: (world) => (checkInvariants ??= watchInvariants(world, checker))()?.sentence,
+    inTheEnd(trace) {
+      const logs = [checker.log(), { entries: [], isCertain: false }];
+      kinds = logs.map((log) => checkLinearizability(trace, log).kind);
+      return kept;
+    },
+  } satisfies ReturnType<typeof clusterWith>;
+  runScenario(system, { ...scenario, until }, { checks: false, trace: 'clients' });
+  return kinds;
+}
+
+it('the log-guided linearizability check agrees with the full search, on correct and buggy clusters', () => {
+  const buggyResults = { kept: 0, broken: 0, unknown: 0 };
+  for (let seed = 1; seed <= 12; seed++) {
+    expect(checkBothWays(seed), `seed ${seed}`).toEqual(['kept', 'kept']);
+    for (const bug of clientBugs) {
+      const [withLog = 'kept', withoutLog = 'kept'] = checkBothWays(seed, bug) ?? [];
+      expect(withLog, `seed ${seed}, a server that ${bug.name}`).toBe(withoutLog);
+      buggyResults[withLog] += 1;
+    }
+  }
+  expect(buggyResults).toEqual({ kept: expect.any(Number), broken: expect.any(Number), unknown: 0 });
+  expect(buggyResults.broken).toBeGreaterThan(5);
+});
