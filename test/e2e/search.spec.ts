@@ -1,12 +1,13 @@
 import { anchorOf } from '../../src/features/course/catalogue.ts';
-import type { Place } from '../../src/features/course/search.ts';
+import type { SearchEntry } from '../../src/features/course/search.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
-import { isScenario } from '../../src/grading/verdict/answer-file.ts';
+import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import {
   boxOf,
   holdRequests,
+  hydrate,
   loadEditor,
   open,
   pressKeys,
@@ -63,7 +64,7 @@ test(
 test('search finds prose, typos and synonyms, closes on Escape, and ignores a slash in code', async ({
   page,
 }) => {
-  const index = JSON.parse(readText(`${buildFolder}/search-index.json`)) as Place[];
+  const index = JSON.parse(readText(`${buildFolder}/search-index.json`)) as SearchEntry[];
   const allText = JSON.stringify(index).toLowerCase();
   // Search matches prefixes, so no other word may begin like this one.
   const rareWord = index
@@ -72,8 +73,9 @@ test('search finds prose, typos and synonyms, closes on Escape, and ignores a sl
   const [box, search] = [searchBox(page), page.getByRole('search')];
 
   // The first query is typed before hydration.
-  await page.goto(firstLesson, { waitUntil: 'commit' });
+  await page.goto(firstLesson);
   await box.fill(rareWord);
+  await hydrate(page);
   await expect(searchResults(page).locator('mark')).toContainText([rareWord]);
   await box.fill('electoin timeout');
   await expect(search).toContainText('results for “election timeout”');
