@@ -9,7 +9,7 @@
 import { missedTargetExitCode } from './exit-code.ts';
 import { watchInvariants } from '../../src/systems/raft/invariants/checker.ts';
 import type { World } from '../../src/sim/index.ts';
-import { allTrials, holdUnderSeeds, mitList, seedsOfEach } from '../course/raft/mit.ts';
+import { allCases, checkWithAllSeeds, mitTestCoverage, seedsPerCase } from '../course/raft/mit.ts';
 import { bare } from './raft/bare.ts';
 import { ceiling } from './raft/ceiling.ts';
 import { inWorld } from './raft/world.ts';
@@ -110,13 +110,13 @@ const secondsOf = (work: () => void): number => {
 };
 let seconds = 0;
 let atMaximum = 0;
-for (const trial of allTrials) {
-  seconds += secondsOf(() => holdUnderSeeds(trial));
+for (const trial of allCases) {
+  seconds += secondsOf(() => checkWithAllSeeds(trial));
   atMaximum += secondsOf(() => ceiling(4 * commits, outstanding));
 }
-const worth = (seconds / atMaximum) * allTrials.length * 4 * commits;
+const worth = (seconds / atMaximum) * allCases.length * 4 * commits;
 console.log(
-  `\nMIT’s list of ${Object.keys(mitList).length} tests, ${allTrials.length} trials, ${seedsOfEach} seeds of each: ${seconds.toFixed(1)} s of a processor, in which the maximum commits ${(worth / 1e6).toFixed(1)} M entries`,
+  `\nMIT’s list of ${Object.keys(mitTestCoverage).length} tests, ${allCases.length} trials, ${seedsPerCase} seeds of each: ${seconds.toFixed(1)} s of a processor, in which the maximum commits ${(worth / 1e6).toFixed(1)} M entries`,
 );
 if (seconds > mostSeconds && worth > mostCommits) {
   console.log(`The limit is ${mostSeconds} s, or ${mostCommits / 1e6} M entries on a slower machine.`);

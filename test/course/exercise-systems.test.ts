@@ -17,7 +17,12 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { runToCompletion } from '../../src/sim/index.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
-import { faultCombinationsOf, evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';
+import {
+  faultCombinationsOf,
+  evaluateSolution,
+  defaultFaultsOf,
+  simulateSolution,
+} from './simulate-solution.ts';
 import { cachedTest } from './cached.ts';
 
 /**

@@ -88,15 +88,12 @@ describe.each(ids)('%s', (id) => {
   });
 
   // As strict as `npx tsc -p .`, which also checks the suites.
-  it.skipIf(isScenario(id))(
-    'has no type errors in its stub or its solution',
-    async () => {
-      const diagnose = await openTypeCheck();
-      const file = editorPath(id);
-      for (const text of [readStub(id, root), solution])
-        expect(diagnose({ ...dependencyFiles(dependencySolutions(id)), [file]: text }, file)).toEqual([]);
-    },
-  );
+  it.skipIf(isScenario(id))('has no type errors in its stub or its solution', async () => {
+    const diagnose = await openTypeCheck();
+    const file = editorPath(id);
+    for (const text of [readStub(id, root), solution])
+      expect(diagnose({ ...dependencyFiles(dependencySolutions(id)), [file]: text }, file)).toEqual([]);
+  });
 
   it('has a stub in which every test is still to do', () => {
     expect(
@@ -116,7 +113,9 @@ describe.each(ids)('%s', (id) => {
       bugs.length,
       `Write what learners get wrong into test/exercises/${id}/mistakes.diff`,
     ).toBeGreaterThanOrEqual(3);
-    expect(new Set(bugs.map(({ name }) => name)).size, 'Two buggy solutions have the same name').toBe(bugs.length);
+    expect(new Set(bugs.map(({ name }) => name)).size, 'Two buggy solutions have the same name').toBe(
+      bugs.length,
+    );
     const caught = gradedBugs.map(({ verdict }, index) => ({
       mistake: bugs[index]!.name,
       failure: verdict.failure?.message,
@@ -155,10 +154,15 @@ describe.each(ids)('%s', (id) => {
   });
 
   // A learner's file differs from the stub as soon as they start, so only authors run this test.
-  it.runIf(process.env['LOCKSTEP_AUTHOR'])('has the stub in exercises/ that is generated from its solution', () => {
-    const { answer } = exerciseFilePaths(id, root);
-    expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(readStub(id, root));
-  });
+  it.runIf(process.env['LOCKSTEP_AUTHOR'])(
+    'has the stub in exercises/ that is generated from its solution',
+    () => {
+      const { answer } = exerciseFilePaths(id, root);
+      expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(
+        readStub(id, root),
+      );
+    },
+  );
 });
 
 it('a solution may import only solutions to exercises that exist', () => {

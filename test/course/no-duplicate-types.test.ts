@@ -60,6 +60,8 @@ it('no type in src duplicates a type of a solution', () => {
       }),
     ...Object.keys(allowedDuplicates)
       .filter((type) => !duplicates.has(type))
-      .map((type) => `${type} no longer duplicates a type of a solution. Delete it from the list in this test.`),
+      .map(
+        (type) => `${type} no longer duplicates a type of a solution. Delete it from the list in this test.`,
+      ),
   ]).toEqual([]);
 });

@@ -17,11 +17,14 @@ const gradeBill = async (text: string, parts: DependencySources) => {
   return graded!.verdict;
 };
 
-it.each(fallbackCases)('an exercise with reference fallback is solved with $name', async ({ parts, lent }) => {
-  const verdict = await gradeBill(readReferenceSolution(fallbackExercise, course), parts);
-  expect(verdict).toMatchObject({ outcome: 'solved', passed: 1 });
-  expect(verdict.lent ?? []).toEqual(lent);
-});
+it.each(fallbackCases)(
+  'an exercise with reference fallback is solved with $name',
+  async ({ parts, lent }) => {
+    const verdict = await gradeBill(readReferenceSolution(fallbackExercise, course), parts);
+    expect(verdict).toMatchObject({ outcome: 'solved', passed: 1 });
+    expect(verdict.lent ?? []).toEqual(lent);
+  },
+);
 
 it('reports no fallback for a dependency that the solution does not import', async () => {
   const byItself = 'export const bill = () => 330;\n';

@@ -9,7 +9,13 @@ import { cachedTest } from './cached.ts';
 it('lists exactly the review cards whose buggy code has a counterexample', () =>
   cachedTest(
     'broken-by-run',
-    ['src/systems/harness', 'src/sim', 'src/features/review', 'test/exercises', 'test/course/simulate-solution.ts'],
+    [
+      'src/systems/harness',
+      'src/sim',
+      'src/features/review',
+      'test/exercises',
+      'test/course/simulate-solution.ts',
+    ],
     async () => {
       const found: string[] = [];
       for (const answer of Object.entries(readCardSolutions(root, chosen)))

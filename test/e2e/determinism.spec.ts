@@ -1,6 +1,6 @@
 import { build } from 'esbuild';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { hashesInNode, seedsOfEach } from '../course/hash-cache.ts';
+import { hashesInNode, seedsPerScenario } from '../course/hash-cache.ts';
 import { readScenarios, scenariosModule } from '../course/scenarios.ts';
 import { expect, smoke, test } from './support/fixtures.ts';
 
@@ -11,10 +11,10 @@ test('every scenario produces the same events in Chromium as in Node', smoke, as
       contents: `
         ${scenariosModule(files)}
         import { hashRuns } from './test/course/hash-runs.ts';
-        import { systemIn } from './test/course/system-in.ts';
+        import { systemFromModule } from './test/course/system-from-module.ts';
         window.hashesOf = (path, seeds) => {
           const { module, text } = scenarios.find((each) => each.path === path);
-          return hashRuns(systemIn(module, text), text, seeds);
+          return hashRuns(systemFromModule(module, text), text, seeds);
         };`,
       resolveDir: root,
       loader: 'ts',
@@ -29,7 +29,7 @@ test('every scenario produces the same events in Chromium as in Node', smoke, as
     const hashes = await page.evaluate(
       ([path, seeds]) =>
         (window as unknown as { hashesOf: (path: string, seeds: number) => string[] }).hashesOf(path, seeds),
-      [file.path, seedsOfEach] as const,
+      [file.path, seedsPerScenario] as const,
     );
     expect.soft(hashes, file.path).toEqual(await hashesInNode(file));
   }

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import { horizontalOverflow } from './support/accessibility.ts';
@@ -36,7 +36,7 @@ test.describe('at 1280 × 720', () => {
   }
 
   async function expectFailureInView(page: Page, id: string) {
-    await submit(page, readMistakes(id, root)[0]!.text);
+    await submit(page, readBuggySolutions(id, root)[0]!.text);
     await expect(failingLine(page)).toBeVisible();
     await expect(async () => {
       const [requirement, pane] = [await boxOf(page.locator('[data-told]')), await boxOf(taskPane(page))];

@@ -24,10 +24,10 @@ import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
 import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
 import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
 import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
-import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
-import { buildCourseModule, buildRuntime } from '../../src/plugins/sandbox-bundles.ts';
-import { badInputs } from '../course/bad-input.ts';
-import { lending, lendingCases } from '../course/lending.ts';
+import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
+import { buildCourseModule, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
+import { badSubmissions } from '../course/bad-submissions.ts';
+import { fallbackExercise, fallbackCases } from '../course/reference-fallback.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { test as base, expect, smoke } from './support/fixtures.ts';
 import { openWebKit, type ScriptablePage } from './support/webkit.ts';
@@ -57,12 +57,12 @@ const test = base.extend<object, { gradingPage: ScriptablePage }>({
 /** Returns scripts by URL path. /client.js defines `window.gradeSubmission`. */
 async function bundleGrader(): Promise<Record<string, string>> {
   const [worker, course, frame, compiler, core, full] = await Promise.all([
-    buildLanguageWorker(),
+    buildTypecheckWorker(),
     Promise.all(courseModules.map(async (name) => [name, await buildCourseModule(name)] as const)),
-    buildRuntime('frame'),
-    buildRuntime('compiler'),
-    buildRuntime('core'),
-    buildRuntime('full'),
+    buildSandboxScript('frame'),
+    buildSandboxScript('compiler'),
+    buildSandboxScript('core'),
+    buildSandboxScript('full'),
   ]);
   const client = await build({
     stdin: {
@@ -162,13 +162,17 @@ for (const exercise of ids) {
 const fixture = `${root}/test/course/fixture`;
 
 test('an exercise that imports other solutions gets the same verdict as in Node', async ({ gradingPage }) => {
-  const [stub, answer] = [readStub(lending, fixture), readReferenceSolution(lending, fixture)];
-  const files = filesFor(lending, fixture);
-  for (const { name, parts } of lendingCases) {
-    const [inNode] = await gradeSubmissions([{ exercise: lending, text: answer, parts }], fixture);
-    expect(await gradeIn(gradingPage, { exercise: lending, answer, stub, parts, files }), name).toEqual(
-      inNode!.verdict,
-    );
+  const [stub, answer] = [
+    readStub(fallbackExercise, fixture),
+    readReferenceSolution(fallbackExercise, fixture),
+  ];
+  const files = filesFor(fallbackExercise, fixture);
+  for (const { name, parts } of fallbackCases) {
+    const [inNode] = await gradeSubmissions([{ exercise: fallbackExercise, text: answer, parts }], fixture);
+    expect(
+      await gradeIn(gradingPage, { exercise: fallbackExercise, answer, stub, parts, files }),
+      name,
+    ).toEqual(inNode!.verdict);
   }
 });
 
@@ -179,10 +183,10 @@ test('invalid code gets the same verdict as in Node, and leaves the page working
   const suite = compileSuite(exercise, readSuite(exercise, fixture), allowedImportsOf(exercise, fixture));
   const files = { [exercise]: { suite } };
   const inNode = await gradeSubmissions(
-    badInputs.map(({ answer }) => ({ exercise, text: answer })),
+    badSubmissions.map(({ answer }) => ({ exercise, text: answer })),
     fixture,
   );
-  const queue = badInputs.entries();
+  const queue = badSubmissions.entries();
   const gradeRemaining = async () => {
     for (const [index, { name, answer }] of queue) {
       const verdict = await gradeIn(gradingPage, { exercise, answer, stub: '', parts: {}, files });

@@ -1,11 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
-import { sentenceOf } from '../../src/figures/describe-event.ts';
+import { describeEvent } from '../../src/figures/describe-event.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { Trace } from '../../src/sim/trace/trace.ts';
-import { badWorlds } from '../course/bad-worlds.ts';
+import { simulatorMisuses } from '../course/simulator-misuse.ts';
 import { readExamples } from '../course/examples.ts';
 import {
   boxOf,
@@ -53,7 +53,7 @@ async function expectRecovery(
     });
 }
 
-// test/course/bad-worlds.test.ts covers the errors that don't depend on the browser.
+// test/course/simulator-misuse.test.ts covers the errors that don't depend on the browser.
 test('an example recovers from programs that exhaust time or memory', async ({ page }) => {
   await expectRecovery(await openExample(page), [
     ['console.log("before");\nwhile (true) {}', /loop on line 2 ran for more than 1 second/],
@@ -78,7 +78,7 @@ test('an example explains errors and the APIs that the sandbox blocks', async ({
     ['process.exit(0);', /process is not defined.*also runs in the browser/],
     ['postMessage({ say: "finished" });', /cannot post messages/],
     ['', /Finished/],
-    [badWorlds[0]!.code, badWorlds[0]!.says],
+    [simulatorMisuses[0]!.code, simulatorMisuses[0]!.says],
   ]);
 });
 
@@ -210,7 +210,7 @@ test('a printed trace is drawn below the console, and an invalid one is reported
   const messages = await (await openWorkers()).run(files, entry);
   const { trace } = messages.find(({ say }) => say === 'trace') as { trace: Trace };
   const frames = indexTrace(trace);
-  const eventsInNode = trace.events.map((_, event) => sentenceOf(frames, event));
+  const eventsInNode = trace.events.map((_, event) => describeEvent(frames, event));
 
   const example = await openExample(page, lessonPath(lesson), title);
   // Each run replaces the figure and closes its panels, so they're reopened on every attempt.

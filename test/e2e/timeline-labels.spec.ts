@@ -1,7 +1,7 @@
 /** Measures the timeline's labels with the site's fonts, in every run that the course draws. */
 import type { Page } from '@playwright/test';
 import type { Time } from '../../src/sim/index.ts';
-import { printedRuns, storedRuns, type DrawnRun } from '../course/runs.ts';
+import { printedRuns, storedRuns, type DisplayedRun } from '../course/displayed-runs.ts';
 import { expect, test } from './support/fixtures.ts';
 import type { TimelinePageProps } from './support/timeline-page.entry.tsx';
 import { showTimeline } from './support/timeline-page.ts';
@@ -41,7 +41,7 @@ interface Inspection {
 /** @param times where to put the playhead; undefined for its initial position */
 const inspectLabels = (
   page: Page,
-  { trace, until }: DrawnRun,
+  { trace, until }: DisplayedRun,
   width: number,
   times: readonly (Time | undefined)[],
 ): Promise<readonly Inspection[]> =>

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
@@ -238,7 +238,7 @@ test('the editor navigates errors, shows types, completes and goes to definition
 });
 
 test('a type error fails an exercise, but the tests don’t wait for the type checker', async ({ page }) => {
-  const solution = readSolution(id, root).trimEnd();
+  const solution = readReferenceSolution(id, root).trimEnd();
   const errorLine = solution.split('\n').length + 1;
   const requests = recordRequests(page, typeCheckerFiles);
   const release = await holdRequests(page, workerScript);
