@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Hundreds of customers, who send some bids again. */
+/** Generates hundreds of customers, who retry some of their bids. */
 export const play: StatefulTest<typeof Answer> = {
   begin({ attemptBid, newAuction }) {
     const sent: Answer.Bid[] = [];

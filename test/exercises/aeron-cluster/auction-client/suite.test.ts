@@ -2,7 +2,7 @@ import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { attemptBid, newAuction, type Auction } from '#exercise/aeron-cluster/auction-client';
 
-/** The state of the auction after these bids, with the answers to them. */
+/** Applies these bids, and returns the auction's state and the responses. */
 function auctionAfter(
   ...bids: readonly (readonly [customerId: number, correlationId: number, raise: number])[]
 ) {
@@ -53,7 +53,7 @@ describe('the auction', () => {
   });
 
   it('ignores a bid with a lower correlation ID than its customer’s latest', () => {
-    // The last bids of 7 and 8 were refused.
+    // The latest bids of customers 7 and 8 were rejected.
     const [early, late] = [
       [7, 1, 10],
       [8, 2, 5],

@@ -2,7 +2,7 @@ import { bufferOf, bytesOf, createSolo, ExpandableArrayBuffer, type LogEvent } f
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Hundreds of bids, with restarts from snapshots and changes of the role between them. */
+/** Generates hundreds of bids, interleaved with restarts from snapshots and role changes. */
 export const play: StatefulTest<typeof Answer> = {
   begin({ AuctionClusteredService }, { pick }) {
     const member = createSolo({

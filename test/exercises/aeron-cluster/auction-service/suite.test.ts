@@ -62,10 +62,10 @@ const enough = 100;
 /** The task's upper limit on the attempts to send one response. */
 const maxAttempts = 10_000;
 
-/** One more of Aeron's error codes: the stream is at its end, and another try does not help. */
+/** Another Aeron error code: the stream has reached its maximum position, so retrying doesn't help. */
 const MAX_POSITION_EXCEEDED = -5;
 
-/** Back-pressure, with a full buffer at every third attempt. */
+/** Error codes for `times` failed offers: back-pressure, with `ADMIN_ACTION` on every third attempt. */
 const refusedFor = (times: number) =>
   Array.from({ length: times }, (_, nth) => (nth % 3 === 1 ? ADMIN_ACTION : BACK_PRESSURED));
 
@@ -205,7 +205,7 @@ function member(snapshot: readonly ExpandableArrayBuffer[] | null = null, pollsI
   };
 }
 
-/** The message as a part of a larger buffer. */
+/** Embeds the message at an offset in a larger buffer. */
 function amongOthers(message: ExpandableArrayBuffer) {
   const [offset, length] = [40, message.capacity];
   const buffer = bufferOfSevens(length + 2 * offset);
@@ -380,13 +380,15 @@ it('a follower applies bids like the leader, and continues from that state when 
   expect(prices(session)).toEqual([[100, false]]);
 });
 
-/** The answer to a bid of 1, without its correlation id; undefined if there is none. */
+/** Bids 1 and returns the response without its correlation ID, or undefined if there is none. */
 function asked({ open, bid }: ReturnType<typeof member>, session = open()) {
   bid(session, 1, 9, { at: 50_000 });
   return session.heard.map(({ correlationId: _its, ...standing }) => standing)[0];
 }
 
-/** Starts another member from the snapshot, and asks it in a session that has been open since before the snapshot. */
+/**
+ * Starts another member from the snapshot, and queries it in a session that was opened before the snapshot.
+ */
 function askedAfterRestart(snapshot: readonly ExpandableArrayBuffer[], pollsInVain = 0) {
   const restarted = member(snapshot, pollsInVain);
   return asked(restarted, restarted.resume());
@@ -444,7 +446,9 @@ describe('a snapshot', () => {
 const words = /^bid (\d+) by (\d+)$/;
 declare const __lockstep: { turn(): void };
 
-/** Reports each step to the guard, which ends an endless loop but not a long run of short steps. */
+/**
+ * Resets the loop guard on each step, so that it stops an infinite loop but not a long run of short steps.
+ */
 class Watched extends AuctionClusteredService {
   override onSessionMessage(...message: Parameters<ClusteredService['onSessionMessage']>): void {
     __lockstep.turn();

@@ -15,7 +15,7 @@ export const play: StatefulTest<typeof Answer> = {
         const [request = 0, isDone, auction, isOpen, deadline, price, winner = 0] = longs;
         const outcome = request < 0 ? '' : `request ${request} is ${isDone ? 'done' : 'refused'}, `;
         const bid = winner < 0 ? 'without a winner' : `with ${price} by customer ${winner}`;
-        // The deadline of an auction that nobody wins is free.
+        // The deadline of an auction without a winner is unspecified.
         const end = isOpen || winner >= 0 ? `, deadline ${deadline} ms` : '';
         return `${outcome}auction ${auction} is ${isOpen ? 'open' : 'over'} ${bid}${end}`;
       },
@@ -38,7 +38,7 @@ export const play: StatefulTest<typeof Answer> = {
       const pending = [...member.timers.keys()];
       const isOpen = kind !== 'open' && pending.length > 0 && draw.chance(0.95);
       const auction = isOpen ? draw.pick(pending.slice(-2)) : draw.integer(300);
-      // Some requests come at the deadline of their auction, or 1 ms beside it.
+      // Some requests arrive exactly at the auction's deadline, or 1 ms before or after it.
       const limit = draw.near(member.timers.get(auction) ?? 0);
       time = Math.max(time + draw.integer(20), draw.chance(0.1) ? limit : 0);
       const seen = (did: string, heard: object = {}) =>
@@ -75,7 +75,7 @@ export const play: StatefulTest<typeof Answer> = {
       if (kind === 'bid')
         return ask(`customer ${customer} bids ${price} in auction ${auction}`, BID, auction, price, customer);
       const [did, heard] = ask(`auction ${auction} is withdrawn`, WITHDRAW, auction);
-      // Who hears of a withdrawal besides the client that asked is free.
+      // It's unspecified which other clients are notified of a withdrawal.
       const answers = Object.values(heard)
         .flat()
         .filter((says) => String(says).startsWith('request'));

@@ -63,7 +63,7 @@ function bench() {
   let mustIdle = false;
   /** The session whose client has stopped reading, and the offers that it has rejected since. */
   let stalled: { readonly id: number; offers: number } | undefined;
-  /** True only during a callback for an entry of the log. */
+  /** True only during a callback for a log entry. */
   let mayAsk = false;
   const unasked = (): never => expect.fail('This exercise never calls cluster.offer.');
   const close = (id: number): boolean => {
@@ -153,7 +153,7 @@ function bench() {
     heardByAnother,
     within,
     idled: () => idled,
-    /** Refuses the next requests this many times, as back-pressure does. */
+    /** Rejects this many of the next requests, as back-pressure does. */
     refuse: (times: number) => void (refusals = times),
     /** From now on, every offer to the first session returns `BACK_PRESSURED`. */
     stopReading: () => void (stalled = { id: session.id, offers: 0 }),
@@ -327,7 +327,7 @@ describe('an auction', () => {
     expect(bid(7, 100, noon).isDone).toBe(false);
     open(7, 60 * second);
     fire(7, noon + 60 * second);
-    // The clock of the next leader may be slow, but the time of the log never goes back.
+    // The next leader's clock may be behind, but log time never goes backward.
     expect(bid(7, 100, noon + 60 * second).isDone).toBe(false);
   });
 
@@ -467,7 +467,9 @@ it('a member that starts from a snapshot schedules no timer, and closes the auct
 const kinds: Readonly<Record<string, number>> = { open: OPEN, bid: BID, withdraw: WITHDRAW };
 declare const __lockstep: { turn(): void };
 
-/** Reports each step to the guard, which ends an endless loop but not a long run of short steps. */
+/**
+ * Resets the loop guard on each step, so that it stops an infinite loop but not a long run of short steps.
+ */
 class Watched extends AuctionHouse {
   override onSessionMessage(...message: Parameters<AuctionHouse['onSessionMessage']>): void {
     __lockstep.turn();
@@ -478,7 +480,7 @@ class Watched extends AuctionHouse {
 const application: Application = {
   service: () => new Watched(),
   protocol: {
-    /** `open 1 600`, `bid 1 100 by 7`, `withdraw 1` */
+    /** Encodes commands such as `open 1 600`, `bid 1 100 by 7` and `withdraw 1`. */
     encode(text, correlationId, buffer) {
       const [kind = '', ...numbers] = text.replace(' by', '').split(' ');
       return write(buffer as ExpandableArrayBuffer, [correlationId, kinds[kind]!, ...numbers.map(Number)]);
@@ -517,7 +519,7 @@ function across(seed: number, stopped: string) {
 
 const again = (seed: number) => rerunSeedHint('aeron-cluster/auction-timers', seed);
 
-/** Tells the runner that the suite is still running. */
+/** Yields to the event loop, and resets the grader's time limit. */
 async function turn(): Promise<void> {
   await new Promise((done) => setTimeout(done));
   __lockstep.turn();

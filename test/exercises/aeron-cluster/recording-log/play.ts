@@ -1,12 +1,12 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** A recording log that grows to hundreds of entries, and a plan after each change. */
+/** Grows a recording log to hundreds of entries, and creates a recovery plan after each change. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 80,
   begin({ createRecoveryPlan, invalidateLatestSnapshot }, { pick }) {
     const services = pick([0, 1, 2]);
-    // Every tenth cluster or so has had hundreds of leaders.
+    // Some clusters start with hundreds of earlier leadership terms.
     const before = Array.from({ length: pick([0, 0, 0, 0, 350]) }, (_, at) => ({
       ...{ leadershipTermId: at, termBaseLogPosition: 64 * at },
     }));
@@ -42,7 +42,7 @@ export const play: StatefulTest<typeof Answer> = {
       try {
         createRecoveryPlan(left, { startPosition, stopPosition }, services);
       } catch {
-        // The log on the disk does not fit.
+        // The log on disk doesn't match the recording log.
       }
     };
   },

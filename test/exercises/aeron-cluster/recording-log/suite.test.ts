@@ -52,7 +52,7 @@ const begun = (recordingLog: RecordingLog) =>
     ({ leadershipTermId, startPosition }) => `term ${leadershipTermId} from ${startPosition}`,
   );
 
-/** The message of the error, or a sentence that there was none. */
+/** Returns the message of the expected error, or a placeholder if nothing was thrown. */
 function sentenceOf(run: () => unknown): string {
   try {
     run();
@@ -62,7 +62,11 @@ function sentenceOf(run: () => unknown): string {
   }
   return 'No RecoveryError was thrown.';
 }
-/** The message must name the positions, so that a reader can find them in the log. @returns the message if one is missing */
+/**
+ * Checks that the error message names these positions, so that an operator can find them in the log.
+ *
+ * @returns the message if one is missing
+ */
 function refusalOf(run: () => unknown, ...positions: readonly number[]): string {
   const sentence = sentenceOf(run);
   return valuesMissingFrom(sentence, positions).length === 0 ? `names ${positions.join(' and ')}` : sentence;
@@ -70,7 +74,7 @@ function refusalOf(run: () => unknown, ...positions: readonly number[]): string 
 
 describe('the plan loads', () => {
   it('the newest complete snapshot: the consensus module’s part first, then the services’ in order', () => {
-    // An entry that is marked invalid says nothing about another one for the same part.
+    // An invalid entry doesn't invalidate another entry for the same part.
     const again = part(0, 1_280, false);
     const entries = [term(0, 0), ...snapshot(640, 2), term(1, 1_024), ...snapshot(1_280, 2), again];
     expect(tellParts(plan(entries, { services: 2 }).snapshots)).toEqual([
@@ -81,7 +85,7 @@ describe('the plan loads', () => {
   });
 
   it('the snapshot with the highest position, wherever its entries are', () => {
-    // The clock of a later leader may be slow.
+    // A later leader's clock may be behind.
     const older = snapshot(640).map((entry) => ({ ...entry, timestamp: 5_000 }));
     const entries = [...terms, ...snapshot(1_280), ...older];
     expect(loaded(entries)).toEqual(['part -1 at 1280', 'part 0 at 1280']);

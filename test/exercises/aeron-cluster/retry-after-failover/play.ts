@@ -1,17 +1,17 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Hundreds of bids through a cluster whose leader changes, whose sessions end, and whose messages come late or twice. */
+/** Generates hundreds of bids, with leader changes, closed sessions, and delayed or duplicated messages. */
 export const play: StatefulTest<typeof Answer> = {
   begin({ newClient, onInput }, { pick }) {
     let client = newClient(7, pick([1, 3, 5]));
     let term = 0;
-    /** The last bid that it has offered, and the last connect whose session has ended. */
+    /** The client's last offered bid, and its last connect request whose session has ended. */
     let [offered, ended] = [0, 0];
     return (draw) => {
       const kinds = ['bid', 'answer', 'session', 'new leader', 'time-out', 'closed'] as const;
       const { members, lastConnect } = client;
-      /** Mostly the last one. */
+      /** Picks an ID up to `last`, usually `last` itself. */
       const oneOf = (last: number) => (draw.chance(0.7) ? last : 1 + draw.integer(last));
       const leaderOf = (leadershipTermId: number) => ({
         leadershipTermId,

@@ -72,13 +72,17 @@ function customer(members = 3) {
     inputs.flatMap((input) => {
       const reaction = onInput(structuredClone(client), input);
       client = reaction.client;
-      // What it tells the customer and what it sends may come in any order.
+      // Notifications to the customer and messages to the cluster may be in any order.
       return reaction.effects.toSorted(
         (one, other) => Number(other.kind === 'tell') - Number(one.kind === 'tell'),
       );
     });
   return {
-    /** Passes the inputs to the client one by one. @returns what it sends and what it tells the customer */
+    /**
+     * Passes the inputs to the client one by one.
+     *
+     * @returns its messages to the cluster and notifications to the customer
+     */
     on: (...inputs: readonly Input[]): Effect[] =>
       everything(...inputs).filter(({ kind }) => kind !== 'wait'),
     isWaitingAfter: (input: Input): boolean => everything(input).some(({ kind }) => kind === 'wait'),
@@ -86,7 +90,7 @@ function customer(members = 3) {
   };
 }
 
-/** A client in session 40 with member 0, the leader of term 3. Its first bid has no answer yet. */
+/** A client in session 40 with member 0, the leader of term 3. Its first bid has no response yet. */
 function bidding() {
   const client = customer();
   client.on(raise(10), event('OK'));
@@ -278,7 +282,9 @@ interface Auction {
   readonly answers: Readonly<Record<number, Answer>>;
 }
 
-/** Gives a repeated bid the same answer as the first time. Learners write this function in `auction-client`. */
+/**
+ * Gives a retried bid the same response as the first time. Learners write this function in `auction-client`.
+ */
 function attemptBid(auction: Auction, { customerId, correlationId, raise: by }: Bid) {
   const last = auction.answers[customerId];
   if (last && correlationId <= last.correlationId)
@@ -290,7 +296,7 @@ function attemptBid(auction: Auction, { customerId, correlationId, raise: by }: 
   return { auction: { bestPrice, winner: accepted ? customerId : auction.winner, answers }, answer };
 }
 
-/** Runs the auction on every member. An answer to a client consists of three longs. */
+/** Runs the auction on every member. A response consists of three longs. */
 class AuctionService implements ClusteredService {
   auction: Auction = { bestPrice: 0, winner: -1, answers: {} };
 
@@ -355,7 +361,7 @@ interface Asked {
 
 const members = ['m0', 'm1', 'm2'];
 
-/** Runs the learner's client in its own process, and carries out its effects in the simulated world. */
+/** Runs the learner's client as a simulator node, and executes its effects. */
 function customerProgram(customerId: number): Program<Customer, ClusterMessage, string, string> {
   const deedOf = (effect: Effect, { asked }: Customer): Deed<ClusterMessage, string>[] => {
     switch (effect.kind) {
@@ -423,7 +429,10 @@ const cluster = clusterSystem(application, { clients: customers });
 const programOf = (node: NodeId) =>
   customers.includes(node) ? customerProgram(1 + customers.indexOf(node)) : cluster.program(node);
 
-/** Each member fails for a while, even the leader: one crashes, one is paused, and one is cut off with a customer. */
+/**
+ * Each member fails for a while, even the leader: one crashes, one is paused, and one is partitioned with a
+ * customer.
+ */
 function troubles(seed: number): readonly string[] {
   const [one, two, three] = members.map((_, at) => members[(seed + at) % 3]!);
   return [

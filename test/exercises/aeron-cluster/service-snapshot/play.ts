@@ -2,7 +2,10 @@ import { bufferOf, bytesOf, createSolo, ExpandableArrayBuffer } from '#course/ae
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Hundreds of reservations. Some are paid, some lapse, and the office starts again from its snapshots. */
+/**
+ * Generates hundreds of reservations. Some are paid, some expire, and the service restarts from its
+ * snapshots.
+ */
 export const play: StatefulTest<typeof Answer> = {
   turns: 30,
   begin({ BoxOfficeService }, { pick }) {

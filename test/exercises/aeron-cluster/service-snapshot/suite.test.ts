@@ -55,7 +55,7 @@ const written = [header(2, 84, 4, 2), reservation(1, 4, 'ana'), reservation(3, 1
 /** A service that tries 1,000 times without idling is assumed to try forever. */
 const patience = 1_000;
 
-/** A cluster that records what the service asks for, and how often it idles. */
+/** A fake cluster that records the service's calls, and how often it idles. */
 function createCluster() {
   const asked: string[] = [];
   const noted = <Result>(what: string, result: Result) => {
@@ -161,7 +161,7 @@ function snapshotOf(service: BoxOfficeService): readonly Bytes[] {
 }
 
 const noError = 'No SnapshotError was thrown.';
-/** The message of the error, or a sentence that there was none. */
+/** Returns the message of the expected error, or a placeholder if nothing was thrown. */
 function sentenceOf(run: () => unknown): string {
   try {
     run();
@@ -174,7 +174,9 @@ function sentenceOf(run: () => unknown): string {
 
 declare const __lockstep: { turn(): void };
 
-/** Reports each step to the guard, which ends an endless loop but not a long run of short steps. */
+/**
+ * Resets the loop guard on each step, so that it stops an infinite loop but not a long run of short steps.
+ */
 class Watched extends BoxOfficeService {
   override onSessionMessage(...message: Parameters<BoxOfficeService['onSessionMessage']>): void {
     __lockstep.turn();
@@ -218,7 +220,8 @@ describe('a snapshot', () => {
     const fragments: Bytes[] = [];
     let idledBefore = 0;
     let refused = 0;
-    // Accepts each fragment after the service has idled fifty times. Every third refusal reports a full buffer.
+    // Accepts each fragment after the service has idled 50 times. Every third rejection reports a full
+    // buffer.
     const publication: ExclusivePublication = {
       offer(buffer, offset, length) {
         if (fake.idles() - idledBefore < 50) {
@@ -239,7 +242,7 @@ describe('a snapshot', () => {
     const endBy = (reason: number) => {
       const service = atWork();
       let offers = 0;
-      // Accepts the header, and refuses everything after it.
+      // Accepts the header, and rejects everything after it.
       const publication: ExclusivePublication = {
         offer: () => ((offers += 1) === 1 || offers > patience ? offers : reason),
         position: 0,
@@ -248,7 +251,7 @@ describe('a snapshot', () => {
       if (offers > patience) return 'It was offered 1,000 times.';
       return sentence === noError ? noError : 'given up';
     };
-    // -5 is MAX_POSITION_EXCEEDED: the stream takes nothing more.
+    // -5 is MAX_POSITION_EXCEEDED: the stream accepts no more data.
     expect({ CLOSED: endBy(CLOSED), NOT_CONNECTED: endBy(NOT_CONNECTED), '-5': endBy(-5) }).toEqual({
       CLOSED: 'given up',
       NOT_CONNECTED: 'given up',

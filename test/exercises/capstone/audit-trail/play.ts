@@ -6,7 +6,7 @@ type Accounts = Parameters<typeof Answer.entryOf>[4];
 const accountsOf = (balances: ReadonlyMap<string, number>): Accounts =>
   Object.fromEntries([...balances].map(([name, balance]) => [name, { status: 'open', balance }]));
 
-/** Money moves between accounts, and somebody forges the trail. In some games it begins with 300 entries. */
+/** Generates transfers, and sometimes tampers with the audit trail. Some runs start with 300 entries. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
     entryOf: (entry: Answer.Entry | null) =>
@@ -14,7 +14,7 @@ export const play: StatefulTest<typeof Answer> = {
         ...entry,
         postings: entry.postings.toSorted((one, other) => (one.account < other.account ? -1 : 1)),
       },
-    // The auditor chooses the words.
+    // Only the position is compared, because the wording is up to the solution.
     findFlaw: (flaw: string | null) => /^Position \d+(?=: \S)/.exec(flaw ?? '')?.[0] ?? flaw,
   },
   turns: 40,
@@ -40,7 +40,7 @@ export const play: StatefulTest<typeof Answer> = {
       const cents = Math.max(0, draw.near(balances.get(from)));
       if (draw.kind(['pay', 'forge']) === 'pay') {
         const after = new Map(balances);
-        // The rest of the money is paid in or out.
+        // Any difference is a deposit or a withdrawal.
         after.set(from, Math.max(0, balances.get(from)! - cents));
         after.set(to, after.get(to)! + draw.pick([cents, 40, 3_000_000_000]));
         const [position, day] = [trail.length + 1, trail.at(-1)!.day + draw.integer(2)];

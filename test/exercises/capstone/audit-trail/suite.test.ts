@@ -7,7 +7,7 @@ type Order = Parameters<typeof entryOf>[2];
 
 const accounts = (balances: Record<string, number>): Accounts =>
   Object.fromEntries(Object.entries(balances).map(([name, balance]) => [name, { status: 'open', balance }]));
-/** A customer has sent this order on day 2. */
+/** An order that a customer sent on day 2. */
 const order = (command: Order['command']): Order => ({ id: 'a17', day: 2, command });
 const pays = order({ kind: 'transfer', from: 'Ana', to: 'Ben', cents: 4_000 });
 
@@ -21,7 +21,7 @@ const recorded = (asked: Order, before: Accounts, after: Accounts) => {
 };
 
 const posting = (account: string, cents: number): Posting => ({ account, cents });
-/** An entry for each of these lists of postings, on the days 1, 2, 3 … */
+/** Builds one entry per list of postings, on days 1, 2, 3 and so on. */
 const trailOf = (...postings: readonly (readonly Posting[])[]): Entry[] =>
   postings.map((each, nth) => ({
     position: nth + 1,
@@ -31,7 +31,7 @@ const trailOf = (...postings: readonly (readonly Posting[])[]): Entry[] =>
     postings: each,
   }));
 
-/** Ana has 60.00 in the end, Ben 39.60 and the bank 0.40. */
+/** A valid trail. The final balances are 60.00 for Ana, 39.60 for Ben and 0.40 in fees. */
 const right = () =>
   trailOf(
     [posting('Ana', 10_000), posting('cash', -10_000)],
@@ -42,7 +42,10 @@ const right = () =>
 const withEntry = (position: number, changed: Partial<Entry>) =>
   right().map((entry) => (entry.position === position ? { ...entry, ...changed } : entry));
 
-/** Where the auditor sees the first flaw. The whole text, if it is no sentence about a position. */
+/**
+ * The position of the first error that the audit finds, or the whole message if it doesn't start with a
+ * position.
+ */
 const placeOf = (trail: readonly Entry[]): string | null => {
   const flaw = findFlaw(trail);
   return /^Position \d+(?=: \S)/.exec(flaw ?? '')?.[0] ?? flaw;

@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** A bank with customers who have odd names, and sometimes with 150 more. */
+/** Uses account names such as `__proto__`, and sometimes adds 150 more accounts. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 80,
   begin({ post, total }, draw) {
@@ -19,7 +19,7 @@ export const play: StatefulTest<typeof Answer> = {
       if (kind === 'open' || kind === 'close') ({ accounts } = post(accounts, { kind, account: from }, fee));
       else if (kind === 'transfer') ({ accounts } = post(accounts, { kind, from, to, cents }, fee));
       else ({ accounts } = post(accounts, { kind, account: from, cents }, fee));
-      // The bank stays small: only the answer to a deposit up to the limit counts.
+      // Tests a deposit near the limit, but discards the new state to keep the balances small.
       if (draw.chance(0.9)) return;
       const most = Number.MAX_SAFE_INTEGER - total(accounts);
       post(accounts, { kind: 'deposit', account: from, cents: draw.near(most) }, fee);

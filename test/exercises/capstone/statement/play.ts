@@ -3,9 +3,12 @@ import type * as Answer from './solution.ts';
 
 type Entry = Parameters<typeof Answer.take>[1][number];
 
-/** The view follows a growing trail. Entries come again, but none comes early: whether it then waits is free. */
+/**
+ * Feeds a growing audit trail to the view. Entries are redelivered but never early, because buffering early
+ * entries is optional.
+ */
 export const play: StatefulTest<typeof Answer> = {
-  // The receiver belongs to the answer.
+  // The receiver's state is private to the solution, so it isn't compared.
   observables: { take: ({ position, day, lines }: Answer.View) => ({ position, day, lines }) },
   turns: 50,
   begin({ newView, statementOf, take }, draw) {

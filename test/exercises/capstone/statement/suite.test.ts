@@ -5,7 +5,7 @@ import { newView, statementOf, take, type Line, type View } from '#exercise/caps
 type Entry = Parameters<typeof take>[1][number];
 type Postings = Readonly<Record<string, number>>;
 
-/** An entry for each of these, at the positions 1, 2, 3 … */
+/** Builds a trail with one entry per argument, at positions 1, 2, 3 and so on. */
 const trailOf = (...entries: readonly (readonly [day: number, postings: Postings])[]): Entry[] =>
   entries.map(([day, postings], nth) => ({
     position: nth + 1,
@@ -91,7 +91,7 @@ describe('a statement', () => {
 });
 
 describe('a statement is final', () => {
-  /** The days whose statements of this account are final after so many entries. */
+  /** The days for which the account's statement is final after this many entries. */
   const finalAfter = (entries: number, account = 'Ana') => {
     const view = take(newView, trail.slice(0, entries));
     return [1, 2, 3, 4, 5, 6].filter((day) => statementOf(view, account, day).isFinal);

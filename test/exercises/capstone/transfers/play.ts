@@ -1,7 +1,10 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Orders come once, again, or with another content, while the days go by. In some games 150 have come before. */
+/**
+ * Generates new orders, retries, and reused IDs with different content, over several days. Some runs start
+ * with 150 orders.
+ */
 export const play: StatefulTest<typeof Answer> = {
   turns: 100,
   begin({ execute, newBook, startDay }, draw) {

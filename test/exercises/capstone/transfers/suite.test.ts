@@ -14,7 +14,7 @@ const pay = (cents: number): Command => ({ kind: 'transfer', from: 'Ana', to: 'B
 const order = (id: string, day: number, cents = 4_000): Order => ({ id, day, command: pay(cents) });
 const receipt = (of: Order, outcome: Receipt['outcome'] = 'done'): Receipt => ({ order: of, outcome });
 
-/** On day 10, with these receipts. */
+/** The book on day 10, with these receipts. */
 const book = (receipts: readonly Receipt[] = [], changed: Partial<Book> = {}): Book => ({
   accounts: accounts(10_000, 0),
   today: 10,
@@ -153,7 +153,7 @@ describe('an order is accepted', () => {
 
 describe('a new day', () => {
   it('drops only the receipts of expired orders', () => {
-    // Any text can be an id.
+    // Any string can be an ID.
     const ids: Readonly<Record<number, string>> = { 7: 'a7', 8: 'a8', 9: '__proto__', 10: 'constructor' };
     const of = (...days: readonly number[]) =>
       days.map((day) => receipt(order(ids[day]!, day), day === 10 ? 'insufficient-funds' : 'done'));

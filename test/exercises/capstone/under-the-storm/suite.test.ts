@@ -19,7 +19,7 @@ import {
 
 const exercise = 'capstone/under-the-storm';
 
-/** The bank after these lines, and its answers to them. */
+/** Applies these command lines, and returns the bank's state and its responses. */
 function take(...lines: readonly string[]): { readonly state: Bank; readonly outputs: readonly string[] } {
   let state = bank.initial;
   const outputs = lines.map((text) => {
@@ -100,7 +100,7 @@ describe('the bank', () => {
       'a3 on day 1: Ana pays 40.00 to Ben',
       'a4 on day 1: withdraw 5.00 from Ana',
     );
-    // It may send more: the statement counts each entry once.
+    // Sending extra entries is allowed, because the statement deduplicates them.
     const missing = (position: number, from = state, orders = ['a2', 'a3', 'a4']) => {
       const sent = entriesAfter(from, position).map(({ order }) => order);
       return orders.slice(position).filter((order) => !sent.includes(order));
@@ -137,7 +137,9 @@ edgeCase('the audit trail keeps its first entry after thousands of orders', () =
     );
 });
 
-/** Gives each step its own time limit: the guard stops an endless loop, but not a long run of short steps. */
+/**
+ * Resets the loop guard on each step, so that it stops an infinite loop but not a long run of short steps.
+ */
 declare const __lockstep: { turn(): void };
 const watched = {
   ...parts,
@@ -163,7 +165,10 @@ interface Broken extends BrokenStorm {
   readonly seed: number;
 }
 
-/** The first storm that breaks a promise. All tests below judge the same storms, each for one promise. */
+/**
+ * Finds the first storm that violates an invariant. The tests below share the result, and each checks one
+ * invariant.
+ */
 async function findBroken(): Promise<Broken | null> {
   for (const seed of seeds(20)) {
     const run = stormInSteps(watched, seed);

@@ -1,7 +1,9 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** The effects may come in any order in which a crash between two of them does no harm. */
+/**
+ * Normalizes a step. Its effects may be in any order that's safe if the process crashes between two of them.
+ */
 function seen({ shop: { book, ...shop }, effects }: Answer.Step) {
   const only = <Kind extends Answer.Effect['kind']>(kind: Kind) =>
     effects.filter((effect): effect is Extract<Answer.Effect, { kind: Kind }> => effect.kind === kind);
@@ -26,7 +28,7 @@ function seen({ shop: { book, ...shop }, effects }: Answer.Step) {
   };
 }
 
-/** The rules of one year: they differ in the price, in what they ask, and in what they refuse. */
+/** One year's business rules. Years differ in their prices, external queries and rejections. */
 const rulesOf = (year: number): Answer.Rules => ({
   question: (orders, { kind, order }) => (kind === 'pay-order' || orders[order] ? null : `tax in ${year}`),
   execute(orders, command, answer) {
@@ -44,7 +46,7 @@ const rulesOf = (year: number): Answer.Rules => ({
   },
 });
 
-/** Clients send commands, new ones and old ones, and the process ends between any two effects. */
+/** Generates new and retried commands, and crashes the process between any two effects. */
 export const play: StatefulTest<typeof Answer> = {
   hasPureCallbacks: true,
   observables: { receive: seen, start: seen },
@@ -75,7 +77,7 @@ export const play: StatefulTest<typeof Answer> = {
       write(ends ? step.effects.slice(0, draw.integer(step.effects.length + 1)) : step.effects);
       if (!ends) return;
       if (draw.chance(0.5)) book = [...book, rulesOf(book.length + 1)];
-      // An older release may have marked less often.
+      // An older release may have saved its mark less often.
       const marked = draw.pick([kept.marked, draw.integer(kept.marked + 1)]);
       const started = start(book, { ...kept, marked }, outside);
       ({ shop } = started);

@@ -55,10 +55,10 @@ const rulesOf = ({ asks, largest, isLarge }: Policy): Rules => ({
 });
 /** 10 % off above 100.00, and no order above 500.00. */
 const first = rulesOf({ asks: 'tax rate', largest: 50_000, isLarge: (cents) => cents > 10_000 });
-/** 10 % off from 100.00, orders up to 900.00, and another question. */
+/** 10% off from 100.00, orders up to 900.00, and a different external query. */
 const second = rulesOf({ asks: 'tax rate for lamps', largest: 90_000, isLarge: (cents) => cents >= 10_000 });
 
-/** Answers every question with the tax rate, and records the questions. */
+/** A fake external service that returns the tax rate for every query, and records the queries. */
 function outside(rate = 20) {
   const asked: string[] = [];
   return {

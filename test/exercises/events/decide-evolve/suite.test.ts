@@ -44,12 +44,12 @@ function answerOf(state: Order, command: OrderCommand): Answer {
     return decide(state, command);
   } catch (error) {
     if (!(error instanceof Error) || error.name !== 'Refused') throw error;
-    // Some languages write no blanks between words.
+    // Some languages have no spaces between words.
     return /\S\s\S|\p{Lo}{4}/u.test(error.message) ? 'refused' : 'refused without a sentence';
   }
 }
 
-/** Executes the commands, and returns the answer to the last one. */
+/** Executes the commands, and returns the result of the last one. */
 function answerToLast(...commands: readonly OrderCommand[]): Answer | undefined {
   let state = initialState();
   let answer: Answer | undefined;
@@ -162,7 +162,7 @@ describe('an order', () => {
   });
 });
 
-/** The decision after these events, which this process did not decide on itself. */
+/** Decides on a command after replaying events that another process produced. */
 const onHistory = (events: readonly OrderEvent[], command: OrderCommand) =>
   answerOf(events.reduce(evolve, initialState()), command);
 

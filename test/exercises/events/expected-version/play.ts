@@ -31,7 +31,7 @@ const cinema: Decider<Readonly<Record<string, number>>, Wish, Booking> = {
   },
 };
 
-/** Guests book seats while others do, answers and appends are lost, and old commands come again. */
+/** Generates concurrent seat bookings, with lost appends, lost responses and retried commands. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 60,
   begin({ carryOut }) {
@@ -60,7 +60,7 @@ export const play: StatefulTest<typeof Answer> = {
       const nth = isAgain ? draw.integer(sent.length) : sent.push(drawWish()) - 1;
       const command = sent[nth]!;
       const fates = ['answered', 'is overtaken', 'gets no answer', 'is lost'] as const;
-      // After the last try, an answer may look for its events once more, or not.
+      // After its last attempt, a solution may check for its events once more, but doesn't have to.
       const lot = [draw.kind(fates), draw.kind(fates), draw.pick(['answered', 'is lost'])];
       const rivals = lot.map(drawWish);
       let appends = 0;

@@ -63,7 +63,9 @@ const invoices: Decider<Invoices, InvoiceCommand, InvoiceEvent> = {
   },
 };
 
-/** The result of an append: success, a conflict whatever version is expected, a lost answer, or a lost append. */
+/**
+ * The result of an append: success, a conflict for any expected version, a lost response, or a lost append.
+ */
 type Fate = 'answered' | 'overtaken' | 'answer lost' | 'append lost';
 
 /** A store in which the test decides the result of each append, and which writers append in between. */

@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** A shop publishes events, and shipping hears them late, twice, or in another order. */
+/** Delivers a shop's events to the shipping service late, twice or out of order. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 300,
   observables: {
@@ -13,7 +13,7 @@ export const play: StatefulTest<typeof Answer> = {
   begin({ onEvent, nothingHeard }, draw) {
     let state = nothingHeard;
     const customers = draw.pick([3, 300]);
-    /** Some events come late. In some games, no event about a customer comes as long as the game lasts. */
+    /** Some events are delayed. In some runs, no customer event arrives at all. */
     const arrives = draw.pick([0, 0.75]);
     const versions = new Map<string, number>();
     const known = new Set<string>();

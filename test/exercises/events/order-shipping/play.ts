@@ -4,14 +4,19 @@ import type * as Answer from './solution.ts';
 
 type Message = Answer.Heard | Answer.Said;
 
-/** Of an order, only what its stage has: a settled one may still have the tries of before. */
+/**
+ * Keeps only the fields that matter in the order's stage. A settled order may still have its old attempt
+ * count.
+ */
 const known = (progress: Answer.Progress) => ({
   stage: progress.stage,
   ...(progress.stage === 'address' && { user: progress.user }),
   ...(progress.stage !== 'settled' && { tries: progress.tries }),
 });
 
-/** The effects may come in any order in which a crash between two of them does no harm. */
+/**
+ * Normalizes a step. Its effects may be in any order that's safe if the process crashes between two of them.
+ */
 function seen({ state, effects }: ReturnType<typeof Answer.shipping.step>) {
   const only = <Kind extends string>(kind: Kind) =>
     effects.filter((effect): effect is Extract<typeof effect, { kind: Kind }> => effect.kind === kind);
@@ -31,7 +36,9 @@ function seen({ state, effects }: ReturnType<typeof Answer.shipping.step>) {
   };
 }
 
-/** What `orders` and `users` answer: some orders do not exist, and some users are gone. */
+/**
+ * The responses of the `orders` and `users` services. Some orders don't exist, and some users are deleted.
+ */
 function answerTo(message: Answer.Said, isCancelled: (order: number) => boolean): Answer.Heard | undefined {
   if (message.kind === 'acknowledge') return undefined;
   if (message.kind === 'publish') return { kind: 'kept', id: message.id };
@@ -42,7 +49,10 @@ function answerTo(message: Answer.Said, isCancelled: (order: number) => boolean)
   return { kind: 'order', order, found: order % 9 === 8 ? null : { status, user: `u${order}` } };
 }
 
-/** Hundreds of orders, of which some are cancelled. Answers come late and again, and the process ends at any time. */
+/**
+ * Generates hundreds of orders and some cancellations, with delayed and duplicated responses and random
+ * crashes.
+ */
 export const play: StatefulTest<typeof Answer> = {
   observables: { 'shipping.step': seen },
   begin({ shipping }, draw) {

@@ -92,12 +92,12 @@ class Service {
     for (const message of messages) this.after(message);
     return this;
   }
-  /** Its effects when it receives this message. */
+  /** Delivers a message, and returns the service's effects. */
   after = (message: Heard): readonly AnEffect[] =>
     this.take({ kind: 'message', clock, from: senderOf[message.kind], message });
   fire = (timer: string): readonly AnEffect[] => this.take({ kind: 'timer', clock, timer });
 
-  /** Answers every question, and confirms every event, until there are no more messages. */
+  /** Responds to every query and confirms every event, until there are no more messages. */
   talk(from = 0): this {
     for (let next = from; next < this.done.length && next < 200; next++) {
       const effect = this.done[next]!;
@@ -107,7 +107,7 @@ class Service {
     return this;
   }
 
-  /** The same, and every timer fires once. */
+  /** Like `talk`, but also fires every timer once. */
   settle(): this {
     this.talk();
     for (const { timer } of timersOf(this.done)) this.fire(timer);
@@ -348,8 +348,8 @@ describe('the bus', () => {
 });
 
 /**
- * Everything that can happen to the service, with a crash after this many effects. The bus repeats events that were not
- * acknowledged.
+ * Runs a workload that covers every case, with a crash after this many effects. The bus redelivers
+ * unacknowledged events.
  */
 function crashed(effects: number): Service {
   const service = new Service(effects).hear(paid(7), cancelled(9), paid(9), paid(8)).talk();
@@ -414,7 +414,9 @@ it('does not mutate the state that it is given', () => {
   }
 });
 
-/** Gives each step its own time limit: the guard stops an endless loop, but not a long run of short steps. */
+/**
+ * Resets the loop guard on each step, so that it stops an infinite loop but not a long run of short steps.
+ */
 declare const __lockstep: { turn(): void };
 type Node = Program<unknown, Heard | Said, string>;
 
@@ -436,12 +438,12 @@ const answering: Node = {
 };
 
 interface Bus {
-  /** Sent repeatedly until they are acknowledged. */
+  /** Events that are resent until they're acknowledged. */
   readonly open: readonly Extract<Heard, { kind: 'event' }>[];
   readonly kept: readonly string[];
 }
 
-/** Its complete state is on its disk. */
+/** A message bus that persists its whole state. */
 const bus: Program<Bus, Heard | Said, string> = {
   init: () => ({ open: [], kept: [] }),
   step({ open, kept }, input) {
@@ -499,7 +501,7 @@ const parcelsOf = ({ events }: Trace): readonly Parcel[] =>
       : [],
   );
 
-/** An error that must never happen. */
+/** The safety check: describes a parcel that should never have been shipped, if there is one. */
 function wrongParcel(trace: Trace): string | undefined {
   const due: Readonly<Record<number, string>> = { 7: 'Berlin', 8: 'Bonn' };
   const parcels = parcelsOf(trace);
@@ -509,7 +511,9 @@ function wrongParcel(trace: Trace): string | undefined {
   return again && `order ${again.order} has been shipped twice.`;
 }
 
-/** An order that is not finished although all faults have been over for a long time. */
+/**
+ * The liveness check: describes an order that's still unfinished long after the last fault, if there is one.
+ */
 function lacking({ trace, world }: ScenarioRun): string | undefined {
   const shipped = parcelsOf(trace).map(({ order }) => order);
   const { kept } = world.state('bus') as Bus;

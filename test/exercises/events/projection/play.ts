@@ -4,7 +4,7 @@ import type * as Answer from './solution.ts';
 const write = (saved: Answer.Saved, { fields }: Answer.Save): Answer.Saved => ({ ...saved, ...fields });
 const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
 
-/** What is saved in the end, and whether all of its saves leave something that the next process can use. */
+/** The final saved state, and whether a restart could recover after each intermediate save. */
 function saves(
   saved: Answer.Saved,
   { writes, readFrom }: Answer.Taken,
@@ -20,7 +20,7 @@ function saves(
   return { ...now, readFrom, 'a crash between two saves does no harm': isSafe };
 }
 
-/** A process reads the events of a store, in batches. It may end between any two saves, and starts again. */
+/** Reads a store's events in batches, with crashes and restarts between any two saves. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
     take: (taken: Answer.Taken, saved: Answer.Saved) =>
@@ -29,7 +29,7 @@ export const play: StatefulTest<typeof Answer> = {
         taken,
         (before, after) => before.checkpoint === after.checkpoint && !isSame(before.rows, after.rows),
       ),
-    // The code may be saved last: until then, the next start begins again.
+    // The code version may be saved last: until then, a restart begins the rebuild again.
     start: (taken: Answer.Taken, saved: Answer.Saved, code: number) =>
       saves(saved, taken, (before, after) => before.code === code && !isSame(before, after)),
   },

@@ -20,7 +20,7 @@ const paid = (user: string, cents: number, order = 7): Event => ({
   data: { order, user, cents },
 });
 const shipped: Event = { type: 'OrderShipped', data: { order: 7, user: 'ana', cents: 5, address: 'Rome' } };
-/** A type of event that will only be added next year. */
+/** An event type that this version of the code doesn't know. */
 const unheardOf = { type: 'OrderReturned', data: null } as unknown as Event;
 
 const row = (address: string, orders = 0, cents = 0): Row => ({ address, orders, cents });

@@ -1,9 +1,11 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Only answers have an order: those that are given at the same time come in the order of the queries. */
+/**
+ * Only the order of `answer` replies is compared: simultaneous ones must follow the order of their queries.
+ */
 const seen = ({ gate, replies }: Answer.Step) => ({
-  // A stream that the view shows at 0 may be missing.
+  // A stream at version 0 may be omitted.
   gate: {
     ...gate,
     versions: Object.fromEntries(Object.entries(gate.versions).filter(([, version]) => version > 0)),
@@ -14,12 +16,12 @@ const seen = ({ gate, replies }: Answer.Step) => ({
     .sort((one, other) => (one.id < other.id ? -1 : 1)),
 });
 
-/** Many clients write, and ask at once for what they have written, while the view lags. */
+/** Many clients write and immediately read their writes, while the view lags. */
 export const play: StatefulTest<typeof Answer> = {
   turns: 400,
   observables: { ask: seen, advanced: seen, tick: seen },
   begin({ ask, advanced, tick, wakeAt, newGate }, draw) {
-    // As a real clock shows it: more than 32 bits.
+    // A realistic timestamp, which needs more than 32 bits.
     let { gate } = tick(newGate, 1_767_614_400_000);
     const streams = draw.pick([3, 300]);
     const written = new Map<string, number>();

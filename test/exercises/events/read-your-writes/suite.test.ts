@@ -146,7 +146,7 @@ describe('the gate', () => {
   });
 
   it('remembers which version the view shows of each stream', () => {
-    /** Version 3 of order 7 is there, so this query never waits. */
+    /** The view already has version 3 of order 7, so this query never waits. */
     const afterwards = (happening: Happening) =>
       told(gate(), asks('a', 1, { stream: 'order-8' }), happening, asks('b', 3)).filter((each) =>
         each.endsWith('b'),

@@ -15,7 +15,7 @@ const inCents = (cents: number) => stored('OrderPlaced', { cents, ...lamp }, 2);
 const newest = (cents: number) => ({ ...lamp, cents, currency: expect.any(String) as string });
 const deleted = (schema?: number) => stored('UserDeleted', { user: 'ana' }, schema);
 
-/** The message of the error, or a note that there was none. */
+/** Returns the message of the expected error, or a placeholder if nothing was thrown. */
 function sentenceOf(read: () => unknown): string {
   try {
     read();

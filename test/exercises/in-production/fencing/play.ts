@@ -7,7 +7,7 @@ const carryOut = (before: Answer.Stored, effects: readonly Answer.Effect[]): Ans
 /** A database, and a member that can lose and win elections while its jobs are open. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
-    // How many saves there are, and whether they repeat what is on the disk, is free.
+    // The number of saves is unspecified, and they may repeat what's already on disk.
     handle(effects: readonly Answer.Effect[], before: Answer.Stored) {
       const disks = effects.map((_, at) => carryOut(before, effects.slice(0, at + 1)));
       const after = disks.at(-1);

@@ -24,7 +24,7 @@ const carryOut = (before: Stored, effects: readonly Effect[]): Stored =>
 const replyTo = (before: Stored, request: Request) =>
   handle(before, request).flatMap((effect) => (effect.kind === 'reply' ? [effect.reply] : []))[0];
 
-/** The values after these requests, which come one after another. */
+/** The stored values after handling these requests in order. */
 const valuesAfter = (...requests: readonly Request[]) =>
   requests.reduce((now, request) => carryOut(now, handle(now, request)), stored(0)).values;
 

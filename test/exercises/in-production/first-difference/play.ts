@@ -1,7 +1,9 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Each turn compares two other replicas. Some have no snapshot yet, some have one after each entry. */
+/**
+ * Each turn compares a new pair of replicas. Some have no snapshot yet, and some have one after each entry.
+ */
 export const play: StatefulTest<typeof Answer> = {
   turns: 50,
   begin:
@@ -10,7 +12,7 @@ export const play: StatefulTest<typeof Answer> = {
       const every = draw.pick([1, 2, 7, 100]);
       const most = draw.pick([3, 60, 2_000]);
       const [first, second, wrongFrom] = [draw.integer(most), draw.integer(most), 1 + draw.integer(most)];
-      // Two digests can begin alike, even if nobody will see it happen.
+      // The digests share a long prefix, to catch solutions that compare only part of them.
       const digest = (at: number, isWrong: boolean) =>
         `${'0'.repeat(40)}${at}${isWrong && at >= wrongFrom ? 'x' : ''}`;
       const replica = (position: number, isWrong: boolean): Answer.Replica => ({

@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { firstDifference, lastEqual, type Replica } from '#exercise/in-production/first-difference';
 
 interface Watched extends Replica {
-  /** The positions of the digests that it was asked for. */
+  /** The positions whose digests were requested. */
   readonly asked: number[];
   /** How many entries it had to replay. */
   readonly replayed: () => number;
 }
 
-/** A replica that applies the entry `wrongFrom` in its own way, and has its own history from there on. */
+/** A replica that diverges at entry `wrongFrom`. */
 function replica(position: number, every: number, wrongFrom = Infinity): Watched {
   const digest = (at: number) => (at >= wrongFrom ? `x${at}` : `${at}`);
   const asked: number[] = [];

@@ -1,10 +1,11 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Each turn is a millisecond: a sync may end, then the server is told the time, and then commands come. */
+/** Each turn is one millisecond: a sync may finish, then the clock ticks, and then commands arrive. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
-    // The next sync may begin before or after the answers. After a failure the process ends, and its memory with it.
+    // The next sync may start before or after the responses. A failed sync ends the process, so its state
+    // isn't compared.
     onSyncEnd: (
       { log, effects }: Answer.Step,
       _: Answer.Log,

@@ -10,12 +10,12 @@ import {
   type Step,
 } from '#exercise/in-production/group-commit';
 
-/** When commands come, and which: `{ 0: 'a b', 3: 'c' }`. */
+/** The commands that arrive at each millisecond, such as `{ 0: 'a b', 3: 'c' }`. */
 type Arrivals = Readonly<Record<number, string>>;
 
 /**
- * Runs a server for 40 ms. A sync takes 4 ms. In each millisecond, the sync may end, then the server is told the time,
- * and then commands come. Returns what the server did, such as `4 ms: answer a`.
+ * Runs a server for 40 ms, where a sync takes 4 ms. In each millisecond, the sync may finish, then the clock
+ * ticks, and then commands arrive. Returns the server's actions, such as `4 ms: answer a`.
  */
 function run(limits: Limits, arrivals: Arrivals, { syncFails = false } = {}) {
   const did: { readonly at: number; readonly told: string; readonly kind: string }[] = [];

@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-// The order of the names has no meaning.
+// The order of the names doesn't matter.
 const seen = {
   planRecovery: (plan: Answer.Plan) => {
     if (plan.kind === 'replace') return { ...plan, lost: plan.lost.toSorted() };
@@ -9,7 +9,7 @@ const seen = {
   },
 };
 
-/** Each turn is another cluster after a fire. */
+/** Each turn generates a new cluster that has lost some disks. */
 export const play: StatefulTest<typeof Answer> = {
   observables: seen,
   turns: 50,
@@ -17,7 +17,7 @@ export const play: StatefulTest<typeof Answer> = {
     ({ handles, planRecovery }) =>
     (draw) => {
       const members = Array.from({ length: 1 + draw.integer(7) }, (_, nth) => `n${nth + 1}`);
-      // By the last term and the length: of two equally good logs, either may be taken.
+      // Keyed by last term and length, because either of two equally up-to-date logs may be chosen.
       const disks = new Map<string, Answer.Disk>();
       for (const self of members) {
         if (draw.chance(0.6)) continue;

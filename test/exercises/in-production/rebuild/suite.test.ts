@@ -4,7 +4,7 @@ import { handles, planRecovery, type Disk, type Entry, type Plan } from '#exerci
 
 const names = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
-/** The terms of so many entries of term 1. */
+/** The terms of a log with `count` entries of term 1. */
 const entries = (count: number) => Array.from({ length: count }, () => 1);
 
 /** A disk whose log has entries of these terms. */
@@ -17,7 +17,7 @@ const disk = (self: string, terms: readonly number[], more: Partial<Disk> = {}):
   ...more,
 });
 
-/** The plan when so many of the members have their disks. All logs are equal. */
+/** The plan when `survivors` of `count` members still have their disks. All logs are equal. */
 const planFor = (count: number, survivors: number): Plan =>
   planRecovery(
     names.slice(0, count),
@@ -25,7 +25,7 @@ const planFor = (count: number, survivors: number): Plan =>
     'new',
   );
 
-/** What is planned if only these disks of n1 to n5 are left. */
+/** The plan when only these disks of n1 to n5 survive. */
 const planWith = (...survivors: readonly Disk[]) => planRecovery(names.slice(0, 5), survivors, 'new');
 
 /** The disk that the new cluster starts from. */

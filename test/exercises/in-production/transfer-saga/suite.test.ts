@@ -124,7 +124,7 @@ describe('a transfer', () => {
   it('ignores a response to any other step, such as a duplicate', () => {
     const after = (phase: Phase, answer: Transfer, outcome: Outcome) => {
       const asked = transfer(phase);
-      // Steps that have the same id are the subject of another test.
+      // Another test covers steps that share an ID.
       const id = idOf(answer) === idOf(asked) ? 'another step' : idOf(answer);
       return onOutcome(asked, id, outcome).phase;
     };

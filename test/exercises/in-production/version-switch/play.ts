@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** The fee of each version differs. */
+/** A release in which each version charges a different fee. */
 const program = (release: number): Answer.Program => ({
   release,
   fee: Object.fromEntries(
@@ -11,14 +11,17 @@ const program = (release: number): Answer.Program => ({
 
 const newest = program(20);
 
-/** Members start with new and old programs, pay, switch and leave. In some runs there are 150 of them. */
+/**
+ * Generates starts with new and old releases, payments, version switches and departures. Some runs have 150
+ * members.
+ */
 export const play: StatefulTest<typeof Answer> = {
   hasPureCallbacks: true,
   turns: 60,
   begin({ announce, apply, begin }, draw) {
     const members = Array.from({ length: draw.pick([150, 2, 5]) }, (_, nth) => `n${nth + 1}`);
     let state = begin(members, program(1));
-    // Only the last two members still have to follow.
+    // Only two members still have to upgrade.
     const releases = Object.fromEntries(members.map((member, nth) => [member, nth < 2 ? 8 : 11]));
     state = { ...state, version: 8, releases };
     return (draw) => {

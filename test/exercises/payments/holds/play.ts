@@ -1,13 +1,13 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** In which order an account keeps its holds is free. */
+/** The order of an account's holds is unspecified. */
 const sorted = (account: Answer.Account) => ({
   ...account,
   holds: account.holds.toSorted((one, other) => (one.id < other.id ? -1 : 1)),
 });
 
-/** Holds, captures and releases that come late, again, or with a slow clock. */
+/** Generates holds, captures and releases that are late, duplicated, or stamped by a clock that's behind. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
     tellTime: sorted,

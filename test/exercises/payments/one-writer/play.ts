@@ -1,10 +1,10 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Batches of a few payments and of hundreds. Somebody pays themselves, and `fees` pays somebody. */
+/** Generates small and large batches, including payments to oneself and from the `fees` account. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
-    // The order of postings and writes is free, and a write of the old balance changes nothing.
+    // Postings and writes may be in any order, and writing an unchanged balance is allowed.
     book: ({ outcomes, postings, writes }: Answer.Batch, balances: Answer.Balances) => ({
       outcomes,
       postings: postings.map(({ payment, account, cents }) => `${payment}: ${account} ${cents}`).sort(),

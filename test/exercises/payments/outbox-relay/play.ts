@@ -1,7 +1,9 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** A long log with many transactions at once. Now and then the broker confirms something, or the power fails. */
+/**
+ * Generates a long log of concurrent transactions, with occasional broker confirmations and power failures.
+ */
 export const play: StatefulTest<typeof Answer> = {
   turns: 120,
   begin({ start, read, confirm, placeOf }) {

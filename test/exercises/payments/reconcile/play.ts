@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** The order of payments and reports is free, and so is how long a payment waited that waits no longer. */
+/** Ignores the order of payments and reports, and the wait count of a payment that's no longer pending. */
 const seen = ({ books, reports }: Answer.Step) => ({
   'last file': books.lastFile,
   payments: Object.fromEntries(
@@ -13,7 +13,10 @@ const seen = ({ books, reports }: Answer.Step) => ({
   reports: reports.map(({ id, why }) => `${id}: ${why}`).sort(),
 });
 
-/** Each turn is a payment or a morning. Files come again or too early, and lines are late, wrong or doubled. */
+/**
+ * Each turn is a payment or a daily file. Files may be duplicated or early, and lines late, wrong or
+ * duplicated.
+ */
 export const play: StatefulTest<typeof Answer> = {
   observables: { onLine: seen, onFile: seen },
   turns: 100,

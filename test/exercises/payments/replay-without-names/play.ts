@@ -1,7 +1,10 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** A log of many customers. Some are forgotten, and some of the keys are gone before their entries are read. */
+/**
+ * Generates a log with many customers. Some are erased, and some keys are deleted before their entries are
+ * read.
+ */
 export const play: StatefulTest<typeof Answer> = {
   turns: 100,
   begin({ apply, emptyBank, statement }) {

@@ -3,10 +3,10 @@ import type * as Answer from './solution.ts';
 
 const accounts = ['a', 'b', 'c'];
 
-/** Transactions that read and write a few accounts, in a database that takes turns between them or does not care. */
+/** Generates transactions on a few accounts, which run either serially or without isolation. */
 export const play: StatefulTest<typeof Answer> = {
   observables: {
-    // Any order will do if it explains the run.
+    // Any serial order that produces the same result is accepted.
     findOrder: (
       order: readonly string[] | null,
       before: Answer.Balances,
@@ -22,7 +22,7 @@ export const play: StatefulTest<typeof Answer> = {
       const now: Record<string, number> = { ...before };
       const isMixed = draw.chance(0.5);
       const transactions = Array.from({ length: draw.integer(6) }, (_, nth) => {
-        // A transaction of a mixed run may have read what was there at the beginning.
+        // Without isolation, a transaction may read the initial balances.
         const seen: Record<string, number> = isMixed && draw.chance(0.4) ? { ...before } : { ...now };
         const accesses = Array.from({ length: 1 + draw.integer(3) }, (): Answer.Access => {
           const account = draw.pick(accounts);

@@ -5,7 +5,7 @@ const turns = ['a new leader', 'the leader', 'an earlier leader', 'a commit', 'a
 
 export const play: StatefulTest<typeof Answer> = {
   begin({ handleAppendEntries }) {
-    /** By term. Each leader began with the log of an earlier one, and has added entries of its own. */
+    /** Indexed by term. Each leader starts with an earlier leader's log, and appends its own entries. */
     const leaders: { readonly log: Answer.Entry[]; committed: number }[] = [{ log: [], committed: 0 }];
     let follower: Answer.Follower = { currentTerm: 0, votedFor: null, log: [], commitIndex: 0 };
 
@@ -49,7 +49,8 @@ export const play: StatefulTest<typeof Answer> = {
       // A leader of an older term reads only the term.
       if (term < before.currentTerm) return { follower, reply: { term: reply.term, success: reply.success } };
       if (reply.success || prevLogIndex > before.log.length) return { follower, reply };
-      // The entry at prevLogIndex differs from the leader's. It may be deleted now, or when its replacement comes.
+      // The entry at prevLogIndex conflicts with the leader's. It may be deleted now, or when its replacement
+      // arrives.
       const { length } = follower.log;
       const mayBe = length === before.log.length || length === prevLogIndex - 1;
       const log = mayBe ? follower.log.slice(0, prevLogIndex - 1) : follower.log;

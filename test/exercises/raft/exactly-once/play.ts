@@ -43,7 +43,7 @@ export const play: StatefulTest<typeof Answer> = {
     };
   },
   observables: {
-    /** A session may have more fields. The reason of a refusal is a text of the learner’s choice. */
+    /** A session may have extra fields, and the wording of a rejection is up to the solution. */
     applyEntry: ({ replica, reply }: Answer.Applied) => ({
       replica: {
         ...replica,

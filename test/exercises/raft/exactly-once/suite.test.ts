@@ -128,7 +128,7 @@ describe('a session', () => {
     const clients = { ana: register(), bo: register(), cy: register(), di: register() };
     const { ana, bo, cy } = clients;
     for (const client of [ana, bo]) send(client, 2, 100);
-    // The bank refuses one command. Another arrives late and is refused, and a third is repeated.
+    // The bank rejects one command. Another arrives late and is rejected, and a third is retried.
     send(cy, 2, -900);
     send(ana, 1, 100);
     send(bo, 2, 100);
@@ -171,7 +171,7 @@ describe('a replica', () => {
   });
 
   it('continues after a restart from a snapshot as if it had not restarted', () => {
-    vi.spyOn(Math, 'random').mockReturnValue(0.5); // Drawn ids are what the test above asks for.
+    vi.spyOn(Math, 'random').mockReturnValue(0.5); // The previous test already catches random IDs.
     const running = replicaFrom(empty(), 2);
     const [ana, bo] = [running.register(), running.register()];
     running.send(bo, 1, 20);

@@ -5,7 +5,7 @@ const turns = ['append', 'commit', 'apply', 'take', 'install', 'send', 'a new le
 
 export const play: StatefulTest<typeof Answer> = {
   begin({ installSnapshot, messageFor, takeSnapshot }) {
-    /** What the leader of this term has, from the first entry on. */
+    /** The current leader's complete log, starting at index 1. */
     let whole: readonly Answer.Entry[] = [];
     let term = 1;
     let committed = 0;

@@ -35,7 +35,7 @@ const snapshotAt = (index: number, term: number): Snapshot<string> => ({
   machine: stateAfter(index),
 });
 
-/** A server that has taken a snapshot. It is written out here, and does not use the learner’s answer. */
+/** A server that has taken a snapshot, built here so that it doesn't depend on the learner's solution. */
 const cutAt = (index: number, whole: Server<string>): Server<string> => {
   const { entries } = whole.log;
   const term = entries[index - 1]?.term ?? 0;

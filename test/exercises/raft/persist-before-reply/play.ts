@@ -3,7 +3,7 @@ import type * as Answer from './solution.ts';
 
 export const play: StatefulTest<typeof Answer> = {
   observables: {
-    /** The writes may be divided and come in any order, and so may the messages to different servers. */
+    /** Writes may be split and in any order. Messages to different servers may be in any order too. */
     effectsOf(effects: readonly Answer.Effect[], { currentTerm, votedFor, log }: Answer.Server) {
       let disk: Answer.Disk = { currentTerm, votedFor, log };
       let inFirstMessage: Answer.Disk | undefined;

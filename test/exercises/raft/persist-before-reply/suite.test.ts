@@ -130,7 +130,7 @@ const has = (entries: readonly Entry[], all: readonly Entry[]) =>
 const votesFor = (other: string, term: number, { currentTerm, votedFor }: Server) =>
   term > currentTerm || (term === currentTerm && (votedFor === null || votedFor === other));
 
-/** How a server breaks the promises in a message that it has sent. */
+/** The commitments in a sent message that the restarted server no longer honors. */
 function brokenPromises(message: Message, { after }: Step, survivor: Server): string[] {
   const { kind, term } = message;
   const voted = kind === 'RequestVote' || (kind === 'RequestVoteReply' && message.voteGranted);
@@ -208,7 +208,7 @@ describe('when all effects of a step are done, the disk has', () => {
   });
 
   it('the log, whichever entries were replaced', () => {
-    // The last one has nobody to tell.
+    // The last step sends no messages.
     const all = [...changedLogs.map(({ step }) => step), { ...applies, messages: [] }];
     expect(all.map((each) => inTheEnd(each).disk.log)).toEqual(all.map(({ after }) => after.log));
   });

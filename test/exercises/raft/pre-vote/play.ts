@@ -2,8 +2,8 @@ import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 /**
- * The votes of members count as a set, with or without the server’s own, and messages to different servers leave in any
- * order.
+ * Compares votes as a set, with or without the server's own, and ignores the order of messages to different
+ * servers.
  */
 const seen = ({ server, effects }: Answer.Step) => {
   const { role, self, members } = server;

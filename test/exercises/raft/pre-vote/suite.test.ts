@@ -52,7 +52,7 @@ function saysYes(server: Server, candidacy = asks(), time = now) {
   return message?.kind === 'PreVoteReply' ? message.voteGranted : 'no answer';
 }
 
-/** These servers answer one after the other. */
+/** Delivers a reply from each of these servers, in order. */
 const hear = (server: Server, from: readonly string[], voteGranted = true, term = 4) =>
   from.reduce(
     (before, member) => onPreVoteReply(before, member, { kind: 'PreVoteReply', term, voteGranted }).server,
@@ -118,7 +118,7 @@ describe('a voter', () => {
   });
 
   it('rejects a pre-vote if it has recently heard from a leader, or is the leader', () => {
-    // c was cut off for a long time, and its timer has run out many times.
+    // c was partitioned for a long time, and its election timer has fired many times.
     const times = Array<number>(20).fill(0);
     const cutOff = times.reduce((before) => onElectionTimeout(before).server, serverOf(3, { self: 'c' }));
     const [question] = messages(onElectionTimeout(cutOff));

@@ -4,7 +4,10 @@ import type { StatefulTest } from '#suite';
 
 type Happening = Input<Answer.Message, string>;
 
-/** A cluster with hundreds of requests, in which messages come late, twice or never, and one server is cut off. */
+/**
+ * Runs a cluster through hundreds of requests, with delayed, duplicated and lost messages, and one
+ * partitioned server.
+ */
 export const play: StatefulTest<typeof Answer> = {
   begin({ raftNode }, { pick }) {
     const members = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick([3, 4, 5]));
@@ -66,7 +69,7 @@ export const play: StatefulTest<typeof Answer> = {
           .flatMap((effect) => (effect.kind === 'setTimer' ? [effect.timer] : []))
           .sort(),
       };
-      // The answer writes to the disk in a format of its own.
+      // Each solution has its own disk format, so the recovered state isn't compared.
       if (input.kind === 'start') return { state: { role: state.role }, ...timers };
       const { currentTerm, votedFor, log, commitIndex, lastApplied, machine, sessions } = state;
       const message = input.kind === 'message' ? input.message : undefined;
@@ -85,7 +88,7 @@ export const play: StatefulTest<typeof Answer> = {
             ? [{ ...effect, reply: effect.reply.kind === 'refused' ? 'refused' : effect.reply }]
             : [],
         ),
-        // After an answer, the leader may send more.
+        // After a reply, the leader may send more entries.
         ...(message?.kind !== 'AppendEntriesReply' && {
           sent: effects
             .flatMap((effect) => (effect.kind === 'send' ? [{ to: effect.to, ...effect.message }] : []))
@@ -101,7 +104,7 @@ export const play: StatefulTest<typeof Answer> = {
   },
 };
 
-/** A follower may get entries again, or first hear only of the last ones. */
+/** A leader may resend entries, or start with only its latest ones. */
 function entriesIn(
   { prevLogIndex, prevLogTerm, entries }: Answer.AppendEntries,
   log: readonly Answer.Entry[],
@@ -116,7 +119,7 @@ function entriesIn(
   };
 }
 
-/** The order of votes is free, and so is each nextIndex, as long as it is after what is stored. */
+/** Votes may be in any order, and nextIndex may be any index after the follower's stored entries. */
 function roleIn({ role, log }: Answer.Server) {
   if (role.kind === 'candidate') return { ...role, votes: [...new Set(role.votes)].sort() };
   if (role.kind === 'follower') return role;

@@ -111,7 +111,7 @@ const refusal = (term: number | null, index: number): Message => ({
 const onceStepsPass = requireEarlierTests('Whole clusters run once no test before them fails.');
 const onceClustersPass = requireEarlierTests('This is tried once no test before it fails.');
 
-/** Sends these messages to n1 after both have started, and records the answers. */
+/** A node that sends these messages to n1 on startup, and records the replies. */
 const saying = (news: readonly Message[]): Program<Message[], Message> => ({
   init: () => [],
   step(state, input) {
@@ -130,7 +130,10 @@ function crash(news: readonly Message[], how = '') {
   return { heard: world.state('n2') as Message[], server: world.state('n1') as Server };
 }
 
-/** Tests of one step. They run once those of all earlier steps pass, so a check names what comes next. */
+/**
+ * Groups the tests for one step of the task. They run once all earlier steps pass, so the learner sees what
+ * to do next.
+ */
 function inStep(step: number, title: string, tests: () => void): void {
   describe(title, () => {
     beforeEach((context) => {
@@ -698,7 +701,9 @@ edgeCase('a request with an empty command is appended', () => {
   ]);
 });
 
-/** Gives each step its own time limit: the guard stops an endless loop, but not a long run of short steps. */
+/**
+ * Resets the loop guard on each step, so that it stops an infinite loop but not a long run of short steps.
+ */
 declare const __lockstep: { turn(): void };
 const watched: AnyServer = {
   ...raftNode,
@@ -723,7 +728,7 @@ async function hold({ drive, ...trial }: ClusterTestCase, seed: number): Promise
     }
   } catch (error) {
     if (!(error instanceof Error) || error.cause !== undefined) throw error;
-    // The line that returned last says nothing about a whole run.
+    // Resets the last recorded line, which isn't relevant to the failure of a whole run.
     __lockstep.turn();
     return expect.fail(error.message);
   }
@@ -740,7 +745,7 @@ describe('a cluster', () => {
           unclear ??= `With seed ${seed}, it is not known whether every guarantee held. ${judgement.sentence}`;
         await turn();
       }
-      // Such a run does not show that the answer is right, and not that it is wrong.
+      // An inconclusive run neither passes nor fails the solution.
       skip(unclear !== undefined, unclear);
     });
   }

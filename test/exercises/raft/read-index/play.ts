@@ -3,7 +3,7 @@ import type * as Answer from './solution.ts';
 
 const turns = ['read', 'begin a round', 'hear', 'append', 'commit', 'apply', 'answer', 'step down'] as const;
 
-/** Answers may be sent in any order. */
+/** Responses may be sent in any order. */
 const sorted = (answers: readonly Answer.Answer[]) =>
   answers.toSorted((a, b) => a.request - b.request || (a.client < b.client ? -1 : 1));
 
@@ -92,7 +92,7 @@ export const play: StatefulTest<typeof Answer> = {
     };
   },
   observables: {
-    /** The leader may begin a round with each read, and may note more about it. */
+    /** The leader may start a round with each read, and may store extra fields for it. */
     onRead({ round, reads, ...leader }: Answer.Leader, before: Answer.Leader) {
       const { client, request, command, index, round: waitsFor } = reads.at(-1) ?? {};
       return {

@@ -34,7 +34,7 @@ const read = (leader: Leader, client = 'ana', command = 'rent', request = 1) =>
 const beginRound = (leader: Leader): Leader => ({ ...leader, round: leader.round + 1 });
 const answered = (leader: Leader) => answerReads(leader).answers.map(({ client }) => client);
 
-/** These members have answered a round, in the leader’s term. */
+/** Delivers these members' acknowledgments of a round, in the leader's term. */
 const hear = (leader: Leader, from: readonly string[], round = leader.round) =>
   from.reduce(
     (before, member) => onAcknowledgement(before, member, { term: 5, heartbeatTerm: 5, round }),
@@ -45,7 +45,7 @@ const hear = (leader: Leader, from: readonly string[], round = leader.round) =>
 const answeredWith = (members: number, others: number) =>
   answered(hear(beginRound(read(leaderOf(members))), names.slice(1, 1 + others)));
 
-/** All members answer a round that begins now. */
+/** Starts a round that all members acknowledge. */
 const confirm = (leader: Leader) => hear(beginRound(leader), leader.members.slice(1));
 
 describe('a read is confirmed', () => {

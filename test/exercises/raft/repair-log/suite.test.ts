@@ -41,7 +41,7 @@ const after = (leader: Leader, reply: AppendEntriesReply) => {
   return { nextIndex: nextIndex['n2'], matchIndex: matchIndex['n2'] };
 };
 
-/** The answer of a correct follower with this log when it receives all entries from `next` on. */
+/** The reply of a correct follower with this log when it receives all entries from `next` on. */
 function answer(own: readonly Entry[], leaders: readonly Entry[], next: number): AppendEntriesReply {
   const there = next === 1 ? 0 : own[next - 2]?.term;
   if (there === undefined) return refusal(null, own.length + 1);
@@ -50,7 +50,7 @@ function answer(own: readonly Entry[], leaders: readonly Entry[], next: number):
   return success(leaders.length);
 }
 
-/** Sends to a follower, and answers for it, until it accepts or has refused too often. */
+/** Exchanges messages with a simulated follower until it accepts, or has rejected too many. */
 function repair(leaderTerms: readonly number[], followerTerms: readonly number[], patience = 3_000) {
   const own = logOf(followerTerms);
   let leader = leaderOf(leaderTerms, leaderTerms.length + 1);

@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** Neither the order of votes matters nor that of messages to different servers. */
+/** Ignores the order of votes, and of messages to different servers. */
 function seen({ server, effects }: Answer.Step, maySetTimer = false) {
   const { role } = server;
   const sent: Record<string, Answer.Message[]> = {};

@@ -49,7 +49,7 @@ const elected = (size: number, others: number) =>
   votesOf(cluster(size).slice(1, 1 + others), handleTimeout(follower({ members: cluster(size) })).server)
     .server.role.kind;
 
-/** The messages, by receiver: they may leave in any order. */
+/** The messages sorted by recipient, because they may be sent in any order. */
 const sentIn = (effects: readonly Effect[]) =>
   effects
     .flatMap((effect) => (effect.kind === 'send' ? [{ to: effect.to, ...effect.message }] : []))

@@ -14,7 +14,7 @@ export const play: StatefulTest<typeof Answer> = {
   turns: 40,
   begin({ apply, report }, draw) {
     let now = Date.UTC(2026, 10, 24, 12);
-    // Every second game begins with 120 holds.
+    // About half of the runs start with 120 holds.
     const holds = Array.from({ length: draw.pick([0, 120]) }, (_, at) => [
       `A${at}`,
       { id: `old ${at}`, holder: draw.pick(['ana', 'bo']), until: now + 1 + 4_000 * at },
@@ -30,7 +30,7 @@ export const play: StatefulTest<typeof Answer> = {
       const seat = `${draw.pick(['A', 'a'])}${draw.integer(draw.pick([4, 120]))}`;
       const holder = draw.pick(['ana', 'bo', bookings[seat]?.holder ?? 'cy']);
       const id = `h${draw.integer(1_000_000)}`;
-      // What if nobody had asked until a hold expires?
+      // Sometimes jumps ahead to the moment when a hold expires.
       const isLater = draw.chance(0.1);
       const until = Object.values(bookings).map((hold) => hold.until);
       const at = isLater ? Math.max(now, draw.near(until)) : now;

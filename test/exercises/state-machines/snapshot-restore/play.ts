@@ -2,7 +2,7 @@ import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
 export const play: StatefulTest<typeof Answer> = {
-  // Only the answer can read its own snapshots. `apply` is given, and the game compares what it does.
+  // Only the solution can read its own snapshot format, so results are compared through the provided `apply`.
   observables: { takeSnapshot: 'own', restore: 'own', replay: 'own', apply: 'own' },
   turns: 30,
   begin({ newLedger, apply, takeSnapshot, restore, replay }) {

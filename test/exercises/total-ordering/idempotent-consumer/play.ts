@@ -6,7 +6,9 @@ type Saves = readonly Answer.Save[];
 const write = (saved: Answer.Saved, saves: Saves): Answer.Saved =>
   saves.reduce((now, { fields }) => ({ ...now, ...fields }), saved);
 
-/** What becomes of a payment if the process crashes after these saves, and the record is delivered again. */
+/**
+ * Describes what happens to a payment if the process crashes after these saves and the record is redelivered.
+ */
 function fateAfter(saves: Saves, saved: Answer.Saved, all: Saves, record: Answer.PaymentRecord): string {
   const now = write(saved, saves);
   const balanceIn = ({ balances }: Answer.Saved) => balances[record.account];
@@ -25,9 +27,9 @@ export const play: StatefulTest<typeof Answer> = {
       const fates = saves.slice(1).map((_, at) => fateAfter(saves.slice(0, at + 1), saved, saves, record));
       return {
         offsets,
-        // An account with nothing may be listed or not.
+        // An account with a zero balance may be omitted.
         balances: { ...balances, [account]: balances[account] ?? 0 },
-        // The order of the settled payments is free.
+        // The order of the settled payments is unspecified.
         'newly settled': [...now].filter((id) => !before.has(id)),
         'settled and now forgotten': [...before].filter((id) => !now.has(id)),
         'after a crash between two saves, the payment': fates.find((fate) => fate !== 'safe') ?? 'safe',
@@ -36,7 +38,7 @@ export const play: StatefulTest<typeof Answer> = {
   },
   turns: 30,
   begin({ onRecord, resumeAt }, draw) {
-    // Every second game begins with what 120 payments have left.
+    // About half of the runs start with 120 settled payments.
     const log = Array.from({ length: draw.pick([0, 120]) }, (_, at): Answer.PaymentRecord => ({
       partition: at,
       offset: 4,

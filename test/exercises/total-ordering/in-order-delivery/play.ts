@@ -1,7 +1,7 @@
 import type { StatefulTest } from '#suite';
 import type * as Answer from './solution.ts';
 
-/** A step may first deliver or first ask for missing messages. */
+/** A step may deliver messages and request missing ones in either order. */
 const seen = ({ receiver, effects }: Answer.Step) => ({
   delivered: effects.flatMap((effect) => (effect.kind === 'deliver' ? [effect.message] : [])),
   'asked for': effects.flatMap((effect) => (effect.kind === 'ask' ? [`${effect.from} to ${effect.to}`] : [])),
@@ -14,7 +14,8 @@ export const play: StatefulTest<typeof Answer> = {
   observables: { onMessage: seen, onHeartbeat: seen, onTimer: seen },
   turns: 80,
   begin({ joinAt, onMessage, onHeartbeat, onTimer }, draw) {
-    // In some games 200 messages wait: some only for number 1, and others with a gap before each.
+    // Some runs start with about 200 buffered messages: some wait only for number 1, and others each follow a
+    // gap.
     const waiting = Array.from({ length: 299 }, (_, at) => at + 2)
       .filter((number) => number <= 120 || number % 2 === 0)
       .map(messageOf);

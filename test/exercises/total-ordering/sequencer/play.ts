@@ -4,7 +4,7 @@ import type * as Answer from './solution.ts';
 export const play: StatefulTest<typeof Answer> = {
   turns: 80,
   begin({ newSequencer, onRequest, onMissing, restart }, draw) {
-    // Every second game begins with a long journal.
+    // About half of the runs start with a long journal.
     const first = draw.pick([1, 3_000_000_000]);
     let journal = Array.from({ length: draw.pick([0, 1_100]) }, (_, at): Answer.Entry => {
       return { client: 'c0', id: at, command: 'buy', sequence: first + at };

@@ -103,7 +103,7 @@ const rough = parseScenario(
   powerCuts,
 );
 
-/** The shortest story of a failure with this many seeds. */
+/** Runs this many seeds, and returns the report of the shrunk failure, if there is one. */
 function storyOver(seeds: number): string | undefined {
   try {
     checkSeeds(powerCuts, rough, { seeds });
