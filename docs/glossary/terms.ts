@@ -1,4 +1,4 @@
-/** A word of the field, for readers of the course. The words of the code are in CONTRIBUTING.md. */
+/** A word of the field, for readers of the course. */
 export interface Term {
   readonly term: string;
   /** How else it is written, besides the plural in -s: other plurals, verbs, abbreviations. */

@@ -9,7 +9,7 @@ const lessons = readLessonFiles().filter(({ name }) => !name.startsWith('hunts/'
 
 describe('the terms of the lessons', () => {
   it.each(lessons)('$name has one', ({ term = '' }) => {
-    expect(term, 'Write `term:` below the title (CONTRIBUTING.md, “A lesson”)').toMatch(/^\S/);
+    expect(term, 'Write `term:` below the title (AUTHORING.md, “Lessons”)').toMatch(/^\S/);
   });
 
   it('are all different', () => {

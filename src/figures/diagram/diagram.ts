@@ -2,7 +2,7 @@ import type { Disk, NodeId, System, Time } from '../../sim/index.ts';
 import type { NodeRole } from '../raft-state.ts';
 import type { SystemSnapshot } from './snapshot.ts';
 
-/** An architecture diagram whose boxes and messages come from a simulated run. See "A live diagram" in CONTRIBUTING.md. */
+/** An architecture diagram whose boxes and messages come from a simulated run. See "Live diagrams" in AUTHORING.md. */
 export interface Diagram extends DiagramArchitecture {
   readonly title: string;
   readonly legend: DiagramLegend;
