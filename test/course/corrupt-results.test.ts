@@ -39,10 +39,10 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
 
     it('that returns a malformed result fails with a message instead of crashing', () =>
       cachedCheck('shapes', async () => {
-        const { parts, failureWith: sentenceWith } = await loadPatchableSolution(system);
+        const { parts, failureWith } = await loadPatchableSolution(system);
         for (const part of parts) {
           const paths = new Set<string>();
-          sentenceWith(part, (original) => {
+          failureWith(part, (original) => {
             const result = original();
             for (const path of pathsIn(result)) paths.add(JSON.stringify(path));
             return result;
@@ -50,7 +50,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
           for (const path of paths)
             for (const value of [undefined, 'text', null, ...(path === '[]' ? [Promise.resolve()] : [])]) {
               // An error that the simulator doesn't turn into a message propagates and fails the test.
-              const message = sentenceWith(part, (original) =>
+              const message = failureWith(part, (original) =>
                 replaceAtPath(original(), JSON.parse(path) as PropertyPath, value),
               );
               if (value instanceof Promise)
@@ -64,10 +64,10 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
     const applicable = Object.entries(misbehaviors).slice(0, exercise.startsWith('aeron') ? 2 : undefined);
     it.each(applicable)('that %s fails with a message', (name, [misbehave, pattern]) =>
       cachedCheck(name, async () => {
-        const { parts, failureWith: sentenceWith } = await loadPatchableSolution(system);
+        const { parts, failureWith } = await loadPatchableSolution(system);
         for (const part of parts) {
           let isCalled = false;
-          const message = sentenceWith(part, () => {
+          const message = failureWith(part, () => {
             isCalled = true;
             return misbehave();
           });
