@@ -64,6 +64,7 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
   }
   return (
     // Handles keys from any focused descendant: the placeholder, the editor or one of its popups.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <div className={styles.area} onKeyDown={onKeyDown}>
       {ready && (
         <Suspense>
