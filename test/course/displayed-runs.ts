@@ -18,7 +18,7 @@ export interface DisplayedRun {
 /** Lazy runs of every scenario, every hunt's solution, and every exercise's system with all faults on. */
 export const storedRuns = (): readonly (readonly [name: string, run: () => DisplayedRun])[] => [
   ...readScenarios()
-    .filter(({ path }) => !path.includes('demo'))
+    .filter(({ path }) => !path.includes('/fixtures/'))
     .map(({ path, text }) => [path, () => runOf(text)] as const),
   ...hunts.map(
     (hunt) => [exerciseOf(hunt), () => runOf(readReferenceSolution(exerciseOf(hunt), root))] as const,
