@@ -56,7 +56,8 @@ async function test(more = '', only?: string) {
   return { ...(await testFolder(folder, only)), files: readdirSync(folder) };
 }
 
-const itOnUnix = it.skipIf(process.platform === 'win32');
+// These tests spend most of their time waiting, so they run concurrently.
+const itOnUnix = it.skipIf(process.platform === 'win32').concurrent;
 
 itOnUnix('continues if a second instance doesn’t see the first one’s accounts', async () => {
   const { status, text } = await test();

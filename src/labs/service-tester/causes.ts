@@ -30,7 +30,7 @@ export const causes = {
   },
   asynchronous: {
     cause: 'The service is asynchronous. It responds with 202 Accepted and applies the payment later.',
-    fix: 'If clients must read their own writes, apply the payment before you respond.',
+    fix: 'Apply the payment before you respond, so that clients can read their own writes.',
     lesson: lessons.reads,
   },
   noDeduplication: {
@@ -143,7 +143,7 @@ export function diagnose(violation: BalanceViolation, trial: Trial, usual: Likel
     const suggestedMs = Math.ceil((2 * (trial.events.at(-1)!.at + lagMs)) / 1_000) * 1_000;
     return {
       cause: `${cause} The balance became correct ${lagMs} ms later.`,
-      fix: `If the delay is by design, set “consistencyDelayMs: ${suggestedMs}” in your config. Otherwise: ${fix}`,
+      fix: `If the delay is by design, set “consistencyDelayMs: ${suggestedMs}” in your config. Otherwise, ${fix[0]!.toLowerCase()}${fix.slice(1)}`,
       lesson,
     };
   }

@@ -94,17 +94,17 @@ export async function startHttpProxy(nextPort: () => number | undefined): Promis
       // Each request gets its own connection, so that a fault can't affect another request.
       const upstream = request({ host: 'localhost', port, method, path, headers, agent: false });
       upstream.end(body);
-      const [answer] = (await once(upstream, 'response')) as [IncomingMessage];
-      const content = await readBody(answer);
+      const [response] = (await once(upstream, 'response')) as [IncomingMessage];
+      const content = await readBody(response);
       if (rules.dropsResponse?.()) throw new Error('The response is dropped.');
       recorded.answer = {
-        status: answer.statusCode!,
-        headers: { ...answer.headers },
+        status: response.statusCode!,
+        headers: { ...response.headers },
         body: content.toString(),
       };
       // The body was buffered, so it's no longer chunked.
-      delete answer.headers['transfer-encoding'];
-      outgoing.writeHead(answer.statusCode!, answer.headers);
+      delete response.headers['transfer-encoding'];
+      outgoing.writeHead(response.statusCode!, response.headers);
       outgoing.end(content);
     } catch {
       // This is what a client sees when a service crashes.

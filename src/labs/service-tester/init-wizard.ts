@@ -39,8 +39,8 @@ export async function runInitWizard(ask: (question: WizardQuestion) => Promise<s
   const instances = await ask(questions.instances);
   const servers = (/^\w+=/.test(dependencies) ? dependencies : `DATABASE_URL=${dependencies}`)
     .split(/ +(?=[A-Z]\w*=)/)
-    .map((each) =>
-      each.replace(/^(\w+)=(.*)$/, (_, name, address) => `${name}: ${toStringLiteral(address)}`),
+    .map((entry) =>
+      entry.replace(/^(\w+)=(.*)$/, (_, name, address) => `${name}: ${toStringLiteral(address)}`),
     );
   const replacements: readonly (readonly [old: string, now: string])[] = [
     [`'node server.js'`, toStringLiteral(start)],

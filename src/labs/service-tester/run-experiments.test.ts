@@ -69,7 +69,8 @@ function writeWallet(pay: string, { options = '', startup = '' } = {}): string {
   return folder;
 }
 
-const itOnUnix = it.skipIf(process.platform === 'win32');
+// These tests spend most of their time waiting, so they run concurrently.
+const itOnUnix = it.skipIf(process.platform === 'win32').concurrent;
 
 const inTwoSteps = `
   if ((await query('find ' + id)) === 'true') return;
@@ -156,7 +157,8 @@ itOnUnix('reads the balance after a rejection', async () => {
   expect((await test(writeWallet(careful), 'cut')).text).toContain('Passed: no bugs found');
 });
 
-itOnUnix.each([
+// Not concurrent, because it mocks the console.
+it.skipIf(process.platform === 'win32').each([
   [0, 'everything passed', '--only retry'],
   [2, 'the service could not be tested', '--only nothing'],
   [3, 'something wasn’t tested', '--minutes 0.000001'],
@@ -192,7 +194,7 @@ itOnUnix.each(['cut', 'kill'])('finds a response that is sent before the commit 
 });
 
 itOnUnix('finds the same fault point despite a background poller', async () => {
-  const startup = `setInterval(() => query('select jobs').catch(() => {}), 10);`;
+  const startup = `(function poll() { query('select jobs').catch(() => {}).then(() => setTimeout(poll, 10)); })();`;
   const { faults, text } = await test(writeWallet(inTwoSteps, { startup }), 'cut');
   // The fourth point loses the reply to the second statement.
   expect(faults).toMatchObject([{ kind: 'twice', scenario: 4, reproduced: 3 }]);
@@ -233,12 +235,13 @@ itOnUnix('suggests consistencyDelayMs for an asynchronous service, which then pa
 
 itOnUnix('lets “setup” and “open” seed the database, even from a blocking script', async () => {
   const { port } = database.address() as AddressInfo;
-  const script = `require('net').connect(${port}, '127.0.0.1').end('insert from-setup seeded 7').resume()`;
+  const script = `require('net').connect(${port}, '127.0.0.1').on('data', () => process.exit()).write('insert from-setup seeded 7')`;
   const options = `
     setup: async () => (await import('node:child_process')).execFileSync(process.execPath, ['-e', "${script}"]),
     async open(url, name) {
       const socket = (await import('node:net')).connect(${port}, '127.0.0.1');
-      await new Promise((resolve) => socket.on('data', resolve).end('insert opened-' + name + ' ' + name + ' 1000000'));
+      await new Promise((resolve) => socket.on('data', resolve).write('insert opened-' + name + ' ' + name + ' 1000000'));
+      socket.destroy();
       return name;
     },`;
   const pay = `if ((await query('find from-setup')) !== 'true' || (await query('find opened-' + account)) !== 'true') reject(404, 'not seeded'); ${inOne}`;

@@ -75,7 +75,7 @@ export function testServerPort(
   if ((scheme || path) && !/^(http|amqp|kafka|nats|redis|valkey)/.test(scheme))
     requireTestName(path.slice(1));
   const tunnel = all().find(
-    (each) => each.remote === undefined && each.port === port && tunnels.test(each.program),
+    (socket) => socket.remote === undefined && socket.port === port && tunnels.test(socket.program),
   );
   if (tunnel)
     throw new Error(

@@ -221,7 +221,7 @@ export async function prepareService(
           `The service ${hasEnded ? 'exited during startup' : `didn’t listen on port ${port} within two minutes`}: ${config.start}\n${diagnostics()}`,
         );
     }
-    if (!listSockets([child.pid!]).some((each) => !each.remote && each.port === port)) {
+    if (!listSockets([child.pid!]).some((socket) => !socket.remote && socket.port === port)) {
       if (!(await isListening(port)))
         throw new Error(`The service exited right after startup: ${config.start}\n${diagnostics()}`);
       throw new Error(
@@ -270,7 +270,7 @@ export async function prepareService(
       killNow();
       await exited;
       httpProxy.close();
-      for (const each of proxies) each.close();
+      for (const proxy of proxies) proxy.close();
     },
   };
   return service;

@@ -66,7 +66,8 @@ function test(fault: string, only: string) {
   return testFolder(folder, only);
 }
 
-const itOnUnix = it.skipIf(process.platform === 'win32');
+// These tests spend most of their time waiting, so they run concurrently.
+const itOnUnix = it.skipIf(process.platform === 'win32').concurrent;
 
 itOnUnix.each(['concurrent-payments', 'reuse', 'refund-retry'])(
   'finds nothing in a correct bank: %s',

@@ -1,4 +1,5 @@
 /** A trial is one run of a scenario on a fresh account: a test client that records its history and checks the balance. */
+import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCents, openAccount, type TestAccount } from './account.ts';
 import {
@@ -106,7 +107,8 @@ const lossTimeoutMs = 1_500;
 const workerRecoveryMs = 10_000;
 
 let trialCount = 0;
-const runId = Date.now().toString(36).slice(-5);
+/** Random, because several runs can start at the same moment and share a database. */
+const runId = randomInt(36 ** 4, 36 ** 5).toString(36);
 
 /** @throws Error if an account isn't new, or its balance can't be read */
 export async function startTrial(context: PaymentContext): Promise<Trial> {

@@ -44,6 +44,8 @@ const { default: provider } = name.startsWith('postgres provider')
   : { default: defaults };
 
 export default {
+  // Most samples assume that idempotency keys are globally unique.
+  keyScope: 'global',
   ...provider,
   ...samples[kind],
   dependencies: { ...provider.dependencies, ...samples[kind].dependencies },
