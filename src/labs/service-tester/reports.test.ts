@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { runServiceTesterCli } from './cli.ts';
 import { templates } from './templates.ts';
-import type { ServiceTestReport } from './reports.ts';
+import type { ServiceTestReport } from './report-schema.ts';
 import { isolationError } from './testing.ts';
 
 const lines: string[] = [];

@@ -13,7 +13,7 @@ import { requireTestDatabase } from './safety.ts';
 import { listSockets, listeningPorts } from './connections.ts';
 import type { ServiceTestOptions } from './run-experiments.ts';
 import type { IsolatedRunResult, IsolatedRunMessage, IsolatedRunRequest } from './isolated-process.ts';
-import type { ServiceTestReport } from './reports.ts';
+import type { ServiceTestReport } from './report-schema.ts';
 import { isolationCommand } from './network-namespace.ts';
 
 export interface TesterOutput {

@@ -3,7 +3,7 @@ import { formatCents } from './account.ts';
 import type { BalanceViolation } from './check-balance.ts';
 import { serializeRequest, type RecordedRequest } from './http-proxy.ts';
 import { condenseLog } from './log.ts';
-import type { ServiceTestReport } from './reports.ts';
+import type { ServiceTestReport } from './report-schema.ts';
 import { knownNameOf, type ExperimentOutcome, type FaultFinding } from './run-experiments.ts';
 import { hasInjectedFault, type ServiceWarningKind, type Trial, type TrialEvent } from './trial.ts';
 
