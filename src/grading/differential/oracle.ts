@@ -183,10 +183,13 @@ export function createOracle(
   function findMutatedResult(call: PastCall): MismatchedCall | undefined {
     // A function can be allowed to mutate a Map, even after returning it.
     if (!('returned' in call.outcome) || mutabilityOf(call.outcome.returned) !== 'fixed') return undefined;
+    // A result can share thousands of objects with itself or with one earlier result. Compare each call once.
+    const compared = new Set([call]);
     for (const part of mutablePartsOf(call.outcome)) {
       const earlier = callByResult.get(part);
       callByResult.set(part, call);
-      if (!earlier?.isSame) continue;
+      if (!earlier?.isSame || compared.has(earlier)) continue;
+      compared.add(earlier);
       const received = observe(earlier.name, earlier.outcome, earlier.given);
       if (!isSameData(received, earlier.expected))
         return { ...call, received, expected: earlier.expected, earlier };

@@ -19,7 +19,7 @@ import {
   type Trace,
   type World,
 } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { findUnansweredRequest } from '#systems/harness/liveness';
 
@@ -172,8 +172,8 @@ until 2s`,
     { name: 'Restart the leader', lines: 'at 300ms crash leader\nat 400ms restart leader' },
   ],
   build(own, onFallback) {
-    const { partitionFor } = withReference(own, partitioner, onFallback);
-    const part = { partitionFor, ...withReference(own, referenceWith({ partitionFor }), onFallback) };
+    const { partitionFor } = withReferenceFallback(own, partitioner, onFallback);
+    const part = { partitionFor, ...withReferenceFallback(own, referenceWith({ partitionFor }), onFallback) };
     const programs: Readonly<Record<NodeId, unknown>> = {
       producer: producerWith(part),
       leader: leaderWith(part),
