@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createQueue, type QueueEntry } from './event-queue.ts';
+import { createEventQueue, type QueueEntry } from './event-queue.ts';
 
 const entry = (name: string): QueueEntry & { readonly name: string } => ({ at: 0, sequence: 0, name });
 
-describe('createQueue', () => {
+describe('createEventQueue', () => {
   it('returns the earliest entry first, and entries with the same time in the order in which they were pushed', () => {
-    const queue = createQueue<ReturnType<typeof entry>>();
+    const queue = createEventQueue<ReturnType<typeof entry>>();
     queue.push(entry('late'), 9);
     queue.push(entry('first'), 5);
     queue.push(entry('second'), 5);
@@ -18,7 +18,7 @@ describe('createQueue', () => {
   });
 
   it('returns entries that were put first before all others with the same time', () => {
-    const queue = createQueue<ReturnType<typeof entry>>();
+    const queue = createEventQueue<ReturnType<typeof entry>>();
     queue.push(entry('early'), 4);
     queue.push(entry('last'), 5);
     queue.pushFirst([entry('first'), entry('second')], 5);
@@ -29,7 +29,7 @@ describe('createQueue', () => {
     const actions = fc.array(fc.oneof(fc.nat({ max: 20 }), fc.constant('pop' as const)), { maxLength: 200 });
     fc.assert(
       fc.property(actions, (operations) => {
-        const queue = createQueue();
+        const queue = createEventQueue();
         const sorted: QueueEntry[] = [];
         for (const operation of operations) {
           if (operation === 'pop') {

@@ -20,7 +20,7 @@ export interface EventQueue<Item extends QueueEntry> {
   items(): readonly Item[];
 }
 
-export function createQueue<Item extends QueueEntry>(): EventQueue<Item> {
+export function createEventQueue<Item extends QueueEntry>(): EventQueue<Item> {
   const heap: Item[] = [];
   let [lowest, highest] = [0, 0];
 

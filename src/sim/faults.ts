@@ -55,14 +55,14 @@ export const noFaults: Faults = {
   clocks: {},
 };
 
-/** Some of the settings of `Faults`. `withDefaults` takes the others from `noFaults`. */
+/** A partial `Faults`. `withDefaultFaults` takes the missing settings from `noFaults`. */
 export interface SomeFaults {
   readonly network?: Partial<LinkFaults>;
   readonly disk?: Partial<DiskFaults>;
   readonly clocks?: Readonly<Record<NodeId, Partial<ClockFaults>>>;
 }
 
-export const withDefaults = (faults: SomeFaults = {}): Faults => ({
+export const withDefaultFaults = (faults: SomeFaults = {}): Faults => ({
   network: { ...noFaults.network, ...faults.network },
   disk: { ...noFaults.disk, ...faults.disk },
   clocks: Object.fromEntries(

@@ -74,12 +74,12 @@ export {
   describeIntervention,
   /** @deprecated Use `describeIntervention`. */
   describeIntervention as tellIntervention,
-} from './scenario/describe.ts';
+} from './scenario/describe-intervention.ts';
 export {
   formatRun,
   /** @deprecated Use `formatRun`. */
   formatRun as tellRun,
-} from './scenario/transcript.ts';
+} from './scenario/format-run.ts';
 export {
   ScenarioError,
   type ScenarioProblem,
@@ -96,9 +96,9 @@ export type {
 } from './time.ts';
 export { hashTrace } from './trace/hash.ts';
 export { messagesOf, type MessageEnd, type TracedMessage } from './trace/messages.ts';
-export { isTrace, readTrace } from './trace/read.ts';
-export { spansOf, type TraceSpan } from './trace/spans.ts';
-export { stateOf, statesAround, type StatesAround } from './trace/states.ts';
+export { isTrace, readTrace } from './trace/validate-trace.ts';
+export { spansOf, type TraceSpan } from './trace/fault-spans.ts';
+export { stateOf, statesAround, type StatesAround } from './trace/node-states.ts';
 export {
   createEventFormatter,
   /** @deprecated Use `createEventFormatter`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sampleLatency, exponential } from './latency.ts';
+import { sampleLatency, sampleExponential } from './latency.ts';
 import { seededRandom } from './random.ts';
 
 const samples = (count: number, sample: () => number) => Array.from({ length: count }, sample);
@@ -32,7 +32,7 @@ describe('sampleLatency', () => {
 describe('exponential', () => {
   it('exceeds 1, 2 and 3 as often as the exponential distribution does', () => {
     const random = seededRandom(2);
-    const values = samples(50_000, () => exponential(random));
+    const values = samples(50_000, () => sampleExponential(random));
     const share = (above: number) => values.filter((number) => number > above).length / values.length;
     for (const above of [0.5, 1, 2, 3]) expect(share(above)).toBeCloseTo(Math.exp(-above), 2);
   });

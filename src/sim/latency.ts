@@ -15,7 +15,7 @@ export function sampleLatency(latency: Latency, random: Random): Time {
     case 'uniform':
       return latency.from + random.integer(latency.to - latency.from + 1);
     case 'exponential':
-      return Math.round(latency.mean * exponential(random));
+      return Math.round(latency.mean * sampleExponential(random));
   }
 }
 
@@ -26,7 +26,7 @@ export function sampleLatency(latency: Latency, random: Random): Time {
  *
  * A descending run that begins with x has an odd length with probability exp(-x).
  */
-export function exponential(random: Random): number {
+export function sampleExponential(random: Random): number {
   for (let whole = 0; ; whole++) {
     const first = random.next();
     let length = 1;

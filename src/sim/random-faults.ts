@@ -1,5 +1,5 @@
 import type { Intervention, Script, ScriptLine, Storm } from './intervention.ts';
-import { exponential } from './latency.ts';
+import { sampleExponential } from './latency.ts';
 import type { NodeId } from './program.ts';
 import type { Random } from './random.ts';
 import { randomStream } from './random-streams.ts';
@@ -13,7 +13,7 @@ export function generateFaults(storm: Storm, begins: Time, seed: number, nodes: 
   const random = randomStream(seed, `storm of ${storm.of} at ${begins}`);
   const [shortest, longest] = storm.lasting;
   const lines: ScriptLine[] = [];
-  const gap = () => Math.max(1, Math.round(storm.every * exponential(random)));
+  const gap = () => Math.max(1, Math.round(storm.every * sampleExponential(random)));
   for (let at = begins + gap(); at < storm.until; at += gap()) {
     const end = Math.min(storm.until, at + shortest + random.integer(longest - shortest + 1));
     const { inject, recover } = generateEpisode(storm.of, random, nodes);

@@ -1,4 +1,4 @@
-import { describe } from '../../lib/text/describe-value.ts';
+import { describeValue } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -48,5 +48,5 @@ export function historyOf<Command = unknown, Reply = unknown>({ events }: Trace)
 /** Formats an operation: `c1’s “put x 5” (10 to 36 ms)`. */
 export function nameOperation({ client, command, asked, answered }: Operation): string {
   const span = answered ? `${asked.at} to ${answered.at} ms` : `invoked at ${asked.at} ms, no response`;
-  return `${client}’s “${describe(command)}” (${span})`;
+  return `${client}’s “${describeValue(command)}” (${span})`;
 }

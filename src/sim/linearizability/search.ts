@@ -1,7 +1,7 @@
 import { sameState } from '../../lib/data/deep-equal.ts';
 import type { StateMachine } from '../state-machine.ts';
 import type { History, Operation } from './history.ts';
-import { createTimeline } from './timeline.ts';
+import { createRemainingOperations } from './remaining-operations.ts';
 
 /** The sequential specification: a single state machine that executes one command at a time. */
 export interface SequentialModel<State, Command, Reply> {
@@ -46,7 +46,7 @@ export function findLinearization<State, Command, Reply>(
   history: History<Command, Reply>,
   { budget, alongLog = false, accepts = matchesRecordedReply }: SearchOptions<Command, Reply>,
 ): LinearizationResult {
-  const timeline = createTimeline(history);
+  const remaining = createRemainingOperations(history);
   const logged = alongLog ? inLogOrder(history) : [];
   const previousEqual = previousEqualPending(history);
   const path: { readonly index: number; readonly before: State; readonly others: Choice<State>[] }[] = [];
@@ -62,7 +62,7 @@ export function findLinearization<State, Command, Reply>(
   const isNextInLog = (index: number): boolean =>
     history[index]!.place === undefined ? history[index]!.answered !== null : index === logged[inLog];
   const isNextAmongEquals = (index: number): boolean =>
-    previousEqual[index] === undefined || timeline.isTaken(previousEqual[index]);
+    previousEqual[index] === undefined || remaining.isTaken(previousEqual[index]);
   const isOpen = alongLog ? isNextInLog : isNextAmongEquals;
 
   /**
@@ -71,7 +71,7 @@ export function findLinearization<State, Command, Reply>(
    */
   function choices(): Choice<State>[] {
     const found: Choice<State>[] = [];
-    for (let index = timeline.first(); index !== null; index = timeline.after(index)) {
+    for (let index = remaining.first(); index !== null; index = remaining.after(index)) {
       if (!isOpen(index)) continue;
       const operation = history[index]!;
       const { command, answered } = operation;
@@ -85,7 +85,7 @@ export function findLinearization<State, Command, Reply>(
     return found.sort((one, other) => endOf(history[other.index]!) - endOf(history[one.index]!));
   }
 
-  const { answered, others: used } = timeline.taken;
+  const { answered, others: used } = remaining.taken;
   const configurationKey = (): string => `${inLog} ${answered.join()} ${JSON.stringify(state)}`;
   /** Whether this configuration already failed with at least the same pending operations still available. */
   const isKnownFailure = (): boolean =>
@@ -99,12 +99,12 @@ export function findLinearization<State, Command, Reply>(
   };
 
   const nothing: Choice<State>[] = [];
-  for (let others = choices(); timeline.unanswered() > 0;) {
+  for (let others = choices(); remaining.unanswered() > 0;) {
     if (steps > budget) return 'gave up';
     const next = others.pop();
     if (next) {
       path.push({ index: next.index, before: state, others });
-      timeline.take(next.index);
+      remaining.take(next.index);
       if (next.index === logged[inLog]) inLog += 1;
       state = next.after;
       others = failed.size > 0 && isKnownFailure() ? nothing : choices();
@@ -112,7 +112,7 @@ export function findLinearization<State, Command, Reply>(
       const last = path.pop();
       if (last === undefined) return 'none';
       if (others !== nothing) recordFailure();
-      timeline.putBack(last.index);
+      remaining.putBack(last.index);
       if (last.index === logged[inLog - 1]) inLog -= 1;
       ({ before: state, others } = last);
     }

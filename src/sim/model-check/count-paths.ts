@@ -1,5 +1,5 @@
 import type { LocalState, GlobalState } from './global-state.ts';
-import { timeoutsOf, type StateSpace } from './state-space.ts';
+import { enabledTimeouts, type StateSpace } from './state-space.ts';
 
 /** Counts of the paths from one state to a terminal state. */
 export interface PathCounts {
@@ -97,7 +97,7 @@ type PendingWork = Pick<GlobalState, 'packets' | 'left'> & {
 
 /** Whether no packet is in flight and no timer can fire. */
 export const isTerminal = (at: PendingWork): boolean =>
-  at.packets.length === 0 && timeoutsOf(at).length === 0;
+  at.packets.length === 0 && enabledTimeouts(at).length === 0;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((one, other) => one + other, 0);
 

@@ -154,7 +154,7 @@ function explore(spec: ModelSpec): StateSpace {
       ...Object.keys(crashes).flatMap((node): ModelAction[] =>
         crashes[node]! > 0 ? [{ kind: 'crash', node }] : [],
       ),
-      ...timeoutsOf(at),
+      ...enabledTimeouts(at),
     ];
   }
 
@@ -211,7 +211,7 @@ function explore(spec: ModelSpec): StateSpace {
 }
 
 /** The timers that can fire early. */
-export const timeoutsOf = ({
+export const enabledTimeouts = ({
   nodes,
   left: { timeouts },
 }: Pick<GlobalState, 'left'> & {

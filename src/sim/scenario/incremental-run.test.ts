@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { send, setTimer } from '../effects.ts';
-import { logger, tenMs, type InputLog } from '../world/testing.ts';
+import { inputLogger, tenMsLatency, type InputLog } from '../world/test-helpers.ts';
 import { parseScenario } from './parse.ts';
 import { runScenario, type System } from './run.ts';
 import { watchScenario } from './incremental-run.ts';
@@ -8,8 +8,8 @@ import { watchScenario } from './incremental-run.ts';
 const ticking: System<InputLog, string> = {
   nodes: ['a', 'b'],
   program: () =>
-    logger((input) => (input.kind === 'start' || input.kind === 'timer' ? [setTimer('tick', 10)] : [])),
-  faults: tenMs,
+    inputLogger((input) => (input.kind === 'start' || input.kind === 'timer' ? [setTimer('tick', 10)] : [])),
+  faults: tenMsLatency,
 };
 const watch = (text: string, checks: Partial<System<InputLog, string>> = {}, maxEvents?: number) =>
   watchScenario({ ...ticking, ...checks }, parseScenario(text), maxEvents);
@@ -41,7 +41,7 @@ describe('watchScenario', () => {
 
   it('halts when a program breaks a rule of the world', () => {
     const run = watch('at 15ms client c sends x to a', {
-      program: () => logger((input) => (input.kind === 'request' ? [send('z', '')] : [])),
+      program: () => inputLogger((input) => (input.kind === 'request' ? [send('z', '')] : [])),
     });
     expect(run.goOn(500)).toBe(true);
     const { halted, trace } = run.recording();

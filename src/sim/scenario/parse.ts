@@ -1,8 +1,8 @@
 import type { ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { validateIntervention, validateNames, validateCommandText } from '../world/validate.ts';
-import { readIntervention } from './commands.ts';
-import { readTime, timePattern } from './placeholders.ts';
+import { validateIntervention, validateNodeNames, validateCommandText } from '../world/validate.ts';
+import { parseIntervention } from './parse-intervention.ts';
+import { parseTime, timePattern } from './placeholders.ts';
 import { ScenarioError, type ScenarioProblem, type Scenario } from './scenario.ts';
 
 /** What the parser validates a scenario against. A `System` has this shape. */
@@ -86,7 +86,7 @@ class ScenarioBuilder {
   readCommand(lineText: string, line: number): string {
     const timed = readTimedCommand(lineText, this.at);
     if (typeof timed === 'string') return timed;
-    const what = readIntervention(timed.command);
+    const what = parseIntervention(timed.command);
     if (typeof what === 'string') return what;
     const { at, event } = timed;
     this.at = at;
@@ -117,12 +117,14 @@ const headerParsers = {
   nodes: (head: ScenarioBuilder['head'], value: string) => {
     head.nodes = value.split(/[\s,]+/).filter(Boolean);
     const duplicate = head.nodes.find((name, index) => head.nodes.indexOf(name) !== index);
-    return duplicate === undefined ? validateNames(head.nodes) : `${duplicate} is listed twice. Remove one.`;
+    return duplicate === undefined
+      ? validateNodeNames(head.nodes)
+      : `${duplicate} is listed twice. Remove one.`;
   },
   until: (head: ScenarioBuilder['head'], value: string) => {
     if (value === 'nothing happens') return undefined;
     if (!isTimeText(value)) return `“${value}” is not a time. Write: until 500ms, or: until nothing happens`;
-    head.until = readTime(value);
+    head.until = parseTime(value);
     return undefined;
   },
 };
@@ -140,7 +142,7 @@ function readTimedCommand(lineText: string, previousTime: number): TimedCommand 
   if (first === undefined) return { at: previousTime, command: lineText };
   if (!isTimeText(time)) return `“${time}” is not a time. Write: ${first} 120ms ${rest || 'crash n1'}`;
   if (rest === '') return `There is no command after “${first} ${time}”. Write: ${first} ${time} crash n1`;
-  const at = readTime(time) + (first === 'after' ? previousTime : 0);
+  const at = parseTime(time) + (first === 'after' ? previousTime : 0);
   const [, event, command] = /^after\s+event\s+(\d+)\s+(.+)$/.exec(rest) ?? [];
   return command === undefined ? { at, command: rest } : { at, event: Number(event), command };
 }

@@ -29,7 +29,7 @@ export const timePattern = '\\d+ms|\\d+(?:\\.\\d{1,3})?s';
 const percent = '\\d+(?:\\.\\d+)?(?:e-\\d+)?%';
 
 /** Milliseconds, as in `120ms`, or seconds, as in `1.5s`. */
-export const readTime = (text: string): Time =>
+export const parseTime = (text: string): Time =>
   text.endsWith('ms') ? Number(text.slice(0, -2)) : Math.round(Number(text.slice(0, -1)) * 1000);
 
 const same = (text: string): string => text;
@@ -47,10 +47,10 @@ export const placeholders: { readonly [Key in keyof Placeholders]: Reader<Key> }
   word: ['\\S+', same],
   groups: [`${name}(?:\\s+${name})*(?:\\s*\\|\\s*${name}(?:\\s+${name})*)+`, readGroups],
   link: [`${name}\\s*<?->\\s*${name}`, readLink],
-  time: [timePattern, readTime],
-  shortest: [timePattern, readTime],
-  longest: [timePattern, readTime],
-  until: [timePattern, readTime],
+  time: [timePattern, parseTime],
+  shortest: [timePattern, parseTime],
+  longest: [timePattern, parseTime],
+  until: [timePattern, parseTime],
   percent: [percent, readPercent],
   drift: [percent, (text) => Math.round(Number(text.slice(0, -1)) * 10_000)],
   latency: [`(?:about\\s+)?(?:${timePattern})|(?:${timePattern})\\s+to\\s+(?:${timePattern})`, readLatency],
@@ -75,7 +75,7 @@ function readLink(text: string): Link {
 }
 
 function readLatency(text: string): Latency {
-  const [first, second] = text.match(new RegExp(timePattern, 'g'))!.map(readTime) as [Time, Time?];
+  const [first, second] = text.match(new RegExp(timePattern, 'g'))!.map(parseTime) as [Time, Time?];
   if (second !== undefined) return { kind: 'uniform', from: first, to: second };
   return text.startsWith('about') ? { kind: 'exponential', mean: first } : { kind: 'constant', ms: first };
 }

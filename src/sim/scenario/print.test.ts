@@ -4,7 +4,7 @@ import { effectKinds, type Intervention, type ScriptLine } from '../intervention
 import { parseScenario } from './parse.ts';
 import { printScenario } from './print.ts';
 import type { Scenario } from './scenario.ts';
-import { ordinal, describeIntervention } from './describe.ts';
+import { ordinal, describeIntervention } from './describe-intervention.ts';
 
 const name = fc.stringMatching(/^[A-Za-z]\w{0,4}(-\w{1,3})?$/);
 const time = fc.nat({ max: 100_000 });

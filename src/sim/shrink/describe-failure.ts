@@ -1,6 +1,6 @@
 import type { Script } from '../intervention.ts';
 import { printScenario } from '../scenario/print.ts';
-import { describeIntervention } from '../scenario/describe.ts';
+import { describeIntervention } from '../scenario/describe-intervention.ts';
 import type { ShrinkResult } from './shrink.ts';
 
 /** Describes a failure: what went wrong, which script lines cause it, and a scenario that repeats it on any machine. */

@@ -6,7 +6,7 @@ import { keptUnless } from '../check-result.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
-import { logger, type InputLog } from '../world/testing.ts';
+import { inputLogger, type InputLog } from '../world/test-helpers.ts';
 import { pinRandomness } from './pin-randomness.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
@@ -77,7 +77,7 @@ describe('shrink', () => {
     const talkative: System<InputLog, string> = {
       nodes: ['a', 'b', 'c', 'd', 'e'],
       program: (node) =>
-        logger((input) =>
+        inputLogger((input) =>
           input.kind === 'start' && node === 'a'
             ? Array.from({ length: 9 }, (_, n) => send(n % 2 ? 'b' : 'c', `${n}`))
             : [],
@@ -99,7 +99,7 @@ describe('shrink', () => {
     const twoBugs: System<InputLog, string> = {
       nodes: ['a', 'b'],
       program: () =>
-        logger((input) => (input.kind === 'request' && input.command === 'bang' ? [send('z', '')] : [])),
+        inputLogger((input) => (input.kind === 'request' && input.command === 'bang' ? [send('z', '')] : [])),
       inTheEnd: ({ events }) =>
         keptUnless(events.some(({ kind }) => kind === 'crash') ? 'Somebody crashed.' : undefined),
     };
@@ -175,7 +175,7 @@ describe('checkSeeds', () => {
     let runs = 0;
     const nondeterministic: System<InputLog, string> = {
       nodes: ['a'],
-      program: () => logger(),
+      program: () => inputLogger(),
       inTheEnd: () => keptUnless(runs++ === 0 ? 'Bad luck.' : undefined),
     };
     expect(() => checkSeeds(nondeterministic, parseScenario(''), { seeds: 3 })).toThrow(

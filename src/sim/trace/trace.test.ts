@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { note, persist, send, setTimer } from '../effects.ts';
 import type { ScriptLine } from '../intervention.ts';
-import { atStart, logger, tenMs } from '../world/testing.ts';
+import { atStart, inputLogger, tenMsLatency } from '../world/test-helpers.ts';
 import { createWorld } from '../world/world.ts';
 import { hashTrace } from './hash.ts';
 import { messagesOf } from './messages.ts';
-import { isTrace, readTrace } from './read.ts';
-import { spansOf } from './spans.ts';
-import { stateOf, statesAround } from './states.ts';
+import { isTrace, readTrace } from './validate-trace.ts';
+import { spansOf } from './fault-spans.ts';
+import { stateOf, statesAround } from './node-states.ts';
 import { formatTrace, createEventFormatter } from './format.ts';
 
 const traceOf = (script: readonly ScriptLine[] = []) => {
   const world = createWorld({
     seed: 1,
     nodes: {
-      a: logger(atStart(send('b', 'one'), send('b', 'two'))),
-      b: logger((input) =>
+      a: inputLogger(atStart(send('b', 'one'), send('b', 'two'))),
+      b: inputLogger((input) =>
         input.kind === 'message' ? [persist('last', input.message), send('a', 'ack')] : [],
       ),
     },
-    faults: tenMs,
+    faults: tenMsLatency,
     script,
   });
   world.run();
@@ -82,7 +82,10 @@ describe('messagesOf', () => {
   });
 
   it('returns no end for a message in flight', () => {
-    const world = createWorld({ seed: 1, nodes: { a: logger(atStart(send('b', 'one'))), b: logger() } });
+    const world = createWorld({
+      seed: 1,
+      nodes: { a: inputLogger(atStart(send('b', 'one'))), b: inputLogger() },
+    });
     world.run({ until: 1 });
     expect([...messagesOf(world.trace()).values()].map(({ ends }) => ends)).toEqual([[]]);
   });
@@ -180,7 +183,7 @@ describe('formatTrace', () => {
   });
 
   it('reports omitted events, and the broken rule that ended a run', () => {
-    const program = logger((input) =>
+    const program = inputLogger((input) =>
       input.kind === 'start' ? [note('all is well'), setTimer('t', 5)] : [send('z', '')],
     );
     const world = createWorld({ seed: 1, nodes: { a: program } });

@@ -3,7 +3,7 @@ import { reply } from '../effects.ts';
 import type { ScriptLine } from '../intervention.ts';
 import type { Program } from '../program.ts';
 import type { ClientOptions } from './clients.ts';
-import { tenMs } from './testing.ts';
+import { tenMsLatency } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 /** Answers each request with the number of requests so far, or redirects the client. */
@@ -30,7 +30,13 @@ function run(
     first = counter(),
   }: { clients?: ClientOptions<number | { ask: string }>; first?: ReturnType<typeof counter> } = {},
 ) {
-  const world = createWorld({ seed: 1, nodes: { a: first, b: counter() }, faults: tenMs, script, clients });
+  const world = createWorld({
+    seed: 1,
+    nodes: { a: first, b: counter() },
+    faults: tenMsLatency,
+    script,
+    clients,
+  });
   world.run();
   const history = world
     .trace()

@@ -15,7 +15,7 @@ export function createClock({ ahead = 0, drift = 0 }: Partial<ClockFaults> = {})
 
   return {
     read: (time: Time): number => (rate === million ? read + (time - since) : now(time)),
-    /** How much true time passes while this clock counts a span. */
+    /** Converts a duration on this clock to true time. */
     spanOf: (span: Time): Time => (rate === million ? span : Math.ceil((span * million) / rate)),
     /** Changes the faults of the clock. Timers that are already running still fire at the time for which they were set. */
     change(faults: Partial<ClockFaults>, time: Time): void {

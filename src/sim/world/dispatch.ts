@@ -1,8 +1,14 @@
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { createClients } from './clients.ts';
-import type { ScheduledTimer, WorldCore, ScheduledMessage, SlowSync, ScheduledEvent } from './core.ts';
-import type { Host } from './core.ts';
+import type {
+  ScheduledTimer,
+  WorldCore,
+  ScheduledMessage,
+  SlowSync,
+  ScheduledEvent,
+} from './internal-types.ts';
+import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
 import type { createNodeRunner } from './node-runner.ts';
 

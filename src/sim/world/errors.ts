@@ -1,10 +1,10 @@
-import { describe } from '../../lib/text/describe-value.ts';
+import { describeValue } from '../../lib/text/describe-value.ts';
 import { stackFrames, isFrozenError } from '../../lib/text/normalize-js-errors.ts';
 import { effectKinds } from '../intervention.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import type { Input, NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
-import type { ScheduledEvent } from './core.ts';
+import type { ScheduledEvent } from './internal-types.ts';
 
 /**
  * A program threw or returned something invalid, or an option is invalid. The message says what's wrong,
@@ -56,7 +56,7 @@ export const initThrewError = (node: NodeId, error: unknown): WorldError =>
 export function invalidStepError(node: NodeId, input: Input<unknown>, step: unknown): WorldError {
   const returned =
     typeof step !== 'object' || step === null
-      ? describe(step, 40)
+      ? describeValue(step, 40)
       : !('state' in step) || step.state === undefined
         ? 'no state'
         : 'no list of effects';
@@ -77,7 +77,7 @@ export function unknownEffectError(node: NodeId, effect: unknown): WorldError {
     typeof effect === 'object' && effect !== null && 'kind' in effect ? String(effect.kind) : undefined;
   if (kind === undefined) {
     return new WorldError(
-      `${node} returned ${describe(effect, 40)} as an effect. Every effect needs a kind.`,
+      `${node} returned ${describeValue(effect, 40)} as an effect. Every effect needs a kind.`,
       node,
     );
   }
@@ -91,19 +91,19 @@ export function unknownEffectError(node: NodeId, effect: unknown): WorldError {
 
 export const unknownNodeError = (node: NodeId, to: unknown, nodes: readonly NodeId[]): WorldError =>
   new WorldError(
-    `${node} sent a message to ${describe(to)}, which doesn’t exist. The nodes are ${nodes.join(', ')}.`,
+    `${node} sent a message to ${describeValue(to)}, which doesn’t exist. The nodes are ${nodes.join(', ')}.`,
     node,
   );
 
 export const unknownClientError = (node: NodeId, client: unknown): WorldError =>
   new WorldError(
-    `${node} replied to ${describe(client)}, which hasn’t sent a request. Reply to the client that sent the request.`,
+    `${node} replied to ${describeValue(client)}, which hasn’t sent a request. Reply to the client that sent the request.`,
     node,
   );
 
 export const invalidTimerError = (node: NodeId, timer: string, after: unknown): WorldError =>
   new WorldError(
-    `${node} set its ${timer} timer to ${describe(after)}. Use a non-negative whole number of milliseconds, or a range [from, to].`,
+    `${node} set its ${timer} timer to ${describeValue(after)}. Use a non-negative whole number of milliseconds, or a range [from, to].`,
     node,
   );
 
@@ -135,13 +135,13 @@ export function describeInput(input: Input<unknown>): string {
     case 'start':
       return 'its start event';
     case 'message':
-      return `the message “${describe(input.message, 60)}” from ${input.from}`;
+      return `the message “${describeValue(input.message, 60)}” from ${input.from}`;
     case 'timer':
       return `its timer ${input.timer}`;
     case 'request':
-      return `the request “${describe(input.command, 60)}” from ${input.client}`;
+      return `the request “${describeValue(input.command, 60)}” from ${input.client}`;
   }
 }
 
 const formatError = (error: unknown): string =>
-  error instanceof Error ? `${error.name}: ${error.message}` : describe(error);
+  error instanceof Error ? `${error.name}: ${error.message}` : describeValue(error);

@@ -2,7 +2,7 @@ import type { Faults } from '../faults.ts';
 import type { NodeId } from '../program.ts';
 import { randomStream } from '../random-streams.ts';
 import { createClock } from './clock.ts';
-import type { AnyProgram, Host } from './core.ts';
+import type { AnyProgram, Host } from './internal-types.ts';
 import { createDisk } from './disk.ts';
 
 export const createHost = (id: NodeId, program: AnyProgram, seed: number, faults: Faults): Host => ({

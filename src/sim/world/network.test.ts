@@ -3,7 +3,7 @@ import { send } from '../effects.ts';
 import type { LinkFaults, SomeFaults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import { messagesOf } from '../trace/messages.ts';
-import { atStart, logger, tenMs, type InputLog } from './testing.ts';
+import { atStart, inputLogger, tenMsLatency, type InputLog } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 const numbers = Array.from({ length: 1000 }, (_, index) => index + 1);
@@ -12,7 +12,10 @@ const numbers = Array.from({ length: 1000 }, (_, index) => index + 1);
 const flood = (network: Partial<LinkFaults>, seed = 1) => {
   const world = createWorld({
     seed,
-    nodes: { a: logger(atStart(...numbers.map((number) => send('b', number)))), b: logger<number>() },
+    nodes: {
+      a: inputLogger(atStart(...numbers.map((number) => send('b', number)))),
+      b: inputLogger<number>(),
+    },
     faults: { network },
   });
   world.run();
@@ -26,16 +29,16 @@ const flood = (network: Partial<LinkFaults>, seed = 1) => {
 };
 
 /** For 100 ms, node a sends hello to b and c every 10 ms, and b sends it to a. */
-const talk = (script: readonly ScriptLine[], faults: SomeFaults = tenMs) => {
+const talk = (script: readonly ScriptLine[], faults: SomeFaults = tenMsLatency) => {
   const chatter = (...to: string[]) =>
-    logger((input) =>
+    inputLogger((input) =>
       input.kind === 'start' || input.kind === 'timer'
         ? [...to.map((node) => send(node, 'hello')), { kind: 'setTimer', timer: 'again', after: 10 }]
         : [],
     );
   const world = createWorld({
     seed: 1,
-    nodes: { a: chatter('b', 'c'), b: chatter('a'), c: logger() },
+    nodes: { a: chatter('b', 'c'), b: chatter('a'), c: inputLogger() },
     faults,
     script,
   });
@@ -104,7 +107,7 @@ describe('a link', () => {
   it('delivers a node’s messages to itself immediately, and never loses them', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger(atStart(send('a', 'note to self'))) },
+      nodes: { a: inputLogger(atStart(send('a', 'note to self'))) },
       faults: { network: { loss: 1 } },
       script: [at(0, { kind: 'network', faults: { loss: 1 } })],
     });
@@ -176,7 +179,7 @@ describe('a setting of the network', () => {
   it('also applies to clients that appear later', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger() },
+      nodes: { a: inputLogger() },
       script: [
         at(0, { kind: 'network', faults: { loss: 1 } }),
         at(10, { kind: 'request', client: 'c1', to: 'a', command: 'x' }),
@@ -191,8 +194,11 @@ describe('a scripted fault for one message', () => {
   const arrivals = (script: readonly ScriptLine[]) => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger(atStart(send('b', 'one'), send('b', 'two'), send('b', 'three'))), b: logger() },
-      faults: tenMs,
+      nodes: {
+        a: inputLogger(atStart(send('b', 'one'), send('b', 'two'), send('b', 'three'))),
+        b: inputLogger(),
+      },
+      faults: tenMsLatency,
       script,
     });
     world.run();

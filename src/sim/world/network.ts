@@ -4,7 +4,7 @@ import { sampleLatency } from '../latency.ts';
 import type { NodeId } from '../program.ts';
 import { randomStream } from '../random-streams.ts';
 import type { LossReason, MessageRole } from '../trace/trace.ts';
-import type { WorldCore, ScheduledMessage, LinkState, MessageFault } from './core.ts';
+import type { WorldCore, ScheduledMessage, LinkState, MessageFault } from './internal-types.ts';
 
 export type Network = ReturnType<typeof createNetwork>;
 
@@ -104,7 +104,7 @@ export function createNetwork(
       const on = link(from, to);
       if (nth > on.sent) on.scriptedFaults.set(nth, { ...on.scriptedFaults.get(nth), ...order });
       const copies =
-        nth > on.sent ? [] : inFlight(core).filter((each) => each.link === on && each.nth === nth);
+        nth > on.sent ? [] : messagesInFlight(core).filter((each) => each.link === on && each.nth === nth);
       for (const each of copies) {
         if (order.duplicate === undefined) each.gone = true;
         if (order.lose) lost(on, each.id, 'loss');
@@ -120,7 +120,7 @@ export function createNetwork(
   };
 }
 
-export const inFlight = ({ queue }: WorldCore): ScheduledMessage[] =>
+export const messagesInFlight = ({ queue }: WorldCore): ScheduledMessage[] =>
   queue.items().filter((item): item is ScheduledMessage => item.kind === 'envelope' && !item.gone);
 
 const envelope = (

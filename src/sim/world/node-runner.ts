@@ -2,8 +2,8 @@ import type { CrashPoint } from '../intervention.ts';
 import type { Input, NodeId, StepResult } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { EffectCount, TraceEvent } from '../trace/trace.ts';
-import type { WorldCore, SlowSync } from './core.ts';
-import type { AnyEffect, createEffectExecutor } from './effects.ts';
+import type { WorldCore, SlowSync } from './internal-types.ts';
+import type { AnyEffect, createEffectExecutor } from './execute-effects.ts';
 import {
   describeInput,
   invalidStepError,
@@ -11,7 +11,7 @@ import {
   stepThrewError,
   initThrewError,
 } from './errors.ts';
-import type { Host } from './core.ts';
+import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
 import { validateData } from '../../lib/data/validate-data.ts';
 

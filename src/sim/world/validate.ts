@@ -14,7 +14,7 @@ const firstError = (...errors: readonly ValidationError[]): ValidationError =>
 export const validateSeed = (seed: number): ValidationError =>
   Number.isSafeInteger(seed) ? undefined : `A seed must be a whole number, but received ${seed}.`;
 
-export function validateNames(nodes: readonly NodeId[]): ValidationError {
+export function validateNodeNames(nodes: readonly NodeId[]): ValidationError {
   if (nodes.length === 0) return 'A simulation needs at least one node.';
   return firstError(...nodes.map(validateName));
 }

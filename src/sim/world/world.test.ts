@@ -3,12 +3,12 @@ import { note, send, sendAll, setTimer } from '../effects.ts';
 import type { ScriptLine } from '../intervention.ts';
 import type { Program } from '../program.ts';
 import { hashTrace } from '../trace/hash.ts';
-import { atStart, logger, tenMs } from './testing.ts';
+import { atStart, inputLogger, tenMsLatency } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 /** Passes a number to the next node and adds 1, until it is 100. */
 const relay = (next: string) =>
-  logger<number>((input) => {
+  inputLogger<number>((input) => {
     if (input.kind === 'start') return next === 'b' ? [send('b', 1)] : [];
     return input.kind === 'message' && input.message < 100 ? [send(next, input.message + 1)] : [];
   });
@@ -33,10 +33,10 @@ describe('a world', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: logger(atStart(send('b', 'first'), send('b', 'second'), setTimer('late', 30))),
-        b: logger(),
+        a: inputLogger(atStart(send('b', 'first'), send('b', 'second'), setTimer('late', 30))),
+        b: inputLogger(),
       },
-      faults: tenMs,
+      faults: tenMsLatency,
     });
     const times = [];
     while (world.step()) times.push(world.now);
@@ -47,9 +47,9 @@ describe('a world', () => {
   });
 
   it('runs script lines before other events of their time, but crashes a node at time 0 after it starts', () => {
-    const nodes = { a: logger(atStart(send('b', 'hello'))), b: logger() };
+    const nodes = { a: inputLogger(atStart(send('b', 'hello'))), b: inputLogger() };
     const run = (script: readonly ScriptLine[]) => {
-      const world = createWorld({ seed: 1, nodes, script, faults: tenMs });
+      const world = createWorld({ seed: 1, nodes, script, faults: tenMsLatency });
       world.run();
       return world;
     };
@@ -79,12 +79,12 @@ describe('a world', () => {
   });
 
   it('repeats an intervention by hand at its time, even if a postponed timer has an earlier place in the queue', () => {
-    const nodes = { a: logger((input) => (input.kind === 'timer' ? [] : [setTimer('rest', 50)])) };
+    const nodes = { a: inputLogger((input) => (input.kind === 'timer' ? [] : [setTimer('rest', 50)])) };
     const ask = { kind: 'request', client: 'c', to: 'a', command: 'wait' } as const;
-    const original = createWorld({ seed: 1, nodes, script: [{ at: 20, do: ask }], faults: tenMs });
+    const original = createWorld({ seed: 1, nodes, script: [{ at: 20, do: ask }], faults: tenMsLatency });
     original.run({ until: 60 });
     original.do({ kind: 'crash', node: 'a' });
-    const again = createWorld({ seed: 1, nodes, script: original.trace().script, faults: tenMs });
+    const again = createWorld({ seed: 1, nodes, script: original.trace().script, faults: tenMsLatency });
     again.run();
     expect(again.trace().events.at(-1)).toMatchObject({ kind: 'crash', at: 60 });
   });
@@ -102,7 +102,7 @@ describe('a world', () => {
   it('shows the messages in flight, in the order of arrival', () => {
     const world = createWorld({
       seed: 2,
-      nodes: { a: logger(atStart(...sendAll(['b', 'c'], 'hello'))), b: logger(), c: logger() },
+      nodes: { a: inputLogger(atStart(...sendAll(['b', 'c'], 'hello'))), b: inputLogger(), c: inputLogger() },
       script: [{ at: 0, do: { kind: 'delay', from: 'a', to: 'b', nth: 1, by: 100 } }],
     });
     world.run({ until: 0 });
@@ -144,7 +144,7 @@ describe('a world', () => {
   it('runs up to and including the given time', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger(atStart(setTimer('x', 50), setTimer('y', 51))) },
+      nodes: { a: inputLogger(atStart(setTimer('x', 50), setTimer('y', 51))) },
     });
     world.run({ until: 50 });
     expect(world.state('a')).toEqual(['start', 'timer x']);
@@ -163,7 +163,7 @@ describe('a world', () => {
   });
 
   it('reports a run that never settles, or does not reach its end within the budget', () => {
-    const echo = logger((input) =>
+    const echo = inputLogger((input) =>
       input.kind === 'timer' || input.kind === 'start' ? [setTimer('again', 1)] : [],
     );
     const world = () => createWorld({ seed: 1, nodes: { a: echo } });
@@ -193,7 +193,9 @@ describe('a world', () => {
   it('records the notes of programs, and the entries that they apply', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: logger(atStart(note('so far so good'), { kind: 'apply', position: 1, command: 'x' })) },
+      nodes: {
+        a: inputLogger(atStart(note('so far so good'), { kind: 'apply', position: 1, command: 'x' })),
+      },
     });
     world.run();
     expect(world.trace().events.slice(1)).toEqual([

@@ -1,25 +1,25 @@
-import { withDefaults } from '../faults.ts';
+import { withDefaultFaults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
-import { createQueue } from '../event-queue.ts';
+import { createEventQueue } from '../event-queue.ts';
 import type { Time } from '../time.ts';
 import { traceVersion } from '../trace/trace.ts';
 import type { NodeView, World, WorldOptions } from './api.ts';
 import { createDispatcher } from './dispatch.ts';
 import { createClients, type ClientOptions } from './clients.ts';
-import { task, type WorldCore, type ScheduledEvent } from './core.ts';
-import { createEffectExecutor } from './effects.ts';
+import { scheduledTask, type WorldCore, type ScheduledEvent } from './internal-types.ts';
+import { createEffectExecutor } from './execute-effects.ts';
 import { budgetExceededError, WorldError } from './errors.ts';
 import { createHost } from './host.ts';
-import type { AnyProgram, Host } from './core.ts';
-import { createInterventions } from './intervene.ts';
-import { createNetwork, inFlight } from './network.ts';
+import type { AnyProgram, Host } from './internal-types.ts';
+import { createInterventionExecutor } from './execute-interventions.ts';
+import { createNetwork, messagesInFlight } from './network.ts';
 import { validateData } from '../../lib/data/validate-data.ts';
-import { createTraceRecorder } from './recorder.ts';
+import { createTraceRecorder } from './trace-recorder.ts';
 import {
   validateFaults,
   validateIntervention,
-  validateNames,
+  validateNodeNames,
   validateSeed,
   validateCommandText,
 } from './validate.ts';
@@ -41,8 +41,8 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
 ): World<State, Command> {
   const { seed, script = [], checks = true } = options;
   const nodes = Object.keys(options.nodes);
-  const faults = withDefaults(options.faults);
-  throwIfInvalid(validateSeed(seed) ?? validateNames(nodes) ?? validateFaults(faults, nodes));
+  const faults = withDefaultFaults(options.faults);
+  throwIfInvalid(validateSeed(seed) ?? validateNodeNames(nodes) ?? validateFaults(faults, nodes));
   const { readCommand = (text: string): unknown => text } = options;
   const parseCommand = (command: unknown): unknown => {
     const parsed = typeof command === 'string' ? readCommand(command) : command;
@@ -54,7 +54,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   for (const line of script) throwIfInvalid(validate(line.do));
 
   const recorder = options.trace === false ? null : createTraceRecorder(options.trace);
-  const core: WorldCore = { now: 0, seed, queue: createQueue<ScheduledEvent>(), recorder };
+  const core: WorldCore = { now: 0, seed, queue: createEventQueue<ScheduledEvent>(), recorder };
   const hosts = new Map<NodeId, Host>();
   const network = createNetwork(core, faults.network, (name) => hosts.has(name));
   for (const [id, program] of Object.entries(options.nodes))
@@ -64,7 +64,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   const perform = createEffectExecutor(core, network, nodes, clients.has);
   const steps = createNodeRunner(core, network, perform, nodes, checks);
   for (const host of hosts.values()) steps.init(host);
-  const intervene = createInterventions(core, hosts, network, steps, clients, parseCommand);
+  const intervene = createInterventionExecutor(core, hosts, network, steps, clients, parseCommand);
   const { dispatch, isDue, counts } = createDispatcher(core, hosts, network, steps, clients);
 
   const fullScript: ScriptLine[] = [...script];
@@ -75,14 +75,14 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   // Entries with the same time happen in the order in which they enter the queue.
   const schedule = (line: ScriptLine) =>
     core.queue.push(
-      task(() => intervene(line.do)),
+      scheduledTask(() => intervene(line.do)),
       line.at,
     );
   const byTime = script.filter((line) => line.event === undefined);
   for (const line of byTime) if (line.at > 0 || !needsRunningNodes(line.do)) schedule(line);
   for (const host of hosts.values())
     core.queue.push(
-      task(() => steps.start(host)),
+      scheduledTask(() => steps.start(host)),
       0,
     );
   for (const line of byTime) if (line.at === 0 && needsRunningNodes(line.do)) schedule(line);
@@ -162,7 +162,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     status: (node) => hostOf(node).status,
     view: (node) => hostOf(node) as NodeView<State>,
     inFlight: () =>
-      inFlight(core)
+      messagesInFlight(core)
         .sort((a, b) => a.at - b.at || a.sequence - b.sequence)
         .map(({ id, nth, link: { from, to }, message, at }) => ({ id, nth, from, to, message, arrives: at })),
     step: () => guarded(() => advance(Infinity)),

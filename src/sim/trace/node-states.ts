@@ -30,7 +30,7 @@ const beginsStep = ({ kind }: TraceEvent): boolean =>
 const changesState = (event: TraceEvent): boolean =>
   'state' in event || event.kind === 'crash' || event.kind === 'stop';
 
-/** The index of the node's last event at or before `index` for which `isSuch` is true, or -1. */
+/** The index of the node's last event at or before `index` that `matches`, or -1. */
 function lastIndexOf(
   { events }: Trace,
   node: NodeId,

@@ -2,13 +2,13 @@ import type { Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { generateFaults } from '../random-faults.ts';
 import type { createClients } from './clients.ts';
-import { task, type WorldCore, type ScheduledEvent } from './core.ts';
-import type { Host } from './core.ts';
+import { scheduledTask, type WorldCore, type ScheduledEvent } from './internal-types.ts';
+import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
 import type { createNodeRunner } from './node-runner.ts';
 
 /** Creates the function that applies an intervention, which must already be validated. */
-export function createInterventions(
+export function createInterventionExecutor(
   core: WorldCore,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
@@ -109,7 +109,7 @@ export function createInterventions(
       case 'storm':
         for (const line of generateFaults(what, core.now, core.seed, [...hosts.keys()]))
           queue.push(
-            task(() => intervene(line.do)),
+            scheduledTask(() => intervene(line.do)),
             line.at,
           );
         break;

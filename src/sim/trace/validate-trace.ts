@@ -1,5 +1,5 @@
 import type { Intervention } from '../intervention.ts';
-import { describeIntervention } from '../scenario/describe.ts';
+import { describeIntervention } from '../scenario/describe-intervention.ts';
 import { isTime } from '../time.ts';
 import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
 import { maxParticipants, traceVersion, type Trace, type TraceEvent } from './trace.ts';

@@ -1,7 +1,7 @@
 import type { TraceEvent } from './trace.ts';
 
 /** Events of these kinds begin a step: an input of a node, or an intervention. All others are immediate effects. */
-export const beginsStep: ReadonlySet<TraceEvent['kind']> = new Set([
+export const stepStartKinds: ReadonlySet<TraceEvent['kind']> = new Set([
   'start',
   'deliver',
   'timer',
@@ -39,7 +39,7 @@ export function isBetweenSteps(events: readonly TraceEvent[], event: number): bo
     case 'lose':
       return !(before.kind === 'send' && before.id === next.id) && !fails.has(before.kind);
     default:
-      return beginsStep.has(next.kind);
+      return stepStartKinds.has(next.kind);
   }
 }
 

@@ -63,7 +63,7 @@ export interface ScheduledTask extends QueueEntry {
   readonly run: () => void;
 }
 
-export const task = (run: () => void, isDue = () => true): ScheduledTask => ({
+export const scheduledTask = (run: () => void, isDue = () => true): ScheduledTask => ({
   at: 0,
   sequence: 0,
   kind: 'task',

@@ -148,7 +148,7 @@ const matchers = forms.map(({ pattern, read }) => {
 });
 
 /** Parses one command of the scenario language. Returns an error message if it's invalid. */
-export function readIntervention(text: string): Intervention | string {
+export function parseIntervention(text: string): Intervention | string {
   for (const { pattern, read } of matchers) {
     const match = pattern.exec(text);
     if (!match) continue;

@@ -1,12 +1,12 @@
 import type { Effect, Input, Program } from '../program.ts';
 
 /**
- * The state of `logger`, a test program that records its inputs and reacts with the effects that a test
+ * The state of `inputLogger`, a test program that records its inputs and reacts with the effects that a test
  * specifies.
  */
 export type InputLog = readonly string[];
 
-export const logger = <Message = string>(
+export const inputLogger = <Message = string>(
   react: (input: Input<Message>, log: InputLog) => readonly Effect<Message>[] = () => [],
 ): Program<InputLog, Message> => ({
   init: () => [],
@@ -33,4 +33,4 @@ export const atStart =
   (input: Input<Message>): readonly Effect<Message>[] =>
     input.kind === 'start' ? effects : [];
 
-export const tenMs = { network: { latency: { kind: 'constant', ms: 10 } } } as const;
+export const tenMsLatency = { network: { latency: { kind: 'constant', ms: 10 } } } as const;

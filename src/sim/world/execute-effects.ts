@@ -1,8 +1,8 @@
 import type { Effect, NodeId } from '../program.ts';
 import { isDuration, type Duration } from '../time.ts';
-import type { ScheduledTimer, WorldCore } from './core.ts';
+import type { ScheduledTimer, WorldCore } from './internal-types.ts';
 import { invalidTimerError, unknownClientError, unknownNodeError, unknownEffectError } from './errors.ts';
-import type { Host } from './core.ts';
+import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
 
 export type AnyEffect = Effect<unknown, unknown>;

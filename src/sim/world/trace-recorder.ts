@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../trace/trace.ts';
-import type { EventSink } from './core.ts';
+import type { EventSink } from './internal-types.ts';
 
 /** Keeps the first events of a run, and counts the ones that did not fit. */
 export interface TraceRecorder extends EventSink {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readTrace } from './read.ts';
+import { readTrace } from './validate-trace.ts';
 import { traceVersion, type Trace } from './trace.ts';
 
 const start = { kind: 'start', at: 0, node: 'a', disk: {}, state: {} } as const;

@@ -5,7 +5,7 @@ import type { History } from './history.ts';
  * and restored in reverse order, in constant time. Those invoked before the first remaining response can be
  * linearized next.
  */
-export interface Timeline {
+export interface RemainingOperations {
   /** `first` is the first operation that may come next, and `after` the next one after it. Null if there is none. */
   first(): number | null;
   after(index: number): number | null;
@@ -26,7 +26,7 @@ interface ListNode {
   next: ListNode | null;
 }
 
-export function createTimeline(history: History): Timeline {
+export function createRemainingOperations(history: History): RemainingOperations {
   const head: ListNode = { index: -1, isResponse: false, order: -1, before: null, next: null };
   const invocations = history.map(({ asked }, index) => mark(index, false, asked.order));
   const responses = history.map(({ answered }, index) =>
@@ -75,9 +75,9 @@ export function createTimeline(history: History): Timeline {
   };
 }
 
-const mark = (index: number, isAnswer: boolean, order: number): ListNode => ({
+const mark = (index: number, isResponse: boolean, order: number): ListNode => ({
   index,
-  isResponse: isAnswer,
+  isResponse,
   order,
   before: null,
   next: null,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { send, reply, setTimer } from '../effects.ts';
-import { isBetweenSteps } from './steps.ts';
+import { isBetweenSteps } from './step-boundaries.ts';
 
 /** `a` sends two messages when its timer fires, and answers requests; `b` sends clients to `a`. */
 const system: System<null, string, string, string> = {
