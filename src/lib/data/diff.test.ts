@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { changesBetween, diffLists, formatInline, prettyPrint, maxChanges, unchangedFields } from './diff.ts';
+import {
+  changesBetween,
+  diffLists,
+  formatInline,
+  prettyPrint,
+  maxChanges,
+  countUnchangedFields,
+} from './diff.ts';
 
 describe('what changed between two states', () => {
   it('is listed place by place', () => {
@@ -11,7 +18,7 @@ describe('what changed between two states', () => {
       { path: 'peers.n2', before: 0, after: 4 },
       { path: "peers['n 3']", before: 0, after: 1 },
     ]);
-    expect(unchangedFields(before, after)).toBe(1);
+    expect(countUnchangedFields(before, after)).toBe(1);
   });
 
   it('distinguishes new values from removed ones', () => {

@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
 
-/** One place in which a state has changed. `path` is written as in code: `log[2].command`. */
+/** One difference between two states. `path` is written as in code: `log[2].command`. */
 export interface ValueChange {
   readonly path: string;
   readonly before?: unknown;
@@ -77,7 +77,7 @@ export function diffLists(before: string[], after: string[]) {
 }
 
 /** How many fields of a state did not change. */
-export function unchangedFields(before: unknown, after: unknown): number {
+export function countUnchangedFields(before: unknown, after: unknown): number {
   if (!isRecord(before) || !isRecord(after)) return 0;
   return Object.keys(after).filter((key) => Object.hasOwn(before, key) && same(before[key], after[key]))
     .length;

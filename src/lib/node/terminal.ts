@@ -1,4 +1,4 @@
-import { wrap } from '../text/word-wrap.ts';
+import { wordWrap } from '../text/word-wrap.ts';
 
 /** The terminal's current width, or 80 for a pipe. */
 export const terminalWidth = (): number => process.stdout.columns || 80;
@@ -14,13 +14,13 @@ export function printStatus(text: string): void {
 /** Prints wrapped text to stdout, replacing the status line. */
 export function printLine(text: string): void {
   printStatus('');
-  console.log(wrap(text, terminalWidth()));
+  console.log(wordWrap(text, terminalWidth()));
 }
 
 /** Prints wrapped text to stderr, replacing the status line. */
 export function warn(text: string): void {
   printStatus('');
-  console.error(wrap(text, terminalWidth()));
+  console.error(wordWrap(text, terminalWidth()));
 }
 
 /**

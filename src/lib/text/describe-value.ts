@@ -1,5 +1,5 @@
 /** Formats a value compactly, for use in a sentence: `accept ballot=2 value=deposit 5`. */
-export const describe = (value: unknown, maxLength = 100): string => shorten(format(value), maxLength);
+export const describeValue = (value: unknown, maxLength = 100): string => shorten(format(value), maxLength);
 
 function format(value: unknown): string {
   if (typeof value === 'string') return value === '' ? '""' : value;

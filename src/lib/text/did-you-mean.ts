@@ -1,13 +1,13 @@
 /** The known word that was probably meant, for a hint such as “Did you mean send?”. Undefined if no known word is similar enough. */
 export function closestMatch(word: string, known: readonly string[]): string | undefined {
   const best = known
-    .map((candidate) => ({ candidate, distance: distance(word.toLowerCase(), candidate.toLowerCase()) }))
+    .map((candidate) => ({ candidate, distance: editDistance(word.toLowerCase(), candidate.toLowerCase()) }))
     .sort((one, other) => one.distance - other.distance)[0];
   return best && best.distance <= Math.max(1, Math.floor(word.length / 3)) ? best.candidate : undefined;
 }
 
 /** Edit distance with substitutions, insertions, deletions and adjacent swaps (optimal string alignment). */
-export function distance(one: string, other: string, transpositionCost = 1): number {
+export function editDistance(one: string, other: string, transpositionCost = 1): number {
   const rows = [Array.from({ length: other.length + 1 }, (_, column) => column)];
   for (let i = 1; i <= one.length; i++) {
     const row = [i];

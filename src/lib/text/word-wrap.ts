@@ -11,7 +11,7 @@ const words = / *(?:npm (?:test|run [\w:]+)(?: -- \S+(?: --\w+ \d+)?)?[^ ]*|[^ ]
  * Wraps text at word boundaries. A word that's longer than a line, such as a URL, stays whole. Continuations
  * of an indented line are indented further.
  */
-export const wrap = (text: string, columns: number): string =>
+export const wordWrap = (text: string, columns: number): string =>
   text
     .split('\n')
     .map((line) => (stripEscapes(line).length <= columns ? line : wrapLine(line, columns)))
@@ -37,7 +37,10 @@ export function formatColumns(
   const width = Math.max(...rows.map(([left]) => left.length)) + 2;
   const indent = ' '.repeat(width);
   return rows
-    .map(([left, right]) => left.padEnd(width) + wrap(right, columns - width).replaceAll('\n', `\n${indent}`))
+    .map(
+      ([left, right]) =>
+        left.padEnd(width) + wordWrap(right, columns - width).replaceAll('\n', `\n${indent}`),
+    )
     .map((row) => row.trimEnd())
     .join('\n');
 }

@@ -25,7 +25,7 @@ export interface CliCommand<Declared extends CliOptions = CliOptions> {
  * @param args by default, those of the process
  * @throws Error that names a missing value, or an unknown option and the valid ones
  */
-export function readArguments<const Declared extends CliOptions>(
+export function parseCliArguments<const Declared extends CliOptions>(
   { options }: CliCommand<Declared>,
   args: readonly string[] = process.argv.slice(2),
 ) {
