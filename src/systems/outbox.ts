@@ -28,7 +28,7 @@ export interface OutboxTables {
   readonly outbox: readonly { readonly key: string; readonly isSent: boolean }[];
 }
 
-export interface ProviderState {
+export interface EmailProviderState {
   /** The keys of the emails that it has delivered. */
   readonly delivered: readonly string[];
   /** How many requests it has recognized as duplicates since its start. */
@@ -106,7 +106,7 @@ const relay: Node<object> = {
 };
 
 /** Delivering an email and recording its key are one write: that's the guarantee that a provider's idempotency key gives. */
-const provider: Node<ProviderState> = {
+const provider: Node<EmailProviderState> = {
   init: () => ({ delivered: [], duplicates: 0 }),
   step(state, input) {
     if (input.kind === 'start')
@@ -124,7 +124,7 @@ const provider: Node<ProviderState> = {
 };
 
 /** The nodes are `orders`, `db`, `provider` and, with an outbox, `relay`. Clients send `order 7` to `orders`. */
-export function emailingShop({ hasOutbox }: { readonly hasOutbox: boolean }): System {
+export function orderEmailSystem({ hasOutbox }: { readonly hasOutbox: boolean }): System {
   const programs: Record<string, Node<unknown>> = {
     orders: orderService(hasOutbox),
     db: database,

@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { scenarioPaths } from '../plugins/scenario-files.ts';
-import { runText } from './registry.ts';
+import { runRegisteredScenario } from './registry.ts';
 
 const paths = scenarioPaths();
 
 describe('a figure', () => {
   it.each(paths)('can be made from %s', (path) => {
-    const { trace } = runText(readText(`${root}/${path}`));
+    const { trace } = runRegisteredScenario(readText(`${root}/${path}`));
     expect(trace.events.length).toBeGreaterThan(10);
     expect(trace.omitted).toBe(0);
   });

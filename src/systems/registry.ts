@@ -58,4 +58,5 @@ const names: readonly string[] = [...Object.keys(systems), ...clusterNames, 'raf
  *
  * @throws Error with a message for each invalid line
  */
-export const runText = (text: string): ScenarioTextRun => runScenarioText({ of: systemOf, names }, text);
+export const runRegisteredScenario = (text: string): ScenarioTextRun =>
+  runScenarioText({ of: systemOf, names }, text);

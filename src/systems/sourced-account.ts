@@ -34,7 +34,7 @@ interface EventEntry {
 }
 
 /** The two ways to store the account differ only in these functions. */
-export interface Sourcing<Entry> {
+export interface SourcingStrategy<Entry> {
   /** What to log for a command, or null to reject it without logging anything. */
   entryFor(command: AccountCommand, state: AccountState): Entry | null;
   /** The balance after the entries, and the reply to each. `'recorded'` uses the rules that each entry was logged under. */
@@ -44,7 +44,7 @@ export interface Sourcing<Entry> {
   ): { balance: number; replies: readonly AccountReply[] };
 }
 
-export const eventSourcing: Sourcing<EventEntry> = {
+export const eventSourcing: SourcingStrategy<EventEntry> = {
   entryFor(command, { balance, rules }) {
     const decision = decideOn(account(rules), balance, command);
     return decision.kind === 'refused' ? null : { event: decision.events[0]! };
@@ -67,7 +67,7 @@ const rulesOf = (decider: ReturnType<typeof account>): Rules<number, AccountComm
   },
 });
 
-export const commandSourcing: Sourcing<JournalEntry<AccountCommand>> = {
+export const commandSourcing: SourcingStrategy<JournalEntry<AccountCommand>> = {
   entryFor: (command, { log, rules }) => ({ position: log.length + 1, command, rules }),
   replay(entries, rules) {
     const { state, outcomes } = replay([account(1), account(2)].map(rulesOf), { entries }, rules);
@@ -96,7 +96,7 @@ const applyDurationMs = 10;
  *
  * @param rulesAfterRestart 2 models a deployment: the node starts with version 1, and restarts with the new rules
  */
-export function accountService(sourcing: Sourcing<object>, rulesAfterRestart: Version = 1): System {
+export function accountService(sourcing: SourcingStrategy<object>, rulesAfterRestart: Version = 1): System {
   const applyNext = ({ log, replies: { length } }: AccountState) =>
     length < log.length ? [apply(length + 1, log[length]), setTimer('applied', applyDurationMs)] : [];
   const program: Program<AccountState, never, AccountCommand, AccountReply> = {

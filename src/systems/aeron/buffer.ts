@@ -102,12 +102,12 @@ export function bytesOf(buffer: DirectBuffer, offset: number, length: number): B
 }
 
 /** The number of bytes in a hex string. */
-export const lengthOf = (bytes: Bytes): number => bytes.length / 2;
+export const byteLengthOf = (bytes: Bytes): number => bytes.length / 2;
 
 /** A buffer that contains these bytes at `offset`. Services must not assume that a message begins at 0. */
 export function bufferOf(bytes: Bytes, offset = 0): ExpandableArrayBuffer {
-  const buffer = new ExpandableArrayBuffer(offset + lengthOf(bytes));
-  for (let at = 0; at < lengthOf(bytes); at++)
+  const buffer = new ExpandableArrayBuffer(offset + byteLengthOf(bytes));
+  for (let at = 0; at < byteLengthOf(bytes); at++)
     buffer.putByte(offset + at, Number.parseInt(bytes.slice(2 * at, 2 * at + 2), 16));
   return buffer;
 }

@@ -1,10 +1,10 @@
-import { bufferOf, lengthOf, type Bytes } from './buffer.ts';
+import { bufferOf, byteLengthOf, type Bytes } from './buffer.ts';
 import { frameHeaderLength, type AeronLogEntry, type LogEvent } from './log.ts';
 import type { ServiceCluster } from './service-cluster.ts';
 import type { ClusteredService, FragmentHandler } from './service.ts';
 
 /** The callback that a service receives for each kind of entry; null for entries that only the consensus module handles. */
-export const callbackFor: Readonly<Record<LogEvent['kind'], keyof ClusteredService | null>> = {
+export const callbackByEventKind: Readonly<Record<LogEvent['kind'], keyof ClusteredService | null>> = {
   SessionOpenEvent: 'onSessionOpen',
   SessionCloseEvent: 'onSessionClose',
   SessionMessage: 'onSessionMessage',
@@ -61,4 +61,4 @@ export function deliverEntry(
  * reads from offset 0 gets the wrong bytes.
  */
 export const deliverFragment = (bytes: Bytes, position: number, handler: FragmentHandler): void =>
-  handler(bufferOf(bytes, frameHeaderLength), frameHeaderLength, lengthOf(bytes), { position });
+  handler(bufferOf(bytes, frameHeaderLength), frameHeaderLength, byteLengthOf(bytes), { position });

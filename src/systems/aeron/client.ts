@@ -12,7 +12,7 @@ import {
   bufferOf,
   bytesOf,
   ExpandableArrayBuffer,
-  lengthOf,
+  byteLengthOf,
   type Bytes,
   type DirectBuffer,
   type MutableDirectBuffer,
@@ -166,7 +166,7 @@ export function client(
   }
 
   function onResponse(state: AeronClientState, bytes: Bytes): [AeronClientState, Effects] {
-    const { correlationId, words: text } = protocol.decode(bufferOf(bytes), lengthOf(bytes));
+    const { correlationId, words: text } = protocol.decode(bufferOf(bytes), byteLengthOf(bytes));
     const pending = state.open.find((open) => open.correlationId === correlationId);
     if (!pending) return [state, [note(`receives: ${text}`)]];
     const open = state.open.filter((other) => other !== pending);

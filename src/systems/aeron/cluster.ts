@@ -1,5 +1,5 @@
 import type { NodeId, System } from '../../sim/index.ts';
-import { bufferOf, lengthOf, type Bytes } from './buffer.ts';
+import { bufferOf, byteLengthOf, type Bytes } from './buffer.ts';
 import { client, type AeronClientState, type Protocol } from './client.ts';
 import type { AeronMemberState } from './consensus/state.ts';
 import type { MemberOptions } from './consensus/step-context.ts';
@@ -68,8 +68,8 @@ export function clusterSystem(
  */
 function describeMessage({ decode }: Protocol, bytes: Bytes): string {
   try {
-    return decode(bufferOf(bytes), lengthOf(bytes)).words;
+    return decode(bufferOf(bytes), byteLengthOf(bytes)).words;
   } catch {
-    return `${lengthOf(bytes)} bytes`;
+    return `${byteLengthOf(bytes)} bytes`;
   }
 }

@@ -1,11 +1,11 @@
-import { describe as inWords } from '../../lib/text/describe-value.ts';
+import { describeValue as inWords } from '../../lib/text/describe-value.ts';
 import { seededRandom, WorldError, withFakeGlobals } from '../../sim/index.ts';
-import { ExpandableArrayBuffer, lengthOf, type Bytes } from './buffer.ts';
-import { callbackFor, deliverEntry } from './callbacks.ts';
+import { ExpandableArrayBuffer, byteLengthOf, type Bytes } from './buffer.ts';
+import { callbackByEventKind, deliverEntry } from './callbacks.ts';
 import type { AeronLogEntry } from './log.ts';
 import { createServiceCluster, type CallbackContext, type ServiceCall } from './service-cluster.ts';
 import type { ClusteredService, Role } from './service.ts';
-import { imageOf, publicationInto } from './snapshot-stream.ts';
+import { imageOf, createSnapshotPublication } from './snapshot-stream.ts';
 
 export interface ContainerOptions {
   readonly memberId: number;
@@ -45,7 +45,7 @@ export function createContainer({
   memberId,
   service: create,
   refusals = 0,
-  describe = (bytes) => `${lengthOf(bytes)} bytes`,
+  describe = (bytes) => `${byteLengthOf(bytes)} bytes`,
 }: ContainerOptions): ServiceContainer {
   let service: ClusteredService;
   const host = createServiceCluster({ memberId, refusals, describe });
@@ -81,7 +81,7 @@ export function createContainer({
     },
 
     apply(entry, context) {
-      const callback = callbackFor[entry.kind];
+      const callback = callbackByEventKind[entry.kind];
       return callback === null
         ? []
         : runCallback(callback, context, () => deliverEntry(entry, service, host));
@@ -89,7 +89,7 @@ export function createContainer({
 
     takeSnapshot(context) {
       const messages: Bytes[] = [];
-      const publication = publicationInto(messages, host.isBackPressured);
+      const publication = createSnapshotPublication(messages, host.isBackPressured);
       const calls = runCallback('onTakeSnapshot', context, () => service.onTakeSnapshot(publication));
       return { messages, calls };
     },

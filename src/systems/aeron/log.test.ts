@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entriesBetween, frameLength, isBoundary, truncate, type LogEvent } from './log.ts';
+import { entriesBetween, frameLength, isEntryBoundary, truncate, type LogEvent } from './log.ts';
 import { logOf, tick } from './testing.ts';
 
 const payload = (length: number) => ({ bytes: '00'.repeat(length), says: '' });
@@ -50,7 +50,7 @@ describe('a log', () => {
   });
 
   it('knows where an entry ends', () => {
-    expect([0, 64, 192].every((position) => isBoundary(log, position))).toBe(true);
-    expect([32, 65, 256].some((position) => isBoundary(log, position))).toBe(false);
+    expect([0, 64, 192].every((position) => isEntryBoundary(log, position))).toBe(true);
+    expect([32, 65, 256].some((position) => isEntryBoundary(log, position))).toBe(false);
   });
 });

@@ -1,5 +1,5 @@
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { lengthOf, type Bytes } from './buffer.ts';
+import { byteLengthOf, type Bytes } from './buffer.ts';
 import type { CloseReason } from './service.ts';
 
 /** An entry of the cluster's log. Its id is the position at which it ends, in bytes from the beginning of the log. */
@@ -73,7 +73,7 @@ export const frameLength = (event: LogEvent): number =>
 
 const variableLength = (event: LogEvent): number => {
   if (event.kind === 'SessionMessage' || event.kind === 'ServiceMessage')
-    return lengthOf(event.payload.bytes);
+    return byteLengthOf(event.payload.bytes);
   // The channel and the principal each follow their length, which is an int.
   if (event.kind === 'SessionOpenEvent') return 8 + event.responseChannel.length;
   return 0;
@@ -95,5 +95,5 @@ export const entriesBetween = (log: AeronLog, from: number, to = Infinity): Aero
 export const truncate = (log: AeronLog, position: number): AeronLog => log.slice(0, countUpTo(log, position));
 
 /** Whether an entry ends at the position. */
-export const isBoundary = (log: AeronLog, position: number): boolean =>
+export const isEntryBoundary = (log: AeronLog, position: number): boolean =>
   position === 0 || log[countUpTo(log, position) - 1]?.position === position;

@@ -1,4 +1,4 @@
-import { bufferOf, lengthOf, type Bytes } from './buffer.ts';
+import { bufferOf, byteLengthOf, type Bytes } from './buffer.ts';
 import type { Application } from './cluster.ts';
 import { createContainer } from './container.ts';
 import type { AeronLog } from './log.ts';
@@ -18,7 +18,7 @@ export interface LogReplayResult {
  * an oracle.
  */
 export function replay({ service, protocol }: Application, log: AeronLog): LogReplayResult {
-  const describe = (bytes: Bytes) => protocol.decode(bufferOf(bytes), lengthOf(bytes)).words;
+  const describe = (bytes: Bytes) => protocol.decode(bufferOf(bytes), byteLengthOf(bytes)).words;
   const container = createContainer({ memberId: 0, service, describe });
   const responses = new Map<string, readonly string[]>();
   let sessions: { id: number; responseChannel: string; isClosing: boolean }[] = [];

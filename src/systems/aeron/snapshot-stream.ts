@@ -29,7 +29,10 @@ const fragmentsOf = (message: Bytes): readonly Bytes[] =>
   message.match(new RegExp(`.{1,${2 * maxPayloadLength}}`, 'g')) ?? [''];
 
 /** A snapshot publication that collects the accepted messages in `messages`. */
-export function publicationInto(messages: Bytes[], isBackPressured: () => boolean): ExclusivePublication {
+export function createSnapshotPublication(
+  messages: Bytes[],
+  isBackPressured: () => boolean,
+): ExclusivePublication {
   const publication = createPublication(isBackPressured);
   return {
     offer(buffer, offset, length) {

@@ -1,7 +1,7 @@
 import type { Member, Reading } from '#solution/in-production/alert';
 
 /** Serializes one second of metrics for `recorded.json`: `1 1017 -0/4/50 L5/0/50 5/0/50`. */
-export const printReading = ({ leaderChanges, slowestAnswer, members }: Reading): string =>
+export const serializeReading = ({ leaderChanges, slowestAnswer, members }: Reading): string =>
   [
     leaderChanges,
     slowestAnswer,

@@ -3,12 +3,14 @@ import { expect, it } from 'vitest';
 import type { Reading } from '#solution/in-production/alert';
 import { cachedTest } from '../../../test/course/cached.ts';
 import { nights, describeMoment } from './nights.ts';
-import { recordNights } from './record.ts';
+import { recordClusterMetrics } from './record-metrics.ts';
 
 it('the recorded metrics match the simulation', () =>
   cachedTest('nights', ['src/systems/alert-data'], () => {
     const stored = readFileSync(new URL('recorded.json', import.meta.url), 'utf8');
-    expect(JSON.parse(recordNights()), 'Run: npm run maintain -- examples').toEqual(JSON.parse(stored));
+    expect(JSON.parse(recordClusterMetrics()), 'Run: npm run maintain -- examples').toEqual(
+      JSON.parse(stored),
+    );
   }));
 
 it('no threshold on a single metric is correct in all runs, for any duration', () => {

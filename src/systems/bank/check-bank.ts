@@ -11,7 +11,7 @@ import {
   type Time,
   type World,
 } from '../../sim/index.ts';
-import type { BankProperty, SubmittedCommand } from './audit.ts';
+import type { BankProperty, SubmittedCommand } from './differential-check.ts';
 import { isBankFunctionError } from './guarded-apply.ts';
 import { bankSystem, type BankSystem } from './cluster.ts';
 import type { BankParts } from './parts.ts';
@@ -110,12 +110,12 @@ function runOnce(parts: BankParts, scenario: Scenario): StormFailure | null {
   const system = bankSystem(parts);
   const { failure, world } = runScenario(system, scenario);
   if (!failure) return null;
-  const { received: heard } = system.auditOf(world);
+  const { received: receivedCommands } = system.auditOf(world);
   return {
     promise: violatedPropertyIn(system, world, failure),
     sentence: failure.sentence,
     at: world.now,
-    received: heard,
+    received: receivedCommands,
   };
 }
 

@@ -1,12 +1,12 @@
 import { retryingClients } from '../raft/index.ts';
 import { keptUnless, type System, type Trace, type World } from '../../sim/index.ts';
 import { checkResponses, checkAllAnswered, hasRecovered } from './response-checks.ts';
-import type { Audit, BankProperty, BankViolation } from './audit.ts';
-import { memberProgram } from './members.ts';
+import type { Audit, BankProperty, BankViolation } from './differential-check.ts';
+import { memberProgram } from './member-program.ts';
 import type { BankParts } from './parts.ts';
 import { checkNextRelease } from './release-check.ts';
 import { statementNode, statementProgram } from './statement-node.ts';
-import { createBankMonitor, checkMembers, checkStatement, type BankMonitor } from './invariants.ts';
+import { createBankMonitor, checkMemberStates, checkStatement, type BankMonitor } from './invariants.ts';
 
 export interface BankSystem extends System {
   /** The property violation in this run, if there is one. */
@@ -59,7 +59,7 @@ function checkFinalState(
   const bank = audit.after(audit.length - 1)!;
   return (
     checkResponses(trace, audit.applied) ??
-    checkMembers(world, audit) ??
+    checkMemberStates(world, audit) ??
     checkNextRelease(parts, audit) ??
     // Liveness is only checked after the faults have ended.
     (hasRecovered(trace, world) ? (checkAllAnswered(trace) ?? checkStatement(parts, world, bank)) : undefined)

@@ -17,7 +17,7 @@ export {
   type BankProperty,
   /** @deprecated Use `BankProperty`. */
   type BankProperty as BankPromise,
-} from './audit.ts';
+} from './differential-check.ts';
 export { bankSystem, type BankSystem } from './cluster.ts';
 export {
   generateBankStorm,

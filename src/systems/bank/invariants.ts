@@ -1,10 +1,10 @@
 import { sameState } from '../voting/index.ts';
 import { createChecker, observe, watchInvariants, type RaftServerView } from '../raft/index.ts';
 import type { NodeId, World } from '../../sim/index.ts';
-import { createAudit, type Audit, type BankViolation } from './audit.ts';
+import { createAudit, type Audit, type BankViolation } from './differential-check.ts';
 import { withErrorContext } from './guarded-apply.ts';
 import { feeRules, formatMoney } from './commands-and-fees.ts';
-import { machineOf, type BankParts, type StatementView } from './parts.ts';
+import { toBankMachine, type BankParts, type StatementView } from './parts.ts';
 import { balanceOf } from './reference.ts';
 import { statementNode, type StatementState } from './statement-node.ts';
 import type { Bank } from './types.ts';
@@ -18,7 +18,7 @@ export interface BankMonitor {
 export function createBankMonitor(parts: BankParts, world: World): BankMonitor {
   const checker = createChecker({ machines: false });
   const checkRaft = watchInvariants(world, checker);
-  const audit = createAudit(machineOf(parts, feeRules));
+  const audit = createAudit(toBankMachine(parts, feeRules));
   const checkFinalStatements = watchStatement(parts, world, audit);
   const members = world.nodes
     .filter((node) => node !== statementNode)
@@ -73,7 +73,10 @@ function describeMismatch(
 }
 
 /** Compares the full state of each running member with a replay of the same entries. */
-export function checkMembers({ nodes, state, status }: World, { after }: Audit): BankViolation | undefined {
+export function checkMemberStates(
+  { nodes, state, status }: World,
+  { after }: Audit,
+): BankViolation | undefined {
   for (const node of nodes) {
     const server = status(node) === 'down' ? null : observe(state(node));
     const replayed = server && after(server.lastApplied);

@@ -20,7 +20,7 @@ export interface BankParts {
 }
 
 /** The bank as a state machine. The members of one release have the same fee rules. */
-export const machineOf = ({ initial, applyLine }: BankParts, rules: FeeRules): BankMachine => ({
+export const toBankMachine = ({ initial, applyLine }: BankParts, rules: FeeRules): BankMachine => ({
   initial,
   apply: (bank, text) => applyLine(bank, text, rules),
 });

@@ -54,12 +54,12 @@ export function recordStorm(parts: BankParts, seed: number): StormRecord {
   return {
     report,
     broken: failure?.sentence ?? null,
-    members: membersIn(trace, report.members),
-    accounts: accountsIn(audit.after(audit.length - 1)!, commands),
+    members: memberStatusHistory(trace, report.members),
+    accounts: summarizeAccounts(audit.after(audit.length - 1)!, commands),
   };
 }
 
-export function accountsIn(
+export function summarizeAccounts(
   { book, trail }: Bank,
   commands: ReadonlyMap<string, Command>,
 ): readonly AccountRecord[] {
@@ -86,7 +86,7 @@ export function accountsIn(
 const bankAccount = 'fees';
 
 /** Only the leader of the latest term counts as a leader, because an older one can't commit anything. */
-function membersIn({ events }: Trace, members: readonly NodeId[]): readonly MemberRecord[] {
+function memberStatusHistory({ events }: Trace, members: readonly NodeId[]): readonly MemberRecord[] {
   const statuses = new Map(members.map((member) => [member, { isUp: true, isPaused: false, term: 0 }]));
   const intervals = new Map<NodeId, MemberStatusInterval[]>(members.map((member) => [member, []]));
   let latest = 1;

@@ -1,7 +1,7 @@
 import { sameState } from '../voting/index.ts';
-import type { Audit, BankViolation } from './audit.ts';
+import type { Audit, BankViolation } from './differential-check.ts';
 import { feeRules, formatMoney, nextFeeRules } from './commands-and-fees.ts';
-import { machineOf, type BankParts } from './parts.ts';
+import { toBankMachine, type BankParts } from './parts.ts';
 
 /**
  * Checks that replaying the log with the next release, which has more fee rules, produces the same audit
@@ -12,7 +12,7 @@ export function checkNextRelease(
   { applied, after, length }: Audit,
 ): BankViolation | undefined {
   const { trail } = after(length - 1)!;
-  const next = machineOf(parts, nextFeeRules);
+  const next = toBankMachine(parts, nextFeeRules);
   let bank = next.initial;
   for (const { text } of applied) bank = next.apply(bank, text).state;
   if (sameState(bank.trail, trail)) return undefined;

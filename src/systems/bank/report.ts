@@ -1,6 +1,6 @@
 import { cash } from '#solution/capstone/audit-trail';
 import { createChecker, checkEvent, observe, type RaftServerView } from '../raft/index.ts';
-import { changeOf } from '../raft/invariants/state-change.ts';
+import { diffServerState } from '../raft/invariants/state-change.ts';
 import type { CommitHistory } from '../raft/invariants/commit-history.ts';
 import { lastIndex, termAt } from '../raft/log.ts';
 import { quorumValue } from '../raft/majority.ts';
@@ -91,9 +91,9 @@ export function reportOf(trace: Trace): BankReport {
     withoutLeader: withoutLeader(events),
     orders: ordersIn(events),
     money: moneyIn(events),
-    prevented: rules.map(({ rule, describe: say, ...rest }) => {
+    prevented: rules.map(({ rule, describe: describeCount, ...rest }) => {
       const { times, first } = counts.of(rule);
-      return { rule, times, first, sentence: say(times), ...rest };
+      return { rule, times, first, sentence: describeCount(times), ...rest };
     }),
   };
 }
@@ -202,7 +202,7 @@ function createEventCounter(events: readonly TraceEvent[], counts: Counts): (ind
       if (was && is && message?.kind === 'RequestVote')
         countVote(event.from, message as unknown as Candidacy, is, add);
       if (was && is && message?.kind === 'AppendEntries') {
-        const { changedFrom } = changeOf(event.node, event.at, was, is);
+        const { changedFrom } = diffServerState(event.node, event.at, was, is);
         add('conflict-deleted', Math.max(0, lastIndex(was.log) - changedFrom + 1));
       }
       if (is && message?.kind === 'AppendEntriesReply')
@@ -229,13 +229,17 @@ function countVote(
   if (request.term < currentTerm || votedFor === candidate) return;
   if (votedFor !== null) return add('one-vote');
   const last = lastIndex(log);
-  const ownTerm = termAt(log, last)!;
+  const voterLastTerm = termAt(log, last)!;
   const isOlder =
-    request.lastLogTerm < ownTerm || (request.lastLogTerm === ownTerm && request.lastLogIndex < last);
+    request.lastLogTerm < voterLastTerm ||
+    (request.lastLogTerm === voterLastTerm && request.lastLogIndex < last);
   if (isOlder) add('vote-needs-log');
 }
 
-/** The entries of older terms that a majority has, and that the leader does not commit yet. */
+/**
+ * The entries from older terms that a majority has stored, but that the leader can't commit yet (§5.4.2 of
+ * the Raft paper).
+ */
 function heldBackBy(
   state: unknown,
   { role, log, commitIndex, currentTerm }: RaftServerView,
@@ -297,7 +301,7 @@ function faultsIn(events: readonly TraceEvent[]): BankReport['faults'] {
   };
 }
 
-/** The times between two events at which no member that was up led the latest term that ever had a leader. */
+/** Measures the time during which the latest term that ever had a leader had no running leader. */
 function withoutLeader(events: readonly TraceEvent[]): BankReport['withoutLeader'] {
   const leaders = new Map<NodeId, number>();
   let latest = 1;

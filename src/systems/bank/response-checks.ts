@@ -1,8 +1,8 @@
 import type { Reply } from '../raft/index.ts';
 import type { NodeId, Time, Trace, TraceEvent, World } from '../../sim/index.ts';
-import type { AppliedCommand, BankViolation } from './audit.ts';
+import type { AppliedCommand, BankViolation } from './differential-check.ts';
 import { readLine } from './commands-and-fees.ts';
-import { describeOrder } from './format.ts';
+import { describeOrder } from './describe-orders.ts';
 
 interface ClientCall {
   readonly client: NodeId;

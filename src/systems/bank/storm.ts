@@ -66,7 +66,7 @@ const requestToAnyMember =
   (at, client, command) =>
     scriptLine(at, { kind: 'request', client, to: random.pick(members), command });
 
-/** All orders of one customer: a1, a2 … are those of Ana. */
+/** Generates all orders of one customer. Their IDs start with the customer's initial: a1, a2, … for Ana. */
 function ordersOf(
   random: Random,
   name: string,

@@ -58,8 +58,8 @@ export const readAll = <Event extends DomainEvent>(
 ): readonly RecordedEvent<Event>[] => store.events.slice(after, after + limit);
 
 /**
- * Appends all of the events, or none. Events that the stream already has are not appended again, whatever version is
- * expected: a writer that repeats an append read the stream before its first attempt.
+ * Appends all of the events, or none. It's idempotent: if the stream already has these events, the append
+ * succeeds without a version check, because a retry still carries the version from its first attempt.
  */
 export function append<Event extends DomainEvent>(
   store: EventStore<Event>,

@@ -31,7 +31,7 @@ export {
   type HandleResult,
   /** @deprecated Use `HandleResult`. */
   type HandleResult as Handled,
-} from './handle.ts';
+} from './handle-command.ts';
 export { upcast, type Upcasters } from './upcasting.ts';
 export { catchUp, lagOf, unread, type CaughtUp, type Projected, type Projection } from './projection.ts';
 export {
@@ -47,4 +47,4 @@ export {
   type RuleBook,
   type Rules,
 } from './command-journal.ts';
-export { given } from './specification.ts';
+export { given } from './given-when-then.ts';

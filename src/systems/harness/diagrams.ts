@@ -5,20 +5,20 @@ import { receiverSolution } from '../ordering/index.ts';
 import { replicas, sequencedCounter } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
 import type { ExerciseSystem, LearnerExports } from './exercise-system.ts';
-import { isUnfinished, withResultDiagnostics, withReference } from './reference-fallback.ts';
+import { isUnfinished, withResultDiagnostics, withReferenceFallback } from './reference-fallback.ts';
 import { clusterOf } from './raft/cluster.ts';
 import { deliveryOrderViolation } from './total-ordering/sequenced-system.ts';
 
 const servers = ['n1', 'n2', 'n3'];
 
-/** The systems of the live diagrams with a learner's code in them, by exercise. */
+/** By exercise, the system in which a live diagram runs the learner's code. */
 const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
   'raft/grant-vote': (learnerExports, onFallback) =>
     clusterOf(servers, () => voterWith(learnerExports, onFallback, slowTiming)),
   'raft/append-entries': (learnerExports, onFallback) =>
     clusterOf(servers, () => followerWith(learnerExports, onFallback, slowTiming)),
   'total-ordering/in-order-delivery': (learnerExports, onFallback): System => ({
-    ...sequencedCounter(withReference(learnerExports, receiverSolution, onFallback)),
+    ...sequencedCounter(withReferenceFallback(learnerExports, receiverSolution, onFallback)),
     always: (world) => deliveryOrderViolation(replicas, world),
   }),
 };

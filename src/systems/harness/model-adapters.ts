@@ -35,7 +35,7 @@ export interface RequestMessage<Command = unknown> {
 }
 
 /** Sends all its requests when it starts. */
-export const client = <Command>(
+export const requestSender = <Command>(
   to: NodeId,
   ...commands: readonly Command[]
 ): Program<null, RequestMessage<Command>> => ({

@@ -8,10 +8,10 @@ import { createStateSpace, type StateSpace } from '../../sim/model-check/state-s
 import { indexPaths } from '../../sim/model-check/count-paths.ts';
 import { runToCompletion, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
 import { modelCheckSpecs } from './registry.generated.ts';
-import { onlyOnce } from './reference-fallback.ts';
+import { dedupeFallbackReports } from './reference-fallback.ts';
 import type { ModelInstance, ModelCheckSpec } from './model-spec.ts';
 import type { LearnerExports } from './exercise-system.ts';
-import { replayScript, replayPath } from './replay.ts';
+import { replayScript, replayPath } from './replay-counterexample.ts';
 import { catchLearnerErrors } from './catch-learner-errors.ts';
 
 export { modelCheckSpecs };
@@ -65,29 +65,33 @@ function specOf(exercise: string): ModelCheckSpec {
 }
 
 /**
- * Model checks a learner's solution, or the reference if `own` is empty.
+ * Model checks a learner's solution, or the reference if `learnerExports` is empty.
  *
  * @throws Error if the exercise has no `model-check.ts`
  */
-export const modelCheck = (exercise: string, own: LearnerExports): ModelCheckResult =>
-  runToCompletion(modelCheckInSteps(exercise, own));
+export const modelCheck = (exercise: string, learnerExports: LearnerExports): ModelCheckResult =>
+  runToCompletion(modelCheckInSteps(exercise, learnerExports));
 
 /** Replays a counterexample against a solution, which can differ from the one that produced it. */
 export const replayCounterexample = (
   exercise: string,
-  own: LearnerExports,
+  learnerExports: LearnerExports,
   { world, script, until }: CounterexamplePath,
-): Trace => replayScript(specOf(exercise).worlds(own, () => {})[world]!.nodes, script, until).trace;
+): Trace =>
+  replayScript(specOf(exercise).worlds(learnerExports, () => {})[world]!.nodes, script, until).trace;
 
 /** `modelCheck` as a generator that yields regularly, for a thread that must stay responsive. */
-export function* modelCheckInSteps(exercise: string, own: LearnerExports): Steps<ModelCheckResult> {
+export function* modelCheckInSteps(
+  exercise: string,
+  learnerExports: LearnerExports,
+): Steps<ModelCheckResult> {
   const { of, within, worlds } = specOf(exercise);
   const lent: string[] = [];
   let situations = 0;
   let isComplete = true;
   const all = worlds(
-    own,
-    onlyOnce((name) => lent.push(name)),
+    learnerExports,
+    dedupeFallbackReports((name) => lent.push(name)),
   );
   for (const [index, world] of all.entries()) {
     const space = stateSpaceOf(catchLearnerErrors(world));

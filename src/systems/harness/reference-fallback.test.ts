@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { unfinished } from '../../grading/verdict/unfinished.ts';
 import { parseScenario, runScenario } from '../../sim/index.ts';
-import { withResultDiagnostics, withReference } from './reference-fallback.ts';
+import { withResultDiagnostics, withReferenceFallback } from './reference-fallback.ts';
 
 const reference = { double: (value: number) => value * 2, half: (value: number) => value / 2 };
 const ignore = () => {};
@@ -9,14 +9,14 @@ const ignore = () => {};
 it('falls back for missing or unfinished functions, and reports each once', () => {
   const lent: string[] = [];
   const own = { double: (value: number) => (value < 0 ? unfinished('double it') : value * 20) };
-  const parts = withReference(own, reference, (name) => lent.push(name));
+  const parts = withReferenceFallback(own, reference, (name) => lent.push(name));
   expect([parts.double(2), parts.double(-2), parts.double(-3), parts.half(2)]).toEqual([40, -4, -6, 1]);
   expect(lent).toEqual(['double', 'half']);
 });
 
 describe('a solution', () => {
   const callWith = (half: (value: never) => unknown) =>
-    withReference({ half }, { half: (of: { value: number }) => of.value / 2 }, ignore).half({
+    withReferenceFallback({ half }, { half: (of: { value: number }) => of.value / 2 }, ignore).half({
       value: 4,
     });
 
@@ -46,7 +46,7 @@ describe('a solution', () => {
 
 describe('withResultDiagnostics', () => {
   const failureWith = (list: () => unknown) => {
-    const parts = withReference({ list }, { list: (): readonly string[] => [] }, ignore);
+    const parts = withReferenceFallback({ list }, { list: (): readonly string[] => [] }, ignore);
     const program = { init: () => null, step: () => ({ state: parts.list().join(), effects: [] }) };
     const system = withResultDiagnostics({ nodes: ['n1'], program: () => program });
     return runScenario(system, parseScenario('seed 1')).failure?.sentence;

@@ -2,7 +2,7 @@
  * Lets a partly written solution run: whatever it doesn't implement yet falls back to the reference solution.
  */
 import { deepFreeze, NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
-import { describe } from '../../lib/text/describe-value.ts';
+import { describeValue } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
 import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
@@ -15,7 +15,7 @@ import type { LearnerExports } from './exercise-system.ts';
  */
 function withFallback<Args extends unknown[], Result>(
   name: string,
-  own: unknown,
+  learnerCode: unknown,
   reference: (...args: Args) => Result,
   onFallback: (name: string) => void,
 ): (...args: Args) => Result {
@@ -23,7 +23,8 @@ function withFallback<Args extends unknown[], Result>(
   return function (this: unknown, ...args) {
     lastReturned = undefined;
     try {
-      if (typeof own === 'function') return recordResult(name, (own as typeof reference).apply(this, args));
+      if (typeof learnerCode === 'function')
+        return recordResult(name, (learnerCode as typeof reference).apply(this, args));
     } catch (error) {
       if (!isUnfinished(error)) throw error;
     }
@@ -41,14 +42,14 @@ const toPlainData = createPlainDataConverter();
  *
  * They must be pure. Inputs are frozen, and reading the clock or a random number throws a `WorldError`.
  */
-export const withReference = <Parts extends object>(
-  own: LearnerExports,
+export const withReferenceFallback = <Parts extends object>(
+  learnerCode: LearnerExports,
   reference: Parts,
   onFallback: (name: string) => void,
 ): Parts =>
   Object.fromEntries(
     Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, theirs]) => {
-      const part = withFallback(name, own[name], theirs, onFallback);
+      const part = withFallback(name, learnerCode[name], theirs, onFallback);
       const call = (...inputs: unknown[]) =>
         runDeterministically(name, () => toPlainData(part(...deepFreeze(inputs))));
       return [
@@ -109,17 +110,17 @@ function runDeterministically<Result>(name: string, run: () => Result): Result {
  * the learner's fields.
  */
 export function withReferenceMethods<Of extends object>(
-  own: Of,
+  learnerCode: Of,
   reference: Of,
   onFallback: (name: string) => void,
 ): Of {
-  const theirs = own as Record<string, unknown>;
+  const theirs = learnerCode as Record<string, unknown>;
   for (const name of methodsOf(reference)) {
     // A method that only the reference has is a helper, so don't report it as unimplemented.
-    const report = name in own ? onFallback : () => {};
+    const report = name in learnerCode ? onFallback : () => {};
     theirs[name] = withFallback(name, theirs[name], (reference as Record<string, never>)[name]!, report);
   }
-  return own;
+  return learnerCode;
 }
 
 function methodsOf(object: object): readonly string[] {
@@ -173,7 +174,7 @@ export const blameLastResult =
       if (lastReturned === undefined || error instanceof WorldError) throw error;
       const { name, result } = lastReturned;
       throw new WorldError(
-        `${name} returned ${describe(result, 80)}, which the simulation can’t use. Check it against the return type of ${name}: an “any” can hide a mismatch.`,
+        `${name} returned ${describeValue(result, 80)}, which the simulation can’t use. Check it against the return type of ${name}: an “any” can hide a mismatch.`,
         undefined,
         error,
       );
@@ -181,7 +182,7 @@ export const blameLastResult =
   };
 
 /** Deduplicates fallback reports, for functions that are wrapped once per member or process. */
-export function onlyOnce(onFallback: (name: string) => void): (name: string) => void {
+export function dedupeFallbackReports(onFallback: (name: string) => void): (name: string) => void {
   const reported = new Set<string>();
   return (name) => {
     if (!reported.has(name)) onFallback(name);

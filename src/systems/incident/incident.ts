@@ -8,7 +8,9 @@ export interface Incident extends IncidentCause {
   /** Its file name, which appears in shared links. Neither it nor the title may reveal the cause. */
   readonly id: string;
   readonly title: string;
-  /** The time of the page, such as `4:05`. `call` is what the incident commander is told. */
+  /**
+   * The time of day at which the team is paged, such as `4:05`. `call` is the incident commander's briefing.
+   */
   readonly clock: string;
   readonly call: string;
   /** The runbook's notes: scheduled maintenance and recent events. */
@@ -105,14 +107,15 @@ export type IncidentDecision =
 
 export const actionOf = (decision: IncidentDecision): IncidentAction =>
   decision.split(' ')[0] as IncidentAction;
-export const needsServer = (action: IncidentAction): action is Exclude<IncidentAction, UntargetedAction> =>
-  incidentActions[action].told.includes('…');
+export const needsTargetServer = (
+  action: IncidentAction,
+): action is Exclude<IncidentAction, UntargetedAction> => incidentActions[action].told.includes('…');
 
 /** Every possible decision, in the order of the buttons. */
-export const decisions: readonly IncidentDecision[] = (
+export const allDecisions: readonly IncidentDecision[] = (
   Object.keys(incidentActions) as IncidentAction[]
 ).flatMap((action): IncidentDecision[] =>
-  needsServer(action) ? servers.map((server): IncidentDecision => `${action} ${server}`) : [action],
+  needsTargetServer(action) ? servers.map((server): IncidentDecision => `${action} ${server}`) : [action],
 );
 
 /** Describes decisions that share an action, to follow “You …”: `restarted n2, n4 or n5`. */

@@ -3,13 +3,13 @@ import { lastIndex, retryingClients, raftSystem, type Server } from '../raft/ind
 import { checksumWords } from './state-checksum-words.ts';
 import { servers, type IncidentCause, type IncidentDecision, type ServerName } from './incident.ts';
 import {
-  clientTimeout,
+  clientTimeoutMs,
   roundSeconds,
   type IncidentRun,
   type PaymentStatus,
   type IncidentSample,
   type ServerSample,
-} from './sample.ts';
+} from './incident-sample.ts';
 
 const paymentIntervalMs = 200;
 
@@ -116,7 +116,7 @@ function paymentsIn(world: World): readonly PaymentStatus[] {
   return [...startedAt]
     .filter(([client]) => client.startsWith('c'))
     .map(([client, at]) => {
-      if ((latencies.get(client) ?? world.now - at) > clientTimeout) return 'lost';
+      if ((latencies.get(client) ?? world.now - at) > clientTimeoutMs) return 'lost';
       return latencies.has(client) ? 'paid' : 'waits';
     });
 }

@@ -2,7 +2,7 @@ export { compareStamps, isStable, lamportClock, receive, stampOf, tick } from '.
 export type { LamportClock, Stamp } from './lamport.ts';
 export type { Answer, ClientRequest } from './request.ts';
 export { journal } from './journal-machine.ts';
-export { appliedBy, oneOrder, report, type Report } from './report.ts';
+export { appliedBy, oneOrder, report, type Report } from './request-outcomes.ts';
 export {
   receiverSolution,
   sequencedReplica,
@@ -21,7 +21,7 @@ export {
 } from './sequenced/sequencer.ts';
 export type { SequencerMessage } from './sequenced/messages.ts';
 export { sequencedSystem, type SequencedOptions } from './sequenced/system.ts';
-export { majorityOf } from './quorum/quorum.ts';
+export { majorityOf } from './quorum/majority.ts';
 export {
   quorumMember,
   quorumSolution,

@@ -18,8 +18,8 @@ export interface RedirectReply {
   readonly elsewhere: NodeId;
 }
 
-/** For `clients.redirect` of a system. */
-export const redirect = (response: Answer | RedirectReply): NodeId | undefined =>
+/** The node to which a response redirects the client, if any. Use it as a system's `clients.redirect`. */
+export const redirectTarget = (response: Answer | RedirectReply): NodeId | undefined =>
   'elsewhere' in response ? response.elsewhere : undefined;
 
 export const sameRequest = (one: ClientRequest, other: ClientRequest): boolean =>

@@ -1,4 +1,4 @@
-import { majorityOf } from '../ordering/quorum/quorum.ts';
+import { majorityOf } from '../ordering/quorum/majority.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import type { Candidacy, Server } from './types.ts';

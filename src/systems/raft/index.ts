@@ -133,7 +133,7 @@ export {
   checkEvent,
   /** @deprecated Use `checkEvent`. */
   checkEvent as lookAt,
-} from './invariants/trace.ts';
+} from './invariants/check-trace.ts';
 export { labHash, type LabLink } from './lab-link.ts';
 export {
   checkLinearizability,

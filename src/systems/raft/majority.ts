@@ -1,4 +1,4 @@
-import { majorityOf } from '../ordering/quorum/quorum.ts';
+import { majorityOf } from '../ordering/quorum/majority.ts';
 import type { NodeId } from '../../sim/index.ts';
 import type { Server } from './types.ts';
 

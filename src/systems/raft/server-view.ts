@@ -1,4 +1,4 @@
-import { describe } from '../../lib/text/describe-value.ts';
+import { describeValue } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { origin } from './log.ts';
 import type { Entry, Log, LogIndex, RaftRole, Server, Term } from './types.ts';
@@ -69,13 +69,15 @@ export function formatEntry(entry: Entry<unknown>): string {
   const { term: _, ...content } = entry;
   switch (content.kind) {
     case 'command':
-      return describe(content.command);
+      return describeValue(content.command);
     case 'no-op':
       return 'no-op';
     case 'configuration':
       return `members ${content.members.join(' ')}`;
     default:
       // A learner's entry may have any shape.
-      return describe('command' in (content as object) ? (content as { command: unknown }).command : content);
+      return describeValue(
+        'command' in (content as object) ? (content as { command: unknown }).command : content,
+      );
   }
 }

@@ -99,7 +99,7 @@ export function readSystemName(name: string): RaftVariant | undefined {
  *
  * @throws Error if there's no system with this name
  */
-export function clusterFor({ system, nodes }: Pick<Scenario, 'system' | 'nodes'>): RaftClusterOptions {
+export function clusterOptionsFor({ system, nodes }: Pick<Scenario, 'system' | 'nodes'>): RaftClusterOptions {
   const variant = system === '' ? standardVariant : readSystemName(system);
   if (variant === undefined)
     throw new Error(`There is no Raft system called “${system}”. Write: system raft, or leave the line out.`);

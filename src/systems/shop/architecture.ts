@@ -1,7 +1,7 @@
 import type { NodeId, SomeFaults, System, Time } from '../../sim/index.ts';
 import type { Country, Release, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
-export const architectures = [
+export const architectureNames = [
   'notification',
   'carried-state',
   'event-sourcing',
@@ -9,7 +9,7 @@ export const architectures = [
   'cqrs',
 ] as const;
 
-export type ArchitectureName = (typeof architectures)[number];
+export type ArchitectureName = (typeof architectureNames)[number];
 
 /**
  * One way to build the shop. In each, `users` owns the users, `orders` owns the orders, and `taxes` owns the tax rates;
@@ -29,8 +29,8 @@ export interface ShopArchitecture {
   /** All nodes that can serve the query, not only the one to which `route` sends it. */
   readers(query: ShopQuery): readonly NodeId[];
   /**
-   * The result that such a node would return now, from its state in a trace. The lines are those of
-   * `linesOf`.
+   * The result that such a node would return now, from its state in a trace, in the format of
+   * `queryResultLines`.
    */
   answer(query: ShopQuery, node: NodeId, state: unknown): readonly string[];
   /**

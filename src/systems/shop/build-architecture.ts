@@ -7,8 +7,8 @@ import type {
   ShopSystem,
   StoreView,
 } from './architecture.ts';
-import { owners } from './domain/requests.ts';
-import { linesOf, rates, type ShopRow } from './domain/rows.ts';
+import { ownerByRequestKind } from './domain/routing-and-rejections.ts';
+import { queryResultLines, taxRateRows, type ShopRow } from './domain/rows.ts';
 import { runService, type ServiceNodeState, type Service } from './service-runtime.ts';
 import type { Release, ShopReply, ShopRequest } from './protocol.ts';
 import { printRequest, readRequest } from './request-syntax.ts';
@@ -39,9 +39,10 @@ export function buildArchitecture({
     state === null ? [] : (services(1)[node]?.rows?.((state as ServiceNodeState<unknown>).state) ?? []);
   return {
     name,
-    system: ({ release = 1, faults } = {}) => systemOf({ services: services(release), others, faults }),
-    route: ({ kind }) => owners[kind],
-    readers: ({ kind }) => [owners[kind]],
+    system: ({ release = 1, faults } = {}) =>
+      createShopSystem({ services: services(release), others, faults }),
+    route: ({ kind }) => ownerByRequestKind[kind],
+    readers: ({ kind }) => [ownerByRequestKind[kind]],
     stores(node, running) {
       if (running === null) return [];
       if (node in others) return stores(node, running);
@@ -55,7 +56,9 @@ export function buildArchitecture({
     users: (state) => rowsOf('users', state) as readonly KnownUser[],
     orders: (state) => rowsOf('orders', state) as readonly KnownOrder[],
     answer: (query, node, state) =>
-      state !== null && node === owners[query.kind] ? linesOf(query, rowsOf(node, state)) : [],
+      state !== null && node === ownerByRequestKind[query.kind]
+        ? queryResultLines(query, rowsOf(node, state))
+        : [],
     correlationOf: (message) => correlationOf(message as Correlated),
   };
 }
@@ -70,7 +73,7 @@ interface Nodes {
  * A system of services and their clients. A client retries at the same node, because no other node can handle
  * its request.
  */
-export function systemOf({ services, others, faults }: Nodes): ShopSystem {
+export function createShopSystem({ services, others, faults }: Nodes): ShopSystem {
   const nodes = Object.keys({ ...services, ...others });
   return {
     nodes,
@@ -84,9 +87,9 @@ export function systemOf({ services, others, faults }: Nodes): ShopSystem {
 const clientOptions: ClientOptions<ShopReply> = { retryAfter: 200, insists: true, tries: 60 };
 
 /** Owns the tax rates. They are constants, so it stores nothing. */
-export const taxes: Service<null> = {
+export const taxService: Service<null> = {
   open: () => ({ state: null, effects: [] }),
-  rows: () => rates,
+  rows: () => taxRateRows,
 };
 
 interface WithMetadata {

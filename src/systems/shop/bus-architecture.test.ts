@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { carriedState } from './carried-state.ts';
 import { notification } from './notification.ts';
 import type { BusServiceState } from './bus-service.ts';
-import { lastStates } from './outcome/states.ts';
+import { lastStates } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import { parseWorkload } from './workloads.ts';

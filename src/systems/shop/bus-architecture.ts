@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/index.ts';
 import { bus, type BusOptions, type BusState } from '../events/bus/bus.ts';
 import type { ShopArchitecture, ArchitectureName, StoreView } from './architecture.ts';
-import { buildArchitecture, taxes } from './build-architecture.ts';
+import { buildArchitecture, taxService } from './build-architecture.ts';
 import { sendParcel, invoiceFor, parcelFor, sendInvoice } from './domain/external-effects.ts';
-import { sortByOrderNumber, rates, recordLine } from './domain/rows.ts';
+import { sortByOrderNumber, taxRateRows, formatRecord } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
 import {
   busService,
@@ -29,23 +29,23 @@ export const busArchitecture = ({ name, events, subscribers }: BusArchitectureSp
       users: busService('users', events, { table: userTable }),
       orders: busService('orders', events, { table: orderTable(release) }),
       // A thin event would not contain the rate.
-      taxes: events === 'thin' ? taxes : busService('taxes', events, { first: rates }),
-      shipping: busService('shipping', events, { work: ship, publishes: 'OrderShipped' }),
-      invoicing: busService('invoicing', events, { work: bill, publishes: 'OrderInvoiced' }),
+      taxes: events === 'thin' ? taxService : busService('taxes', events, { first: taxRateRows }),
+      shipping: busService('shipping', events, { work: shipPaidOrder, publishes: 'OrderShipped' }),
+      invoicing: busService('invoicing', events, { work: invoicePaidOrder, publishes: 'OrderInvoiced' }),
     }),
     others: { bus: bus({ topics, subscribers }) },
     stores,
   });
 
 /** Sends the parcel for a paid order, once the order and its user are known. */
-export const ship: OrderWork = (about, lookUp) => {
+export const shipPaidOrder: OrderWork = (about, lookUp) => {
   const order = lookUp(about);
   if (!order) return about;
   const user = lookUp(`user ${order.user}`);
   return user ? sendParcel(parcelFor(order, user)) : `user ${order.user}`;
 };
 
-const bill: OrderWork = (about, lookUp) => {
+const invoicePaidOrder: OrderWork = (about, lookUp) => {
   const order = lookUp(about);
   if (!order) return about;
   const user = lookUp(`user ${order.user}`);
@@ -61,10 +61,10 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
       kind: 'queue',
       rows: waiting.map(({ event }) => eventLine(event as BusShopEvent)),
     }));
-  if (state === null) return [{ name: node, kind: 'table', rows: rates.map(recordLine) }];
+  if (state === null) return [{ name: node, kind: 'table', rows: taxRateRows.map(formatRecord) }];
   const { kept, sent } = state as BusServiceState;
   const copies = Object.values(kept.copies).map(
-    ({ row, version }) => `${recordLine(row)} (version ${version})`,
+    ({ row, version }) => `${formatRecord(row)} (version ${version})`,
   );
   const open = [
     ...kept.tasks.map(({ order }) => `order ${order} is paid`),
@@ -75,7 +75,7 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
     {
       name: name ?? node,
       kind: 'table',
-      rows: (name ? sortByOrderNumber(sent) : Object.values(kept.rows)).map(recordLine),
+      rows: (name ? sortByOrderNumber(sent) : Object.values(kept.rows)).map(formatRecord),
     },
     ...(copies.length > 0 ? [{ name: 'copies', kind: 'copy', rows: copies } as const] : []),
     ...(open.length > 0 ? [{ name: 'open', kind: 'queue', rows: open } as const] : []),

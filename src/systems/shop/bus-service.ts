@@ -107,7 +107,7 @@ const emptyState: StoredState = {
 export function busService(
   self: NodeId,
   detail: EventDetail,
-  { table, first = [], work, publishes: tells }: BusServiceRole,
+  { table, first = [], work, publishes: completionTopic }: BusServiceRole,
 ): Service<BusServiceState, BusMessage<BusShopEvent>> {
   const toPublicRow = (row: object): ShopRow => table?.toPublicRow(row) ?? (row as ShopRow);
 
@@ -152,7 +152,7 @@ export function busService(
         sent = [...sent, effect.record as Sent];
       }
       const tasks = kept.tasks.filter((each) => each !== task);
-      kept = publish({ ...kept, tasks }, task.id, tells!, `order ${task.order}`);
+      kept = publish({ ...kept, tasks }, task.id, completionTopic!, `order ${task.order}`);
     }
     return {
       state: { kept, sent },

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../events/command-journal.ts';
 import { commandSourcing } from './command-sourcing.ts';
-import { orderBook, type EntitiesByKey, type OrderRequest } from './command-sourcing/rules.ts';
+import { orderRuleBook, type EntitiesByKey, type OrderRequest } from './command-sourcing/rules.ts';
 import { recoverFromJournal, type JournaledState } from './command-sourcing/service.ts';
 import type { OrderState } from './domain/orders.ts';
-import { journalOf } from './replay/recorded-logs.ts';
-import { lastStates } from './outcome/states.ts';
+import { recordedJournal } from './replay/recorded-logs.ts';
+import { lastStates } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import { parseWorkload } from './workloads.ts';
-import { violationsOf, shortWorkload, storm } from './testing.ts';
+import { violationsOf, shortWorkload, randomFaultScript } from './testing.ts';
 
 const { nodes } = commandSourcing.system();
 
@@ -29,13 +29,15 @@ describe('a shop with command sourcing', () => {
     for (let seed = 1; seed <= 10; seed++) {
       const { trace } = runShop(commandSourcing, {
         seed,
-        script: storm(nodes, 1_500),
+        script: randomFaultScript(nodes, 1_500),
         until: 1_000 + 37 * seed,
       });
       const liveState = ordersIn(trace);
       if (liveState === null) continue;
-      const { entries } = journalOf<OrderRequest>(trace, 'orders');
-      expect(recoverFromJournal(orderBook, { journal: entries }), `seed ${seed}`).toEqual(liveState.state);
+      const { entries } = recordedJournal<OrderRequest>(trace, 'orders');
+      expect(recoverFromJournal(orderRuleBook, { journal: entries }), `seed ${seed}`).toEqual(
+        liveState.state,
+      );
     }
   });
 
@@ -47,14 +49,16 @@ describe('a shop with command sourcing', () => {
 
   it('keeps rejected commands, and rejects them again', () => {
     const { trace } = runShop(commandSourcing);
-    const { outcomes } = replay(orderBook, journalOf<OrderRequest>(trace, 'orders'));
+    const { outcomes } = replay(orderRuleBook, recordedJournal<OrderRequest>(trace, 'orders'));
     const refused = outcomes.flatMap(({ outcome }) => (outcome.kind === 'refused' ? [outcome.sentence] : []));
     expect(refused).toEqual(['There is no user zoe.', 'Order 3 is already paid.', 'There is no order 9.']);
   });
 
   it('records every external response as one command', () => {
     const { trace } = runShop(commandSourcing);
-    const kinds = journalOf<OrderRequest>(trace, 'orders').entries.map(({ command }) => command.command.kind);
+    const kinds = recordedJournal<OrderRequest>(trace, 'orders').entries.map(
+      ({ command }) => command.command.kind,
+    );
     const count = (kind: string) => kinds.filter((each) => each === kind).length;
     for (const kind of ['learn-address', 'learn-rate', 'note-shipped', 'note-invoiced'])
       expect(count(kind), kind).toBe(4);
@@ -74,8 +78,8 @@ describe('a shop with command sourcing', () => {
       .flatMap((event) =>
         event.kind === 'send' && event.node === 'orders' && event.at === 400 ? [event] : [],
       );
-    const { entries } = journalOf<OrderRequest>(trace, 'orders', 399);
-    const { outcomes } = replay(orderBook, { entries });
+    const { entries } = recordedJournal<OrderRequest>(trace, 'orders', 399);
+    const { outcomes } = replay(orderRuleBook, { entries });
     const requests = outcomes.flatMap(({ outcome }) => (outcome.kind === 'done' ? outcome.effects : []));
     const answered = new Set(entries.map(({ command }) => command.id));
     const open = requests.filter(({ id }) => !answered.has(id));
@@ -99,7 +103,7 @@ describe('a shop with command sourcing', () => {
     });
     const totals = architecture.orders(lastStates(trace).get('orders')).map(({ total }) => total);
     expect(totals).toEqual([10_000, 9_000]);
-    const rules = journalOf<OrderRequest>(trace, 'orders').entries.map((entry) => entry.rules);
+    const rules = recordedJournal<OrderRequest>(trace, 'orders').entries.map((entry) => entry.rules);
     expect(rules).toEqual([1, 2]);
   });
 
@@ -115,6 +119,6 @@ describe('a shop with command sourcing', () => {
         { at: 150, do: { kind: 'restart', node: 'orders' } },
       ],
     });
-    expect(journalOf<OrderRequest>(trace, 'orders').entries.map((entry) => entry.rules)).toEqual([2]);
+    expect(recordedJournal<OrderRequest>(trace, 'orders').entries.map((entry) => entry.rules)).toEqual([2]);
   });
 });

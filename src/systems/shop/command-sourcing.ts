@@ -1,10 +1,15 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { JournalEntry } from '../events/command-journal.ts';
-import type { Envelope } from '../events/handle.ts';
+import type { Envelope } from '../events/handle-command.ts';
 import type { ShopArchitecture, KnownUser, StoreView } from './architecture.ts';
-import { buildArchitecture, taxes } from './build-architecture.ts';
-import { invoicing, shipping, type ShippingState } from './command-sourcing/receivers.ts';
-import { orderBook, userBook, type DirectedMessage, type OrderRequest } from './command-sourcing/rules.ts';
+import { buildArchitecture, taxService } from './build-architecture.ts';
+import { invoicing, shipping, type ShippingState } from './command-sourcing/shipping-and-invoicing.ts';
+import {
+  orderRuleBook,
+  userRuleBook,
+  type DirectedMessage,
+  type OrderRequest,
+} from './command-sourcing/rules.ts';
 import {
   journaledService,
   type JournaledState,
@@ -12,7 +17,7 @@ import {
 } from './command-sourcing/service.ts';
 import type { Invoice } from './domain/external-effects.ts';
 import { orderRows } from './domain/orders.ts';
-import { recordLine } from './domain/rows.ts';
+import { formatRecord } from './domain/rows.ts';
 import { userRows } from './domain/users.ts';
 import { isRowResponse, type RowResponse } from './service-runtime.ts';
 
@@ -26,14 +31,14 @@ import { isRowResponse, type RowResponse } from './service-runtime.ts';
 export const commandSourcing: ShopArchitecture = buildArchitecture({
   name: 'command-sourcing',
   services: (release) => ({
-    users: journaledService(userBook, 1, { rowsOf: (users) => userRows(Object.values(users)) }),
-    orders: journaledService(orderBook, release, {
+    users: journaledService(userRuleBook, 1, { rowsOf: (users) => userRows(Object.values(users)) }),
+    orders: journaledService(orderRuleBook, release, {
       rowsOf: (orders) => orderRows(Object.values(orders)),
       toJournalCommand,
     }),
     shipping,
     invoicing,
-    taxes,
+    taxes: taxService,
   }),
   stores,
 });
@@ -60,12 +65,12 @@ function toJournalCommand(
 function stores(node: NodeId, state: unknown): readonly StoreView[] {
   if (node === 'taxes') return [];
   if (node === 'invoicing')
-    return [{ name: 'invoices', kind: 'table', rows: (state as readonly Invoice[]).map(recordLine) }];
+    return [{ name: 'invoices', kind: 'table', rows: (state as readonly Invoice[]).map(formatRecord) }];
   if (node === 'shipping') {
     const { asked, parcels } = state as ShippingState;
     return [
       { name: 'asked', kind: 'queue', rows: asked.map(({ id }) => id) },
-      { name: 'parcels', kind: 'table', rows: parcels.map(recordLine) },
+      { name: 'parcels', kind: 'table', rows: parcels.map(formatRecord) },
     ];
   }
   const { journal, open, replies } = state as JournaledState<unknown, { readonly kind: string }>;
@@ -86,5 +91,5 @@ function entryLine(
   refused: boolean,
 ): string {
   const { kind, customer: _, ...data } = command as typeof command & { readonly customer?: unknown };
-  return `${position} ${kind}: ${recordLine(data)} (${id}, rules ${rules})${refused ? ', refused' : ''}`;
+  return `${position} ${kind}: ${formatRecord(data)} (${id}, rules ${rules})${refused ? ', refused' : ''}`;
 }

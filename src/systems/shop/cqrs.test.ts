@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import type { Projected } from '../events/projection.ts';
-import { cqrs, cqrsWithSpare } from './cqrs.ts';
+import { cqrs, cqrsWithStandbyReader } from './cqrs.ts';
 import type { ReaderState } from './cqrs/reader.ts';
 import type { WriteSideState } from './cqrs/write-side.ts';
 import type { OrderRow, UserRow } from './domain/tables.ts';
-import { lastStates } from './outcome/states.ts';
+import { lastStates } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import { violationsOf } from './testing.ts';
 
 const play = (...lines: readonly string[]) => {
-  const system = cqrsWithSpare();
+  const system = cqrsWithStandbyReader();
   const { trace, failure } = runScenario(
     system,
     parseScenario(['latency 10ms', ...lines].join('\n'), system),

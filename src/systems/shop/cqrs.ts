@@ -1,12 +1,12 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { ShopArchitecture, ShopOptions, ShopSystem, StoreView } from './architecture.ts';
-import { buildArchitecture, systemOf, taxes } from './build-architecture.ts';
+import { buildArchitecture, createShopSystem, taxService } from './build-architecture.ts';
 import { reader, type ReaderState } from './cqrs/reader.ts';
-import { orderList, revenue, userList } from './cqrs/views.ts';
-import { invoicing, shipping, type WorkerState } from './cqrs/worker.ts';
+import { orderList, revenue, userList } from './cqrs/read-models.ts';
+import { invoicing, shipping, type WorkerState } from './cqrs/fulfillment-workers.ts';
 import { writeSide, type RowChange, type WriteSideState } from './cqrs/write-side.ts';
-import { owners } from './domain/requests.ts';
-import { recordLine } from './domain/rows.ts';
+import { ownerByRequestKind } from './domain/routing-and-rejections.ts';
+import { formatRecord } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import type { Release, ShopRequest } from './protocol.ts';
@@ -18,14 +18,14 @@ const servicesOf = (release: Release) => ({
   orders: writeSide(orderTable(release)),
   shipping,
   invoicing,
-  taxes,
+  taxes: taxService,
   'user-list': reader({ model: userList, sourceNode: 'users', serves: 'list-users' }),
   'order-list': reader(list),
   revenue: reader({ model: revenue, sourceNode: 'orders', serves: 'show-revenue' }),
 });
 
 const nodeFor: Readonly<Record<ShopRequest['kind'], NodeId>> = {
-  ...owners,
+  ...ownerByRequestKind,
   'list-users': 'user-list',
   'list-shipped': 'order-list',
   'show-revenue': 'revenue',
@@ -46,8 +46,8 @@ export const cqrs: ShopArchitecture = {
 };
 
 /** Includes a second `order-list` on standby. `fire join of order-list-2` starts it. */
-export const cqrsWithSpare = ({ release = 1, faults }: ShopOptions = {}): ShopSystem =>
-  systemOf({
+export const cqrsWithStandbyReader = ({ release = 1, faults }: ShopOptions = {}): ShopSystem =>
+  createShopSystem({
     services: { ...servicesOf(release), 'order-list-2': reader({ ...list, joins: false }) },
     faults,
   });
@@ -66,7 +66,7 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
     case 'orders': {
       const { rows, outbox } = (state as WriteSideState).tables;
       return [
-        { name: node, kind: 'table', rows: Object.values(rows).map(recordLine) },
+        { name: node, kind: 'table', rows: Object.values(rows).map(formatRecord) },
         { name: 'outbox', kind: 'queue', rows: outbox.map(changeLine) },
       ];
     }
@@ -76,7 +76,7 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
       const { view, checkpoint } = following.sources['orders']!;
       const rows = Object.keys(view).map((order) => `order ${order}`);
       return [
-        { name: 'done', kind: 'table', rows: sent.map(recordLine) },
+        { name: 'done', kind: 'table', rows: sent.map(formatRecord) },
         { name: 'to do', kind: 'queue', rows, checkpoint },
       ];
     }
@@ -88,4 +88,4 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
 }
 
 const changeLine = ({ position, event }: RowChange<object>): string =>
-  `${position}: ${recordLine(event.data)}`;
+  `${position}: ${formatRecord(event.data)}`;

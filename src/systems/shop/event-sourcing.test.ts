@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedEvent } from '../events/event.ts';
 import { eventSourcing } from './event-sourcing.ts';
-import { eventsOf } from './replay/recorded-logs.ts';
+import { recordedEvents } from './replay/recorded-logs.ts';
 import { runShop } from './run.ts';
 import { violationsOf } from './testing.ts';
 
@@ -16,7 +16,7 @@ describe('a shop with event sourcing', () => {
 
   it('records the cause of every event, back to the original request', () => {
     const { trace } = runShop(eventSourcing);
-    const all = owners.flatMap((owner) => eventsOf(trace, owner) as readonly RecordedEvent[]);
+    const all = owners.flatMap((owner) => recordedEvents(trace, owner) as readonly RecordedEvent[]);
     const ids = all.map(({ metadata }) => metadata.id);
     expect(new Set(ids).size).toBe(all.length);
     for (const { metadata } of all) {

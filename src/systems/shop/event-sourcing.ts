@@ -1,13 +1,29 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { RecordedEvent } from '../events/event.ts';
 import type { ShopArchitecture, StoreView } from './architecture.ts';
-import { buildArchitecture, taxes } from './build-architecture.ts';
+import { buildArchitecture, taxService } from './build-architecture.ts';
 import { sendParcel, parcelFor, sendInvoice } from './domain/external-effects.ts';
-import { invoices, type InvoiceState, type InvoiceCommand, type InvoiceEvent } from './domain/invoices.ts';
-import { orderRows, orders, type OrderState, type OrderCommand, type OrderEvent } from './domain/orders.ts';
-import { recordLine } from './domain/rows.ts';
-import { shipments, type Shipment, type ShipmentCommand, type ShipmentEvent } from './domain/shipments.ts';
-import { userRows, users, type User, type UserCommand, type UserEvent } from './domain/users.ts';
+import {
+  invoiceDecider,
+  type InvoiceState,
+  type InvoiceCommand,
+  type InvoiceEvent,
+} from './domain/invoices.ts';
+import {
+  orderRows,
+  orderDecider,
+  type OrderState,
+  type OrderCommand,
+  type OrderEvent,
+} from './domain/orders.ts';
+import { formatRecord } from './domain/rows.ts';
+import {
+  shipmentDecider,
+  type Shipment,
+  type ShipmentCommand,
+  type ShipmentEvent,
+} from './domain/shipments.ts';
+import { userRows, userDecider, type User, type UserCommand, type UserEvent } from './domain/users.ts';
 import { eventSourcedService, type ShopEvent, type EventSourcedState } from './event-sourcing/service.ts';
 
 /**
@@ -20,13 +36,13 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
 
   services: (release) => ({
     users: eventSourcedService<User, UserCommand, UserEvent>({
-      decider: users,
+      decider: userDecider,
       streamOf: ({ user }) => `user-${user}`,
       rowsOf: userRows,
     }),
 
     orders: eventSourcedService<OrderState, OrderCommand, OrderEvent>({
-      decider: orders(release),
+      decider: orderDecider(release),
       streamOf: ({ order }) => `order-${order}`,
       rowsOf: orderRows,
       follows: ['shipping'],
@@ -37,7 +53,7 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
     }),
 
     shipping: eventSourcedService<Shipment, ShipmentCommand, ShipmentEvent>({
-      decider: shipments,
+      decider: shipmentDecider,
       streamOf: ({ order }) => `shipment-${order}`,
       follows: ['orders', 'users'],
       react({ type, data }) {
@@ -53,7 +69,7 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
     }),
 
     invoicing: eventSourcedService<InvoiceState, InvoiceCommand, InvoiceEvent>({
-      decider: invoices,
+      decider: invoiceDecider,
       streamOf: ({ order }) => `invoice-${order}`,
       rowsOf: (all) => all.flatMap((state) => (state.status === 'sent' ? [state] : [])),
       follows: ['orders', 'users'],
@@ -77,7 +93,7 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
       },
     }),
 
-    taxes,
+    taxes: taxService,
   }),
 
   stores,
@@ -103,4 +119,4 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
 
 /** `3 OrderPaid: order 1, user ana, total 40.00 (ana/3)` */
 const eventLine = ({ position, event, metadata }: RecordedEvent<ShopEvent>): string =>
-  `${position} ${event.type}: ${recordLine(event.data)} (${metadata.causationId})`;
+  `${position} ${event.type}: ${formatRecord(event.data)} (${metadata.causationId})`;

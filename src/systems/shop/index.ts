@@ -10,7 +10,7 @@ export type {
 export { allShops, shops } from './shops.ts';
 export { runShop, type ShopRun } from './run.ts';
 export { deployFix } from './replay/deploy-fix.ts';
-export { rebuild as rebuildPast } from './replay/rebuild.ts';
+export { rebuild as rebuildPast } from './replay/rebuild-past-state.ts';
 export type { Outcome } from './outcome/outcome.ts';
 export {
   parseWorkload,

@@ -1,5 +1,5 @@
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
-import { printCents, readCents } from './domain/money.ts';
+import { printCents, parseCents } from './domain/money.ts';
 import { taxRates, type Country, type DeletedBy, type ShopQuery, type ShopRequest } from './protocol.ts';
 
 /** How a scenario writes a kind of request. */
@@ -56,23 +56,23 @@ function form(pattern: string, example: string, read: Form['read']): Form {
  * position.
  */
 function query(kind: ShopQuery['kind']): Form {
-  const words = kind.replace('-', ' ');
-  return form(`${words}(?: from position ${number})?`, words, (position) =>
+  const source = kind.replace('-', ' ');
+  return form(`${source}(?: from position ${number})?`, source, (position) =>
     position === undefined ? { kind } : { kind, atLeast: Number(position) },
   );
 }
 
-function readCountry(words: string): Country {
-  if (Object.hasOwn(taxRates, words)) return words as Country;
-  throw new Error(`The shop does not deliver to ${words}: it has tax rates only for ${countries()}.`);
+function readCountry(source: string): Country {
+  if (Object.hasOwn(taxRates, source)) return source as Country;
+  throw new Error(`The shop does not deliver to ${source}: it has tax rates only for ${countries()}.`);
 }
 
 const countries = (): string => Object.keys(taxRates).join(' and ');
 
-function readPrice(words: string): number {
-  const cents = readCents(words);
+function readPrice(source: string): number {
+  const cents = parseCents(source);
   if (cents > 0) return cents;
-  throw new Error(`An order must cost more than ${words}. Write: ${exampleOf('order')}`);
+  throw new Error(`An order must cost more than ${source}. Write: ${exampleOf('order')}`);
 }
 
 /**
@@ -80,8 +80,8 @@ function readPrice(words: string): number {
  *
  * @throws Error with a message that says what's wrong, and what to write
  */
-export function readRequest(words: string): ShopRequest {
-  const text = words.trim();
+export function readRequest(source: string): ShopRequest {
+  const text = source.trim();
   for (const { pattern, read } of forms) {
     const match = pattern.exec(text);
     if (match) return read(...match.slice(1));
@@ -98,9 +98,9 @@ const exampleOf = (first: string): string =>
 
 function syntaxErrorFor(text: string): string {
   const [word = ''] = text.split(/\s+/);
-  const words = [...new Set(forms.map(firstWord))];
-  const near = words.includes(word) ? word : closestMatch(word, words);
-  if (near === undefined) return `“${text}” is not a request. Requests begin with ${words.join(', ')}.`;
+  const source = [...new Set(forms.map(firstWord))];
+  const near = source.includes(word) ? word : closestMatch(word, source);
+  if (near === undefined) return `“${text}” is not a request. Requests begin with ${source.join(', ')}.`;
   const wrong = near === word ? `“${text}” is not a valid ${word} request.` : `“${word}” is not a request.`;
   return `${wrong} Write: ${exampleOf(near)}`;
 }

@@ -11,8 +11,8 @@ import {
 } from '../../sim/index.ts';
 import { requestId, type KnownUser } from './architecture.ts';
 import { customerOf, type Customer, type OrderCommand } from './domain/orders.ts';
-import { isQuery, wrongService, owners } from './domain/requests.ts';
-import { linesOf, rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
+import { isQuery, wrongServiceMessage, ownerByRequestKind } from './domain/routing-and-rejections.ts';
+import { queryResultLines, rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
 import type { UserCommand } from './domain/users.ts';
 import type { ShopCommand, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
@@ -162,8 +162,10 @@ export function runService<State, Message extends { readonly kind: string }>(
     const { state, waiting } = node;
     const respond = (response: ShopReply) => ({ state: node, effects: [reply(to, response)] });
     if (isQuery(command) && service.query) return applyStep(node, service.query(state, command, to));
-    if (owners[command.kind] !== self) return respond({ kind: 'refused', sentence: wrongService(command) });
-    if (isQuery(command)) return respond({ kind: 'answer', lines: linesOf(command, service.rows!(state)) });
+    if (ownerByRequestKind[command.kind] !== self)
+      return respond({ kind: 'refused', sentence: wrongServiceMessage(command) });
+    if (isQuery(command))
+      return respond({ kind: 'answer', lines: queryResultLines(command, service.rows!(state)) });
     const known = service.replyTo?.(state, requestId(to));
     if (known) return respond(known);
     if (command.kind !== 'place-order') return handle(node, waiting, to, command);

@@ -1,6 +1,6 @@
 import type { NodeId, ScriptLine, Time, Trace } from '../../sim/index.ts';
 import type { ShopArchitecture } from './architecture.ts';
-import { brokenInvariants } from './outcome/invariants.ts';
+import { findInvariantViolations } from './outcome/invariants.ts';
 import { runShop, type ShopRun, type ShopRunOptions } from './run.ts';
 import { parseWorkload } from './workloads.ts';
 
@@ -17,7 +17,7 @@ export const shortWorkload = parseWorkload(
 
 /** The errors in a finished run: violated invariants, and requests without a response. */
 export const violationsOf = (run: ShopRun): readonly string[] => [
-  ...brokenInvariants(run),
+  ...findInvariantViolations(run),
   ...run.outcome.requests.flatMap(({ reply, words }) =>
     reply === null ? [`“${words}” was never answered.`] : [],
   ),
@@ -42,7 +42,10 @@ function crashPointsOf({ events }: Trace, node: NodeId): { readonly at: Time; re
  * Runs a workload once for each crash point, and restarts the node after a while. Returns the errors, each
  * with its crash point.
  */
-export function crashEverywhere(architecture: ShopArchitecture, options: ShopRunOptions): readonly string[] {
+export function testEveryCrashPoint(
+  architecture: ShopArchitecture,
+  options: ShopRunOptions,
+): readonly string[] {
   const { trace } = runShop(architecture, options);
   return trace.nodes.flatMap((node) =>
     crashPointsOf(trace, node).flatMap(({ at, after }) => {
@@ -58,7 +61,7 @@ export function crashEverywhere(architecture: ShopArchitecture, options: ShopRun
 }
 
 /** Random crashes of all nodes, cuts and a bad network until a given time, and no faults after it. */
-export const storm = (nodes: readonly NodeId[], until: Time): readonly ScriptLine[] => [
+export const randomFaultScript = (nodes: readonly NodeId[], until: Time): readonly ScriptLine[] => [
   { at: 0, do: { kind: 'network', faults: { loss: 0.15, duplication: 0.15, reordering: 0.2 } } },
   { at: 0, do: { kind: 'storm', of: 'crashes', every: 150, lasting: [20, 200], until } },
   { at: 0, do: { kind: 'storm', of: 'cuts', every: 400, lasting: [50, 200], until } },

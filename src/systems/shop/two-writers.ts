@@ -17,9 +17,9 @@ import {
   type ExpectedVersion,
 } from '../events/event-store.ts';
 import { requestId, type ShopSystem } from './architecture.ts';
-import { systemOf } from './build-architecture.ts';
-import { orders, type OrderCommand, type OrderEvent } from './domain/orders.ts';
-import { wrongService } from './domain/requests.ts';
+import { createShopSystem } from './build-architecture.ts';
+import { orderDecider, type OrderCommand, type OrderEvent } from './domain/orders.ts';
+import { wrongServiceMessage } from './domain/routing-and-rejections.ts';
 import type { RequestOrigin } from './service-runtime.ts';
 import type { ShopReply, ShopRequest } from './protocol.ts';
 
@@ -29,7 +29,7 @@ import type { ShopReply, ShopRequest } from './protocol.ts';
  * @param checksVersion whether they append with an expected version (optimistic concurrency)
  */
 export const twoWritersSystem = (checksVersion: boolean): ShopSystem => ({
-  ...systemOf({
+  ...createShopSystem({
     services: {},
     others: { 'till-1': till(checksVersion), 'till-2': till(checksVersion), store: storeNode },
   }),
@@ -116,7 +116,7 @@ interface PendingCommand extends RequestOrigin {
 
 type Effects = readonly Effect<StoreMessage, ShopReply>[];
 
-const decider = orders(1);
+const decider = orderDecider(1);
 const streamOf = ({ order }: OrderCommand): string => `order-${order}`;
 
 /**
@@ -168,7 +168,7 @@ function till(checksVersion: boolean): Program<TillState, StoreMessage, ShopRequ
           if (!command)
             return {
               state,
-              effects: [reply(input, { kind: 'refused', sentence: wrongService(input.command) })],
+              effects: [reply(input, { kind: 'refused', sentence: wrongServiceMessage(input.command) })],
             };
           const open = { client, request, command };
           return { state: [...without(state, requestId(open)), open], effects: read(open) };

@@ -51,10 +51,10 @@ export function reportsAfter<State, Input, Output>(
 
   return Array.from({ length: replicas }, (_, index) => {
     const replica = index + 1;
-    const own = faults.filter((fault) => fault.replica === 'all' || fault.replica === replica);
-    const behind = own.reduce((sum, fault) => sum + (fault.kind === 'lagging' ? fault.by : 0), 0);
+    const replicaFaults = faults.filter((fault) => fault.replica === 'all' || fault.replica === replica);
+    const behind = replicaFaults.reduce((sum, fault) => sum + (fault.kind === 'lagging' ? fault.by : 0), 0);
     const position = Math.max(0, delivered - behind);
-    return { replica, position, state: stateAt(group, position, own) };
+    return { replica, position, state: stateAt(group, position, replicaFaults) };
   });
 }
 

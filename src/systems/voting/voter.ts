@@ -19,7 +19,7 @@ export interface VoterState<Output> {
 }
 
 /** Results that arrive within this many milliseconds of a response are stragglers. Later ones stem from a retry. */
-const quietPeriod = 100;
+const stragglerWindowMs = 100;
 
 /** A node that responds to a client once a majority of `replicas` reports the same result. It votes on one request at a time. */
 export function voter<Output>(
@@ -34,8 +34,8 @@ export function voter<Output>(
       const latest = before.reports[0]?.position ?? 0;
       if (position < latest) return { state: before, effects: [] };
       const round = position > latest ? empty : before;
-      const own = { replica: replicas.indexOf(input.from) + 1, position, state: output };
-      const reports = [...round.reports.filter(({ replica }) => replica !== own.replica), own].sort(
+      const incoming = { replica: replicas.indexOf(input.from) + 1, position, state: output };
+      const reports = [...round.reports.filter(({ replica }) => replica !== incoming.replica), incoming].sort(
         (a, b) => a.replica - b.replica,
       );
       // A replica that hasn't reported still counts toward the size of the group.
@@ -43,7 +43,7 @@ export function voter<Output>(
         replicas.map(
           (_, index) =>
             reports.find(({ replica }) => replica === index + 1) ?? {
-              ...own,
+              ...incoming,
               replica: index + 1,
               position: 0,
             },
@@ -51,7 +51,7 @@ export function voter<Output>(
       );
       const decision = result.outcome === 'agreed' && result.position === position ? result : null;
       const state = { ...round, reports, decision };
-      if (!decision || (round.repliedAt !== null && input.clock < round.repliedAt + quietPeriod))
+      if (!decision || (round.repliedAt !== null && input.clock < round.repliedAt + stragglerWindowMs))
         return { state, effects: [] };
       return {
         state: { ...state, repliedAt: input.clock },

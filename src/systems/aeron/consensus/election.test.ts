@@ -4,7 +4,7 @@ import { quick } from '../timings.ts';
 import {
   requestVote,
   canvassPosition,
-  inBallot,
+  candidateInBallot,
   electedLeader,
   voteMessage,
   writesAndSends,
@@ -69,18 +69,18 @@ describe('a member that canvasses', () => {
 
 describe('a candidate', () => {
   it('writes its term to disk before it sends it to anyone', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     expect(member.state).toMatchObject({ electionState: 'CANDIDATE_BALLOT', role: 'candidate' });
     expect(writesAndSends(member)).toEqual(['persist node-state', 'RequestVote', 'RequestVote']);
   });
 
   it('chooses a later term than any in which it was a candidate or voted', () => {
-    const member = inBallot({ 'node-state': { candidateTermId: 6 } });
+    const member = candidateInBallot({ 'node-state': { candidateTermId: 6 } });
     expect(member.state.candidateTermId).toBe(7);
   });
 
   it('leads as soon as all have voted for it', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     expect(member.state.electionState).toBe('CANDIDATE_BALLOT');
     member.receive('m2', voteMessage(true));
@@ -88,14 +88,14 @@ describe('a candidate', () => {
   });
 
   it('waits until the ballot is over if only a majority has voted for it', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.fire('election', quick.electionTimeout);
     expect(member.state.electionState).toBe('LEADER_LOG_REPLICATION');
   });
 
   it('canvasses again after a single vote against it', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.receive('m2', voteMessage(false));
     member.fire('election', quick.electionTimeout);
@@ -103,13 +103,13 @@ describe('a candidate', () => {
   });
 
   it('does not lead without a majority', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.fire('election', quick.electionTimeout);
     expect(member.notes).toEqual(['CANVASS: it didn’t win a majority, or a member voted against it']);
   });
 
   it('does not count votes from another ballot', () => {
-    const member = inBallot({ 'node-state': { candidateTermId: 0 } });
+    const member = candidateInBallot({ 'node-state': { candidateTermId: 0 } });
     member.receive('m1', voteMessage(true, 0));
     member.receive('m2', voteMessage(true, 0));
     expect(member.state.electionState).toBe('CANDIDATE_BALLOT');
@@ -158,7 +158,7 @@ describe('a vote', () => {
   });
 
   it('is given by a candidate to a rival with a later term and an equally good log', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.receive('m1', requestVote(5));
     expect(member.sent).toEqual([['m1', voteMessage(true, 5)]]);
     expect(member.state).toMatchObject({ role: 'follower', electionState: 'FOLLOWER_BALLOT' });

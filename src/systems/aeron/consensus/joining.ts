@@ -1,4 +1,4 @@
-import { entriesBetween, isBoundary } from '../log.ts';
+import { entriesBetween, isEntryBoundary } from '../log.ts';
 import type { ClusterMessageOf } from '../messages.ts';
 import { applyUpTo } from './applying.ts';
 import { canvass } from './canvassing.ts';
@@ -76,7 +76,7 @@ function reachNextTerm(context: MemberStepContext, message: ClusterMessageOf<'Ne
 /** Truncates entries that were never committed, because their leader failed before a majority had them. */
 function truncateUncommitted(context: MemberStepContext, position: number): void {
   const { state } = context;
-  if (position < state.commitPosition || !isBoundary(state.log, position))
+  if (position < state.commitPosition || !isEntryBoundary(state.log, position))
     throw new Error(
       `Member ${state.memberId} can’t truncate its log at position ${position}, because position ${state.commitPosition} is committed.`,
     );

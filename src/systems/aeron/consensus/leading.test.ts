@@ -5,7 +5,7 @@ import { quick } from '../timings.ts';
 import {
   appendPositionMessage,
   canvassPosition,
-  inBallot,
+  candidateInBallot,
   electedLeader,
   voteMessage,
   writesAndSends,
@@ -13,7 +13,7 @@ import {
 
 describe('a leader', () => {
   it('records its term before it announces it', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.receive('m2', voteMessage(true));
     expect(writesAndSends(member)[0]).toBe('append recording-log');
@@ -21,7 +21,7 @@ describe('a leader', () => {
   });
 
   it('is not ready until a majority has joined its term: positions of other members do not count', () => {
-    const member = inBallot();
+    const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.receive('m2', voteMessage(true));
     member.receive('m1', canvassPosition());

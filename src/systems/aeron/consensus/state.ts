@@ -1,5 +1,5 @@
 import type { Ballot, LogEnd } from '#solution/aeron-cluster/ballot';
-import { majorityOf } from '../../ordering/quorum/quorum.ts';
+import { majorityOf } from '../../ordering/quorum/majority.ts';
 import type { NodeId, Time } from '../../../sim/index.ts';
 import { appendPositionOf, type ClusterAction, type AeronLog, type Payload } from '../log.ts';
 import { lastTerm, type RecordingLog } from '../recording-log.ts';

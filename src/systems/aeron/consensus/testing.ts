@@ -38,7 +38,7 @@ function nominated(disk = {}, member = createTestMember()): TestMember {
   return member;
 }
 
-export function inBallot(disk = {}, member = createTestMember()): TestMember {
+export function candidateInBallot(disk = {}, member = createTestMember()): TestMember {
   nominated(disk, member);
   member.fire('election');
   return member;
@@ -54,7 +54,7 @@ export const writesAndSends = (member: TestMember): string[] =>
 
 /** A leader that all members elected and one has joined. */
 export function electedLeader(member = createTestMember()): TestMember {
-  inBallot({}, member);
+  candidateInBallot({}, member);
   member.receive('m1', voteMessage(true));
   member.receive('m2', voteMessage(true));
   member.receive('m1', appendPositionMessage(0, 0));

@@ -10,7 +10,14 @@ import {
 } from '../../../sim/index.ts';
 import type { DomainEvent, NewEvent } from '../event.ts';
 import type { BusMessage } from './messages.ts';
-import { acknowledge, enqueue, queueFor, subscribe, type Delivery, type SubscriberQueue } from './queue.ts';
+import {
+  acknowledge,
+  enqueue,
+  createSubscriberQueue,
+  subscribe,
+  type Delivery,
+  type SubscriberQueue,
+} from './queue.ts';
 
 export interface BusOptions {
   readonly topics: readonly string[];
@@ -51,7 +58,7 @@ export function bus<Event extends DomainEvent = DomainEvent>({
   const unknownTopicError = (topic: string): string | undefined =>
     topics.includes(topic) ? undefined : `There is no topic ${topic}. The topics are ${topics.join(', ')}.`;
   const initial = Object.fromEntries(
-    Object.entries(subscribers).map(([node, subscribed]) => [node, queueFor(subscribed)]),
+    Object.entries(subscribers).map(([node, subscribed]) => [node, createSubscriberQueue(subscribed)]),
   );
   for (const { topics: subscribed } of Object.values(initial))
     for (const topic of subscribed)
@@ -133,7 +140,7 @@ export function bus<Event extends DomainEvent = DomainEvent>({
           const { topic } = message;
           const sentence = unknownTopicError(topic);
           return sentence === undefined
-            ? change(state, from, subscribe(queue ?? queueFor([]), topic), [
+            ? change(state, from, subscribe(queue ?? createSubscriberQueue([]), topic), [
                 send(from, { kind: 'subscribed', topic }),
               ])
             : { state, effects: [send(from, { kind: 'rejected', id: null, sentence })] };

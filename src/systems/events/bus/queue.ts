@@ -12,7 +12,11 @@ export interface Delivery extends NewEvent {
   readonly delivery: number;
 }
 
-export const queueFor = (topics: readonly string[]): SubscriberQueue => ({ topics, last: 0, waiting: [] });
+export const createSubscriberQueue = (topics: readonly string[]): SubscriberQueue => ({
+  topics,
+  last: 0,
+  waiting: [],
+});
 
 export const subscribe = (queue: SubscriberQueue, topic: string): SubscriberQueue =>
   queue.topics.includes(topic) ? queue : { ...queue, topics: [...queue.topics, topic] };

@@ -4,7 +4,7 @@ import { replay } from '../../aeron/replay.ts';
 import type { ClusteredService } from '../../aeron/index.ts';
 import type { Protocol } from '../../aeron/client.ts';
 import { keptUnless, WorldError, type System, type Trace, type World } from '../../../sim/index.ts';
-import { withReferenceMethods, onlyOnce } from '../reference-fallback.ts';
+import { withReferenceMethods, dedupeFallbackReports } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 
 /**
@@ -33,7 +33,7 @@ export function clusteredServiceSystem<Service extends ClusteredService>(
   { name, Reference, part, protocol, checkFinalState = () => undefined }: ServiceExercise<Service>,
   onFallback: (name: string) => void,
 ): System {
-  const reportFallback = onlyOnce(onFallback);
+  const reportFallback = dedupeFallbackReports(onFallback);
   const LearnerService = (learnerExports[name] ?? Reference) as typeof Reference;
   if (LearnerService === Reference) reportFallback(name);
   const service = () => {

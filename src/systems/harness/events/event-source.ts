@@ -7,11 +7,11 @@ export interface EventSourceState<Event> {
   readonly kept: readonly string[];
 }
 
-export type FromSource<Event> =
+export type MessageFromSource<Event> =
   | { readonly kind: 'event'; readonly id: string; readonly event: Event }
   | { readonly kind: 'kept'; readonly id: string };
 
-export type ToSource =
+export type MessageToSource =
   | { readonly kind: 'acknowledge'; readonly id: string }
   | { readonly kind: 'publish'; readonly id: string; readonly event: unknown };
 
@@ -24,7 +24,7 @@ const redeliveryDelayMs = 120;
 export const eventSource = <Event>(
   to: NodeId,
   parseEvent: (command: string, events: readonly Event[]) => Event,
-): Program<EventSourceState<Event>, FromSource<Event> | ToSource, string, string> => ({
+): Program<EventSourceState<Event>, MessageFromSource<Event> | MessageToSource, string, string> => ({
   init: () => ({ events: [], kept: [] }),
   step(state, input) {
     const deliver = (event: Event, id: string) => [

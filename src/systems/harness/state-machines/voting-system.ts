@@ -61,7 +61,7 @@ export function votingSystem<State>({ replicas, machineOf, vote, flip }: VotingS
   return {
     nodes: ['sequencer', ...replicas, 'voter'],
     program(node) {
-      if (node === 'voter') return voterWith(vote, initial);
+      if (node === 'voter') return voterProgram(vote, initial);
       return replicas.includes(node) ? replicaOf(node) : sequencer({ receivers: replicas });
     },
     clients: { retryAfter: 150, insists: true, tries: 40 },
@@ -73,7 +73,7 @@ export function votingSystem<State>({ replicas, machineOf, vote, flip }: VotingS
  * The voter's program. It votes again after every report, and ignores one that's older than that replica's
  * latest.
  */
-export const voterWith = <State>(
+export const voterProgram = <State>(
   vote: VotingSystemOptions<State>['vote'],
   initial: readonly ReplicaReport<State>[],
 ): Program<VoterNodeState<State>, ReportMessage<State>> => ({

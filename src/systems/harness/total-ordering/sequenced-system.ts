@@ -5,7 +5,7 @@ import {
   type ReplicaState,
 } from '../../ordering/index.ts';
 import { keptUnless, type NodeId, type System, type Trace, type World } from '../../../sim/index.ts';
-import { withReference } from '../reference-fallback.ts';
+import { withReferenceFallback } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 import { findUnansweredRequest } from '../liveness.ts';
 
@@ -15,7 +15,7 @@ type FallbackListener = (name: string) => void;
  * Builds a system that runs the learner's sequencer and receiver. Fallbacks to the reference are reported
  * separately for each.
  */
-export function sequencedWith(
+export function learnerSequencedSystem(
   learnerExports: LearnerExports,
   onFallback: { readonly sequencer?: FallbackListener; readonly receiver?: FallbackListener },
   replicas: readonly NodeId[] = ['r1', 'r2', 'r3'],
@@ -25,13 +25,13 @@ export function sequencedWith(
       replicas,
       // Only one replica responds, so clients often miss the response and retry.
       answering: replicas.slice(0, 1),
-      sequencer: withReference(learnerExports, sequencerSolution, onFallback.sequencer ?? (() => {})),
-      receiver: withReference(learnerExports, receiverSolution, onFallback.receiver ?? (() => {})),
+      sequencer: withReferenceFallback(learnerExports, sequencerSolution, onFallback.sequencer ?? (() => {})),
+      receiver: withReferenceFallback(learnerExports, receiverSolution, onFallback.receiver ?? (() => {})),
     }),
     clients: { retryAfter: 150, insists: true, tries: 40 },
     always: (world) => sequencerViolation(replicas, world) ?? deliveryOrderViolation(replicas, world),
     inTheEnd: (trace, world) =>
-      keptUnless(neverApplied(replicas, trace, world) ?? findUnansweredRequest(trace)),
+      keptUnless(findUnappliedRequest(replicas, trace, world) ?? findUnansweredRequest(trace)),
   };
 }
 
@@ -73,7 +73,11 @@ export function deliveryOrderViolation(replicas: readonly NodeId[], world: World
   return undefined;
 }
 
-function neverApplied(replicas: readonly NodeId[], { events }: Trace, world: World): string | undefined {
+function findUnappliedRequest(
+  replicas: readonly NodeId[],
+  { events }: Trace,
+  world: World,
+): string | undefined {
   for (const event of events) {
     if (event.kind !== 'invoke') continue;
     const lagging = replicas.find((name) => {
@@ -89,7 +93,7 @@ function neverApplied(replicas: readonly NodeId[], { events }: Trace, world: Wor
 /**
  * The workload. Each client sends some commands twice, as separate requests that must not be deduplicated.
  */
-export const requests = `
+export const sequencerWorkload = `
 at 10ms client Ana sends deposit 5 to sequencer
 at 15ms client Bob sends deposit 3 to sequencer
 at 20ms client Ana sends deposit 5 to sequencer

@@ -3,7 +3,7 @@ import type { ReplicaState, SequencerMessage, SequencerState } from '../../order
 import type { GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId, Program, System } from '../../../sim/index.ts';
 import type { ModelInstance } from '../model-spec.ts';
-import { client, withRequestMessages, withInitialDisk, asWorld } from '../model-adapters.ts';
+import { requestSender, withRequestMessages, withInitialDisk, asWorld } from '../model-adapters.ts';
 
 type SequencerProgram = Program<SequencerState, SequencerMessage, string, never>;
 
@@ -30,7 +30,7 @@ interface SequencerModelOptions extends Partial<ModelInstance> {
  */
 export function sequencerModel(
   { nodes, program, always }: System,
-  { journal = [], requestCounts: asks, ...rest }: SequencerModelOptions,
+  { journal = [], requestCounts: countsByClient, ...rest }: SequencerModelOptions,
 ): ModelInstance {
   return {
     nodes: {
@@ -40,7 +40,10 @@ export function sequencerModel(
         nodes,
       ),
       ...Object.fromEntries(
-        Object.entries(asks).map(([name, count]) => [name, client('sequencer', ...commands.slice(0, count))]),
+        Object.entries(countsByClient).map(([name, count]) => [
+          name,
+          requestSender('sequencer', ...commands.slice(0, count)),
+        ]),
       ),
     },
     broken: (at) => always!(asWorld(at)) ?? null,
@@ -52,14 +55,14 @@ export function sequencerModel(
  * Reports a request that a replica hasn't applied after all messages were delivered. Valid only without
  * message loss.
  */
-export function neverApplied(
+export function findUnappliedRequest(
   { nodes, packets }: GlobalState,
   replica: NodeId,
-  asks: Readonly<Record<NodeId, number>>,
+  countsByClient: Readonly<Record<NodeId, number>>,
 ): string | null {
   if (packets.length > 0) return null;
   const { heard, applied } = nodes[replica]!.state as ReplicaState<unknown, unknown>;
-  for (const [client, requests] of Object.entries(asks))
+  for (const [client, requests] of Object.entries(countsByClient))
     for (let id = 1; id <= requests; id++) {
       const entry = heard.find((each) => each.client === client && each.id === id);
       if (!applied.some(({ sequence, command }) => sequence === entry?.sequence && command === entry.command))
@@ -69,7 +72,7 @@ export function neverApplied(
 }
 
 /** Reports a sequence number that was assigned twice. */
-export function duplicateSequenceNumber({ nodes }: GlobalState): string | null {
+export function findDuplicateSequenceNumber({ nodes }: GlobalState): string | null {
   const { entries } = (nodes['sequencer']!.state as SequencerState).sequencer;
   const numbers = entries.map(({ sequence }) => sequence);
   const twice = numbers.find((number, at) => numbers.indexOf(number) < at);

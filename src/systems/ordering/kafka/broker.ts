@@ -12,17 +12,17 @@ import {
   advanceHighWatermark,
   becomeLeader,
   rejectPending,
-  logKey,
+  partitionDiskKey,
   onFetch,
   onProduce,
   checkFollowers,
   appendRecord,
   type PartitionReplica,
   type PartitionUpdate,
-} from './leader.ts';
+} from './partition-leader.ts';
 import type { FetchResponse, KafkaMessage, Leadership } from './messages.ts';
 import { endOfEpoch, type LogRecord } from './records.ts';
-import { fetchMaxWaitMs, heartbeatIntervalMs, type Topic } from './topic.ts';
+import { fetchMaxWaitMs, heartbeatIntervalMs, type TopicConfig } from './topic-config.ts';
 
 export interface BrokerState {
   readonly self: NodeId;
@@ -38,7 +38,7 @@ type Result = { readonly state: BrokerState; readonly effects: Effects };
 const noLeader: Leadership = { leader: null, leaderEpoch: -1, isr: [], partitionEpoch: -1 };
 
 /** A broker like Kafka's. It leads some partitions and follows the leaders of the others, as the controller decides. */
-export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown, never> {
+export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, unknown, never> {
   const { controller } = topic;
 
   /** Sends a follower's fetch request for the next records to its leader. */
@@ -67,15 +67,15 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
     if (isStale || response.offset !== records.length) return { replica, effects: [] };
     if (response.diverging) {
       // Records that only this log has were never committed, or were lost in an unclean election.
-      const own = endOfEpoch(records, response.diverging.epoch);
-      const end = Math.min(own.end, response.diverging.end);
+      const localEpochEnd = endOfEpoch(records, response.diverging.epoch);
+      const end = Math.min(localEpochEnd.end, response.diverging.end);
       const kept = records.slice(0, end);
       const truncated = { ...replica, records: kept, highWatermark: Math.min(replica.highWatermark, end) };
       return {
         replica: truncated,
         effects: [
           note(`truncates its log of partition ${partition} from ${records.length} records to ${end}`),
-          persist(logKey(partition), kept, { sync: false }),
+          persist(partitionDiskKey(partition), kept, { sync: false }),
           ...fetch(truncated, self),
         ],
       };
@@ -167,7 +167,7 @@ export function broker(topic: Topic): Program<BrokerState, KafkaMessage, unknown
         case 'start': {
           const partitions = state.partitions.map((replica) => ({
             ...replica,
-            records: intactRecords(input.disk[logKey(replica.partition)]),
+            records: intactRecords(input.disk[partitionDiskKey(replica.partition)]),
           }));
           return {
             state: { ...state, partitions },

@@ -121,13 +121,13 @@ const groupConsumer: Program<GroupConsumerState, GroupMessage, never, never> = {
   step(state, input) {
     const { positions, committed, processed } = state;
     if (input.kind !== 'message') {
-      const own = partitionsIn(positions);
+      const assignedPartitions = partitionsIn(positions);
       return {
         state,
         effects: [
-          send('coordinator', { kind: 'heartbeat', partitions: own }),
-          ...own.map((each) => fetch(each, positions[each]!)),
-          ...own
+          send('coordinator', { kind: 'heartbeat', partitions: assignedPartitions }),
+          ...assignedPartitions.map((each) => fetch(each, positions[each]!)),
+          ...assignedPartitions
             .filter((each) => positions[each]! > committed[each]!)
             .map((each) => commit(each, positions[each]!)),
           setTimer('poll', pollEvery),
@@ -137,11 +137,15 @@ const groupConsumer: Program<GroupConsumerState, GroupMessage, never, never> = {
     const { message } = input;
     if (message.kind === 'assign') {
       const { offsets } = message;
-      const own = partitionsIn(offsets);
-      const next = Object.fromEntries(own.map((each) => [each, positions[each] ?? offsets[each]!]));
+      const assignedPartitions = partitionsIn(offsets);
+      const next = Object.fromEntries(
+        assignedPartitions.map((each) => [each, positions[each] ?? offsets[each]!]),
+      );
       return {
         state: { processed, positions: next, committed: offsets },
-        effects: own.filter((each) => !(each in positions)).map((each) => fetch(each, offsets[each]!)),
+        effects: assignedPartitions
+          .filter((each) => !(each in positions))
+          .map((each) => fetch(each, offsets[each]!)),
       };
     }
     if (message.kind === 'committed')

@@ -9,7 +9,7 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import type { FetchResponse, KafkaMessage } from './messages.ts';
-import { fetchMaxWaitMs, type Topic } from './topic.ts';
+import { fetchMaxWaitMs, type TopicConfig } from './topic-config.ts';
 
 export interface ConsumerState {
   /** Partition → offset of the record to read next. */
@@ -26,7 +26,7 @@ type Effects = readonly Effect<KafkaMessage, never>[];
  * A replica that applies the records of all partitions. It writes its state and its offsets together, so that a crash neither loses nor repeats a
  * record.
  */
-export function consumer(topic: Topic): Program<ConsumerState, KafkaMessage, unknown, never> {
+export function consumer(topic: TopicConfig): Program<ConsumerState, KafkaMessage, unknown, never> {
   const { brokers } = topic;
 
   const fetch = ({ offsets, leaders }: ConsumerState, partition: number): Effects => [

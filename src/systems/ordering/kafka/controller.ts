@@ -9,7 +9,7 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import type { KafkaMessage, Leadership } from './messages.ts';
-import type { Topic } from './topic.ts';
+import type { TopicConfig } from './topic-config.ts';
 
 export interface ControllerState {
   /** The metadata version, which increases with every change. */
@@ -28,7 +28,7 @@ type Result = { readonly state: ControllerState; readonly effects: Effects };
  * Decides which broker leads each partition, and which are in sync. In Kafka, the controller is a separate group of nodes that agree with
  * KRaft, a variant of Raft. Here it is a single node that must not fail.
  */
-export function controller(topic: Topic): Program<ControllerState, KafkaMessage, unknown, never> {
+export function controller(topic: TopicConfig): Program<ControllerState, KafkaMessage, unknown, never> {
   const { brokers } = topic;
 
   /** Changes some partitions, and sends the new metadata to every broker. */

@@ -13,11 +13,11 @@ import { consumer, type ConsumerState } from './consumer.ts';
 import { controller, type ControllerState } from './controller.ts';
 import type { KafkaMessage } from './messages.ts';
 import { producer, type KeyedCommand, type ProducerOptions } from './producer.ts';
-import { topicOf, type Topic } from './topic.ts';
+import { createTopicConfig, type TopicConfig } from './topic-config.ts';
 
 interface RunOptions {
   readonly seed?: number;
-  readonly topic?: Partial<Topic>;
+  readonly topic?: Partial<TopicConfig>;
   readonly options?: ProducerOptions;
   readonly faults?: SomeFaults;
   readonly requests?: number;
@@ -29,7 +29,7 @@ interface RunOptions {
 /** Runs a topic. A client sends a request to a producer every 20 ms, and two replicas read all partitions. */
 function run(setting: RunOptions = {}) {
   const { seed = 1, options, faults, requests = 10, keyOf = () => 'k', script = [], until = 4_000 } = setting;
-  const topic = topicOf(setting.topic);
+  const topic = createTopicConfig(setting.topic);
   const nodes: Record<NodeId, Program<unknown, KafkaMessage, KeyedCommand, unknown>> = {
     gateway: producer(topic, options),
     ...Object.fromEntries(topic.brokers.map((name) => [name, broker(topic)])),
@@ -277,8 +277,8 @@ describe('a producer that loses a record', () => {
   });
 
   it('may not have more than five records in flight, or use acks=1, if it is idempotent', () => {
-    expect(() => producer(topicOf(), { maxInFlight: 6 })).toThrow(RangeError);
-    expect(() => producer(topicOf(), { acks: 1, idempotent: true })).toThrow(RangeError);
+    expect(() => producer(createTopicConfig(), { maxInFlight: 6 })).toThrow(RangeError);
+    expect(() => producer(createTopicConfig(), { acks: 1, idempotent: true })).toThrow(RangeError);
   });
 });
 

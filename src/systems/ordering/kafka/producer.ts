@@ -3,7 +3,7 @@ import { reply, send, setTimer, type Effect, type NodeId, type Program } from '.
 import { sameRequest, type ClientRequest } from '../request.ts';
 import type { Acks, KafkaMessage, ProducerRecord } from './messages.ts';
 import { dedupWindowSize } from './records.ts';
-import type { Topic } from './topic.ts';
+import type { TopicConfig } from './topic-config.ts';
 
 /** A client's command, with the key of its record. */
 export interface KeyedCommand {
@@ -62,7 +62,7 @@ interface PendingRecord extends ClientRequest {
  * doesn't use `acks=all`. Kafka rejects both configurations.
  */
 export function producer(
-  topic: Topic,
+  topic: TopicConfig,
   { acks = 'all', idempotent = acks === 'all', maxInFlight = dedupWindowSize }: ProducerOptions = {},
 ): Program<ProducerState, KafkaMessage, KeyedCommand, RecordMetadata> {
   if (idempotent && maxInFlight > dedupWindowSize)

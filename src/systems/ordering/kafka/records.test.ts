@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { endOfEpoch, offsetFor, type LogRecord, type ProducerStamp } from './records.ts';
+import { endOfEpoch, deduplicatedOffset, type LogRecord, type ProducerStamp } from './records.ts';
 
 const record = (producer: ProducerStamp | null, leaderEpoch = 0): LogRecord => ({
   key: 'k',
@@ -12,27 +12,27 @@ const upTo = (id: string, last: number) =>
 
 describe('a leader that checks sequence numbers', () => {
   it('appends the next number of a producer', () => {
-    expect(offsetFor(upTo('p', 2), { id: 'p', sequence: 3 })).toBe(3);
+    expect(deduplicatedOffset(upTo('p', 2), { id: 'p', sequence: 3 })).toBe(3);
   });
 
   it('recognizes each of the last five records, and returns its offset', () => {
     const records = [record(null), ...upTo('p', 6)];
-    expect(offsetFor(records, { id: 'p', sequence: 6 })).toBe(7);
-    expect(offsetFor(records, { id: 'p', sequence: 2 })).toBe(3);
-    expect(offsetFor(records, { id: 'p', sequence: 1 })).toBeNull();
+    expect(deduplicatedOffset(records, { id: 'p', sequence: 6 })).toBe(7);
+    expect(deduplicatedOffset(records, { id: 'p', sequence: 2 })).toBe(3);
+    expect(deduplicatedOffset(records, { id: 'p', sequence: 1 })).toBeNull();
   });
 
   it('rejects a gap, so that a retry cannot be overtaken', () => {
-    expect(offsetFor(upTo('p', 2), { id: 'p', sequence: 4 })).toBeNull();
+    expect(deduplicatedOffset(upTo('p', 2), { id: 'p', sequence: 4 })).toBeNull();
   });
 
   it('distinguishes producers, and accepts any number from an unknown one', () => {
-    expect(offsetFor(upTo('p', 2), { id: 'q', sequence: 0 })).toBe(3);
-    expect(offsetFor(upTo('p', 2), { id: 'q', sequence: 17 })).toBe(3);
+    expect(deduplicatedOffset(upTo('p', 2), { id: 'q', sequence: 0 })).toBe(3);
+    expect(deduplicatedOffset(upTo('p', 2), { id: 'q', sequence: 17 })).toBe(3);
   });
 
   it('accepts duplicates from a producer that is not idempotent', () => {
-    expect(offsetFor([record(null)], null)).toBe(1);
+    expect(deduplicatedOffset([record(null)], null)).toBe(1);
   });
 });
 

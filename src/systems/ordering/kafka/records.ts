@@ -30,7 +30,10 @@ export const dedupWindowSize = 5;
  * The offset at which a leader stores a record with this stamp: the old one if it is a duplicate, and otherwise the end of the log. Null if the
  * producer has skipped a number. The leader knows producers only from its log, so a new leader has the same knowledge.
  */
-export function offsetFor(records: readonly LogRecord[], stamp: ProducerStamp | null): number | null {
+export function deduplicatedOffset(
+  records: readonly LogRecord[],
+  stamp: ProducerStamp | null,
+): number | null {
   if (stamp === null) return records.length;
   const recent = records
     .flatMap(({ producer }, offset) => (producer?.id === stamp.id ? [{ ...producer, offset }] : []))

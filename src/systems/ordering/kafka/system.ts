@@ -1,14 +1,14 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { oneOrder } from '../report.ts';
+import { oneOrder } from '../request-outcomes.ts';
 import { broker } from './broker.ts';
 import { consumer } from './consumer.ts';
 import { controller } from './controller.ts';
 import type { KafkaMessage } from './messages.ts';
 import { producer, type KeyedCommand, type ProducerOptions, type RecordMetadata } from './producer.ts';
-import { topicOf, type Topic } from './topic.ts';
+import { createTopicConfig, type TopicConfig } from './topic-config.ts';
 
 export interface KafkaOptions {
-  readonly topic?: Partial<Topic>;
+  readonly topic?: Partial<TopicConfig>;
   readonly producer?: ProducerOptions;
   /** Consumers that read all partitions. Each is its own consumer group. */
   readonly replicas?: readonly NodeId[];
@@ -21,7 +21,7 @@ export interface KafkaOptions {
 export function kafkaSystem(
   options: KafkaOptions = {},
 ): System<unknown, KafkaMessage, KeyedCommand, RecordMetadata> {
-  const topic = topicOf(options.topic);
+  const topic = createTopicConfig(options.topic);
   const replicas = options.replicas ?? ['r1', 'r2', 'r3'];
   const programs = {
     producer: producer(topic, options.producer),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createWorld, type Script, type SomeFaults, type Trace } from '../../../sim/index.ts';
-import { redirect } from '../request.ts';
+import { redirectTarget } from '../request.ts';
 import { journal } from '../journal-machine.ts';
 import { quorumMember, type QuorumMemberState } from './member.ts';
 
@@ -28,7 +28,7 @@ function run({ seed = 1, size = 3, requests = 10, needs, faults, script = [], un
     seed,
     nodes: Object.fromEntries(names.map((name) => [name, quorumMember(journal, { needs })])),
     faults,
-    clients: { retryAfter: 150, tries: 60, redirect },
+    clients: { retryAfter: 150, tries: 60, redirect: redirectTarget },
     script: [...requestLines, ...script],
   });
   world.run({ until });

@@ -16,7 +16,7 @@ import {
 } from '../../../sim/index.ts';
 import { sameRequest, type Answer, type ClientRequest, type RedirectReply } from '../request.ts';
 import type { QuorumLog, QuorumMessage } from './messages.ts';
-import { majorityOf } from './quorum.ts';
+import { majorityOf } from './majority.ts';
 
 /** The functions with which a leader counts acknowledgments: a solution to the exercise. */
 export type QuorumSolution = typeof quorumSolution;
@@ -284,7 +284,8 @@ function onPromise(
 
 function lead(member: QuorumMemberCore, { newLeader, append }: QuorumSolution): MemberUpdate {
   const { self, members, term, log, commit } = member;
-  // The leader of a group of one can commit its whole log, so count once.
+  // Appending no entries recomputes the commit position, so that the leader of a one-member group commits its
+  // log immediately.
   const counted = append(newLeader(self, members, log.length, commit), 0);
   const leading: QuorumMemberCore = { ...member, logTerm: term, role: { kind: 'leader', counted } };
   return {

@@ -1,7 +1,7 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { redirect, type Answer, type RedirectReply } from '../request.ts';
+import { redirectTarget, type Answer, type RedirectReply } from '../request.ts';
 import { journal } from '../journal-machine.ts';
-import { oneOrder } from '../report.ts';
+import { oneOrder } from '../request-outcomes.ts';
 import { quorumMember, type QuorumOptions } from './member.ts';
 import type { QuorumMessage } from './messages.ts';
 
@@ -13,7 +13,7 @@ export function quorumSystem(
   return {
     nodes: members,
     program: () => quorumMember(journal, options),
-    clients: { retryAfter: 150, tries: 40, redirect },
+    clients: { retryAfter: 150, tries: 40, redirect: redirectTarget },
     readCommand: (text) => text,
     inTheEnd: oneOrder(members),
   };

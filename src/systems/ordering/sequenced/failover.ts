@@ -1,5 +1,5 @@
 import { note, persist, send, setTimer, type NodeId, type Program, type System } from '../../../sim/index.ts';
-import { redirect } from '../request.ts';
+import { redirectTarget } from '../request.ts';
 import type { StateMachine } from '../../voting/index.ts';
 import type { SequencerMessage } from './messages.ts';
 import { sequencedReplica } from './replica.ts';
@@ -57,7 +57,7 @@ export function failoverSystem<State, Output>(
     nodes: ['sequencer', 'standby', ...replicas],
     program: (node) =>
       node === 'sequencer' ? primary : node === 'standby' ? monitored : sequencedReplica(machine),
-    clients: { retryAfter: 150, tries: 100, redirect },
+    clients: { retryAfter: 150, tries: 100, redirect: redirectTarget },
     readCommand: (text) => text,
   };
 }

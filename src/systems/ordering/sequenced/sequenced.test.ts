@@ -7,7 +7,7 @@ import {
   type SomeFaults,
   type Trace,
 } from '../../../sim/index.ts';
-import { redirect, type Answer, type RedirectReply } from '../request.ts';
+import { redirectTarget, type Answer, type RedirectReply } from '../request.ts';
 import { journal } from '../journal-machine.ts';
 import type { SequencerMessage } from './messages.ts';
 import { sequencedReplica, type ReplicaState } from './replica.ts';
@@ -41,7 +41,7 @@ function run({ seed = 1, options, faults, script = [], until = 3_000 }: RunOptio
     seed,
     nodes,
     faults,
-    clients: { retryAfter: 150, tries: 30, redirect },
+    clients: { retryAfter: 150, tries: 30, redirect: redirectTarget },
     script: [...requests, ...script],
   });
   world.run({ until });

@@ -55,7 +55,7 @@ export function standby(
       }
       if (message.kind !== 'copy') return { state, effects: [] };
       const { receiver, effects } = onMessage(state.receiver, message.entry);
-      // The solution delivers the messages that it was given, and these are entries.
+      // The cast is safe: the receiver delivers only the messages that it was given, which are entries.
       const delivered = effects.flatMap((effect) =>
         effect.kind === 'deliver' ? [effect.message as Entry] : [],
       );

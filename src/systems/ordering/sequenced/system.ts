@@ -1,7 +1,7 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { redirect, type Answer, type RedirectReply } from '../request.ts';
+import { redirectTarget, type Answer, type RedirectReply } from '../request.ts';
 import { journal } from '../journal-machine.ts';
-import { oneOrder } from '../report.ts';
+import { oneOrder } from '../request-outcomes.ts';
 import type { SequencerMessage } from './messages.ts';
 import { receiverSolution, sequencedReplica, type ReceiverSolution, type ReplicaState } from './replica.ts';
 import { sequencer, sequencerSolution, type SequencerSolution, type SequencerState } from './sequencer.ts';
@@ -40,7 +40,7 @@ export function sequencedSystem({
         ? standby(sequencer({ receivers: replicas }))
         : sequencer({ receivers: replicas, standby: standbys[0], gating }, sequencerLogic);
     },
-    clients: { retryAfter: 150, tries: 40, redirect },
+    clients: { retryAfter: 150, tries: 40, redirect: redirectTarget },
     readCommand: (text) => text,
     inTheEnd: oneOrder(replicas),
   };

@@ -1,5 +1,5 @@
 import type { NodeId, Random } from '../../../sim/index.ts';
-import { majorityOf } from '../../ordering/quorum/quorum.ts';
+import { majorityOf } from '../../ordering/quorum/majority.ts';
 import { commands, submitAll, except } from './helpers.ts';
 import type { SubmittedRequest, ClusterTestCase, ClusterTest } from './cluster-test.ts';
 

@@ -2,7 +2,7 @@ import type { NodeId, Time, World } from '../../../sim/index.ts';
 import { observe, type RaftServerView } from '../server-view.ts';
 import type { Entry, Leader } from '../types.ts';
 import { acknowledgedRounds } from './acknowledged-rounds.ts';
-import { changeOf, type Invariant } from './state-change.ts';
+import { diffServerState, type Invariant } from './state-change.ts';
 import { createCommitHistory, type CommitHistory } from './commit-history.ts';
 import { createEntryHistory } from './entry-history.ts';
 import { electionSafety } from './election-safety.ts';
@@ -10,7 +10,7 @@ import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
 import { monotonicity } from './monotonicity.ts';
-import { oneVote } from './one-vote.ts';
+import { oneVotePerTerm } from './one-vote.ts';
 import { replicaConsistency } from './replica-consistency.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 
@@ -64,7 +64,7 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Invaria
   const reported = new Set<string>();
   const invariants: readonly Invariant[] = [
     monotonicity(),
-    oneVote(),
+    oneVotePerTerm(),
     electionSafety(),
     leaderAppendOnly(),
     logMatching(entries),
@@ -105,7 +105,7 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Invaria
       }
       const before = known.get(node) ?? null;
       if (before !== null && isSame(before, after)) return checkRounds(node, state, after);
-      const change = changeOf(node, at, before, after);
+      const change = diffServerState(node, at, before, after);
       known.set(node, after);
       let first: InvariantViolation | undefined;
       for (const invariant of invariants) {

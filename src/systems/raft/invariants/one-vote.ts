@@ -6,7 +6,7 @@ import type { Invariant } from './state-change.ts';
  * A server votes for at most one candidate in a term, even if it crashes in between (§5.2). A second vote can lead to
  * two leaders in one term.
  */
-export function oneVote(): Invariant {
+export function oneVotePerTerm(): Invariant {
   const votes = new Map<NodeId, { readonly term: Term; readonly candidate: NodeId }>();
   return {
     name: 'One vote per term',

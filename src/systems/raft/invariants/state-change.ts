@@ -29,7 +29,7 @@ export interface Invariant {
   onDown?(node: NodeId): void;
 }
 
-export function changeOf(
+export function diffServerState(
   node: NodeId,
   at: Time,
   before: RaftServerView | null,

@@ -1,11 +1,11 @@
 import type { Executed, RuleBook, Rules } from '../../events/command-journal.ts';
 import { decideOn, fold, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
-import type { Envelope } from '../../events/handle.ts';
+import type { Envelope } from '../../events/handle-command.ts';
 import { invoiceFor, parcelFor, type Invoice, type Parcel } from '../domain/external-effects.ts';
-import { orders, type OrderState, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
+import { orderDecider, type OrderState, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
 import type { RowKey } from '../domain/rows.ts';
-import { users, type User, type UserCommand } from '../domain/users.ts';
+import { userDecider, type User, type UserCommand } from '../domain/users.ts';
 import type { Country } from '../protocol.ts';
 
 /** The commands of the orders service: requests from clients, and responses from other services. */
@@ -52,15 +52,15 @@ export interface DirectiveResult {
 export type EntitiesByKey<Entry> = Readonly<Record<string, Entry>>;
 
 /** Contains both releases, because a replay needs all rules that were ever in force. */
-export const orderBook: RuleBook<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest> = [
-  orderRules(orders(1)),
-  orderRules(orders(2)),
+export const orderRuleBook: RuleBook<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest> = [
+  orderRules(orderDecider(1)),
+  orderRules(orderDecider(2)),
 ];
 
-export const userBook: RuleBook<EntitiesByKey<User>, Envelope<UserCommand>, never> = [
+export const userRuleBook: RuleBook<EntitiesByKey<User>, Envelope<UserCommand>, never> = [
   {
     initialState: () => ({}),
-    execute: (book, { command }) => decideAndApply(users, book, command.user, command),
+    execute: (book, { command }) => decideAndApply(userDecider, book, command.user, command),
   },
 ];
 

@@ -7,7 +7,7 @@ import {
   type JournalEntry,
   type RuleBook,
 } from '../../events/command-journal.ts';
-import type { Envelope } from '../../events/handle.ts';
+import type { Envelope } from '../../events/handle-command.ts';
 import { runDeterministic } from '../../events/determinism-guard.ts';
 import type { ShopRow } from '../domain/rows.ts';
 import {

@@ -1,19 +1,19 @@
 import { note, persist, reply, setTimer, type Effect, type NodeId } from '../../../sim/index.ts';
 import { catchUp, unread, type CaughtUp, type Projected, type Projection } from '../../events/projection.ts';
 import { requestId } from '../architecture.ts';
-import { wrongService } from '../domain/requests.ts';
+import { wrongServiceMessage } from '../domain/routing-and-rejections.ts';
 import type { Rows } from '../domain/tables.ts';
 import {
   onEventBatch,
-  subscriptions,
+  pendingSubscribeMessages,
   type EventBatch,
   type SubscriptionState,
   type ProcessedBatch,
-} from '../feed.ts';
+} from '../catch-up-subscription.ts';
 import type { RequestOrigin, Service } from '../service-runtime.ts';
 import type { ShopQuery, ShopReply } from '../protocol.ts';
-import type { ReadModel } from './views.ts';
-import type { AnyRow, TableSnapshot, RowChanged, TablesMessage } from './write-side.ts';
+import type { ReadModel } from './read-models.ts';
+import type { AnyRow, TableSnapshot, RowChanged, CqrsMessage } from './write-side.ts';
 
 interface ReaderOptions<View, Row> {
   readonly model: ReadModel<View, Row>;
@@ -46,7 +46,7 @@ export function reader<View, Row extends AnyRow>({
   sourceNode,
   serves,
   joins = true,
-}: ReaderOptions<View, Row>): Service<ReaderState<View>, TablesMessage> {
+}: ReaderOptions<View, Row>): Service<ReaderState<View>, CqrsMessage> {
   type Node = ReaderState<View>;
   const { projection } = model;
 
@@ -91,7 +91,10 @@ export function reader<View, Row extends AnyRow>({
 
     query(node, { kind, atLeast = 0 }, from) {
       if (kind !== serves)
-        return { state: node, effects: [reply(from, { kind: 'refused', sentence: wrongService({ kind }) })] };
+        return {
+          state: node,
+          effects: [reply(from, { kind: 'refused', sentence: wrongServiceMessage({ kind }) })],
+        };
       const id = requestId(from);
       const others = node.waiting.filter((each) => requestId(each) !== id);
       const { state, effects } = serve({ ...node, waiting: [...others, { ...from, atLeast }] });
@@ -125,7 +128,7 @@ export function reader<View, Row extends AnyRow>({
       };
     },
 
-    outbox: ({ joined, following }) => (joined ? subscriptions(following) : []),
+    outbox: ({ joined, following }) => (joined ? pendingSubscribeMessages(following) : []),
 
     fire(node, timer) {
       if (timer.startsWith(timeoutTimerPrefix))

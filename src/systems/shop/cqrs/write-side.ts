@@ -1,16 +1,16 @@
 import { persist, reply, type Disk } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
-import { wrongService } from '../domain/requests.ts';
+import { wrongServiceMessage } from '../domain/routing-and-rejections.ts';
 import type { OrderRow, FulfillmentProgress, Rows, Table, UserRow } from '../domain/tables.ts';
 import {
   recordFollowerPosition,
-  knownFollowers,
-  undelivered,
+  restoreFollowers,
+  pendingFeedMessages,
   type EventBatch,
   type Feed,
   type FeedMessage,
   type Followers,
-} from '../feed.ts';
+} from '../catch-up-subscription.ts';
 import type { ServiceCommand, Service } from '../service-runtime.ts';
 import type { ShopReply } from '../protocol.ts';
 
@@ -35,7 +35,7 @@ export interface ProgressReport {
   readonly correlationId: string;
 }
 
-export type TablesMessage = FeedMessage<RowChanged<AnyRow>> | TableSnapshot | ProgressReport;
+export type CqrsMessage = FeedMessage<RowChanged<AnyRow>> | TableSnapshot | ProgressReport;
 
 /** Stored in one write, so that readers receive every change, and no change that was not made. */
 export interface WriteSideTables<RowType> {
@@ -58,11 +58,11 @@ export interface WriteSideState<RowType = AnyRow> {
  * The write side. It handles commands, and sends its changes to the readers through a transactional outbox.
  * It serves no queries.
  */
-export function writeSide<RowType extends AnyRow, Own extends ServiceCommand>({
+export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceCommand>({
   write,
   applyProgress: note,
-  toPublicRow: tell,
-}: Table<RowType, Own>): Service<WriteSideState<RowType>, TablesMessage> {
+  toPublicRow: toPublic,
+}: Table<RowType, OwnCommand>): Service<WriteSideState<RowType>, CqrsMessage> {
   function change(
     { tables, followers }: WriteSideState<RowType>,
     key: string,
@@ -96,18 +96,18 @@ export function writeSide<RowType extends AnyRow, Own extends ServiceCommand>({
     open: (disk: Disk) => ({
       state: {
         tables: (disk['tables'] ?? emptyTables) as WriteSideTables<RowType>,
-        followers: knownFollowers(disk),
+        followers: restoreFollowers(disk),
       },
       effects: [],
     }),
-    rows: ({ tables }) => Object.values(tables.rows).map(tell),
+    rows: ({ tables }) => Object.values(tables.rows).map(toPublic),
     query: (state, query, from) => ({
       state,
-      effects: [reply(from, { kind: 'refused', sentence: wrongService(query) })],
+      effects: [reply(from, { kind: 'refused', sentence: wrongServiceMessage(query) })],
     }),
     replyTo: ({ tables }, id) => tables.replies[id],
     handle(state, command, id) {
-      const written = write(state.tables.rows, command as Own);
+      const written = write(state.tables.rows, command as OwnCommand);
       if (typeof written === 'string')
         return { state, effects: [], reply: { kind: 'refused', sentence: written } };
       const done = { kind: 'done', position: state.tables.position + 1 } as const;
@@ -129,7 +129,7 @@ export function writeSide<RowType extends AnyRow, Own extends ServiceCommand>({
       if (!row) return { state, effects: [] };
       return change(state, String(message.order), row, `note on ${message.order}`, message.correlationId);
     },
-    outbox: ({ followers, tables }) => undelivered(followers, feedOf(tables)),
+    outbox: ({ followers, tables }) => pendingFeedMessages(followers, feedOf(tables)),
   };
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { given } from '../../events/specification.ts';
-import { invoices } from './invoices.ts';
-import { orders, type Customer, type OrderCommand, type OrderEvent } from './orders.ts';
-import { shipments } from './shipments.ts';
-import { users, type UserEvent } from './users.ts';
+import { given } from '../../events/given-when-then.ts';
+import { invoiceDecider } from './invoices.ts';
+import { orderDecider, type Customer, type OrderCommand, type OrderEvent } from './orders.ts';
+import { shipmentDecider } from './shipments.ts';
+import { userDecider, type UserEvent } from './users.ts';
 
 const created: UserEvent = { type: 'UserCreated', data: { user: 'ana', address: 'Berlin', country: 'DE' } };
 const deleted: UserEvent = { type: 'UserDeleted', data: { user: 'ana', by: 'an administrator' } };
@@ -11,23 +11,25 @@ const create = { kind: 'create-user', user: 'ana', address: 'Berlin', country: '
 
 describe('users', () => {
   it('are created, moved and deleted, and the event names the cause of the deletion', () => {
-    given(users).when(create).then(created);
-    given(users, created)
+    given(userDecider).when(create).then(created);
+    given(userDecider, created)
       .when({ kind: 'move-user', user: 'ana', address: 'Bonn' })
       .then({ type: 'UserMoved', data: { user: 'ana', address: 'Bonn' } });
-    given(users, created).when({ kind: 'delete-user', user: 'ana', by: 'an administrator' }).then(deleted);
+    given(userDecider, created)
+      .when({ kind: 'delete-user', user: 'ana', by: 'an administrator' })
+      .then(deleted);
   });
 
   it('record no event when a user moves to the same address', () => {
-    given(users, created).when({ kind: 'move-user', user: 'ana', address: 'Berlin' }).then();
+    given(userDecider, created).when({ kind: 'move-user', user: 'ana', address: 'Berlin' }).then();
   });
 
   it('reject a name that is taken, and commands for unknown or deleted users', () => {
     const bonn = { kind: 'move-user', user: 'ana', address: 'Bonn' } as const;
-    expect(given(users, created).when(create).thenRefused()).toBe('The name ana is taken.');
-    expect(given(users, created, deleted).when(create).thenRefused()).toBe('The name ana is taken.');
-    expect(given(users).when(bonn).thenRefused()).toBe('There is no user ana.');
-    expect(given(users, created, deleted).when(bonn).thenRefused()).toBe('There is no user ana.');
+    expect(given(userDecider, created).when(create).thenRefused()).toBe('The name ana is taken.');
+    expect(given(userDecider, created, deleted).when(create).thenRefused()).toBe('The name ana is taken.');
+    expect(given(userDecider).when(bonn).thenRefused()).toBe('There is no user ana.');
+    expect(given(userDecider, created, deleted).when(bonn).thenRefused()).toBe('There is no user ana.');
   });
 });
 
@@ -44,18 +46,18 @@ describe('orders', () => {
   const shipped: OrderEvent = { type: 'OrderShipped', data: { order: 7, address: 'Berlin' } };
 
   it('get 10 % off above 100.00 under release 1, and from 100.00 under release 2', () => {
-    given(orders(1)).when(place(berlin)).then(placed);
-    given(orders(2))
+    given(orderDecider(1)).when(place(berlin)).then(placed);
+    given(orderDecider(2))
       .when(place(berlin))
       .then({ type: 'OrderPlaced', data: { ...lamp, total: 9_000 } });
   });
 
   it('keep their total when a new release is deployed', () => {
-    given(orders(2), placed).when(pay).then(paid);
+    given(orderDecider(2), placed).when(pay).then(paid);
   });
 
   it('cannot be paid if they are unknown or already paid, and cannot have a number that is taken', () => {
-    const first = orders(1);
+    const first = orderDecider(1);
     expect(given(first).when(pay).thenRefused()).toBe('There is no order 7.');
     expect(given(first, placed, paid).when(pay).thenRefused()).toBe('Order 7 is already paid.');
     expect(given(first, placed).when(place(berlin)).thenRefused()).toBe('Order 7 already exists.');
@@ -63,14 +65,14 @@ describe('orders', () => {
 
   it('reject a customer who is unknown or deleted', () => {
     for (const nobody of [{ kind: 'unknown' }, { ...berlin, kind: 'deleted' }] as const)
-      expect(given(orders(1)).when(place(nobody)).thenRefused()).toBe('There is no user ana.');
+      expect(given(orderDecider(1)).when(place(nobody)).thenRefused()).toBe('There is no user ana.');
   });
 
   it('record a report once, even if the report before it is missing', () => {
     const report: OrderCommand = { kind: 'note-shipped', order: 7, address: 'Berlin' };
-    given(orders(1), placed, paid).when(report).then(shipped);
-    given(orders(1), placed, paid, shipped).when(report).then();
-    given(orders(1), placed, paid, shipped).when({ kind: 'note-shipping', order: 7 }).then();
+    given(orderDecider(1), placed, paid).when(report).then(shipped);
+    given(orderDecider(1), placed, paid, shipped).when(report).then();
+    given(orderDecider(1), placed, paid, shipped).when({ kind: 'note-shipping', order: 7 }).then();
   });
 });
 
@@ -79,18 +81,18 @@ describe('shipments and invoices', () => {
     const lamp = { order: 7, item: 'lamp', user: 'ana' };
     const started = { type: 'PackingStarted', data: lamp } as const;
     const sent = { type: 'ParcelSent', data: { order: 7, address: 'Bonn' } } as const;
-    given(shipments)
+    given(shipmentDecider)
       .when({ kind: 'pack', ...lamp })
       .then(started);
-    given(shipments, started)
+    given(shipmentDecider, started)
       .when({ kind: 'pack', ...lamp })
       .then();
-    given(shipments, started).when({ kind: 'send-parcel', order: 7, address: 'Bonn' }).then(sent);
-    given(shipments, started, sent).when({ kind: 'send-parcel', order: 7, address: 'Berlin' }).then();
+    given(shipmentDecider, started).when({ kind: 'send-parcel', order: 7, address: 'Bonn' }).then(sent);
+    given(shipmentDecider, started, sent).when({ kind: 'send-parcel', order: 7, address: 'Berlin' }).then();
   });
 
   it('charge the total with the tax rate of the day', () => {
-    given(invoices, { type: 'InvoiceOpened', data: { order: 7, user: 'ana', total: 10_000 } })
+    given(invoiceDecider, { type: 'InvoiceOpened', data: { order: 7, user: 'ana', total: 10_000 } })
       .when({ kind: 'send-invoice', order: 7, percent: 19 })
       .then({ type: 'InvoiceSent', data: { order: 7, percent: 19, total: 10_000, tax: 1_900 } });
   });

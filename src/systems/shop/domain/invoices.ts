@@ -24,7 +24,7 @@ export type InvoiceState =
   | (Posted & { readonly status: 'sent' });
 
 /** One invoice for each order, however often it is requested. */
-export const invoices: Decider<InvoiceState, InvoiceCommand, InvoiceEvent> = {
+export const invoiceDecider: Decider<InvoiceState, InvoiceCommand, InvoiceEvent> = {
   initialState: () => ({ status: 'none' }),
 
   decide(state, command) {

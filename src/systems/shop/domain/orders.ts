@@ -2,7 +2,12 @@ import { Refused, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
 import type { KnownUser } from '../architecture.ts';
 import { totalOf, type Country, type Release, type ShopCommand } from '../protocol.ts';
-import { noSuchOrder, noSuchUser, orderExists, paidAlready } from './requests.ts';
+import {
+  noSuchOrderMessage,
+  noSuchUserMessage,
+  orderExistsMessage,
+  alreadyPaidMessage,
+} from './routing-and-rejections.ts';
 import type { PublicOrderRow } from './rows.ts';
 
 /** A customer, as the users service knows them. */
@@ -54,7 +59,7 @@ export interface PaidOrder extends OrderData {
 }
 
 /** Each order has its own stream. */
-export const orders = (release: Release): Decider<OrderState, OrderCommand, OrderEvent> => ({
+export const orderDecider = (release: Release): Decider<OrderState, OrderCommand, OrderEvent> => ({
   initialState: () => ({ status: 'none' }),
 
   decide(state, command) {
@@ -63,8 +68,8 @@ export const orders = (release: Release): Decider<OrderState, OrderCommand, Orde
       case 'place-order':
         return place(state, command, release);
       case 'pay-order':
-        if (state.status === 'none') throw new Refused(noSuchOrder(order));
-        if (state.status !== 'placed') throw new Refused(paidAlready(order));
+        if (state.status === 'none') throw new Refused(noSuchOrderMessage(order));
+        if (state.status !== 'placed') throw new Refused(alreadyPaidMessage(order));
         return [{ type: 'OrderPaid', data: paidData(state) }];
       case 'note-shipping':
         return state.status === 'paid' ? [{ type: 'OrderShipping', data: { order } }] : [];
@@ -100,8 +105,8 @@ function place(
   { order, item, cents, user, customer }: Extract<OrderCommand, { readonly kind: 'place-order' }>,
   release: Release,
 ): readonly OrderEvent[] {
-  if (state.status !== 'none') throw new Refused(orderExists(order));
-  if (customer.kind !== 'active') throw new Refused(noSuchUser(user));
+  if (state.status !== 'none') throw new Refused(orderExistsMessage(order));
+  if (customer.kind !== 'active') throw new Refused(noSuchUserMessage(user));
   return [{ type: 'OrderPlaced', data: { order, item, cents, total: totalOf(release, cents), user } }];
 }
 

@@ -21,7 +21,7 @@ export type RowOf<About extends RowKey> = About extends `user ${string}`
     : TaxRate;
 
 /** The tax rates, which never change. */
-export const rates: readonly TaxRate[] = Object.entries(taxRates).map(([country, percent]) => ({
+export const taxRateRows: readonly TaxRate[] = Object.entries(taxRates).map(([country, percent]) => ({
   country: country as Country,
   percent,
 }));
@@ -32,23 +32,26 @@ export function rowKeyOf(row: ShopRow): RowKey {
 }
 
 /** The result of a query. The lines are the same in every architecture, so that readers can be compared. */
-export function linesOf({ kind }: Pick<ShopQuery, 'kind'>, rows: readonly ShopRow[]): readonly string[] {
+export function queryResultLines(
+  { kind }: Pick<ShopQuery, 'kind'>,
+  rows: readonly ShopRow[],
+): readonly string[] {
   switch (kind) {
     case 'list-users':
-      return rows.flatMap((row) => ('address' in row && !row.deleted ? [userLine(row)] : []));
+      return rows.flatMap((row) => ('address' in row && !row.deleted ? [formatUser(row)] : []));
     case 'list-shipped':
       return sortByOrderNumber(rows.flatMap((row) => ('shipped' in row && row.shipped ? [row] : []))).map(
-        shippedLine,
+        formatShippedOrder,
       );
     case 'show-revenue':
-      return revenueLines(rows.flatMap((row) => ('tax' in row ? [row] : [])));
+      return formatRevenue(rows.flatMap((row) => ('tax' in row ? [row] : [])));
   }
 }
 
-export const userLine = ({ user, address, country }: Pick<KnownUser, 'user' | 'address' | 'country'>) =>
+export const formatUser = ({ user, address, country }: Pick<KnownUser, 'user' | 'address' | 'country'>) =>
   `${user}: ${address}, ${country}`;
 
-export const shippedLine = ({ order, item, user }: Pick<KnownOrder, 'order' | 'item' | 'user'>) =>
+export const formatShippedOrder = ({ order, item, user }: Pick<KnownOrder, 'order' | 'item' | 'user'>) =>
   `order ${order}: ${item} for ${user}`;
 
 type Billed = Pick<Invoice, 'order' | 'total' | 'tax'>;
@@ -57,7 +60,7 @@ const revenueLine = ({ order, total, tax }: Billed): string =>
   `order ${order}: ${printCents(total)} + ${printCents(tax)} tax`;
 
 /** One line for each invoice, and the sum without tax. */
-export const revenueLines = (invoices: readonly Billed[]): string[] => [
+export const formatRevenue = (invoices: readonly Billed[]): string[] => [
   ...sortByOrderNumber(invoices).map(revenueLine),
   `in all ${printCents(invoices.reduce((sum, { total }) => sum + total, 0))}`,
 ];
@@ -67,7 +70,7 @@ export const sortByOrderNumber = <ShopRow extends { readonly order: number }>(
 ): ShopRow[] => [...rows].sort((one, other) => one.order - other.order);
 
 /** The order number in a line of a query result, or null if it has none. */
-export const orderOfLine = (line: string): number | null => {
+export const parseOrderNumber = (line: string): number | null => {
   const [, order] = /^order (\d+):/.exec(line) ?? [];
   return order === undefined ? null : Number(order);
 };
@@ -75,7 +78,7 @@ export const orderOfLine = (line: string): number | null => {
 const amounts: Readonly<Record<string, string>> = { cents: 'price', total: 'total', tax: 'tax' };
 
 /** Prints a record on one line: `order 1, item lamp, price 40.00`. Values that are null or false are left out. */
-export const recordLine = (record: object): string =>
+export const formatRecord = (record: object): string =>
   Object.entries(record)
     .flatMap(([name, value]: [string, unknown]) => {
       if (value === null || value === false) return [];

@@ -19,7 +19,7 @@ export type Shipment =
   | (Parcel & { readonly status: 'sent' });
 
 /** One parcel for each order, however often it is requested. */
-export const shipments: Decider<Shipment, ShipmentCommand, ShipmentEvent> = {
+export const shipmentDecider: Decider<Shipment, ShipmentCommand, ShipmentEvent> = {
   initialState: () => ({ status: 'none' }),
 
   decide(state, command) {

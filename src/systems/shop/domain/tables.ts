@@ -1,7 +1,13 @@
 import type { KnownUser } from '../architecture.ts';
 import type { ServiceCommand } from '../service-runtime.ts';
 import { totalOf, type Release } from '../protocol.ts';
-import { nameIsTaken, noSuchOrder, noSuchUser, orderExists, paidAlready } from './requests.ts';
+import {
+  nameTakenMessage,
+  noSuchOrderMessage,
+  noSuchUserMessage,
+  orderExistsMessage,
+  alreadyPaidMessage,
+} from './routing-and-rejections.ts';
 import type { ShopRow } from './rows.ts';
 import type { UserCommand } from './users.ts';
 
@@ -42,9 +48,9 @@ export const userTable: Table<UserRow, UserCommand> = {
     const before = Object.hasOwn(rows, key) ? rows[key] : undefined;
     if (command.kind === 'create-user') {
       const { address, country } = command;
-      return before ? nameIsTaken(key) : { key, row: { user: key, address, country, deleted: false } };
+      return before ? nameTakenMessage(key) : { key, row: { user: key, address, country, deleted: false } };
     }
-    if (before === undefined || before.deleted) return noSuchUser(key);
+    if (before === undefined || before.deleted) return noSuchUserMessage(key);
     if (command.kind === 'delete-user') return { key, row: { ...before, deleted: true } };
     return { key, row: { ...before, address: command.address } };
   },
@@ -59,12 +65,14 @@ export const orderTable = (release: Release): Table<OrderRow, Exclude<ServiceCom
     const key = String(order);
     const before = Object.hasOwn(rows, key) ? rows[key] : undefined;
     if (command.kind === 'pay-order') {
-      if (before === undefined) return noSuchOrder(order);
-      return before.status === 'placed' ? { key, row: { ...before, status: 'paid' } } : paidAlready(order);
+      if (before === undefined) return noSuchOrderMessage(order);
+      return before.status === 'placed'
+        ? { key, row: { ...before, status: 'paid' } }
+        : alreadyPaidMessage(order);
     }
-    if (before) return orderExists(order);
+    if (before) return orderExistsMessage(order);
     const { item, user, cents, customer } = command;
-    if (customer.kind !== 'active') return noSuchUser(user);
+    if (customer.kind !== 'active') return noSuchUserMessage(user);
     return { key, row: { order, item, user, total: totalOf(release, cents), status: 'placed', tax: null } };
   },
   /** A stale report that arrives after a newer one changes nothing. */

@@ -2,7 +2,7 @@ import { Refused, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
 import type { KnownUser } from '../architecture.ts';
 import type { Country, DeletedBy, ShopCommand } from '../protocol.ts';
-import { nameIsTaken, noSuchUser } from './requests.ts';
+import { nameTakenMessage, noSuchUserMessage } from './routing-and-rejections.ts';
 
 export type UserEvent =
   | DomainEvent<'UserCreated', { readonly user: string; readonly address: string; readonly country: Country }>
@@ -31,17 +31,17 @@ interface UserDetails {
 }
 
 /** Each user has their own stream. */
-export const users: Decider<User, UserCommand, UserEvent> = {
+export const userDecider: Decider<User, UserCommand, UserEvent> = {
   initialState: () => ({ status: 'none' }),
 
   decide(state, command) {
     const { user } = command;
     if (command.kind === 'create-user') {
-      if (state.status !== 'none') throw new Refused(nameIsTaken(user));
+      if (state.status !== 'none') throw new Refused(nameTakenMessage(user));
       const { address, country } = command;
       return [{ type: 'UserCreated', data: { user, address, country } }];
     }
-    if (state.status !== 'active') throw new Refused(noSuchUser(user));
+    if (state.status !== 'active') throw new Refused(noSuchUserMessage(user));
     if (command.kind === 'delete-user') return [{ type: 'UserDeleted', data: { user, by: command.by } }];
     if (command.address === state.address) return [];
     return [{ type: 'UserMoved', data: { user, address: command.address } }];

@@ -1,9 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedEvent } from '../../events/event.ts';
-import { orders, type OrderState, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
-import { emptyLog, handleCommand, openLog, stateAt, stateOf, statesOf, type EventLog } from './log.ts';
+import { orderDecider, type OrderState, type OrderCommand, type OrderEvent } from '../domain/orders.ts';
+import {
+  emptyLog,
+  handleCommand,
+  openLog,
+  streamStateAtVersion,
+  streamState,
+  allStreamStates,
+  type EventLog,
+} from './log.ts';
 
-const decider = orders(1);
+const decider = orderDecider(1);
 const stream = 'order-7';
 const berlin = { kind: 'active', address: 'Berlin', country: 'DE' } as const;
 const commands: readonly OrderCommand[] = [
@@ -32,25 +40,31 @@ describe('a log', () => {
   it('is the same after it is restored from disk', () => {
     const { log, disk } = afterCommands();
     expect(openLog(disk)).toEqual(log);
-    expect(statesOf(decider, openLog(disk))).toEqual(statesOf(decider, log));
+    expect(allStreamStates(decider, openLog(disk))).toEqual(allStreamStates(decider, log));
   });
 
   it('takes a snapshot every three events, and gives the same state without it', () => {
     const { log } = afterCommands();
     expect(log.snapshots).toMatchObject({ [stream]: { version: 3, state: { status: 'shipping' } } });
     expect(afterCommands(2).log.snapshots).toEqual({});
-    expect(stateOf(decider, log, stream)).toEqual(stateOf(decider, { ...log, snapshots: {} }, stream));
+    expect(streamState(decider, log, stream)).toEqual(
+      streamState(decider, { ...log, snapshots: {} }, stream),
+    );
   });
 
   it('does not read the events that a snapshot covers', () => {
     const { log } = afterCommands();
     const cut = log.store.events.filter(({ version }) => version > 3);
-    expect(stateOf(decider, { ...log, store: { events: cut } }, stream)).toMatchObject({ status: 'shipped' });
+    expect(streamState(decider, { ...log, store: { events: cut } }, stream)).toMatchObject({
+      status: 'shipped',
+    });
   });
 
   it('gives the state at every earlier version', () => {
     const { log } = afterCommands();
-    const statuses = [0, 1, 2, 3, 4].map((version) => stateAt(decider, log, stream, version).status);
+    const statuses = [0, 1, 2, 3, 4].map(
+      (version) => streamStateAtVersion(decider, log, stream, version).status,
+    );
     expect(statuses).toEqual(['none', 'placed', 'paid', 'shipping', 'shipped']);
   });
 

@@ -2,7 +2,7 @@ import { append, persist, type Disk, type Effect } from '../../../sim/index.ts';
 import { rebuild, type Decider, type Snapshot } from '../../events/decider.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { emptyStore, readAll, readStream, type EventStore } from '../../events/event-store.ts';
-import { handle, type Envelope } from '../../events/handle.ts';
+import { handle, type Envelope } from '../../events/handle-command.ts';
 
 /**
  * The events of a service, and its snapshots. Snapshots can be deleted, because the events contain the same
@@ -63,21 +63,21 @@ export function handleCommand<State, Command, Event extends DomainEvent>(
 }
 
 /** The state of a stream, from its snapshot and the events after it. */
-export const stateOf = <State, Event extends DomainEvent>(
+export const streamState = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
   { store, snapshots }: EventLog<State, Event>,
   stream: string,
 ): State => rebuild(decider, readStream(store, stream), snapshots[stream]).state;
 
 /** The states of all streams, in the order in which the streams began. */
-export const statesOf = <State, Event extends DomainEvent>(
+export const allStreamStates = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
   log: EventLog<State, Event>,
 ): ReadonlyMap<string, State> =>
-  new Map(log.store.events.map(({ stream }) => [stream, stateOf(decider, log, stream)]));
+  new Map(log.store.events.map(({ stream }) => [stream, streamState(decider, log, stream)]));
 
 /** The state of a stream at any version up to the current one. */
-export const stateAt = <State, Event extends DomainEvent>(
+export const streamStateAtVersion = <State, Event extends DomainEvent>(
   decider: Evolving<State, Event>,
   { store }: Pick<EventLog<State, Event>, 'store'>,
   stream: string,

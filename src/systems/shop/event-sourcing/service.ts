@@ -2,7 +2,7 @@ import { note, persist, type Append, type Disk, type NodeId } from '../../../sim
 import type { Decider } from '../../events/decider.ts';
 import type { Metadata } from '../../events/event.ts';
 import { readStream } from '../../events/event-store.ts';
-import type { Envelope } from '../../events/handle.ts';
+import type { Envelope } from '../../events/handle-command.ts';
 import type { Projection } from '../../events/projection.ts';
 import type { InvoiceEvent } from '../domain/invoices.ts';
 import type { OrderEvent } from '../domain/orders.ts';
@@ -12,17 +12,17 @@ import type { UserEvent } from '../domain/users.ts';
 import {
   feedOf,
   recordFollowerPosition,
-  knownFollowers,
-  undelivered,
-  subscriptions,
+  restoreFollowers,
+  pendingFeedMessages,
+  pendingSubscribeMessages,
   onEventBatch,
   type FeedMessage,
   type Followers,
   type SubscriptionState,
-} from '../feed.ts';
+} from '../catch-up-subscription.ts';
 import { queryRow, isRowResponse, type Service, type ServiceStep } from '../service-runtime.ts';
 import type { Country } from '../protocol.ts';
-import { handleCommand, openLog, stateOf, statesOf, type EventLog } from './log.ts';
+import { handleCommand, openLog, streamState, allStreamStates, type EventLog } from './log.ts';
 
 export type ShopEvent = UserEvent | OrderEvent | ShipmentEvent | InvoiceEvent;
 
@@ -88,7 +88,7 @@ export function eventSourcedService<
     const stream = streamOf(envelope.command);
     const { log, refused, recorded, writes } = handleCommand(decider, node.log, stream, envelope);
     if (recorded.length === 0) return { state: node, effects: writes, refused };
-    const state = stateOf(decider, log, stream);
+    const state = streamState(decider, log, stream);
     const outside = service.externalEffect?.(state);
     return {
       state: { ...node, log, states: { ...node.states, [stream]: state } },
@@ -114,7 +114,7 @@ export function eventSourcedService<
   return {
     open(disk) {
       const log = openLog<State, Event>(disk);
-      const states = statesOf(decider, log);
+      const states = allStreamStates(decider, log);
       const unread = Object.fromEntries(follows.map((source) => [source, { view: {}, checkpoint: 0 }]));
       const sources = (disk['following'] ?? unread) as Node['following']['sources'];
       const { length } = log.store.events;
@@ -123,7 +123,7 @@ export function eventSourcedService<
       return {
         state: {
           log,
-          followers: knownFollowers(disk),
+          followers: restoreFollowers(disk),
           following: { sources, heard: [] },
           states: Object.fromEntries(states),
         },
@@ -171,8 +171,8 @@ export function eventSourcedService<
     },
 
     outbox: (node) => [
-      ...subscriptions(node.following),
-      ...undelivered(node.followers, feedOf<ShopEvent>(node.log.store)),
+      ...pendingSubscribeMessages(node.following),
+      ...pendingFeedMessages(node.followers, feedOf<ShopEvent>(node.log.store)),
       ...Object.keys(node.states).flatMap((stream) => {
         const question = next(node, stream);
         if (typeof question !== 'string') return [];

@@ -1,11 +1,11 @@
 import type { KnownUser } from '../architecture.ts';
 import { percentOf, printCents } from '../domain/money.ts';
-import { linesOf } from '../domain/rows.ts';
+import { queryResultLines } from '../domain/rows.ts';
 import type { ShopRun } from '../run.ts';
 import { taxRates, type ShopQuery, type ShopRequest } from '../protocol.ts';
 import type { OrderOutcome } from './orders.ts';
 import type { RequestOutcome } from './requests.ts';
-import { lastStates } from './states.ts';
+import { lastStates } from './state-history.ts';
 
 /**
  * Checks what every architecture must guarantee once the faults are over and the system is idle. A parcel's
@@ -13,7 +13,7 @@ import { lastStates } from './states.ts';
  *
  * @returns a message for each violated invariant
  */
-export function brokenInvariants({ architecture, trace, outcome, failure }: ShopRun): string[] {
+export function findInvariantViolations({ architecture, trace, outcome, failure }: ShopRun): string[] {
   if (failure) return [failure.sentence];
   const states = lastStates(trace);
   const { orders, requests } = outcome;
@@ -105,7 +105,7 @@ function isVisible(request: ShopRequest, { users, orders }: FinalState): boolean
 }
 
 function checkReader(node: string, query: ShopQuery, lines: readonly string[], end: FinalState): string[] {
-  const expected = linesOf(query, [
+  const expected = queryResultLines(query, [
     ...end.users,
     ...end.orders.map((order) => ({ ...order, shipped: order.parcels.length > 0 })),
     ...end.orders.flatMap(({ invoices }) => invoices),

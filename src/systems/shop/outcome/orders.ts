@@ -1,10 +1,10 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
 import type { ShopArchitecture, KnownOrder } from '../architecture.ts';
 import type { Invoice, Parcel } from '../domain/external-effects.ts';
-import { orderOfLine } from '../domain/rows.ts';
+import { parseOrderNumber } from '../domain/rows.ts';
 import type { ShopQuery } from '../protocol.ts';
 import type { RequestOutcome } from './requests.ts';
-import { heldSince, statesOf, type StateChange } from './states.ts';
+import { trueSince, stateHistory, type StateChange } from './state-history.ts';
 
 /** An order that the orders service accepted. A rejected order appears only among the requests. */
 export interface OrderOutcome extends KnownOrder {
@@ -38,18 +38,18 @@ interface OrderVisibility {
 
 const queries: readonly ShopQuery[] = [{ kind: 'list-shipped' }, { kind: 'show-revenue' }];
 
-export function ordersOf(
+export function orderOutcomes(
   architecture: ShopArchitecture,
   trace: Trace,
   requests: readonly RequestOutcome[],
 ): OrderOutcome[] {
-  const owner = statesOf(trace, 'orders');
+  const owner = stateHistory(trace, 'orders');
   const parcels = parcelsOf(architecture, trace);
   const invoices = written<Invoice>(trace, 'invoices');
   const visibleOrders = visibleOrdersOf(architecture, trace);
   return architecture.orders(owner.at(-1)?.state ?? null).map((known) => {
     const { order, item, user, total, paid } = known;
-    const paidAt = heldSince(owner, (state) =>
+    const paidAt = trueSince(owner, (state) =>
       architecture.orders(state).some((each) => each.order === order && each.paid),
     );
     return {
@@ -65,7 +65,7 @@ export function ordersOf(
         .filter(({ request }) => 'order' in request && request.order === order)
         .reduce((sum, { messages }) => sum + messages, 0),
       seen: visibleOrders.map(({ query, node, shows }) => {
-        const at = heldSince(shows, (shown) => (shown as ReadonlySet<number | null>).has(order));
+        const at = trueSince(shows, (shown) => (shown as ReadonlySet<number | null>).has(order));
         return { query, node, at, lag: at === null || paidAt === null ? null : Math.max(0, at - paidAt) };
       }),
     };
@@ -73,7 +73,7 @@ export function ordersOf(
 }
 
 function parcelsOf(architecture: ShopArchitecture, trace: Trace): ParcelOutcome[] {
-  const owner = statesOf(trace, 'users');
+  const owner = stateHistory(trace, 'users');
   return written<Parcel>(trace, 'parcels').map((parcel) => {
     const then = owner.findLast(({ at }) => at <= parcel.at);
     const home = architecture.users(then?.state ?? null).find(({ user }) => user === parcel.user);
@@ -95,9 +95,9 @@ function visibleOrdersOf(architecture: ShopArchitecture, trace: Trace) {
     architecture.readers(query).map((node) => ({
       query: query.kind,
       node,
-      shows: statesOf(trace, node).map(({ at, state }): StateChange => ({
+      shows: stateHistory(trace, node).map(({ at, state }): StateChange => ({
         at,
-        state: new Set(architecture.answer(query, node, state).map(orderOfLine)),
+        state: new Set(architecture.answer(query, node, state).map(parseOrderNumber)),
       })),
     })),
   );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { notification } from '../notification.ts';
 import { runShop } from '../run.ts';
 import { parseWorkload } from '../workloads.ts';
-import { brokenInvariants } from './invariants.ts';
+import { findInvariantViolations } from './invariants.ts';
 
 const paid = parseWorkload(
   [50, 'ana', 'create ana in Berlin, DE'],
@@ -67,10 +67,10 @@ describe('An invariant violation', () => {
   const run = runShop(notification, { story: paid });
   const [order] = run.outcome.orders;
   const brokenIn = (changed: Partial<typeof order>) =>
-    brokenInvariants({ ...run, outcome: { ...run.outcome, orders: [{ ...order!, ...changed }] } });
+    findInvariantViolations({ ...run, outcome: { ...run.outcome, orders: [{ ...order!, ...changed }] } });
 
   it('is not reported for a correct run', () => {
-    expect(brokenInvariants(run)).toEqual([]);
+    expect(findInvariantViolations(run)).toEqual([]);
   });
 
   it('is reported with a message: shipped twice, never invoiced, a wrong amount', () => {
@@ -84,7 +84,7 @@ describe('An invariant violation', () => {
   });
 
   it('is reported with a message: confirmed but missing, rejected but executed, a wrong query result', () => {
-    expect(brokenInvariants({ ...run, outcome: { ...run.outcome, orders: [] } })).toEqual(
+    expect(findInvariantViolations({ ...run, outcome: { ...run.outcome, orders: [] } })).toEqual(
       expect.arrayContaining([
         '“order 1: lamp for 200.00 by ana” was confirmed to ana, but is missing at the end of the run.',
         '“pay 1” was confirmed to ana, but is missing at the end of the run.',
@@ -96,7 +96,7 @@ describe('An invariant violation', () => {
         ? { ...each, reply: { kind: 'refused', sentence: 'No.' } as const }
         : each,
     );
-    expect(brokenInvariants({ ...run, outcome: { ...run.outcome, requests: refused } })).toContain(
+    expect(findInvariantViolations({ ...run, outcome: { ...run.outcome, requests: refused } })).toContain(
       '“pay 1” was rejected for ana, but took effect anyway.',
     );
   });

@@ -1,9 +1,9 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
 import type { ShopArchitecture, StoreView } from '../architecture.ts';
 import type { DeletedBy } from '../protocol.ts';
-import { ordersOf, type OrderOutcome } from './orders.ts';
-import { requestsOf, type RequestOutcome } from './requests.ts';
-import { lastStates } from './states.ts';
+import { orderOutcomes, type OrderOutcome } from './orders.ts';
+import { requestOutcomes, type RequestOutcome } from './requests.ts';
+import { lastStates } from './state-history.ts';
 
 /**
  * The outcome of a workload. All of it is read from the trace: from its writes, and from the final states.
@@ -26,8 +26,8 @@ interface NodeStores {
 }
 
 export function outcomeOf(architecture: ShopArchitecture, trace: Trace): Outcome {
-  const requests = requestsOf(architecture, trace);
-  const orders = ordersOf(architecture, trace, requests);
+  const requests = requestOutcomes(architecture, trace);
+  const orders = orderOutcomes(architecture, trace, requests);
   const stores = storesOf(architecture, trace);
   const paid = orders.filter(({ paidAt }) => paidAt !== null);
   return {

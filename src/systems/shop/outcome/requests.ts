@@ -21,7 +21,7 @@ export interface RequestOutcome {
 type Draft = { -readonly [Key in keyof RequestOutcome]: RequestOutcome[Key] };
 
 /** The outcome of each request, in the order in which they were made. */
-export function requestsOf(architecture: ShopArchitecture, { events }: Trace): RequestOutcome[] {
+export function requestOutcomes(architecture: ShopArchitecture, { events }: Trace): RequestOutcome[] {
   const drafts = new Map<string, Draft>();
   for (const event of events) {
     if (event.kind === 'invoke') {

@@ -1,29 +1,29 @@
 import { replay, type JournalReplay } from '../../events/command-journal.ts';
-import type { Envelope } from '../../events/handle.ts';
+import type { Envelope } from '../../events/handle-command.ts';
 import {
-  orderBook,
+  orderRuleBook,
   type EntitiesByKey,
   type OrderRequest,
   type OutgoingRequest,
 } from '../command-sourcing/rules.ts';
 import { printCents } from '../domain/money.ts';
-import { isPaid, orders, type OrderState, type OrderEvent } from '../domain/orders.ts';
-import { stateAt, statesOf } from '../event-sourcing/log.ts';
+import { isPaid, orderDecider, type OrderState, type OrderEvent } from '../domain/orders.ts';
+import { streamStateAtVersion, allStreamStates } from '../event-sourcing/log.ts';
 import type { ShopRun } from '../run.ts';
-import { eventsOf, journalOf, orderLines } from './recorded-logs.ts';
+import { recordedEvents, recordedJournal, formatOrders } from './recorded-logs.ts';
 
 /** The history of the orders, before and after release 2 was deployed and the log was replayed. */
 type DeployFixResult =
   | {
       readonly kind: 'replayed';
-      readonly history: readonly SideBySide[];
-      readonly orders: readonly SideBySide[];
+      readonly history: readonly BeforeAfterLine[];
+      readonly orders: readonly BeforeAfterLine[];
       /** The orders whose total in the replay differs from an invoice that was already sent. */
       readonly contradictions: readonly string[];
     }
   | { readonly kind: 'nothing-to-replay'; readonly sentence: string };
 
-export interface SideBySide {
+export interface BeforeAfterLine {
   readonly before: string;
   readonly after: string;
   readonly differs: boolean;
@@ -55,21 +55,21 @@ export function deployFix(run: FinishedRun, { gate }: { readonly gate: boolean }
 }
 
 function refold({ trace, outcome }: FinishedRun): DeployFixResult {
-  const events = eventsOf<OrderEvent>(trace, 'orders');
+  const events = recordedEvents<OrderEvent>(trace, 'orders');
   const log = { store: { events }, snapshots: {} };
   const history = (release: 1 | 2) =>
     events.map(({ stream, version, position, event }) => {
-      const state = stateAt(orders(release), log, stream, version);
+      const state = streamStateAtVersion(orderDecider(release), log, stream, version);
       return `${position} ${event.type} ${event.data.order} → ${formatStatus(state)}`;
     });
-  const states = (release: 1 | 2) => [...statesOf(orders(release), log).values()];
+  const states = (release: 1 | 2) => [...allStreamStates(orderDecider(release), log).values()];
   return compareHistories(history(1), history(2), states(1), states(2), outcome);
 }
 
 function reexecute({ trace, outcome }: FinishedRun, gate: boolean): DeployFixResult {
-  const journal = journalOf<OrderRequest>(trace, 'orders');
-  const before = replay(orderBook, journal);
-  const after = replay(orderBook, journal, gate ? 'recorded' : 2);
+  const journal = recordedJournal<OrderRequest>(trace, 'orders');
+  const before = replay(orderRuleBook, journal);
+  const after = replay(orderRuleBook, journal, gate ? 'recorded' : 2);
   return compareHistories(
     formatOutcomes(before),
     formatOutcomes(after),
@@ -117,7 +117,7 @@ function compareHistories(
   return {
     kind: 'replayed',
     history: sideBySide(before, after),
-    orders: sideBySide(orderLines(statesBefore), orderLines(statesAfter)),
+    orders: sideBySide(formatOrders(statesBefore), formatOrders(statesAfter)),
     contradictions: statesAfter.filter(isPaid).flatMap(({ order, total }) => {
       const invoices = outcomes.find((each) => each.order === order)?.invoices ?? [];
       return invoices
@@ -130,7 +130,7 @@ function compareHistories(
   };
 }
 
-const sideBySide = (before: readonly string[], after: readonly string[]): readonly SideBySide[] =>
+const sideBySide = (before: readonly string[], after: readonly string[]): readonly BeforeAfterLine[] =>
   before.map((line, index) => {
     const other = after[index] ?? '';
     return { before: line, after: other, differs: line !== other };

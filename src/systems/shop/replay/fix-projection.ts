@@ -2,12 +2,12 @@ import type { Time, Trace } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { catchUp, unread, type Projected, type Projection } from '../../events/projection.ts';
 import { projectRows } from '../cqrs/reader.ts';
-import { userListIgnoringDeletes, userList, type UserAddresses } from '../cqrs/views.ts';
+import { userListIgnoringDeletes, userList, type UserAddresses } from '../cqrs/read-models.ts';
 import type { WriteSideTables } from '../cqrs/write-side.ts';
 import type { UserRow } from '../domain/tables.ts';
 import type { UserEvent } from '../domain/users.ts';
 import type { ShopRun } from '../run.ts';
-import { eventsOf } from './recorded-logs.ts';
+import { recordedEvents } from './recorded-logs.ts';
 
 /** The final list of users, from a projection that did not remove deleted users until it was fixed. */
 export type ProjectionFixResult =
@@ -31,11 +31,11 @@ type FinishedRun = Pick<ShopRun, 'architecture' | 'trace'>;
  * Simulates deploying a fix to the user list's projection at time `at` of a finished run, with and without a
  * rebuild.
  */
-export function fixProjection({ architecture, trace }: FinishedRun, at: Time): ProjectionFixResult {
+export function simulateProjectionFix({ architecture, trace }: FinishedRun, at: Time): ProjectionFixResult {
   switch (architecture.name) {
     case 'event-sourcing': {
-      const events = eventsOf<UserEvent>(trace, 'users');
-      const before = eventsOf<UserEvent>(trace, 'users', at).length;
+      const events = recordedEvents<UserEvent>(trace, 'users');
+      const before = recordedEvents<UserEvent>(trace, 'users', at).length;
       return compareFixes(
         directoryIgnoringDeletes,
         directory,

@@ -8,15 +8,15 @@ import type { OrderState } from '../domain/orders.ts';
 import type { User } from '../domain/users.ts';
 import { eventSourcing } from '../event-sourcing.ts';
 import type { EventSourcedState } from '../event-sourcing/service.ts';
-import { lastStates } from '../outcome/states.ts';
+import { lastStates } from '../outcome/state-history.ts';
 import { runShop, type ShopRun } from '../run.ts';
 import type { ServiceNodeState } from '../service-runtime.ts';
 import { allShops, shops } from '../shops.ts';
-import { storm } from '../testing.ts';
+import { randomFaultScript } from '../testing.ts';
 import { deployFix } from './deploy-fix.ts';
-import { fixProjection } from './fix-projection.ts';
-import { rebuild } from './rebuild.ts';
-import { orderLines, userLines } from './recorded-logs.ts';
+import { simulateProjectionFix } from './fix-projection.ts';
+import { rebuild } from './rebuild-past-state.ts';
+import { formatOrders, formatUsers } from './recorded-logs.ts';
 
 /** The users and orders that their owners knew, from the trace. Null while one of the owners was down. */
 function liveStateAt({ architecture, trace }: ShopRun, at: Time) {
@@ -25,16 +25,16 @@ function liveStateAt({ architecture, trace }: ShopRun, at: Time) {
   if (!ofUsers || !ofOrders) return null;
   if (architecture.name === 'event-sourcing')
     return {
-      users: userLines(Object.values((ofUsers as ServiceNodeState<EventSourcedState<User>>).state.states)),
-      orders: orderLines(
+      users: formatUsers(Object.values((ofUsers as ServiceNodeState<EventSourcedState<User>>).state.states)),
+      orders: formatOrders(
         Object.values((ofOrders as ServiceNodeState<EventSourcedState<OrderState>>).state.states),
       ),
     };
   return {
-    users: userLines(
+    users: formatUsers(
       Object.values((ofUsers as ServiceNodeState<JournaledState<EntitiesByKey<User>, unknown>>).state.state),
     ),
-    orders: orderLines(
+    orders: formatOrders(
       Object.values(
         (ofOrders as ServiceNodeState<JournaledState<EntitiesByKey<OrderState>, unknown>>).state.state,
       ),
@@ -57,7 +57,7 @@ describe.each([eventSourcing, commandSourcing])('the log of a shop by $name', (s
   it('does so after crashes and on a bad network, too', () => {
     const { nodes } = shop.system();
     for (let seed = 1; seed <= 5; seed++) {
-      const run = runShop(shop, { seed, script: storm(nodes, 1_500) });
+      const run = runShop(shop, { seed, script: randomFaultScript(nodes, 1_500) });
       for (let at = 0; at <= 2_500; at += 100) {
         const known = liveStateAt(run, at);
         if (known) expect(rebuild(run, at), `seed ${seed}, ${at} ms`).toMatchObject(known);
@@ -122,7 +122,7 @@ describe('a fix of a projection', () => {
   it.each([eventSourcing, cqrs])(
     'corrects later events when it continues, and all events when it rebuilds the view: $name',
     (shop) => {
-      const result = fixProjection(runShop(shop), 935);
+      const result = simulateProjectionFix(runShop(shop), 935);
       if (result.kind !== 'mended') throw new Error(result.sentence);
       const names = (lines: readonly string[]) => lines.map((line) => line.split(':')[0]);
       expect(names(result.wrong)).toEqual(['ana', 'bob', 'cem']);
@@ -133,6 +133,6 @@ describe('a fix of a projection', () => {
 
   it('has nothing to correct in a shop without projections', () => {
     for (const shop of allShops.filter(({ name }) => name !== 'event-sourcing' && name !== 'cqrs'))
-      expect(fixProjection(runShop(shop), 935).kind).toBe('nothing-to-rebuild');
+      expect(simulateProjectionFix(runShop(shop), 935).kind).toBe('nothing-to-rebuild');
   });
 });

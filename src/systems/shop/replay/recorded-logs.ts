@@ -1,10 +1,10 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
 import type { JournalEntry } from '../../events/command-journal.ts';
 import type { RecordedEvent } from '../../events/event.ts';
-import type { Envelope } from '../../events/handle.ts';
+import type { Envelope } from '../../events/handle-command.ts';
 import { printCents } from '../domain/money.ts';
 import { isPaid, type OrderState } from '../domain/orders.ts';
-import { sortByOrderNumber, userLine } from '../domain/rows.ts';
+import { sortByOrderNumber, formatUser } from '../domain/rows.ts';
 import type { User } from '../domain/users.ts';
 import type { ShopEvent } from '../event-sourcing/service.ts';
 
@@ -21,26 +21,26 @@ const appended = <Entry>({ events }: Trace, owner: NodeId, key: string): TimedEn
       : [],
   );
 
-export const eventsOf = <Event extends ShopEvent>(trace: Trace, owner: NodeId, upTo = Infinity) =>
+export const recordedEvents = <Event extends ShopEvent>(trace: Trace, owner: NodeId, upTo = Infinity) =>
   appended<readonly RecordedEvent<Event>[]>(trace, owner, 'events')
     .filter(({ at }) => at <= upTo)
     .flatMap(({ entry }) => entry);
 
-export const journalOf = <Command>(trace: Trace, owner: NodeId, upTo = Infinity) => ({
+export const recordedJournal = <Command>(trace: Trace, owner: NodeId, upTo = Infinity) => ({
   entries: appended<JournalEntry<Envelope<Command>>>(trace, owner, 'journal')
     .filter(({ at }) => at <= upTo)
     .map(({ entry }) => entry),
 });
 
 /** `ana: Berlin, DE`, or `bob: deleted by herself` */
-export const userLines = (users: readonly User[]): readonly string[] =>
+export const formatUsers = (users: readonly User[]): readonly string[] =>
   users.flatMap((each) => {
     if (each.status === 'none') return [];
-    return [each.status === 'active' ? userLine(each) : `${each.user}: deleted by ${each.by}`];
+    return [each.status === 'active' ? formatUser(each) : `${each.user}: deleted by ${each.by}`];
   });
 
 /** `order 1: lamp for ana, 40.00, shipped to Berlin` */
-export const orderLines = (orders: readonly OrderState[]): readonly string[] =>
+export const formatOrders = (orders: readonly OrderState[]): readonly string[] =>
   sortByOrderNumber(orders.flatMap((each) => (each.status === 'none' ? [] : [each]))).map((order) => {
     const where = isPaid(order) && order.address !== null ? ` to ${order.address}` : '';
     return `order ${order.order}: ${order.item} for ${order.user}, ${printCents(order.total)}, ${order.status}${where}`;

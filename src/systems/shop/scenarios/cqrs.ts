@@ -1,3 +1,3 @@
-import { cqrsWithSpare } from '../cqrs.ts';
+import { cqrsWithStandbyReader } from '../cqrs.ts';
 
-export const system = cqrsWithSpare();
+export const system = cqrsWithStandbyReader();

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../sim/index.ts';
 import type { ShopQuery, ShopRequest } from '../protocol.ts';
 
 /** The node that handles a command, or that serves a query in an architecture without separate readers. */
-export const owners: Readonly<Record<ShopRequest['kind'], NodeId>> = {
+export const ownerByRequestKind: Readonly<Record<ShopRequest['kind'], NodeId>> = {
   'create-user': 'users',
   'move-user': 'users',
   'delete-user': 'users',
@@ -20,11 +20,11 @@ export const isQuery = (request: ShopRequest): request is ShopQuery =>
  * The rejection message for a request that was sent to the wrong service. Like the ones below, it's the same
  * in every architecture.
  */
-export const wrongService = ({ kind }: Pick<ShopRequest, 'kind'>): string =>
+export const wrongServiceMessage = ({ kind }: Pick<ShopRequest, 'kind'>): string =>
   `This service does not handle ${kind}. Send the request to the service that owns the data.`;
 /** The name of a deleted user stays taken. */
-export const nameIsTaken = (user: string): string => `The name ${user} is taken.`;
-export const noSuchUser = (user: string): string => `There is no user ${user}.`;
-export const orderExists = (order: number): string => `Order ${order} already exists.`;
-export const noSuchOrder = (order: number): string => `There is no order ${order}.`;
-export const paidAlready = (order: number): string => `Order ${order} is already paid.`;
+export const nameTakenMessage = (user: string): string => `The name ${user} is taken.`;
+export const noSuchUserMessage = (user: string): string => `There is no user ${user}.`;
+export const orderExistsMessage = (order: number): string => `Order ${order} already exists.`;
+export const noSuchOrderMessage = (order: number): string => `There is no order ${order}.`;
+export const alreadyPaidMessage = (order: number): string => `Order ${order} is already paid.`;

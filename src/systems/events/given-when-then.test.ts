@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { given } from './specification.ts';
+import { given } from './given-when-then.ts';
 import { paidIn, paidOut, payIn, payOut, till, type TillEvent } from './till.fixture.ts';
 
 /** The parts of an error that a test runner shows. */

@@ -6,11 +6,11 @@ import {
   type Incident,
   type IncidentRole,
 } from './incident.ts';
-import { countFailedPayments, roundSeconds, type IncidentSample } from './sample.ts';
+import { countFailedPayments, roundSeconds, type IncidentSample } from './incident-sample.ts';
 
 /** The dashboard that only one role sees. */
 export interface RoleDashboard {
-  /** Above the table, the most important one first. */
+  /** Key figures to show above the table, the most important one first. */
   readonly facts: readonly (readonly [value: string, about: string])[];
   readonly columns: readonly string[];
   readonly rows: readonly (readonly [name: string, ...cells: readonly DashboardCell[]])[];
@@ -36,7 +36,7 @@ export const roleDescriptions: Readonly<Record<IncidentRole, string>> = {
  *
  * @param incident only its clock and runbook notes, so that the view can't leak the faults
  */
-export function dashboardOf(
+export function buildRoleDashboard(
   role: IncidentRole,
   incident: Pick<Incident, 'clock' | 'planned'>,
   seconds: readonly IncidentSample[],
@@ -48,7 +48,7 @@ export function dashboardOf(
     case 'Customers': {
       const latest = seconds.slice(-roundSeconds);
       const failed = seconds.flatMap(({ payments }, second) =>
-        payments.includes('lost') ? [clockAt(incident, second)] : [],
+        payments.includes('lost') ? [formatTimeOfDay(incident, second)] : [],
       );
       return {
         facts: [
@@ -131,9 +131,9 @@ export function dashboardOf(
           ...(decided.includes('postpone') ? ([['Postponed:', 'all scheduled maintenance']] as const) : []),
         ],
         columns: ['effect'],
-        rows: (Object.keys(incidentActions) as IncidentAction[]).map((deed) => [
-          incidentActions[deed].name,
-          { words: incidentActions[deed].does },
+        rows: (Object.keys(incidentActions) as IncidentAction[]).map((action) => [
+          incidentActions[action].name,
+          { words: incidentActions[action].does },
         ]),
         note: 'After each decision, ten seconds pass.',
       };
@@ -141,7 +141,7 @@ export function dashboardOf(
 }
 
 /** Formats the time of day, this many seconds into the incident: `0:17:06`. */
-export function clockAt({ clock }: Pick<Incident, 'clock'>, seconds: number): string {
+export function formatTimeOfDay({ clock }: Pick<Incident, 'clock'>, seconds: number): string {
   const [hour, minute] = clock.split(':').map(Number) as [number, number];
   const all = (hour * 60 + minute) * 60 + seconds;
   const two = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { emptyStore, type EventStore } from './event-store.ts';
-import { handle, type Envelope } from './handle.ts';
+import { handle, type Envelope } from './handle-command.ts';
 import { paidIn, paidOut, payIn, payOut, till, type TillCommand, type TillEvent } from './till.fixture.ts';
 
 const empty: EventStore<TillEvent> = emptyStore;

@@ -1,7 +1,7 @@
 import { send, type Effect, type NodeId } from '../../../sim/index.ts';
 import type { FetchRequest, FetchResponse, KafkaMessage, Leadership, ProduceError } from './messages.ts';
-import { endOfEpoch, offsetFor, type LogRecord } from './records.ts';
-import type { Topic } from './topic.ts';
+import { endOfEpoch, deduplicatedOffset, type LogRecord } from './records.ts';
+import type { TopicConfig } from './topic-config.ts';
 
 /** One broker's replica of a partition. */
 export interface PartitionReplica {
@@ -58,7 +58,7 @@ export interface PartitionUpdate {
 /** Makes this broker the leader. Its followers' offsets are unknown until they fetch. */
 export function becomeLeader(
   replica: PartitionReplica,
-  topic: Topic,
+  topic: TopicConfig,
   self: NodeId,
   clock: number,
 ): PartitionUpdate {
@@ -75,7 +75,7 @@ export function becomeLeader(
 
 export function onProduce(
   replica: PartitionReplica,
-  topic: Topic,
+  topic: TopicConfig,
   producer: NodeId,
   request: KafkaMessage & { kind: 'produce' },
 ): PartitionUpdate {
@@ -88,7 +88,7 @@ export function onProduce(
   if (leading === null) return reject('NOT_LEADER_OR_FOLLOWER');
   // Only acks=all depends on the number of in-sync replicas.
   if (acks === 'all' && leadership.isr.length < topic.minInsyncReplicas) return reject('NOT_ENOUGH_REPLICAS');
-  const offset = offsetFor(records, record.producer);
+  const offset = deduplicatedOffset(records, record.producer);
   if (offset === null) return reject('OUT_OF_ORDER_SEQUENCE_NUMBER');
 
   const appended: LogRecord = { ...record, leaderEpoch: leadership.leaderEpoch };
@@ -111,7 +111,7 @@ export function onProduce(
 
 export function onFetch(
   replica: PartitionReplica,
-  topic: Topic,
+  topic: TopicConfig,
   from: NodeId,
   fetch: FetchRequest,
   clock: number,
@@ -138,7 +138,8 @@ export function onFetch(
     leading: { ...leading, followers: { ...leading.followers, [from]: progress } },
   };
   const advanced = advanceHighWatermark(noted, topic);
-  // It has every record that consumers can read, and every one that the leader had when it began to lead.
+  // A follower is in sync if it has every record below the high watermark, and every record from earlier
+  // leader epochs.
   const inSync = offset >= Math.max(advanced.replica.highWatermark, leading.since);
   const joins = inSync && !maximalIsr(advanced.replica).includes(from);
   const joined = joins ? markJoining(advanced.replica, from) : advanced.replica;
@@ -157,7 +158,11 @@ export function onFetch(
  * Runs periodically. Requests the removal of lagging followers from the ISR, and responds to every parked
  * fetch.
  */
-export function checkFollowers(replica: PartitionReplica, topic: Topic, clock: number): PartitionUpdate {
+export function checkFollowers(
+  replica: PartitionReplica,
+  topic: TopicConfig,
+  clock: number,
+): PartitionUpdate {
   const { leading, leadership, partition } = replica;
   if (leading === null) return { replica, effects: [] };
   const isr = maximalIsr(replica).filter((broker) => {
@@ -192,7 +197,7 @@ export function rejectPending(replica: PartitionReplica): readonly Effect<KafkaM
  * Advances the high watermark as far as the in-sync replicas allow, and responds to the producers and fetches
  * that waited for it.
  */
-export function advanceHighWatermark(replica: PartitionReplica, topic: Topic): PartitionUpdate {
+export function advanceHighWatermark(replica: PartitionReplica, topic: TopicConfig): PartitionUpdate {
   const { leading, leadership, records } = replica;
   if (leading === null) return { replica, effects: [] };
   const ends = maximalIsr(replica).map((broker) => leading.followers[broker]?.logEndOffset ?? records.length);
@@ -284,7 +289,7 @@ const produceResponse = (
   send(to, { kind: 'produced', partition, correlation, error, offset, leader });
 
 const alterIsr = (
-  { controller }: Topic,
+  { controller }: TopicConfig,
   partition: number,
   { leaderEpoch, partitionEpoch }: Leadership,
   isr: readonly NodeId[],
@@ -294,9 +299,9 @@ const alterIsr = (
 /** Writes a record without a sync, because Kafka relies on replicas and not on `fsync`. The operating system writes it to disk later. */
 export const appendRecord = (partition: number, record: LogRecord): Effect<KafkaMessage, never> => ({
   kind: 'append',
-  key: logKey(partition),
+  key: partitionDiskKey(partition),
   record,
   sync: false,
 });
 
-export const logKey = (partition: number): string => `partition ${partition}`;
+export const partitionDiskKey = (partition: number): string => `partition ${partition}`;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { majorityOf } from './quorum.ts';
+import { majorityOf } from './majority.ts';
 
 describe('majorityOf', () => {
   it('is the smallest number that is more than half', () => {

@@ -53,11 +53,11 @@ export const feedOf = <Event extends DomainEvent>(store: EventStore<Event>): Fee
   messageAfter: (after) => ({ kind: 'facts', events: readAll(store, { after }) }),
 });
 
-export const knownFollowers = (disk: Disk): Followers =>
+export const restoreFollowers = (disk: Disk): Followers =>
   Object.fromEntries(((disk['followers'] ?? []) as readonly NodeId[]).map((name) => [name, null]));
 
 /** For the owner's outbox: the events that each follower is missing, or a request for its position. */
-export const undelivered = <Message>(
+export const pendingFeedMessages = <Message>(
   followers: Followers,
   { last, messageAfter: lackedBy }: Feed<Message>,
 ): readonly UnacknowledgedMessage<Message | EventBatch<never>>[] =>
@@ -97,7 +97,7 @@ export interface SubscriptionState<View> {
 }
 
 /** For a follower's outbox: reports its position to each source that hasn't responded yet. */
-export const subscriptions = <View>({
+export const pendingSubscribeMessages = <View>({
   sources,
   heard,
 }: SubscriptionState<View>): readonly UnacknowledgedMessage<SubscribeMessage>[] =>

@@ -1,11 +1,11 @@
 import type { Time } from '../../../sim/index.ts';
 import { replay } from '../../events/command-journal.ts';
-import { orderBook, userBook, type OrderRequest } from '../command-sourcing/rules.ts';
-import { orders, type OrderEvent } from '../domain/orders.ts';
-import { users, type UserCommand, type UserEvent } from '../domain/users.ts';
-import { statesOf } from '../event-sourcing/log.ts';
+import { orderRuleBook, userRuleBook, type OrderRequest } from '../command-sourcing/rules.ts';
+import { orderDecider, type OrderEvent } from '../domain/orders.ts';
+import { userDecider, type UserCommand, type UserEvent } from '../domain/users.ts';
+import { allStreamStates } from '../event-sourcing/log.ts';
 import type { ShopRun } from '../run.ts';
-import { eventsOf, journalOf, orderLines, userLines } from './recorded-logs.ts';
+import { recordedEvents, recordedJournal, formatOrders, formatUsers } from './recorded-logs.ts';
 
 /** Users and orders at an earlier time, rebuilt only from the records of their owners. */
 type RebuildResult =
@@ -23,22 +23,22 @@ type FinishedRun = Pick<ShopRun, 'architecture' | 'trace'>;
 export function rebuild({ architecture, trace }: FinishedRun, upTo: Time): RebuildResult {
   switch (architecture.name) {
     case 'event-sourcing': {
-      const userEvents = eventsOf<UserEvent>(trace, 'users', upTo);
-      const orderEvents = eventsOf<OrderEvent>(trace, 'orders', upTo);
+      const userEvents = recordedEvents<UserEvent>(trace, 'users', upTo);
+      const orderEvents = recordedEvents<OrderEvent>(trace, 'orders', upTo);
       return {
         kind: 'rebuilt',
-        users: userLines([...statesOf(users, logOf(userEvents)).values()]),
-        orders: orderLines([...statesOf(orders(1), logOf(orderEvents)).values()]),
+        users: formatUsers([...allStreamStates(userDecider, logOf(userEvents)).values()]),
+        orders: formatOrders([...allStreamStates(orderDecider(1), logOf(orderEvents)).values()]),
         entries: userEvents.length + orderEvents.length,
       };
     }
     case 'command-sourcing': {
-      const userJournal = journalOf<UserCommand>(trace, 'users', upTo);
-      const orderJournal = journalOf<OrderRequest>(trace, 'orders', upTo);
+      const userJournal = recordedJournal<UserCommand>(trace, 'users', upTo);
+      const orderJournal = recordedJournal<OrderRequest>(trace, 'orders', upTo);
       return {
         kind: 'rebuilt',
-        users: userLines(Object.values(replay(userBook, userJournal).state)),
-        orders: orderLines(Object.values(replay(orderBook, orderJournal).state)),
+        users: formatUsers(Object.values(replay(userRuleBook, userJournal).state)),
+        orders: formatOrders(Object.values(replay(orderRuleBook, orderJournal).state)),
         entries: userJournal.entries.length + orderJournal.entries.length,
       };
     }

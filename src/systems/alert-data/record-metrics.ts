@@ -10,7 +10,7 @@ import {
 import { parseScenario, startScenario, type System, type Time, type World } from '../../sim/index.ts';
 import type { Member, Reading } from '#solution/in-production/alert';
 import type { NightName } from './nights.ts';
-import { printReading } from './metric-sample.ts';
+import { serializeReading } from './metric-sample.ts';
 
 /** The faults and workload of a recorded run. */
 interface RunPlan {
@@ -57,9 +57,11 @@ const system: System<Server<number, number>, Message<number, number>, number | A
 };
 
 /** Simulates every run, and returns the contents of `recorded.json`. */
-export const recordNights = (): string =>
+export const recordClusterMetrics = (): string =>
   `${JSON.stringify(
-    Object.fromEntries(Object.entries(plans).map(([name, plan]) => [name, record(plan).map(printReading)])),
+    Object.fromEntries(
+      Object.entries(plans).map(([name, plan]) => [name, record(plan).map(serializeReading)]),
+    ),
     null,
     2,
   )}\n`;
@@ -106,17 +108,17 @@ function startCluster(
 
 /** Returns a function that reports the slowest response and the sync durations since its last call. */
 function trackLatencies(world: World<Server<number, number>>) {
-  const begun = new Map<string, Time>();
+  const startedAt = new Map<string, Time>();
   let seen = 0;
   return () => {
     const { events } = world.trace();
     const syncs: Record<string, Time[]> = {};
     let slowestAnswer = 0;
     for (const event of events.slice(seen)) {
-      if (event.kind === 'invoke' || event.kind === 'syncing') begun.set(event.node, event.at);
-      if (event.kind === 'synced') (syncs[event.node] ??= []).push(event.at - begun.get(event.node)!);
+      if (event.kind === 'invoke' || event.kind === 'syncing') startedAt.set(event.node, event.at);
+      if (event.kind === 'synced') (syncs[event.node] ??= []).push(event.at - startedAt.get(event.node)!);
       if (event.kind === 'return')
-        slowestAnswer = Math.max(slowestAnswer, Math.round(event.at - begun.get(event.node)!));
+        slowestAnswer = Math.max(slowestAnswer, Math.round(event.at - startedAt.get(event.node)!));
     }
     seen = events.length;
     return { slowestAnswer, syncs };

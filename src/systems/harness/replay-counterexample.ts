@@ -40,7 +40,7 @@ export const replayPath = (
   space: StateSpace,
   moves: readonly ModelAction[],
 ): PathReplay =>
-  replayScript(nodes, scriptOf(nodes, space, moves), (moves.length + 1) * actionIntervalMs - 1);
+  replayScript(nodes, pathToScript(nodes, space, moves), (moves.length + 1) * actionIntervalMs - 1);
 
 /**
  * Runs a script made from a path. If the programs send different messages than the original ones, some lines
@@ -83,7 +83,7 @@ const withFrozenTime = ({ init, step }: Program<unknown, unknown>): Program<unkn
 });
 
 /** Translates actions into a script that fixes every delivery time, crash and timeout. */
-function scriptOf(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly ModelAction[]): Script {
+function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly ModelAction[]): Script {
   const lines: { readonly at: Time; readonly do: Intervention }[] = [];
   const sentOn = new Map<string, number>();
   const all: MessageInFlight[] = [];

@@ -7,9 +7,9 @@ import type { CommitHistory } from '../raft/invariants/commit-history.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { applyGuarded } from './guarded-apply.ts';
 import { feeRules, formatMoney, readLine, type Line } from './commands-and-fees.ts';
-import { machineOf } from './parts.ts';
+import { toBankMachine } from './parts.ts';
 import { balanceOf, reference, total } from './reference.ts';
-import { describeAction, describeOrder, describeDuplicateEffect } from './format.ts';
+import { describeCommand, describeOrder, describeDuplicateEffect } from './describe-orders.ts';
 import type { Bank, BankMachine, Entry, Order } from './types.ts';
 
 /** The properties that the bank must satisfy, in the order in which violations are reported. */
@@ -64,7 +64,7 @@ export interface Audit {
 }
 
 export function createAudit(machine: BankMachine): Audit {
-  const referenceMachine = machineOf(reference, feeRules);
+  const referenceMachine = toBankMachine(reference, feeRules);
   const applied: AppliedCommand[] = [];
   const received: SubmittedCommand[] = [];
   const latest = new Map<NodeId, number>();
@@ -78,8 +78,8 @@ export function createAudit(machine: BankMachine): Audit {
     const { state: after, output } = applyGuarded(machine, before, text);
     const referenceResult = referenceMachine.apply(expected, text);
     const line = readLine(text);
-    const step: AuditStep = { client, text, line, before, after, output, expected, referenceResult };
-    const violation = checkStep(step, applied);
+    const step: AuditedCommand = { client, text, line, before, after, output, expected, referenceResult };
+    const violation = compareWithReferenceBank(step, applied);
     applied.push({ ...submitted, line, output });
     banks.push(after);
     expected = referenceResult.state;
@@ -112,7 +112,7 @@ export function createAudit(machine: BankMachine): Audit {
 }
 
 /** One applied command, with the states of the learner's bank and the reference bank. */
-export interface AuditStep {
+export interface AuditedCommand {
   readonly client: NodeId;
   readonly text: string;
   readonly line: Line | null;
@@ -124,7 +124,10 @@ export interface AuditStep {
 }
 
 /** Compares the result of one command with the reference bank's. */
-export function checkStep(step: AuditStep, earlier: readonly AppliedCommand[]): BankViolation | undefined {
+export function compareWithReferenceBank(
+  step: AuditedCommand,
+  earlier: readonly AppliedCommand[],
+): BankViolation | undefined {
   const { line, text, after, referenceResult } = step;
   if (line?.kind === 'order') return checkOrder(step, line.order, earlier);
   if (changedBalance(after, referenceResult.state) !== undefined)
@@ -143,7 +146,7 @@ export function checkStep(step: AuditStep, earlier: readonly AppliedCommand[]): 
 }
 
 function checkOrder(
-  step: AuditStep,
+  step: AuditedCommand,
   order: Order,
   earlier: readonly AppliedCommand[],
 ): BankViolation | undefined {
@@ -190,7 +193,7 @@ const statusOf = ({ book }: Bank): string =>
     .join();
 
 function describeDuplicate(
-  { client, before }: AuditStep,
+  { client, before }: AuditedCommand,
   { id, command }: Order,
   first: AppliedCommand,
 ): string {
@@ -198,11 +201,11 @@ function describeDuplicate(
     first.client === client ? `from ${client} again` : `from ${first.client}, and again from ${client}`;
   const { today } = before.book;
   const day = first.line?.kind === 'order' && first.line.order.day < today ? ` on day ${today}` : '';
-  return `${describeAction(command)} once and ${describeDuplicateEffect(command)}, because order ${id} came ${again}${day}, and the bank executed it again.`;
+  return `${describeCommand(command)} once and ${describeDuplicateEffect(command)}, because order ${id} came ${again}${day}, and the bank executed it again.`;
 }
 
 function describeWrongBalance(
-  { before, after, referenceResult, output }: AuditStep,
+  { before, after, referenceResult, output }: AuditedCommand,
   { id, command }: Order,
   name: string,
 ): string {
@@ -210,7 +213,7 @@ function describeWrongBalance(
     formatMoney(balanceOf(book.accounts, name)),
   );
   const lost = total(referenceResult.state.book.accounts) - total(after.book.accounts);
-  const summary = `${describeAction(command)} under fee rule ${referenceResult.state.rule}, as order ${id}, and the bank responded “${output}”.`;
+  const summary = `${describeCommand(command)} under fee rule ${referenceResult.state.rule}, as order ${id}, and the bank responded “${output}”.`;
   const account = `The balance of ${name} went from ${was} to ${is}. It should be ${should}.`;
   if (lost === 0) return `${summary} ${account}`;
   return `${summary} ${account} So ${formatMoney(Math.abs(lost))} ${lost > 0 ? 'vanished from the bank' : 'appeared from nowhere'}.`;

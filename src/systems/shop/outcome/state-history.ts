@@ -6,7 +6,7 @@ export interface StateChange {
 }
 
 /** The states of a node, each with the time from which it had that state. A crash adds no entry. */
-export const statesOf = ({ events }: Trace, node: NodeId): StateChange[] =>
+export const stateHistory = ({ events }: Trace, node: NodeId): StateChange[] =>
   events.flatMap((event) =>
     'state' in event && event.node === node ? [{ at: event.at, state: event.state }] : [],
   );
@@ -25,7 +25,7 @@ export function lastStates({ events }: Trace, upTo = events.length): ReadonlyMap
  * The time since which a condition has held without interruption until the end. If a node lost a state in a crash,
  * because it was not on disk yet, the condition was interrupted.
  */
-export function heldSince(changes: readonly StateChange[], holds: (state: unknown) => boolean): Time | null {
+export function trueSince(changes: readonly StateChange[], holds: (state: unknown) => boolean): Time | null {
   let since: Time | null = null;
   for (const { at, state } of changes) since = holds(state) ? (since ?? at) : null;
   return since;

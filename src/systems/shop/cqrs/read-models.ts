@@ -1,5 +1,5 @@
 import type { Projection } from '../../events/projection.ts';
-import { sortByOrderNumber, revenueLines, shippedLine, userLine } from '../domain/rows.ts';
+import { sortByOrderNumber, formatRevenue, formatShippedOrder, formatUser } from '../domain/rows.ts';
 import type { OrderRow, UserRow } from '../domain/tables.ts';
 import type { RowChanged } from './write-side.ts';
 
@@ -31,10 +31,10 @@ const addressOf = ({ user, address, country }: UserRow): UserAddress => ({ user,
 
 export const userList: ReadModel<UserAddresses, UserRow> = {
   projection: keyedProjection((row) => (row.deleted ? undefined : addressOf(row))),
-  lines: (view) => Object.values(view).map(userLine),
+  lines: (view) => Object.values(view).map(formatUser),
 };
 
-/** Has a deliberate bug, which `fixProjection` corrects: deleted users stay in the list. */
+/** Has a deliberate bug, which `simulateProjectionFix` corrects: deleted users stay in the list. */
 export const userListIgnoringDeletes: ReadModel<UserAddresses, UserRow> = {
   ...userList,
   projection: keyedProjection(addressOf),
@@ -46,7 +46,7 @@ export const orderList: ReadModel<ByKey<Shipped>, OrderRow> = {
   projection: keyedProjection(({ status, order, item, user }) =>
     status === 'shipped' ? { order, item, user } : undefined,
   ),
-  lines: (view) => sortByOrderNumber(Object.values(view)).map(shippedLine),
+  lines: (view) => sortByOrderNumber(Object.values(view)).map(formatShippedOrder),
 };
 
 interface Billed {
@@ -57,5 +57,5 @@ interface Billed {
 
 export const revenue: ReadModel<ByKey<Billed>, OrderRow> = {
   projection: keyedProjection(({ order, total, tax }) => (tax === null ? undefined : { order, total, tax })),
-  lines: (view) => revenueLines(Object.values(view)),
+  lines: (view) => formatRevenue(Object.values(view)),
 };

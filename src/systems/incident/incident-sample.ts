@@ -3,9 +3,9 @@ import type { ServerName } from './incident.ts';
 
 /** Simulated seconds between two decisions. */
 export const roundSeconds = 10;
-export const rounds = 8;
+export const roundCount = 8;
 /** A payment fails after this many milliseconds. */
-export const clientTimeout = 1_000;
+export const clientTimeoutMs = 1_000;
 
 /** Whether a payment succeeded, is pending, or timed out. */
 export type PaymentStatus = 'paid' | 'waits' | 'lost';

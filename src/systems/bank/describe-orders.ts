@@ -2,7 +2,7 @@ import { formatMoney } from './commands-and-fees.ts';
 import type { Command, Order } from './types.ts';
 
 /** Describes a command as an action: `Ana paid Ben 40.00`. */
-export function describeAction(command: Command): string {
+export function describeCommand(command: Command): string {
   switch (command.kind) {
     case 'open':
       return `${command.account} opened an account`;

@@ -2,7 +2,7 @@ import { raftServer, type AnyServer } from '../raft/index.ts';
 import { send, type Disk, type NodeId } from '../../sim/index.ts';
 import { applyValidated, withErrorContext } from './guarded-apply.ts';
 import { feeRules } from './commands-and-fees.ts';
-import { machineOf, type BankParts } from './parts.ts';
+import { toBankMachine, type BankParts } from './parts.ts';
 import { statementNode, type TrailMessage } from './statement-node.ts';
 import type { Bank, BankMachine } from './types.ts';
 
@@ -14,7 +14,7 @@ const entriesPerBatch = 3;
  * others run `parts.createRaftNode`.
  */
 export function memberProgram(parts: BankParts, node: NodeId): AnyServer {
-  const bank = machineOf(parts, feeRules);
+  const bank = toBankMachine(parts, feeRules);
   const machine: BankMachine = { ...bank, apply: (state, text) => applyValidated(bank, state, text) };
   const server = takesSnapshots(node) ? withSnapshots(machine) : parts.createRaftNode(machine);
   return {

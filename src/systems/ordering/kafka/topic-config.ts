@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/index.ts';
 
 /** A topic with a replica of every partition on every broker, and the settings that determine its guarantees. */
-export interface Topic {
+export interface TopicConfig {
   readonly partitions: number;
   readonly brokers: readonly NodeId[];
   readonly controller: NodeId;
@@ -19,7 +19,7 @@ export interface Topic {
 }
 
 /** Kafka's defaults, except for the times. These are seconds in Kafka, and shorter here to keep runs short. */
-export const topicOf = (settings: Partial<Topic> = {}): Topic => ({
+export const createTopicConfig = (settings: Partial<TopicConfig> = {}): TopicConfig => ({
   partitions: 1,
   brokers: ['b1', 'b2', 'b3'],
   controller: 'controller',

@@ -11,7 +11,7 @@ import {
 } from '../domain/external-effects.ts';
 import type { TaxRate } from '../domain/rows.ts';
 import type { OrderRow, FulfillmentProgress } from '../domain/tables.ts';
-import { subscriptions, type SubscriptionState } from '../feed.ts';
+import { pendingSubscribeMessages, type SubscriptionState } from '../catch-up-subscription.ts';
 import {
   queryRow,
   isRowResponse,
@@ -21,7 +21,7 @@ import {
   type Service,
 } from '../service-runtime.ts';
 import { processChanges } from './reader.ts';
-import type { ProgressReport, RowChanged, TablesMessage } from './write-side.ts';
+import type { ProgressReport, RowChanged, CqrsMessage } from './write-side.ts';
 
 /** Work for one order. */
 interface Job {
@@ -59,7 +59,7 @@ interface WorkerRole<Sent extends { readonly order: number }> {
 /** Reads the changes of the orders, and performs one external effect for each order that needs it. */
 function worker<Sent extends { readonly order: number }>(
   role: WorkerRole<Sent>,
-): Service<WorkerState<Sent>, TablesMessage> {
+): Service<WorkerState<Sent>, CqrsMessage> {
   type Node = WorkerState<Sent>;
 
   const open: Projection<Jobs, RowChanged<OrderRow>> = {
@@ -145,7 +145,7 @@ function worker<Sent extends { readonly order: number }>(
     },
 
     outbox: (node) => [
-      ...subscriptions(node.following),
+      ...pendingSubscribeMessages(node.following),
       ...Object.entries(jobsIn(node)).flatMap(([key, job]) => outboxFor(node, key, job)),
     ],
     jobs: (node) =>
