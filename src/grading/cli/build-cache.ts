@@ -1,6 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { readCached, ignoringFsErrors, writeCached } from '../../lib/node/cache-file.ts';
-import { fingerprint } from './fingerprint.ts';
+import { hashSources } from './hash-sources.ts';
 import { root } from '../../lib/node/repo-root.ts';
 
 /**
@@ -18,10 +18,10 @@ export interface BuildCache {
 /**
  * Opens one cache entry. Writing it deletes older versions.
  *
- * @param sources paths relative to the repository's root, see `fingerprint`
+ * @param sources paths relative to the repository's root, see `hashSources`
  */
-export function buildCache(name: string, sources: readonly string[]): BuildCache {
-  const file = `${name}.${fingerprint(sources)}`;
+export function openBuildCache(name: string, sources: readonly string[]): BuildCache {
+  const file = `${name}.${hashSources(sources)}`;
   const path = `${folder}/${file}`;
   return {
     read: () => readCached(path),

@@ -3,8 +3,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { load } from 'js-yaml';
 import { learnerFile, isScenario, referenceSolutionFile } from '../verdict/solution-paths.ts';
 import type { Hint } from '../verdict/hint.ts';
-import { dependencySpecifier, type AllowedImports } from '../verdict/dependencies.ts';
-import { generateScenarioStub, generateStub, addLessonComment } from '../verdict/stub.ts';
+import { dependencySpecifier, type AllowedImports } from '../verdict/exercise-dependencies.ts';
+import { generateScenarioStub, generateStub, addLessonComment } from '../verdict/generate-stub.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import { readPatches } from './patch-format.ts';
 import { readText } from '../../lib/node/read-text.ts';
@@ -211,7 +211,7 @@ export function filesUnder(directory: string, ending: string): string[] {
 function chapterTitle(root: string, chapter: string): string {
   const folder = readdirSync(`${root}/docs`).find((name) => name.replace(/^\d+-/, '') === chapter);
   const page = folder && `${root}/docs/${folder}/index.mdx`;
-  return page && existsSync(page) ? titleOf(page) : chapter;
+  return page && existsSync(page) ? readPageTitle(page) : chapter;
 }
 
 /** A live example's task: change one line. It's complete when a run prints a certain line. */
@@ -244,4 +244,4 @@ export const parseFrontMatter = (text: string) =>
   load(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? '{}') as FrontMatter;
 
 /** The title of a lesson, or of a chapter's page. */
-export const titleOf = (page: string): string => parseFrontMatter(readText(page)).title;
+export const readPageTitle = (page: string): string => parseFrontMatter(readText(page)).title;

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { buildVerdict } from '../verdict/build-verdict.ts';
 import { toPrintedEvent, type TestEvent } from '../verdict/test-events.ts';
 import { editorPath, isScenario } from '../verdict/solution-paths.ts';
-import { openTypeCheck } from './checker.ts';
+import { openTypeCheck } from './load-type-checker.ts';
 import {
   exerciseFilePaths,
   allowedImportsOf,
@@ -21,15 +21,15 @@ import {
   type DependencyCandidates,
   type ResolvedDependencies,
 } from '../verdict/reference-fallback.ts';
-import { dependencyFiles, type DependencySources } from '../verdict/dependencies.ts';
+import { dependencyFiles, type DependencySources } from '../verdict/exercise-dependencies.ts';
 import { withTypeProblems, type TypeProblem } from '../verdict/type-problems.ts';
 import { concludeVerdict, type ExerciseId, type Failure, type Verdict } from '../verdict/verdict.ts';
-import { compileSuite } from '../sandbox/prepare.ts';
+import { compileSuite } from '../sandbox/compile-job.ts';
 import type { CompiledSuite } from '../sandbox/runner-types.ts';
 import { compileTimedOut } from '../sandbox/compile-timeout.ts';
-import { readSuite } from './suite.ts';
-import { createVerdictStore, type GradingInputs } from './verdict-store.ts';
-import { openWorkers, type WorkerPool } from '../sandbox/process/workers.ts';
+import { readSuite } from './read-suite.ts';
+import { createVerdictStore, type GradingInputs } from './verdict-cache.ts';
+import { openWorkers, type WorkerPool } from '../sandbox/process/worker-pool.ts';
 
 /** A solution to grade, given as a file or as source code. */
 export type Submission = {
@@ -139,7 +139,7 @@ const workersFor = (reuse: boolean) =>
  * Builds and caches the type checker and the sandbox, which would otherwise add two seconds to the first
  * solution.
  */
-export const prepareGrading = () => Promise.all([openTypeCheck(), workersFor(false)]);
+export const warmUpGrader = () => Promise.all([openTypeCheck(), workersFor(false)]);
 
 /** Collects everything that a verdict depends on, apart from the course's code. */
 async function requestFor(

@@ -6,7 +6,7 @@ const isNode = (value: unknown): value is AnyNode =>
   typeof value === 'object' && value !== null && typeof (value as AnyNode).type === 'string';
 
 /** A node's direct children. It returns an array, because a generator made compilation 50% slower. */
-export function children(node: AnyNode): readonly AnyNode[] {
+export function childNodes(node: AnyNode): readonly AnyNode[] {
   const found: AnyNode[] = [];
   for (const key in node) {
     const value = node[key];
@@ -49,17 +49,17 @@ export function* declaredNames(statement: Node | null | undefined): Iterable<str
 }
 
 /** The name of an import or export, which may be a string: `export { x as 'a name' }`. */
-export const nameOf = (node: Identifier | Literal): string =>
+export const specifierName = (node: Identifier | Literal): string =>
   node.type === 'Identifier' ? node.name : String(node.value);
 
 /** The names that a module exports; `*` means everything that another module exports. */
 export function exportedNames(program: Program): Set<string> {
   const names = new Set<string>();
   for (const node of program.body) {
-    if (node.type === 'ExportAllDeclaration') names.add(node.exported ? nameOf(node.exported) : '*');
+    if (node.type === 'ExportAllDeclaration') names.add(node.exported ? specifierName(node.exported) : '*');
     if (node.type === 'ExportDefaultDeclaration') names.add('default');
     if (node.type !== 'ExportNamedDeclaration') continue;
-    for (const { exported } of node.specifiers) names.add(nameOf(exported));
+    for (const { exported } of node.specifiers) names.add(specifierName(exported));
     for (const name of declaredNames(node.declaration)) names.add(name);
   }
   return names;

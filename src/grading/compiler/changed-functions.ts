@@ -1,5 +1,5 @@
 import type { Program } from 'acorn';
-import { children, type AnyNode } from './ast.ts';
+import { childNodes, type AnyNode } from './ast.ts';
 
 /**
  * The functions in a solution that differ from the stub. Only they can have caused a wrong result, because
@@ -23,7 +23,7 @@ function namedFunctions(program: Program): AnyNode[] {
   const found: AnyNode[] = [];
   const visit = (node: AnyNode, parent: AnyNode) => {
     if (isFunction(node) && isNamed(node, parent)) found.push(node);
-    for (const child of children(node)) visit(child, node);
+    for (const child of childNodes(node)) visit(child, node);
   };
   visit(program as unknown as AnyNode, program as unknown as AnyNode);
   return found;
@@ -45,7 +45,7 @@ function ownText(node: AnyNode, code: string): string {
       from = inner.end;
       return;
     }
-    for (const child of children(inner)) visit(child, inner);
+    for (const child of childNodes(inner)) visit(child, inner);
   };
   visit(node, node);
   return (text + code.slice(from, node.end)).replace(/\/\/.*|\/\*[\s\S]*?\*\/|[\s;,]+/g, '');

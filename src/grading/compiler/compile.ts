@@ -2,9 +2,9 @@ import { getLineInfo, parse, type Program } from 'acorn';
 import { transform } from 'sucrase';
 import { isStackOverflow } from '../../lib/text/normalize-js-errors.ts';
 import { codeFrame } from './code-frame.ts';
-import { applyEdits, lineCounter, type TextEdit } from './edits.ts';
+import { applyEdits, createLineLookup, type TextEdit } from './text-edits.ts';
 import { unreportedLine } from './loop-guard.ts';
-import { wrapperNames, linkModule } from './link.ts';
+import { wrapperNames, linkModule } from './link-module.ts';
 import {
   explainSyntax,
   findNamespaceWithCode,
@@ -13,7 +13,7 @@ import {
   tooComplexMessage,
   type SyntaxProblem,
 } from './syntax-errors.ts';
-import { children, type AnyNode } from './ast.ts';
+import { childNodes, type AnyNode } from './ast.ts';
 import { changedFunctions } from './changed-functions.ts';
 
 /**
@@ -83,7 +83,7 @@ function compileModule(source: string, path: string, options: CompileOptions): C
   const stripped = stripTypes(source, path);
   const program = parseModule(stripped, path, source);
   const suspects = options.stub === undefined ? undefined : suspectsIn(program, stripped, options.stub);
-  const instrumented = instrument(program, options, lineCounter(stripped), suspects);
+  const instrumented = instrument(program, options, createLineLookup(stripped), suspects);
   const { head, edits } = linkModule(program, stripped);
   return {
     code: head + applyEdits(stripped, [...instrumented.edits, ...edits]),
@@ -245,7 +245,7 @@ function instrument(
       : undefined;
     const within = isFunction ? own : suspect;
     if (isFunction && within !== undefined) markEntry(edits, node, lineOf);
-    for (const child of children(node)) visit(child, inFunction || isFunction, within);
+    for (const child of childNodes(node)) visit(child, inFunction || isFunction, within);
   };
   visit(program as unknown as AnyNode, false);
   return { edits, awaits };

@@ -5,7 +5,7 @@ import {
   findMisleadingCharacter,
   blankStringsAndComments,
 } from './misleading-characters.ts';
-import { children, type AnyNode } from './ast.ts';
+import { childNodes, type AnyNode } from './ast.ts';
 
 export const tooComplexMessage =
   'An expression in this file has too many parts. Split it into several steps.';
@@ -98,7 +98,7 @@ export function findUnsupportedSyntax(program: Program): SyntaxProblem | undefin
       return { message: unsupportedMessages.importCall, offset: node.start };
     if (node.type === 'MetaProperty' && (node['meta'] as { name: string }).name === 'import')
       return { message: unsupportedMessages.importMeta, offset: node.start };
-    for (const child of children(node)) {
+    for (const child of childNodes(node)) {
       const found = visit(child);
       if (found) return found;
     }

@@ -2,7 +2,7 @@ import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import { explainCharacter, findMisleadingCharacter } from './misleading-characters.ts';
 import type { LoopGuard } from './loop-guard.ts';
 import { unsupportedBuiltIns } from './restrict-globals.ts';
-import { inspectBriefly } from './print.ts';
+import { inspectBriefly } from './inspect-value.ts';
 import { restoreStackPaths } from './evaluate-script.ts';
 
 /**

@@ -5,7 +5,7 @@
 import type { Steps } from '../../lib/data/generator-task.ts';
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
-import { inspectBriefly } from '../compiler/print.ts';
+import { inspectBriefly } from '../compiler/inspect-value.ts';
 import { toError } from '../compiler/to-error.ts';
 import {
   createOracle,
@@ -53,7 +53,7 @@ export interface RecordedCall {
 type ParameterNames = readonly (string | undefined)[];
 
 /** Whether a process calls this function after a restart, with the data that the previous process saved. */
-export const isRestart = (name: string): boolean => /^(restore|restart|start|replay)$/.test(name);
+export const isRestartFunction = (name: string): boolean => /^(restore|restart|start|replay)$/.test(name);
 
 /** Thrown to abort a comparison, because the calls after the first wrong one add no information. */
 const comparisonAborted = new Error('The mistake is found.');
@@ -102,7 +102,7 @@ export function createCallRecorder(
     try {
       if (!oracle) return invoke(...given);
       guard.turn();
-      isRestarted ||= restarted !== undefined && isRestart(name);
+      isRestarted ||= restarted !== undefined && isRestartFunction(name);
       const solution: Callable = isRestarted
         ? (...args) => toPlain(getExportedFunction(restarted!, name)(...args))
         : invoke;

@@ -6,7 +6,7 @@ import type { LoopGuard } from '../compiler/loop-guard.ts';
 import { getExportedFunction, type ExportedValues } from './oracle.ts';
 import { isPlainObject, mutabilityOf } from '../verdict/deep-values.ts';
 import { createRandomSource, StatefulTestFailure, type RandomSource } from './stateful-test.ts';
-import { inferInvariants } from '../verdict/invariants.ts';
+import { inferInvariants } from '../verdict/infer-invariants.ts';
 import { parseParameterNames, type RecordedCall, type CallRecorder } from './call-recorder.ts';
 import { inputMutators } from './input-mutators.ts';
 
@@ -49,7 +49,7 @@ interface FuzzOptions {
  * A solution can rely on its state being reachable, so a single field of a state is never edited. Each state
  * comes from the suite, a stateful test or an earlier call, and is only transformed as a whole
  * (`input-mutators.ts`). A call that violates an invariant of the known calls is skipped
- * (`verdict/invariants.ts`).
+ * (`verdict/infer-invariants.ts`).
  *
  * @throws StatefulTestFailure at the first wrong call
  */

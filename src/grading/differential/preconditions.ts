@@ -1,10 +1,10 @@
 /**
  * Estimates a function's preconditions from calls that are known to be valid, so that shrinking doesn't produce an input
- * that the exercise rules out. It extends `invariants.ts` with the properties that removing an item can violate. The
+ * that the exercise rules out. It extends `infer-invariants.ts` with the properties that removing an item can violate. The
  * estimate errs on the strict side: a property that holds by coincidence only makes the result larger.
  */
 import { isPlainObject } from '../verdict/deep-values.ts';
-import { inferInvariants } from '../verdict/invariants.ts';
+import { inferInvariants } from '../verdict/infer-invariants.ts';
 
 type Arguments = readonly unknown[];
 

@@ -58,7 +58,7 @@ export function* shrinkCall(
   /** @param isEquivalent whether the candidate only has other names, so that it's as valid as `args` */
   function* accept(candidate: Arguments, isEquivalent = false): Steps<boolean> {
     if (work > maxWork) return false;
-    work += Math.max(minWorkPerCandidate, sizeOf(candidate));
+    work += Math.max(minWorkPerCandidate, countValues(candidate));
     yield;
     if (!(isEquivalent || isValid(candidate)) || !fails(candidate)) return false;
     args = candidate;
@@ -82,15 +82,15 @@ export function* shrinkCall(
   }
 
   function* replaceArgument(index: number): Steps<void> {
-    const size = sizeOf(args[index]);
-    if (size <= smallSize) return;
+    const size = countValues(args[index]);
+    if (size <= maxReadableSize) return;
     const smaller = new Map(
       validCalls
         .map((call) => call[index])
-        .filter((value) => sizeOf(value) < size)
+        .filter((value) => countValues(value) < size)
         .map((value) => [JSON.stringify(value), value]),
     );
-    const bySize = [...smaller.values()].sort((one, other) => sizeOf(one) - sizeOf(other));
+    const bySize = [...smaller.values()].sort((one, other) => countValues(one) - countValues(other));
     for (const value of bySize.slice(0, maxReplacements)) if (yield* accept(args.with(index, value))) return;
   }
 
@@ -139,14 +139,14 @@ export function* shrinkCall(
 }
 
 /** An argument with at most this many values is easy to read as it is. */
-export const smallSize = 24;
+export const maxReadableSize = 24;
 
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Array.isArray(value) || isPlainObject(value);
 
 /** The number of values in a value, including itself. */
-export const sizeOf = (value: unknown): number =>
-  isContainer(value) ? Object.values(value).reduce((sum: number, inner) => sum + sizeOf(inner), 1) : 1;
+export const countValues = (value: unknown): number =>
+  isContainer(value) ? Object.values(value).reduce((sum: number, inner) => sum + countValues(inner), 1) : 1;
 
 /** A record's field names, sorted and joined: `cents,from,id,to`. */
 export const shapeOf = (record: object): string => Object.keys(record).sort().join();

@@ -10,7 +10,14 @@ import {
   type ReferenceSet,
   type MismatchedCall,
 } from './oracle.ts';
-import { containersIn, shapeOf, shrinkCall, sizeOf, smallSize, type PlainNames } from './shrink-call.ts';
+import {
+  containersIn,
+  shapeOf,
+  shrinkCall,
+  countValues,
+  maxReadableSize,
+  type PlainNames,
+} from './shrink-call.ts';
 
 type Example = Pick<MismatchedCall, 'name' | 'given'>;
 
@@ -41,7 +48,12 @@ export function* shrinkWrongCall(
         mutabilityOf(value) === 'fixed' || (references.hasPureCallbacks && mutabilityOf(value) === 'live'),
     );
   // It takes two calls to mutate an earlier result. A short handwritten call matches its test's title as it is.
-  if (original.earlier || !isRepeatable(original) || (!plainNames && sizeOf(given) <= 2 * smallSize)) return;
+  if (
+    original.earlier ||
+    !isRepeatable(original) ||
+    (!plainNames && countValues(given) <= 2 * maxReadableSize)
+  )
+    return;
 
   const signature = signatureOf(original, !plainNames);
   let isStopped = false;

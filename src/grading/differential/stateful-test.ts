@@ -16,7 +16,7 @@ import {
   type CallRecorder,
 } from './call-recorder.ts';
 import type { PlainNames } from './shrink-call.ts';
-import { formatDifference } from '../verdict/messages.ts';
+import { formatDifference } from '../verdict/format-verdict.ts';
 
 /**
  * What an exercise's `play.ts` exports: a generator of long, random call sequences. It needs no assertions,

@@ -1,7 +1,7 @@
 import frame from '@generated/lockstep-runtime/default/frame.lazy.json';
 import { createRunner } from './create-runner.ts';
-import { markRunning } from './unfinished-runs.ts';
-import type { ProgramModule } from '../compiler/program.ts';
+import { markRunning } from './crash-marker.ts';
+import type { ProgramModule } from '../compiler/compile-program.ts';
 
 /**
  * The page's API for running and grading code. src/plugins/sandbox-bundles.ts builds the scripts, which load

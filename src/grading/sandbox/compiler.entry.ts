@@ -1,7 +1,7 @@
-import { prepareJob } from './prepare.ts';
+import { prepareJob } from './compile-job.ts';
 import type { SandboxJob } from './protocol.ts';
 
-// The worker's side of compiler.ts.
+// The worker's side of compile-queue.ts.
 addEventListener('message', ({ data }: MessageEvent<SandboxJob>) => postMessage(prepareJob(data)));
 
 // The first compilation is ten times slower than the second, so warm up with a sample.

@@ -1,9 +1,9 @@
 import { courseModules, courseModulesIn, type CourseModule } from '../compiler/course-modules.ts';
 import { buildVerdict, killedRunFailure } from '../verdict/build-verdict.ts';
 import { toPrintedEvent, type RunEnding, type TestEvent } from '../verdict/test-events.ts';
-import { limits } from '../verdict/limits.ts';
+import { limits } from '../verdict/time-limits.ts';
 import { concludeVerdict, type Verdict } from '../verdict/verdict.ts';
-import type { ProgramModule } from '../compiler/program.ts';
+import type { ProgramModule } from '../compiler/compile-program.ts';
 import type {
   FrameCommand,
   FrameMessage,
@@ -15,7 +15,7 @@ import type {
 import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner-types.ts';
 import { createFrame, findFrame, frameLoaded } from './frame-element.ts';
 import { loadFailure } from './load-failure.ts';
-import { readMessage, malformedMessageFailure } from './read-message.ts';
+import { parseSandboxMessage, malformedMessageFailure } from './parse-message.ts';
 
 /**
  * Lazily loads the scripts that the page sends to the sandbox frame. src/plugins/sandbox-bundles.ts builds
@@ -91,7 +91,7 @@ export function createRunner(load: SandboxLoader) {
     listeners.set(id, (data) => {
       let message: FrameMessage;
       try {
-        message = readMessage(data);
+        message = parseSandboxMessage(data);
       } catch (error) {
         command({ command: 'stop', id });
         message = { say: 'failed', failure: malformedMessageFailure(error as Error) };

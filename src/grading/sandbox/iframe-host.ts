@@ -1,6 +1,6 @@
-import { openCompiler, type CompileQueue } from './compiler.ts';
+import { openCompiler, type CompileQueue } from './compile-queue.ts';
 import { createOutputLimiter } from './limit-output.ts';
-import type { PreparedJob } from './prepare.ts';
+import type { PreparedJob } from './compile-job.ts';
 import type {
   DebuggerNotice,
   FrameCommand,

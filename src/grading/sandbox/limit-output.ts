@@ -25,7 +25,7 @@ const traceFields = ['trace', 'should', 'survived', 'marks', 'broken.trace'];
 
 /**
  * Bounds the size and number of the messages of one run. The program shares its thread with the code that sends them,
- * so this runs outside the worker: in the hidden frame, or in the terminal's own process. `readMessage` then checks
+ * so this runs outside the worker: in the hidden frame, or in the terminal's own process. `parseSandboxMessage` then checks
  * the shape of what is left.
  *
  * @returns a function that takes each message and returns those to forward. If the run exceeds a limit, that is one

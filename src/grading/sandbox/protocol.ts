@@ -2,11 +2,11 @@
  * The messages between the page, the sandbox frame and its workers. `say` is a message's type, and `do` is a
  * job's.
  */
-import type { limits } from '../verdict/limits.ts';
+import type { limits } from '../verdict/time-limits.ts';
 import type { TestEvent } from '../verdict/test-events.ts';
 import type { ExerciseId, Failure } from '../verdict/verdict.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
-import type { CompiledProgram } from '../compiler/program.ts';
+import type { CompiledProgram } from '../compiler/compile-program.ts';
 import type { ConsoleEntry, SourceFiles, GradeRequest } from './runner-types.ts';
 
 /** A request from the page. */

@@ -1,6 +1,6 @@
-import type { DependencySources } from '../verdict/dependencies.ts';
+import type { DependencySources } from '../verdict/exercise-dependencies.ts';
 import type { ModuleContract } from '../verdict/precheck.ts';
-import type { SourceFiles, CompiledProgram, ProgramModule } from '../compiler/program.ts';
+import type { SourceFiles, CompiledProgram, ProgramModule } from '../compiler/compile-program.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { ExerciseId, Failure, Verdict } from '../verdict/verdict.ts';
 

@@ -53,7 +53,7 @@ describe('a type problem', () => {
   });
 
   it('isn’t reported for globals that exist on every platform', () => {
-    // `globals.ts` says why.
+    // `global-declarations.ts` says why.
     const others = /^(Event|EventTarget|DOMException|MessageChannel|MessagePort|AbortSignal)$/;
     expect(messages(hostGlobals.filter((name) => !others.test(name)).join(';\n'))).toEqual([]);
     expect(

@@ -1,13 +1,13 @@
 import ts from 'typescript';
 import { explainMissingGlobal } from '../verdict/missing-globals.ts';
-import { dependencyFile, dependencyOf } from '../verdict/dependencies.ts';
+import { dependencyFile, parseDependencySpecifier } from '../verdict/exercise-dependencies.ts';
 import type { TypeProblem } from '../verdict/type-problems.ts';
 import { tooComplexMessage } from '../compiler/syntax-errors.ts';
-import { resolveRelative } from '../compiler/resolve.ts';
-import type { SourceFiles } from '../compiler/program.ts';
-import { learnerCompilerOptions } from './options.ts';
+import { resolveRelative } from '../compiler/resolve-import.ts';
+import type { SourceFiles } from '../compiler/compile-program.ts';
+import { learnerCompilerOptions } from './compiler-options.ts';
 
-/** The declarations against which programs are checked. ../cli/declarations.ts collects them. */
+/** The declarations against which programs are checked. ../cli/collect-declarations.ts collects them. */
 export interface TypeLibrary {
   /** Path → text, below `/~lib/`. */
   readonly files: SourceFiles;
@@ -215,7 +215,7 @@ function resolveOwn(
   library: TypeLibrary,
 ) {
   if (/^[./]/.test(specifier)) return resolveRelative(specifier, importer, has);
-  const part = dependencyOf(specifier);
+  const part = parseDependencySpecifier(specifier);
   if (part !== undefined) return [dependencyFile(part)].find(has);
   const importable = specifier.startsWith('#course/') || specifier === 'vitest';
   return importable ? library.modules[specifier] : undefined;

@@ -1,5 +1,5 @@
 import type { TypeProblem } from '../verdict/type-problems.ts';
-import type { SourceFiles } from '../compiler/program.ts';
+import type { SourceFiles } from '../compiler/compile-program.ts';
 import type { TypeChecker, Completions, DefinitionLocation, HoverInfo } from './checker.ts';
 
 interface CursorPosition {

@@ -1,13 +1,13 @@
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
-import { formatDifference, formatMatcherMessage } from './messages.ts';
+import { formatDifference, formatMatcherMessage } from './format-verdict.ts';
 import { solutionLineInStack } from './solution-paths.ts';
 import { lineOfResult } from './line-of-result.ts';
 import { codeFrame } from '../compiler/code-frame.ts';
 import { unreportedLine, endlessLoopMessage, formatSeconds } from '../compiler/loop-guard.ts';
 import { explainMissingGlobal } from './missing-globals.ts';
-import type { Comparison } from './comparison.ts';
+import type { Comparison } from './assertion-differences.ts';
 import type { RunEnding, TestEvent, RawError, RawTestResult } from './test-events.ts';
-import { limits, maxPrintedLines } from './limits.ts';
+import { limits, maxPrintedLines } from './time-limits.ts';
 import { concludeVerdict, type ExerciseId, type Failure, type TestVerdict, type Verdict } from './verdict.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { equals, iterableEquality, subsetEquality } from '@vitest/expect';
-import { inspectBriefly } from '../compiler/print.ts';
+import { inspectBriefly } from '../compiler/inspect-value.ts';
 import { formatPath, type PathSegment } from './value-path.ts';
 import type { ValueDifference } from './verdict.ts';
 

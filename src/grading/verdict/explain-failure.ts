@@ -1,16 +1,16 @@
 import { formatCall } from './format-call.ts';
 import {
-  isIndex,
-  partsOfCall,
+  isArrayIndex,
+  inferStateAndArguments,
   findArgumentMutation,
   locateDifferences,
-  type CallParts,
+  type StateAndArguments,
   type LocatedDifference,
-} from './call-parts.ts';
+} from './infer-state-and-arguments.ts';
 import { isList, isRecord, formatSerialized, type SerializedValue } from './serialize-value.ts';
 import type { SerializedCall } from './verdict.ts';
 import type { ValueDifference, Failure } from './verdict.ts';
-import { formatDifference, extractLink } from './messages.ts';
+import { formatDifference, extractLink } from './format-verdict.ts';
 
 /** Describes a failed test in a few short sentences. Identifiers and values are in backticks. */
 export function explainFailure(failure: Failure): string {
@@ -29,7 +29,7 @@ export function explainFailure(failure: Failure): string {
 }
 
 /** Summarizes a failure in one short sentence, about the first wrong value if there is one. */
-export function headlineOf(failure: Failure): string {
+export function failureHeadline(failure: Failure): string {
   const { calls = [], differences = [] } = failure;
   const [first] = differences.map((difference) => ({
     ...difference,
@@ -65,7 +65,7 @@ function describeOutcome(call: SerializedCall, differences: readonly ValueDiffer
     const is = received === undefined ? 'missing' : `\`${received}\``;
     return [`Your code mutated its argument \`${mutation.name}\`: ${place} ${should}, but is ${is}.`];
   }
-  const parts = partsOfCall(call);
+  const parts = inferStateAndArguments(call);
   const wrong = locateDifferences(call, differences);
   const sentences = differences.slice(0, 2).map((difference) => {
     // The path of a missing item often leads to a different item, so it can't be looked up.
@@ -88,10 +88,10 @@ function formatIfShort(value: SerializedValue, maxLength: number): string | unde
 
 function describeWrongValue(
   { path, expected, received = '' }: LocatedDifference,
-  { state, output }: CallParts,
+  { state, output }: StateAndArguments,
 ): string {
   const leaf = path.at(-1);
-  const named = leaf === undefined || isIndex(leaf) ? received : `${leaf}: ${received}`;
+  const named = leaf === undefined || isArrayIndex(leaf) ? received : `${leaf}: ${received}`;
   if (expected === undefined)
     return path.length > 1
       ? `Received an unexpected \`${formatFieldPath(path)}\`: \`${received}\`.`
@@ -100,9 +100,9 @@ function describeWrongValue(
   const inState = state && (path[0] === state.name ? path.slice(1) : output === undefined ? path : undefined);
   const before = inState && valueAt(state.before, inState);
   if (before === undefined)
-    return path.length > 2 || isIndex(path[0]!)
+    return path.length > 2 || isArrayIndex(path[0]!)
       ? `Expected \`${formatFieldPath(path)}\` to be \`${expected}\`, but received \`${received}\`.`
-      : `Expected \`${isIndex(leaf) ? formatFieldPath(path) : leaf}\` to be \`${expected}\`, but received \`${received}\`.`;
+      : `Expected \`${isArrayIndex(leaf) ? formatFieldPath(path) : leaf}\` to be \`${expected}\`, but received \`${received}\`.`;
   const field = `\`${formatFieldPath(inState!)}\``;
   if (formatSerialized(before) === received)
     return `Expected ${field} to change to \`${expected}\`, but it’s still \`${received}\`.`;
@@ -121,7 +121,7 @@ export function valueAt(value: SerializedValue, path: readonly string[]): Serial
 }
 
 const formatFieldPath = (path: readonly string[]): string =>
-  path.map((name, at) => (isIndex(name) ? `[${name}]` : at === 0 ? name : `.${name}`)).join('');
+  path.map((name, at) => (isArrayIndex(name) ? `[${name}]` : at === 0 ? name : `.${name}`)).join('');
 
 /**
  * Formats a difference as a sentence. A path that isn't code is a test's label for a derived value, and gets

@@ -1,4 +1,4 @@
-import { testStateLabels } from './messages.ts';
+import { testStateLabels } from './format-verdict.ts';
 import type { TestVerdict } from './verdict.ts';
 
 /** Tests with the same state, which are collapsed into one line with a count. */

@@ -7,5 +7,5 @@ export type Hint = string | readonly string[];
 export const hintLevelsOf = (hint: Hint): readonly string[] => (typeof hint === 'string' ? [hint] : hint);
 
 /** Whether the solution ran. If it couldn't be parsed, the error message is more useful than a hint. */
-export const hasRun = ({ exercise, tests }: Verdict): boolean =>
+export const didSolutionRun = ({ exercise, tests }: Verdict): boolean =>
   tests.length > 0 && !(isScenario(exercise) && tests.some(({ failure }) => failure?.line !== undefined));

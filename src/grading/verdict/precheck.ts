@@ -3,9 +3,13 @@ import { formatList } from '../../lib/text/format-list.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { asCompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import { courseModules } from '../compiler/course-modules.ts';
-import { exportedNames, nameOf } from '../compiler/ast.ts';
+import { exportedNames, specifierName } from '../compiler/ast.ts';
 import { compiledSolutionPath, isScenario } from './solution-paths.ts';
-import { dependencyOf, type AllowedImports, type DependencySources } from './dependencies.ts';
+import {
+  parseDependencySpecifier,
+  type AllowedImports,
+  type DependencySources,
+} from './exercise-dependencies.ts';
 import type { ExerciseId, Failure } from './verdict.ts';
 
 export { exportedNames };
@@ -28,7 +32,7 @@ export interface ModuleContract {
   readonly mayImport: AllowedImports;
 }
 
-export const contractOf = (
+export const moduleContractOf = (
   exercise: ExerciseId,
   suite: string,
   mayImport: AllowedImports,
@@ -74,7 +78,7 @@ export function precheck(
   const allowed = allowedModules(mayImport[exercise] ?? []);
   for (const { from, offset } of importsOf(program)) {
     if (!allowed.includes(from)) return fail(disallowedImportMessage(from, allowed), lineOf(offset));
-    const dependency = dependencyOf(from);
+    const dependency = parseDependencySpecifier(from);
     if (dependency === undefined) continue;
     const chain = [...importers, exercise];
     if (chain.includes(dependency))
@@ -139,7 +143,7 @@ function importedNames(program: Program, from: string): string[] {
     node.type === 'ImportDeclaration' && node.source.value === from
       ? node.specifiers.flatMap((specifier) =>
           specifier.type === 'ImportSpecifier'
-            ? [nameOf(specifier.imported)]
+            ? [specifierName(specifier.imported)]
             : specifier.type === 'ImportDefaultSpecifier'
               ? ['default']
               : [],

@@ -1,4 +1,4 @@
-import type { DependencySources } from './dependencies.ts';
+import type { DependencySources } from './exercise-dependencies.ts';
 import { isTypeError } from './type-problems.ts';
 import type { ExerciseId, Failure, ReferenceFallback, Verdict } from './verdict.ts';
 

@@ -140,15 +140,22 @@ export function originalLength(list: readonly SerializedValue[]): number {
   return more === undefined ? list.length : list.length - 1 + Number(more);
 }
 
-export function isSame(one: SerializedValue | undefined, other: SerializedValue | undefined): boolean {
+export function isSameSerialized(
+  one: SerializedValue | undefined,
+  other: SerializedValue | undefined,
+): boolean {
   if (one === other) return true;
   if (isList(one))
-    return isList(other) && one.length === other.length && one.every((item, at) => isSame(item, other[at]));
+    return (
+      isList(other) &&
+      one.length === other.length &&
+      one.every((item, at) => isSameSerialized(item, other[at]))
+    );
   if (!isRecord(one) || !isRecord(other)) return false;
   const names = Object.keys(one);
   return (
     names.length === Object.keys(other).length &&
-    names.every((name) => Object.hasOwn(other, name) && isSame(one[name], other[name]))
+    names.every((name) => Object.hasOwn(other, name) && isSameSerialized(one[name], other[name]))
   );
 }
 

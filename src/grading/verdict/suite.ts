@@ -11,7 +11,7 @@ export type { StatefulTest } from '../differential/stateful-test.ts';
  * @param note the reason shown for a skipped test
  * @returns a function to call at the start of each dependent test
  */
-export function requireEarlierTests(recordStep: string): (context: Pick<TestContext, 'skip'>) => void {
+export function requireEarlierTests(note: string): (context: Pick<TestContext, 'skip'>) => void {
   let todo: string | undefined;
   let hasFailed = false;
   afterEach(({ task }) => {
@@ -23,7 +23,7 @@ export function requireEarlierTests(recordStep: string): (context: Pick<TestCont
   });
   return ({ skip }) => {
     if (todo !== undefined) unfinished(todo);
-    skip(hasFailed, recordStep);
+    skip(hasFailed, note);
   };
 }
 

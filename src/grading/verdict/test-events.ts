@@ -1,4 +1,4 @@
-import type { Comparison } from './comparison.ts';
+import type { Comparison } from './assertion-differences.ts';
 import type { NondeterministicCall } from './detect-nondeterminism.ts';
 import type { FirstWrongCall } from '../differential/call-recorder.ts';
 import type { SerializedCall } from './verdict.ts';

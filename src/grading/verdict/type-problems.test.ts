@@ -7,7 +7,7 @@ import {
   type TypeProblem,
 } from './type-problems.ts';
 import { concludeVerdict, type TestVerdict } from './verdict.ts';
-import { verdictSentence } from './messages.ts';
+import { verdictSentence } from './format-verdict.ts';
 
 const problem = (line: number, severity: TypeProblem['severity'] = 'error'): TypeProblem => ({
   line,

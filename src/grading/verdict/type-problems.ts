@@ -37,7 +37,7 @@ export function withTypeProblems(
   return { ...verdict, ...concludeVerdict(verdict.exercise, verdict.tests, failure) };
 }
 
-export interface TypedVerdict {
+export interface TypeCheckedVerdict {
   /** The tests' verdict, as soon as it is known; includes the type errors if they were found by then. */
   readonly verdict: Promise<Verdict>;
   /** The verdict including the type errors: the same object if they change nothing. Rejects if `types` does. */
@@ -52,7 +52,7 @@ export function combineTestsAndTypes(
   tests: Promise<Verdict>,
   types: Promise<readonly TypeProblem[]>,
   solution: string,
-): TypedVerdict {
+): TypeCheckedVerdict {
   let known: readonly TypeProblem[] = [];
   types.then(
     (problems) => (known = problems),

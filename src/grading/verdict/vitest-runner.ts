@@ -3,14 +3,14 @@ import type { File, Task, Test } from '@vitest/runner';
 import { getNames, getTests } from '@vitest/runner/utils';
 import { stackFrames } from '../../lib/text/normalize-js-errors.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
-import { truncateText, inspectBriefly } from '../compiler/print.ts';
+import { truncateText, inspectBriefly } from '../compiler/inspect-value.ts';
 import { toError, toUncaughtError } from '../compiler/to-error.ts';
-import { onUncaught } from '../compiler/uncaught.ts';
+import { onUncaught } from '../compiler/on-uncaught-error.ts';
 import { detectTampering } from './detect-tampering.ts';
-import { comparisonFromError, hasCustomMessage } from './comparison.ts';
+import { comparisonFromError, hasCustomMessage } from './assertion-differences.ts';
 import { StatefulTestFailure } from '../differential/stateful-test.ts';
 import type { TestEvent, RawError, RawTestResult } from './test-events.ts';
-import { limits } from './limits.ts';
+import { limits } from './time-limits.ts';
 import { detectNondeterminism, type NondeterministicCall } from './detect-nondeterminism.ts';
 import type { PlainNames } from '../differential/shrink-call.ts';
 import type { FirstWrongCall, CallRecorder } from '../differential/call-recorder.ts';
@@ -182,7 +182,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     await loadReferences();
     if (!recorder.canCompare) return known;
     recorder.beginComparison();
-    const isFlaky = await silently(repeat).then(
+    const isFlaky = await withoutConsoleOutput(repeat).then(
       () => true,
       () => false,
     );
@@ -196,7 +196,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return found;
     const steps = recorder.shrink(found, plainNames);
     try {
-      return await silently(async () => {
+      return await withoutConsoleOutput(async () => {
         for (let count = 1; ; count++) {
           const step = steps.next();
           if (step.done) return step.value;
@@ -212,7 +212,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
 }
 
 /** Runs a function with console output suppressed, for reruns whose output has already been shown. */
-export async function silently<Result>(run: () => Promise<Result>): Promise<Result> {
+export async function withoutConsoleOutput<Result>(run: () => Promise<Result>): Promise<Result> {
   const { console } = globalThis;
   globalThis.console = new Proxy(console, { get: () => () => {} });
   try {

@@ -11,12 +11,12 @@ import {
   readReferenceSolution,
   readStub,
 } from '../cli/catalogue.ts';
-import { readSuite } from '../cli/suite.ts';
+import { readSuite } from '../cli/read-suite.ts';
 import { exportedNames } from '../compiler/ast.ts';
 import { compile, CompileError } from '../compiler/compile.ts';
-import { compileModule } from '../compiler/program.ts';
+import { compileModule } from '../compiler/compile-program.ts';
 import { learnerFile, isScenario } from '../verdict/solution-paths.ts';
-import { dependencyOf } from '../verdict/dependencies.ts';
+import { parseDependencySpecifier } from '../verdict/exercise-dependencies.ts';
 import { formatFallback, unsolvedReason } from '../verdict/reference-fallback.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 
@@ -114,7 +114,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
 
     async resolveId(specifier, importer = '') {
       if (specifier.startsWith(entryPrefix)) return specifier;
-      const exercise = dependencyOf(specifier);
+      const exercise = parseDependencySpecifier(specifier);
       if (exercise === undefined || !ids.includes(exercise)) return undefined;
       if (importer === exerciseFilePaths(exercise, root).suite) return `${entryPrefix}${exercise}`;
       const importing = exerciseOf(importer);

@@ -11,7 +11,7 @@ import { StatefulTestFailure } from '../differential/stateful-test.ts';
 import { createSuiteContext, type ExerciseModules } from '../sandbox/worker/suite-context.ts';
 import { testFailure } from '../verdict/build-verdict.ts';
 import { explainFailure } from '../verdict/explain-failure.ts';
-import { comparePlainCopies } from '../verdict/matchers.ts';
+import { comparePlainCopies } from '../verdict/compare-plain-copies.ts';
 import { takeUnfinished } from '../verdict/unfinished.ts';
 
 comparePlainCopies();

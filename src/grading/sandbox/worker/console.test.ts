@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createWorld } from '../../../sim/index.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
-import { atStart, logger } from '../../../sim/world/testing.ts';
+import { atStart, inputLogger } from '../../../sim/world/test-helpers.ts';
 import { send } from '../../../sim/effects.ts';
 import { isTracePlaceholder } from '../../compiler/trace-placeholder.ts';
 import type { ConsoleEntry } from '../runner-types.ts';
@@ -98,7 +98,10 @@ describe('the console', () => {
 
   describe('given a trace', () => {
     const traceOf = (seed: number): Trace => {
-      const world = createWorld({ seed, nodes: { a: logger(atStart(send('b', 'hello'))), b: logger() } });
+      const world = createWorld({
+        seed,
+        nodes: { a: inputLogger(atStart(send('b', 'hello'))), b: inputLogger() },
+      });
       world.run();
       return world.trace();
     };

@@ -1,7 +1,7 @@
-import { isTrace, readTrace } from '../../../sim/trace/read.ts';
+import { isTrace, readTrace } from '../../../sim/trace/validate-trace.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import { tracePlaceholder } from '../../compiler/trace-placeholder.ts';
-import { messageOf, formatConsoleArguments, inspectValue } from '../../compiler/print.ts';
+import { errorMessageOf, formatConsoleArguments, inspectValue } from '../../compiler/inspect-value.ts';
 import { restoreStackPaths } from '../../compiler/evaluate-script.ts';
 import type { ConsoleEntry } from '../runner-types.ts';
 
@@ -68,7 +68,7 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
     try {
       sink.draw(trace);
     } catch (error) {
-      add('error', [`This run cannot be drawn: ${messageOf(error)}`]);
+      add('error', [`This run cannot be drawn: ${errorMessageOf(error)}`]);
     }
   }
 
@@ -85,7 +85,7 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
         return tracePlaceholder(trace);
       } catch (error) {
         effectiveLevel = 'error';
-        return messageOf(error);
+        return errorMessageOf(error);
       }
     });
     add(effectiveLevel, printable, group);

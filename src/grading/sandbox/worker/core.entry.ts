@@ -1,3 +1,3 @@
-import { listen } from './listen.ts';
+import { listenForJob } from './listen-for-job.ts';
 
-listen();
+listenForJob();

@@ -1,4 +1,4 @@
-import type { CompiledProgram } from '../../compiler/program.ts';
+import type { CompiledProgram } from '../../compiler/compile-program.ts';
 import type { DebuggerNotice, WorkerPort } from '../protocol.ts';
 
 /**

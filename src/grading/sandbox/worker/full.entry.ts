@@ -1,4 +1,4 @@
 import { grade, testBuiltins } from './grade.ts';
-import { listen } from './listen.ts';
+import { listenForJob } from './listen-for-job.ts';
 
-listen(testBuiltins, grade);
+listenForJob(testBuiltins, grade);

@@ -1,14 +1,18 @@
-import { config, provide, setFile } from './vitest-state.ts';
+import { vitestConfig, provideTestContext, setCurrentTestFile } from './vitest-state.ts';
 import { startTests } from '@vitest/runner';
 import * as vitest from 'vitest';
 import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import { createGradingRunner } from '../../verdict/vitest-runner.ts';
-import { limits } from '../../verdict/limits.ts';
-import { comparePlainCopies } from '../../verdict/matchers.ts';
-import { dependencyOf, statefulTestPath, referencePath } from '../../verdict/dependencies.ts';
+import { limits } from '../../verdict/time-limits.ts';
+import { comparePlainCopies } from '../../verdict/compare-plain-copies.ts';
+import {
+  parseDependencySpecifier,
+  statefulTestPath,
+  referencePath,
+} from '../../verdict/exercise-dependencies.ts';
 import * as suite from '../../verdict/suite.ts';
-import { asModule, createModuleLoader, type BuiltinModules } from './modules.ts';
-import type { GradeJob } from './serve.ts';
+import { asModule, createModuleLoader, type BuiltinModules } from './module-loader.ts';
+import type { GradeJob } from './serve-job.ts';
 import { createSuiteContext } from './suite-context.ts';
 
 comparePlainCopies();
@@ -49,12 +53,13 @@ export const grade: GradeJob = async (
     program,
     builtins,
     guard,
-    (exports, specifier) => (dependencyOf(specifier) === undefined ? exports : recorder.watch(exports)),
+    (exports, specifier) =>
+      parseDependencySpecifier(specifier) === undefined ? exports : recorder.watch(exports),
   );
   // The runner itself limits the time of tests.
-  Object.assign(config, { testTimeout: 0, hookTimeout: isDebugging ? 0 : limits.test });
-  setFile(program.entry);
-  provide({ seed, ...provided });
+  Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : limits.test });
+  setCurrentTestFile(program.entry);
+  provideTestContext({ seed, ...provided });
   const Runner = createGradingRunner({
     guard,
     recorder,
@@ -64,12 +69,12 @@ export const grade: GradeJob = async (
   });
   class PageRunner extends Runner {
     override onCollectStart(file: Parameters<InstanceType<typeof Runner>['onCollectStart']>[0]) {
-      setFile(file.filepath);
+      setCurrentTestFile(file.filepath);
       super.onCollectStart(file);
     }
   }
   type Config = ConstructorParameters<typeof Runner>[0];
-  const runner = new PageRunner(config as unknown as Config);
+  const runner = new PageRunner(vitestConfig as unknown as Config);
   // Without Node there is no tracing, so each span only runs its callback.
   const runWithoutTracing = (_name: string, second: unknown, third?: () => unknown) =>
     ((typeof second === 'function' ? second : third) as () => unknown)();

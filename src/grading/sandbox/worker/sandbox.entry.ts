@@ -1,7 +1,7 @@
-import type { SandboxEntry } from '../process/sandbox-code.ts';
+import type { SandboxEntry } from '../process/bundle-sandbox-code.ts';
 import type { CompiledJob } from '../protocol.ts';
 import { grade, testBuiltins } from './grade.ts';
-import { serveJob } from './serve.ts';
+import { serveJob } from './serve-job.ts';
 
 const open: SandboxEntry = (postMessage, course, cpuTimeMs) => (job: CompiledJob) =>
   serveJob({ postMessage }, job, { ...testBuiltins, ...course }, grade, cpuTimeMs);

@@ -1,5 +1,5 @@
 import type { LoopGuard } from '../../compiler/loop-guard.ts';
-import { createCallRecorder, isRestart } from '../../differential/call-recorder.ts';
+import { createCallRecorder, isRestartFunction } from '../../differential/call-recorder.ts';
 import { fuzzCalls } from '../../differential/fuzz-calls.ts';
 import type { ExportedValues } from '../../differential/oracle.ts';
 import {
@@ -7,8 +7,8 @@ import {
   runStatefulTests,
   type StatefulTest,
 } from '../../differential/stateful-test.ts';
-import { classResultConverter } from '../../verdict/class-results.ts';
-import { silently } from '../../verdict/vitest-runner.ts';
+import { createInstanceConverter } from '../../verdict/instances-to-plain-data.ts';
+import { withoutConsoleOutput } from '../../verdict/vitest-runner.ts';
 
 type Load = () => Promise<ExportedValues>;
 
@@ -36,7 +36,7 @@ const pause = () => new Promise((resolve) => setTimeout(resolve));
 export function createSuiteContext(guard: LoopGuard, modules: ExerciseModules) {
   const recorder = createCallRecorder(
     guard,
-    classResultConverter(modules.learnerCode, modules.specificationCode),
+    createInstanceConverter(modules.learnerCode, modules.specificationCode),
   );
   const loadStatefulTest = async () =>
     ((await modules.statefulTest?.())?.['play'] ?? {}) as StatefulTest<ExportedValues>;
@@ -52,7 +52,8 @@ export function createSuiteContext(guard: LoopGuard, modules: ExerciseModules) {
     const exports = await modules.solution();
     const solution = recorder.watch(exports);
     // A restart must lose whatever the solution keeps in module variables.
-    if (Object.keys(exports).some(isRestart)) recorder.restartWith(await silently(modules.restartedSolution));
+    if (Object.keys(exports).some(isRestartFunction))
+      recorder.restartWith(await withoutConsoleOutput(modules.restartedSolution));
     const reference = await modules.references[0]!();
     const context = { solution, reference, recorder, guard, pause };
     const play = await loadStatefulTest();

@@ -8,7 +8,7 @@ setSafeTimers();
 
 const snapshots = new Map<string, string>();
 
-export const config = {
+export const vitestConfig = {
   root: '/',
   mode: 'test',
   setupFiles: [],
@@ -54,7 +54,7 @@ export const config = {
 const state = {
   ctx: { pool: 'browser' },
   pool: 'browser',
-  config,
+  config: vitestConfig,
   environment: { name: 'browser', viteEnvironment: 'client' },
   rpc: new Proxy({}, { get: () => async () => {} }),
   current: undefined,
@@ -72,10 +72,10 @@ const state = {
 Object.defineProperty(globalThis, '__vitest_worker__', { value: state, configurable: true, writable: true });
 
 /** Provides the values that a suite can `inject`. */
-export function provide(context: object): void {
+export function provideTestContext(context: object): void {
   state.providedContext = context;
 }
 
-export function setFile(path: string): void {
+export function setCurrentTestFile(path: string): void {
   state.filepath = path;
 }

@@ -1,8 +1,0 @@
-import { expect, it } from 'vitest';
-import { pathOfModule } from './fingerprint.ts';
-
-it('finds the file of a name in package.json, also of one with a pattern', () => {
-  expect(pathOfModule('#course/raft')).toBe('src/systems/raft/index.ts');
-  expect(pathOfModule('#solution/raft/grant-vote')).toBe('test/exercises/raft/grant-vote/solution.ts');
-  expect(pathOfModule('./entry.ts')).toBeUndefined();
-});

@@ -1,0 +1,259 @@
+import { expect, it } from 'vitest';
+import { formatScoreboard, type TerminalStyle } from './format-scoreboard.ts';
+import { withTypeProblems } from '../verdict/type-problems.ts';
+import { concludeVerdict, markSolved, type TestVerdict } from '../verdict/verdict.ts';
+
+const plain = (text: string) => text;
+const style: TerminalStyle = { good: plain, bad: plain, doing: plain, quiet: plain, strong: plain };
+const row = (id: string, tests: TestVerdict[]) => ({
+  verdict: concludeVerdict(`state-machines/${id}`, tests),
+  total: tests.length,
+});
+
+it('shows every exercise with its state, what is to do, what is wrong, and what comes next', () => {
+  const text = formatScoreboard(
+    [
+      {
+        title: 'State machines',
+        exercises: [
+          row('bank-account', [{ name: 'opens', state: 'passed' }]),
+          row('transition-table', [
+            { name: 'steps', state: 'passed' },
+            { name: 'runs', state: 'todo', todo: 'run the inputs' },
+          ]),
+          row('majority-vote', [
+            {
+              name: 'agrees',
+              state: 'failed',
+              failure: {
+                kind: 'wrong',
+                name: 'AssertionError',
+                message: 'reply.term: expected 2, received 1.',
+                differences: [{ at: 'reply.term', expected: '2', received: '1' }],
+                line: 4,
+                frame: '> 4 | return 1;',
+              },
+            },
+          ]),
+        ],
+      },
+    ],
+    style,
+  );
+  expect(text).toContain('● bank-account             solved       1 of 1');
+  expect(text).toContain('◐ transition-table         in progress  1 of 2\n      to do: run the inputs');
+  expect(text).toContain(
+    '✗ agrees\n        wrong: Expected `reply.term` to be `2`, but received `1`.\n        exercises/state-machines/majority-vote.ts:4',
+  );
+  expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/transition-table.ts');
+});
+
+it('summarizes an untouched chapter in one line, and lists a started one', () => {
+  const todo: TestVerdict[] = [{ name: 'runs', state: 'todo', todo: 'run' }];
+  const chapter = (title: string, ...exercises: ReturnType<typeof row>[]) => ({
+    title,
+    exercises,
+    collapsesIfUntouched: true,
+  });
+  const text = formatScoreboard(
+    [
+      chapter('First', row('a', todo), row('b', todo)),
+      chapter('Second', row('c', [{ name: 'runs', state: 'passed' }]), row('d', todo)),
+      chapter('Third', row('e', todo)),
+    ],
+    style,
+  );
+  expect(text.replace(/ +/g, ' ').trim().split('\n')).toEqual([
+    'First 2 exercises, not started',
+    '',
+    'Second',
+    ' ● c solved 1 of 1',
+    ' ○ d not started 0 of 1',
+    '',
+    'Third 1 exercise, not started',
+    '',
+    '1 of 5 exercises solved. Next: exercises/state-machines/a.ts',
+  ]);
+});
+
+it('names a type error, with its place, before the results of the tests', () => {
+  const problem = { line: 4, column: 7, endLine: 4, endColumn: 8, code: 2322, severity: 'error' } as const;
+  const verdict = withTypeProblems(
+    concludeVerdict('state-machines/majority-vote', [{ name: 'agrees', state: 'passed' }]),
+    [{ ...problem, message: "Type 'string' is not assignable to type 'number'." }],
+    '\n\n\nconst n: number = "1";\n',
+  );
+  const text = formatScoreboard([{ title: 'State machines', exercises: [{ verdict, total: 1 }] }], style);
+  expect(text).toContain('✗ majority-vote            failed       1 of 1');
+  expect(text).toContain(
+    "type error: Type 'string' is not assignable to type 'number'.\n        exercises/state-machines/majority-vote.ts:4:7",
+  );
+});
+
+it('names the dependencies that fell back to the reference solution', () => {
+  const solved = row('bank', [{ name: 'adds up', state: 'passed' }]);
+  const lent = [{ part: 'raft/raft-node', why: 'is not finished' }];
+  const exercises = [{ ...solved, verdict: { ...solved.verdict, lent } }];
+  expect(formatScoreboard([{ title: 'Capstone', exercises }], style)).toContain(
+    '1 of 1\n      Using the reference solution for raft/raft-node, because yours is not\n        finished.\n',
+  );
+});
+
+it('prints the link that a failure carries, whole', () => {
+  const url = `/lab/#lab=0.${'%7B'.repeat(40)}`;
+  const message = `n1 and n2 both lead.\nOpen in the cluster lab: ${url}`;
+  const failure = { kind: 'wrong', name: 'AssertionError', message } as const;
+  const tests = [{ name: 'elects one', state: 'failed', failure }] as const;
+  const chapters = [{ title: 'Raft', exercises: [row('raft-node', [...tests])] }];
+  const before = `
+        wrong: n1 and n2 both lead.`;
+  expect(formatScoreboard(chapters, style)).toContain(`${before}
+        Open in the cluster lab (needs npm start):
+        http://localhost:3000${url}
+`);
+  const link = (text: string, url: string) => `[${text}](${url})`;
+  expect(formatScoreboard(chapters, { ...style, link }, 300)).toContain(`${before}
+        [Open in the cluster lab](http://localhost:3000${url}) (needs npm start)
+`);
+});
+
+it('ends the first failure with a simulated run of the solution', () => {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
+  const tests = ['one', 'two'].map((name): TestVerdict => ({ name, state: 'failed', failure }));
+  const run = 'In the simulation: n2 voted twice.\nSee this run on a timeline: /exercises/x/#stage=0.7';
+  const exercises = [{ ...row('majority-vote', tests), run }];
+  expect(formatScoreboard([{ title: 'State machines', exercises }], style)).toContain(`
+        wrong: It is wrong.
+
+        In the simulation: n2 voted twice.
+        See this run on a timeline (needs npm start):
+        http://localhost:3000/exercises/x/#stage=0.7
+
+      ✗ two
+`);
+});
+
+it('prints the hints that were asked for, and says how to ask', () => {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
+  const failed = row('majority-vote', [{ name: 'agrees', state: 'failed', failure }]);
+  const help = {
+    hints: [{ test: 'agrees', says: ['Count.', 'Twice.'] }],
+    unavailableReason: 'There is no other.',
+  };
+  const text = formatScoreboard([{ title: 'State machines', exercises: [{ ...failed, help }] }], style);
+  expect(text).toContain(`
+      ? agrees
+        hint: Count.
+        hint: Twice.
+
+      There is no other.
+`);
+  expect(text).toMatch(/\nFor a hint: npm test -- state-machines\/majority-vote --hint$/);
+});
+
+it('offers no hint for a scenario that can’t be parsed', () => {
+  const failure = {
+    kind: 'wrong',
+    name: 'AssertionError',
+    message: '“restrt” is no command.',
+    line: 3,
+  } as const;
+  const verdict = concludeVerdict('hunts/sluice', [{ name: 'breaks', state: 'failed', failure }]);
+  expect(formatScoreboard([{ title: 'Hunts', exercises: [{ verdict, total: 1 }] }], style)).not.toContain(
+    'hint',
+  );
+});
+
+it('breaks sentences at the width of the terminal, and cuts code off', () => {
+  const failure = {
+    kind: 'wrong',
+    name: 'AssertionError',
+    message: 'The follower has to answer with the index of its last entry.',
+    line: 1,
+    frame: `> 1 | return ${'x'.repeat(40)};\n    |        ^`,
+  } as const;
+  const exercises = [row('raft-node', [{ name: 'answers', state: 'failed', failure }])];
+  expect(formatScoreboard([{ title: 'Raft', exercises }], style, 48)).toContain(`
+        wrong: The follower has to answer with
+          the index of its last entry.
+        exercises/state-machines/raft-node.ts:1
+        > 1 | return xxxxxxxxxxxxxxxxxxxxxxxxxx…
+            |        ^
+`);
+});
+
+it('shows no control characters, which could write to the clipboard of the terminal', () => {
+  const failure = { kind: 'threw', name: 'Error', message: '\u001b]52;c;cm0=\u0007a\tb\u009b2J' } as const;
+  expect(
+    formatScoreboard(
+      [{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'failed', failure }])] }],
+      style,
+    ),
+  ).toContain('threw: Error: �]52;c;cm0=�a\tb�2J');
+});
+
+it('reports new test failures in a solution that stays solved', () => {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: 'The vote was lost.' } as const;
+  const { verdict, ...more } = row('raft-node', [{ name: 'votes', state: 'failed', failure }]);
+  const exercises = [{ verdict: markSolved(verdict), ...more }];
+  const text = formatScoreboard([{ title: 'Raft', exercises }], style, 200);
+  expect(text).toContain('● raft-node                solved ');
+  expect(text).toMatch(/so it stays solved\. .* a new requirement:\n +! votes\n +The vote was lost\./);
+  expect(text).toContain('1 of 1 exercise solved.');
+});
+
+it('names the next exercise of the course when these are solved, and praises only at the end', () => {
+  const chapters = [{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'passed' }])] }];
+  expect(
+    formatScoreboard(chapters, style, 80, { id: 'hunts/crane', lesson: 'docs/09-hunts/03-crane/index.mdx' }),
+  ).toMatch(
+    /\n1 of 1 exercise solved\. Next: exercises\/hunts\/crane\.scenario \(lesson:\ndocs\/09-hunts\/03-crane\/index\.mdx\)$/,
+  );
+  expect(formatScoreboard(chapters, style)).toMatch(/ You have solved all of them\. Well done!$/);
+});
+
+it('lists the scenario commands', () => {
+  const words = [['heal everything', 'All links work again.']] as const;
+  const exercises = [row('a', [{ name: 'x', state: 'todo' }])];
+  expect(formatScoreboard([{ title: 'Hunts', scenarioCommands: words, exercises }], style)).toContain(
+    '\nHunts\n  You can use these commands in a scenario:\n    `heal everything`: All links work again.\n',
+  );
+});
+
+it('puts failures first, and combines the other tests into a line for each state and reason', () => {
+  const failed = (name: string): TestVerdict => ({
+    name,
+    state: 'failed',
+    failure: { kind: 'threw', name: 'RangeError', message: `${name} threw\nand more` },
+  });
+  const tests: TestVerdict[] = [
+    { name: 'opens', state: 'passed' },
+    ...['a', 'b', 'c', 'd'].map(failed),
+    { name: 'closes', state: 'passed', printed: ['seen'] },
+    { name: 'elects', state: 'not-run', why: 'Steps come first.' },
+    { name: 'commits', state: 'not-run', why: 'Steps come first.' },
+  ];
+  const text = formatScoreboard([{ title: 'Raft', exercises: [row('raft-node', tests)] }], style);
+  expect(text.slice(text.indexOf('✗ a'))).toBe(`✗ a
+        threw: RangeError: a threw
+        and more
+
+      ✗ b
+        threw: RangeError: b threw
+        and more
+
+      ✗ c
+        threw: RangeError: c threw
+        and more
+
+      ✗ d: d threw
+
+      – not run: 2 tests. Steps come first.
+      ✓ passed: 2 tests
+        console output:
+        │ seen
+
+
+0 of 1 exercise solved. Next: exercises/state-machines/raft-node.ts
+For a hint: npm test -- state-machines/raft-node --hint`);
+});

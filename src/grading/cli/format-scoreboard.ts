@@ -1,0 +1,304 @@
+import { learnerFile } from '../verdict/solution-paths.ts';
+import { didSolutionRun } from '../verdict/hint.ts';
+import type { ExerciseId, Failure, ExerciseOutcome, TestVerdict, Verdict } from '../verdict/verdict.ts';
+import { formatFallback } from '../verdict/reference-fallback.ts';
+import { maxPrintedLines } from '../verdict/time-limits.ts';
+import { formatTestGroup, groupTests } from '../verdict/group-tests.ts';
+import { formatSerialized } from '../verdict/serialize-value.ts';
+import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
+import type { SerializedCall } from '../verdict/verdict.ts';
+import { explainFailure } from '../verdict/explain-failure.ts';
+import {
+  formatDifference,
+  differencesNotInMessage,
+  extractLink,
+  testStateSymbols,
+  failureLabel,
+} from '../verdict/format-verdict.ts';
+import { defaultDevServerUrl } from '../verdict/dev-server-url.ts';
+import { wordWrap } from '../../lib/text/word-wrap.ts';
+
+export interface ScoreboardChapter {
+  readonly title: string;
+  /** Whether the chapter takes a single line while none of its exercises is started. */
+  readonly collapsesIfUntouched?: boolean;
+  /** The scenario commands and their meanings. Present if the learner needs them. */
+  readonly scenarioCommands?: readonly (readonly [line: string, meaning: string])[];
+  readonly exercises: readonly {
+    readonly verdict: Verdict;
+    /** The number of tests in the suite, which the verdict of an aborted run might not include. */
+    readonly total: number;
+    /** The path of its lesson, relative to the repository's root. */
+    readonly lesson?: string;
+    readonly help?: RevealedHints;
+    /** Describes a simulated run of the solution. Like a failure message, it can end with a link. */
+    readonly run?: string;
+    /** Whether to print a failed test's calls in full, after the explanation. */
+    readonly isFull?: boolean;
+  }[];
+}
+
+/** The hints to print for an exercise. */
+export interface RevealedHints {
+  /** All hints revealed so far, by test. */
+  readonly hints?: readonly { readonly test: string; readonly says: readonly string[] }[];
+  /** Why no further hint is available. */
+  readonly unavailableReason?: string;
+}
+
+type Tone = 'good' | 'bad' | 'doing' | 'quiet' | 'strong';
+
+/** Functions that style terminal text. Use identity functions for no colors. */
+export interface TerminalStyle extends Readonly<Record<Tone, (text: string) => string>> {
+  /** Formats a hyperlink. Returns undefined if the terminal doesn't support them. */
+  readonly link?: (text: string, url: string) => string | undefined;
+  /** The dev server's URL, if it isn't the default. */
+  readonly site?: string;
+}
+
+export const outcomeStyles: Record<ExerciseOutcome, { mark: string; words: string; paint: Tone }> = {
+  'not-started': { mark: '○', words: 'not started', paint: 'quiet' },
+  'in-progress': { mark: '◐', words: 'in progress', paint: 'doing' },
+  solved: { mark: '●', words: 'solved', paint: 'good' },
+  failed: { mark: '✗', words: 'failed', paint: 'bad' },
+};
+
+/**
+ * Formats the output of `npm test`: every exercise with its state, and every failure with its explanation.
+ *
+ * @param columns the width of the terminal
+ * @param following the next unsolved exercise after these
+ */
+export function formatScoreboard(
+  given: readonly ScoreboardChapter[],
+  style: TerminalStyle,
+  columns = 80,
+  following?: NextExercise,
+): string {
+  const chapters = escapeControlCharacters(given);
+  const out: string[] = [''];
+  const all = chapters.flatMap(({ exercises }) => exercises.map(({ verdict }) => verdict));
+  const titleWidth = Math.max(...chapters.map(({ title }) => title.length)) + 1;
+  for (const chapter of chapters) {
+    if (chapter.collapsesIfUntouched && chapter.exercises.every(isUntouched)) {
+      const count = chapter.exercises.length;
+      const summary = `${count} ${count === 1 ? 'exercise' : 'exercises'}, not started`;
+      out.push(`${style.strong(chapter.title.padEnd(titleWidth))} ${style.quiet(summary)}`);
+      continue;
+    }
+    if (out.at(-1) !== '') out.push('');
+    out.push(style.strong(chapter.title));
+    if (chapter.scenarioCommands) out.push(...formatScenarioCommands(chapter.scenarioCommands, style));
+    for (const exercise of chapter.exercises) {
+      const { verdict, total } = exercise;
+      const { mark, words, paint: tone } = outcomeStyles[verdict.outcome];
+      const name = verdict.exercise.split('/')[1]!.padEnd(24);
+      out.push(
+        `  ${style[tone](mark)} ${name} ${style[tone](words.padEnd(12))} ${verdict.passed} of ${total}`,
+      );
+      if (exercise.lesson && ['failed', 'in-progress'].includes(verdict.outcome))
+        out.push(style.quiet(`      Lesson: ${exercise.lesson}`));
+      for (const lent of verdict.lent ?? []) out.push(style.quiet(`      ${formatFallback(lent)}`));
+      if (verdict.outcome === 'solved') out.push(...newRequirements(verdict, style));
+      if (verdict.outcome === 'failed') out.push(...formatProblems(exercise, style, columns));
+      else if (verdict.outcome === 'in-progress') out.push(...formatTodos(verdict.tests, style));
+      if (exercise.help) out.push(...formatHints(exercise.help, style));
+    }
+    out.push('');
+  }
+  if (out.at(-1) !== '') out.push('');
+  const solved = all.filter(({ outcome }) => outcome === 'solved').length;
+  const rows = chapters.flatMap(({ exercises }) => exercises);
+  out.push(
+    `${solved} of ${all.length} ${all.length === 1 ? 'exercise' : 'exercises'} solved. ${formatNextStep(rows, following)}`,
+  );
+  return wordWrap(out.join('\n'), columns);
+}
+
+type Row = ScoreboardChapter['exercises'][number];
+
+const isUntouched = ({ verdict }: Row) => verdict.outcome === 'not-started';
+
+/** An exercise, and the path of its lesson. */
+export interface NextExercise {
+  readonly id: ExerciseId;
+  readonly lesson?: string;
+}
+
+function formatNextStep(rows: readonly Row[], following: NextExercise | undefined): string {
+  const find = (...outcomes: readonly ExerciseOutcome[]) =>
+    rows.find(({ verdict }) => outcomes.includes(verdict.outcome));
+  const open = find('failed', 'in-progress');
+  if (open) {
+    const { exercise, outcome } = open.verdict;
+    const offersHint = outcome === 'failed' && didSolutionRun(open.verdict);
+    return `Next: exercises/${learnerFile(exercise)}${offersHint ? `\nFor a hint: npm test -- ${exercise} --hint` : ''}`;
+  }
+  const fresh = find('not-started');
+  const { id, lesson } = fresh ? { id: fresh.verdict.exercise, lesson: fresh.lesson } : (following ?? {});
+  if (id === undefined) return 'You have solved all of them. Well done!';
+  return `Next: exercises/${learnerFile(id)}${lesson ? ` (lesson: ${lesson})` : ''}`;
+}
+
+/** What a stricter suite finds in a solution that keeps its solved mark. Empty if every test passes. */
+function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalStyle): string[] {
+  const { open } = groupTests(tests);
+  if (!failure && open.length === 0) return [];
+  return [
+    '      This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
+    ...(failure ? indent(explainFailure(failure)) : []),
+    ...open
+      .slice(0, maxDetailedFailures)
+      .flatMap((test) => [
+        `      ${style.doing('!')} ${test.name}`,
+        ...indent(explainFailure(test.failure!)),
+      ]),
+    ...(open.length > 0 ? [`      For a hint: npm test -- ${exercise} --hint`] : []),
+  ];
+}
+
+function formatHints(
+  { hints = [], unavailableReason: refusal }: RevealedHints,
+  style: TerminalStyle,
+): string[] {
+  const lines = hints.flatMap(({ test, says }) => [
+    `      ${style.doing('?')} ${test}`,
+    ...says.map((hint) => `        hint: ${hint}`),
+    '',
+  ]);
+  return refusal === undefined ? lines : [...lines, `      ${refusal}`, ''];
+}
+
+const formatScenarioCommands = (
+  words: NonNullable<ScoreboardChapter['scenarioCommands']>,
+  style: TerminalStyle,
+): string[] => [
+  style.quiet('  You can use these commands in a scenario:'),
+  ...words.map(([line, meaning]) => `    ${style.doing(`\`${line}\``)}: ${style.quiet(meaning)}`),
+  '',
+];
+
+function formatTodos(tests: readonly TestVerdict[], style: TerminalStyle): string[] {
+  const parts = [...new Set(tests.flatMap((test) => (test.todo === undefined ? [] : [test.todo])))];
+  return parts.map((part) => style.quiet(`      to do: ${part}`));
+}
+
+/** How many failures are printed in full; later ones get one line. */
+const maxDetailedFailures = 3;
+
+/** Failures come first. Tests that passed and those that did not run take one line each. */
+function formatProblems(
+  { verdict, run, isFull = false }: Row,
+  style: TerminalStyle,
+  columns: number,
+): string[] {
+  const { exercise, failure, tests, printed } = verdict;
+  const { open, folds } = groupTests(tests);
+  const out: string[] = [];
+  const inSystem =
+    run === undefined
+      ? []
+      : ['', ...indent(extractLink({ message: run }).text), ...formatLink({ message: run }, style)];
+  if (failure) out.push(...formatFailure(failure, exercise, style, columns), ...formatLink(failure, style));
+  out.push(...formatConsoleOutput(printed, style));
+  if (failure) out.push(...inSystem);
+  for (const [index, { name, failure, printed }] of open.slice(0, maxDetailedFailures).entries()) {
+    out.push('', `      ${style.bad('✗')} ${name}`, ...formatFailure(failure!, exercise, style, columns));
+    if (isFull) out.push(...(failure!.calls ?? []).flatMap(formatFullCall));
+    out.push(...formatConsoleOutput(printed, style));
+    out.push(...formatLink(failure!, style));
+    if (index === 0 && !verdict.failure) out.push(...inSystem);
+  }
+  const others = open.slice(maxDetailedFailures);
+  if (others.length > 0) out.push('');
+  for (const { name, failure } of others) out.push(`      ${style.bad('✗')} ${name}: ${firstLine(failure!)}`);
+  if (folds.length > 0) out.push('');
+  for (const group of folds) {
+    out.push(
+      style.quiet(
+        `      ${testStateSymbols[group.state]} ${formatTestGroup(group)}${group.why ? `. ${group.why}` : ''}`,
+      ),
+    );
+    const printed = group.tests.flatMap((test) => test.printed ?? []);
+    out.push(...formatConsoleOutput(printed.slice(0, maxPrintedLines), style));
+  }
+  return [...out, ''];
+}
+
+/** The details that watch mode shows, without indentation: the first failure, or else what's left to do. */
+export function formatFirstProblem(given: Verdict, style: TerminalStyle, columns: number): string[] {
+  const verdict = escapeControlCharacters(given);
+  const [first, ...others] = groupTests(verdict.tests).open;
+  const { failure, printed } = verdict.failure || !first ? verdict : first;
+  const lines = (verdict.lent ?? []).map((lent) => style.quiet(formatFallback(lent)));
+  if (verdict.outcome === 'solved') lines.push(...newRequirements(verdict, style));
+  else if (!failure) lines.push(...formatTodos(verdict.tests, style));
+  else {
+    if (!verdict.failure) lines.push(`${style.bad('✗')} ${first!.name}`);
+    lines.push(...formatFailure(failure, verdict.exercise, style, columns + 6));
+    lines.push(...formatConsoleOutput(printed, style), ...formatLink(failure, style));
+    if (!verdict.failure && others.length > 0)
+      lines.push(
+        '',
+        style.quiet(`${others.length} more ${others.length === 1 ? 'test fails' : 'tests fail'}.`),
+      );
+  }
+  // The indentation can follow a color code.
+  return lines.map((line) => line.replace(/^(\p{Cc}\[\d+m)? {6}/u, '$1'));
+}
+
+function formatConsoleOutput(lines: readonly string[] = [], style: TerminalStyle): string[] {
+  if (lines.length === 0) return [];
+  return [style.quiet('        console output:'), ...lines.map((line) => style.quiet(`        │ ${line}`))];
+}
+
+function firstLine(failure: Failure): string {
+  const [difference] = differencesNotInMessage(failure);
+  return difference ? formatDifference(difference) : failure.message.split('\n')[0]!;
+}
+
+/** Prints a failure's link. It comes last, because the URL can take many lines. */
+function formatLink(failure: Pick<Failure, 'message'>, style: TerminalStyle): string[] {
+  const { link } = extractLink(failure);
+  if (!link) return [];
+  const url = `${style.site ?? defaultDevServerUrl}${link.to}`;
+  const short = style.link?.(link.label, url);
+  return short === undefined
+    ? [`        ${link.label} (needs npm start):`, `        ${url}`]
+    : [`        ${short} (needs npm start)`];
+}
+
+/** Prints all arguments of a call, and its result. */
+function formatFullCall({ name, given, result, threw }: SerializedCall): string[] {
+  const lines = given.map(
+    (argument) => `  ${argument.name ?? 'argument'}: ${formatSerialized(argument.value)}`,
+  );
+  if (threw !== undefined) lines.push(`  threw ${threw}`);
+  else if (result !== undefined) lines.push(`  returned ${formatSerialized(result)}`);
+  return indent([`${name}:`, ...lines].join('\n'));
+}
+
+const indent = (text: string): string[] => text.split('\n').map((line) => `        ${line}`);
+
+function formatFailure(
+  failure: Failure,
+  exercise: ExerciseId,
+  style: TerminalStyle,
+  columns: number,
+): string[] {
+  const { differences = [], moreDifferences = 0, line, column, frame } = failure;
+  const out = indent(`${style.bad(failureLabel(failure))}: ${explainFailure(failure)}`);
+  if (differences.length > 1)
+    out.push(...differences.flatMap((difference) => indent(`  ${formatDifference(difference)}`)));
+  if (moreDifferences > 0) out.push(...indent(`  … and ${moreDifferences} more`));
+  if (line !== undefined) {
+    const place = `exercises/${learnerFile(exercise)}:${line}${column === undefined ? '' : `:${column}`}`;
+    out.push(`        ${style.quiet(place)}`);
+  }
+  // Truncate code instead of wrapping it, so that the column marker below it stays aligned.
+  for (const code of frame?.split('\n') ?? []) out.push(...indent(style.quiet(truncate(code, columns - 8))));
+  return out;
+}
+
+const truncate = (line: string, columns: number): string =>
+  line.length <= columns ? line : `${line.slice(0, columns - 1)}…`;

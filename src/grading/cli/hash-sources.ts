@@ -1,0 +1,90 @@
+import { createHash } from 'node:crypto';
+import { existsSync, statSync } from 'node:fs';
+import packageJson from '../../../package.json' with { type: 'json' };
+import { filesUnder } from './catalogue.ts';
+import { root } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
+
+/**
+ * A cache key: a hash of the given sources, the installed packages and Node's version.
+ *
+ * @param sources paths relative to the root, or specifiers such as `#course/raft`. A module includes its
+ * transitive imports, and a folder includes every file in it.
+ * @param more other inputs that the cached result depends on
+ */
+export function hashSources(sources: readonly string[], ...more: readonly string[]): string {
+  const hash = createHash('sha256');
+  const add = (text: string) => hash.update(String(text.length)).update('\0').update(text);
+  for (const path of [
+    ...withTransitiveImports(sources.flatMap((source) => filesIn(pathOfModule(source) ?? source))),
+  ].sort()) {
+    add(path);
+    add(digestOf(path));
+  }
+  for (const text of [process.version, digestOf('package-lock.json'), ...more]) add(text);
+  return hash.digest('hex').slice(0, 24);
+}
+
+const filesIn = (path: string): readonly string[] =>
+  statSync(`${root}/${path}`).isDirectory()
+    ? filesUnder(`${root}/${path}`, '')
+        .map((file) => `${path}/${file}`)
+        .filter((file) => statSync(`${root}/${file}`).isFile())
+    : [path];
+
+/** These files and their transitive imports, except packages and the learner's solutions. */
+function withTransitiveImports(paths: readonly string[]): Set<string> {
+  const found = new Set<string>();
+  const open = [...paths];
+  for (let path = open.pop(); path !== undefined; path = open.pop()) {
+    if (found.has(path)) continue;
+    found.add(path);
+    open.push(...importsIn(path));
+  }
+  return found;
+}
+
+const fileCache = new Map<string, { readonly digest: string; readonly imports: readonly string[] }>();
+
+function analyzeFile(path: string) {
+  let seen = fileCache.get(path);
+  if (!seen) {
+    const text = readText(`${root}/${path}`);
+    const digest = createHash('sha256').update(text).digest('hex');
+    fileCache.set(path, (seen = { digest, imports: /\.tsx?$/.test(path) ? resolveImports(text, path) : [] }));
+  }
+  return seen;
+}
+
+const digestOf = (path: string) => analyzeFile(path).digest;
+const importsIn = (path: string) => analyzeFile(path).imports;
+
+const importPattern =
+  /^(?:import|export)\s(?:[^;'"]*?\sfrom\s)?\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]/gm;
+
+const resolveImports = (text: string, path: string): string[] =>
+  [...text.matchAll(importPattern)].flatMap(
+    ([, specifier, dynamicSpecifier]) => resolveImport((specifier ?? dynamicSpecifier)!, path) ?? [],
+  );
+
+function resolveImport(specifier: string, importer: string): string | undefined {
+  const path =
+    pathOfModule(specifier) ??
+    (specifier.startsWith('.') ? new URL(specifier, `file:///${importer}`).pathname.slice(1) : undefined);
+  if (path === undefined || path.startsWith('exercises/')) return undefined;
+  return existsSync(`${root}/${path}`) ? path : undefined;
+}
+
+/**
+ * Resolves a specifier such as `#course/raft` or `#solution/raft/grant-vote` through `imports` in
+ * package.json.
+ */
+export function pathOfModule(specifier: string): string | undefined {
+  for (const [name, path] of Object.entries(packageJson.imports)) {
+    const [start, end] = name.split('*') as [string, string?];
+    const isMatch = end === undefined ? specifier === name : specifier.startsWith(start);
+    if (isMatch && typeof path === 'string')
+      return path.slice('./'.length).replace('*', specifier.slice(start.length));
+  }
+  return undefined;
+}

@@ -1,0 +1,41 @@
+/** Replaces the text between `at` and `end`; without `end`, only inserts `text`. */
+export interface TextEdit {
+  readonly at: number;
+  readonly end?: number;
+  readonly text: string;
+}
+
+/** At one offset, closing edits come first, then opening ones, then replacements. */
+const rank = ({ end, text }: TextEdit) => (end !== undefined ? 2 : /^[})]/.test(text) ? 0 : 1);
+
+export function applyEdits(code: string, edits: readonly TextEdit[]): string {
+  // Edits of the same kind at the same offset keep their nesting: the outer one opens first and closes last.
+  const order = edits.map((edit, index) => ({ edit, index, rank: rank(edit) }));
+  order.sort(
+    (a, b) =>
+      a.edit.at - b.edit.at || a.rank - b.rank || (a.rank === 0 ? b.index - a.index : a.index - b.index),
+  );
+  let out = '';
+  let from = 0;
+  for (const { edit } of order) {
+    out += code.slice(from, edit.at) + edit.text;
+    from = edit.end ?? edit.at;
+  }
+  return out + code.slice(from);
+}
+
+/** Returns a function that converts an offset to a 1-based line number. */
+export function createLineLookup(code: string): (offset: number) => number {
+  const starts = [0];
+  for (let i = 0; i < code.length; i++) if (code.charCodeAt(i) === 10) starts.push(i + 1);
+  return (offset) => {
+    let low = 0;
+    let high = starts.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (starts[middle]! <= offset) low = middle;
+      else high = middle - 1;
+    }
+    return low + 1;
+  };
+}

@@ -1,0 +1,168 @@
+import { compiledSolutionPath, isScenario } from '../verdict/solution-paths.ts';
+import {
+  parseDependencySpecifier,
+  compiledDependencyPath,
+  statefulTestPath,
+  referencePath,
+  unfinishedModuleFor,
+  unfinishedPath,
+  type AllowedImports,
+  type DependencySources,
+} from '../verdict/exercise-dependencies.ts';
+import { allowedModules, moduleContractOf, precheck, type ModuleContract } from '../verdict/precheck.ts';
+import type { ExerciseId } from '../verdict/verdict.ts';
+import type { CompileError } from '../compiler/compile.ts';
+import {
+  compileModule,
+  compileProgram,
+  type CompiledProgram,
+  type ProgramModule,
+} from '../compiler/compile-program.ts';
+import type { SandboxJob, CompiledJob, WorkerMessage } from './protocol.ts';
+import type { CompiledSuite, GradeRequest } from './runner-types.ts';
+
+/** A compiled job, or the final message for a job that can't run. */
+export type PreparedJob = { readonly job: CompiledJob } | { readonly response: WorkerMessage };
+
+/**
+ * Compiles a job outside the worker that runs it. That worker lasts for only one run, so its compiler would
+ * always be cold.
+ */
+export function prepareJob(job: SandboxJob): PreparedJob {
+  try {
+    if (job.do === 'run') {
+      const { files, entry } = job;
+      return { job: { do: 'run', files, program: compileProgram(files, entry) } };
+    }
+    const failure = precheck(job.exercise, job.answer, job.suite, job.parts);
+    if (failure) return { response: { say: 'refused', failure } };
+    const { exercise, suite, seed } = job;
+    return {
+      job: {
+        do: 'grade',
+        exercise,
+        program: gradingProgram(job),
+        referenceCount: suite.referenceCount,
+        seed,
+      },
+    };
+  } catch (error) {
+    // Report every error, because the caller is waiting for a response.
+    const { name, message, path, line, column, frame } = error as Partial<CompileError> & Error;
+    return {
+      response: {
+        say: 'failed',
+        failure: { kind: 'does-not-compile', name, message, file: path, line, column, frame },
+      },
+    };
+  }
+}
+
+const suitePath = (exercise: ExerciseId) => `/test/exercises/${exercise}/suite.test.ts`;
+
+/** The source files that grade a solution. */
+export interface SuiteFiles {
+  readonly suite: string;
+  /** The content of `play.ts`, if the exercise has one. */
+  readonly play?: string;
+  /** The reference solution, then its variants. Empty for a scenario. */
+  readonly references: readonly string[];
+  /** The reference solutions of the exercise's dependencies. */
+  readonly parts: DependencySources;
+}
+
+/** @throws CompileError */
+export function compileSuite(
+  exercise: ExerciseId,
+  { suite, play, references, parts }: SuiteFiles,
+  mayImport: AllowedImports,
+): CompiledSuite {
+  const resolve = (specifier: string) =>
+    specifier === `#exercise/${exercise}` ? compiledSolutionPath(exercise) : specifier;
+  const trusted = { guarded: false };
+  const modules: Record<string, ProgramModule> = {
+    [suitePath(exercise)]: compileModule(suite, suitePath(exercise), resolve, trusted),
+  };
+  if (play !== undefined) modules[statefulTestPath] = compileModule(play, statefulTestPath, resolve, trusted);
+  for (const [index, text] of references.entries()) {
+    const path = referencePath(index);
+    modules[path] = compileModule(text, path, createResolver(exercise, { mayImport }), trusted);
+    addDependencies(modules, modules[path], parts, { mayImport });
+  }
+  return { ...moduleContractOf(exercise, suite, mayImport), modules, referenceCount: references.length };
+}
+
+/**
+ * Combines the compiled suite with the learner's solution and dependencies. The correct solutions use the
+ * same dependencies.
+ */
+function gradingProgram(request: GradeRequest): CompiledProgram {
+  const { modules } = compileSolutionProgram(request, request.suite);
+  return { entry: suitePath(request.exercise), modules: { ...request.suite.modules, ...modules } };
+}
+
+/**
+ * Compiles a solution with instrumentation, together with its transitive dependencies.
+ *
+ * @throws CompileError
+ */
+export function compileSolutionProgram(
+  {
+    exercise,
+    answer,
+    parts = {},
+    stub,
+  }: Pick<GradeRequest, 'exercise' | 'answer' | 'parts'> & { stub?: string },
+  contract: Pick<ModuleContract, 'mayImport'>,
+): CompiledProgram {
+  const entry = compiledSolutionPath(exercise);
+  if (isScenario(exercise)) return { entry, modules: { [entry]: textModule(answer) } };
+  const compiled = compileModule(answer, entry, createResolver(exercise, contract), { stub });
+  const modules = { [entry]: compiled };
+  addDependencies(modules, compiled, parts, contract);
+  return { entry, modules };
+}
+
+/** A module whose default export is a string. */
+const textModule = (text: string): ProgramModule => ({
+  body: `(function(require,exports){exports.default=${JSON.stringify(text)}})`,
+  imports: {},
+});
+
+function addDependencies(
+  modules: Record<string, ProgramModule>,
+  importer: ProgramModule,
+  parts: DependencySources,
+  contract: Pick<ModuleContract, 'mayImport'>,
+): void {
+  for (const part of Object.keys(importer.imports).flatMap(
+    (specifier) => parseDependencySpecifier(specifier) ?? [],
+  )) {
+    const path = compiledDependencyPath(part);
+    if (Object.hasOwn(modules, path)) continue;
+    const resolve = createResolver(part, contract);
+    modules[path] = compileModule(
+      parts[part]!,
+      path,
+      (specifier) => (specifier === '#course/unfinished' ? unfinishedPath(part) : resolve(specifier)),
+      { isDependency: true },
+    );
+    modules[unfinishedPath(part)] = compileModule(
+      unfinishedModuleFor(part),
+      unfinishedPath(part),
+      (specifier) => specifier,
+      { guarded: false },
+    );
+    addDependencies(modules, modules[path], parts, contract);
+  }
+}
+
+/** Creates a resolver that accepts only an exercise's allowed imports. */
+function createResolver(exercise: ExerciseId, { mayImport }: Pick<ModuleContract, 'mayImport'>) {
+  const allowed = allowedModules(mayImport[exercise] ?? []);
+  return (specifier: string) => {
+    if (!allowed.includes(specifier)) return undefined;
+    const part = parseDependencySpecifier(specifier);
+    return part === undefined ? specifier : compiledDependencyPath(part);
+  };
+}

@@ -1,0 +1,144 @@
+import * as v from 'valibot';
+import { readTrace } from '../../sim/trace/validate-trace.ts';
+import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
+import type { SerializedValue } from '../verdict/serialize-value.ts';
+import type { Failure } from '../verdict/verdict.ts';
+import { truncate } from './limit-output.ts';
+import type { FrameMessage } from './protocol.ts';
+
+export const text = v.pipe(v.string(), v.transform(truncate));
+export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const time = v.pipe(v.number(), v.finite());
+
+/** Checks the length first, so that nothing reads millions of items. */
+export const listOf = <Item extends v.GenericSchema>(item: Item, maxLength = 2_000) =>
+  v.pipe(
+    v.custom<readonly unknown[]>((value) => Array.isArray(value) && value.length <= maxLength),
+    v.array(item),
+  );
+
+/** An argument or a result, as `createSerializer` copies it. */
+const plain = v.custom<SerializedValue>((value) => createSizeEstimator(1_000)(value) < Infinity);
+
+const call = v.object({
+  name: text,
+  given: listOf(v.object({ name: v.optional(text), value: plain, after: v.optional(plain) }), 100),
+  result: v.optional(plain),
+  threw: v.optional(text),
+});
+
+const differences = listOf(
+  v.object({ at: text, expected: v.optional(text), received: v.optional(text) }),
+  100,
+);
+
+const failure = v.object({
+  kind: v.picklist([
+    'wrong',
+    'threw',
+    'does-not-compile',
+    'timed-out',
+    'out-of-memory',
+    'tampered',
+    'nondeterministic',
+  ]),
+  name: text,
+  message: text,
+  differences: v.optional(differences),
+  moreDifferences: v.optional(count),
+  calls: v.optional(listOf(call, 100)),
+  line: v.optional(count),
+  column: v.optional(count),
+  frame: v.optional(text),
+  file: v.optional(text),
+});
+
+const error = v.object({ name: text, message: text, stack: text });
+
+const result = v.object({
+  state: v.picklist(['pass', 'fail', 'skip']),
+  error: v.optional(error),
+  compared: v.optional(v.object({ about: v.optional(text), differences, more: count })),
+  wrongCall: v.optional(
+    v.object({
+      call,
+      differences,
+      more: count,
+      sentence: v.optional(text),
+      line: v.optional(count),
+      lastReturn: v.optional(count),
+      stack: v.optional(text),
+      earlier: v.optional(call),
+    }),
+  ),
+  last: v.optional(call),
+  waited: v.optional(time),
+  nondeterministicCall: v.optional(v.object({ what: text, line: count })),
+  isFlaky: v.optional(v.boolean()),
+  unfinished: v.optional(text),
+  endlessLine: v.optional(v.number()),
+  suspectLine: v.optional(count),
+  tampered: v.optional(text),
+  skipped: v.optional(text),
+});
+
+const entry = v.variant('at', [
+  v.object({
+    at: v.literal('collected'),
+    tests: listOf(text),
+    error: v.optional(error),
+    waited: v.optional(time),
+    tampered: v.optional(text),
+  }),
+  v.object({ at: v.literal('start'), test: text }),
+  v.object({ at: v.literal('printed'), lines: listOf(text), dropped: count }),
+  v.object({ at: v.literal('end'), test: text, result }),
+]);
+
+const message = v.variant('say', [
+  v.object({
+    say: v.literal('console'),
+    entries: listOf(
+      v.object({
+        id: v.number(),
+        level: v.picklist(['log', 'info', 'warn', 'error', 'debug']),
+        depth: v.pipe(count, v.maxValue(100)),
+        group: v.optional(v.boolean()),
+        text,
+        file: v.optional(text),
+        line: v.optional(count),
+      }),
+    ),
+    dropped: count,
+  }),
+  v.object({
+    say: v.literal('trace'),
+    trace: v.pipe(v.unknown(), v.transform(readTrace)),
+  }),
+  // `createOutputLimiter` has bounded its size. The code that started the run checks its shape.
+  v.object({ say: v.literal('told'), value: v.unknown() }),
+  v.object({ say: v.literal('cleared') }),
+  v.object({ say: v.literal('journal'), entry }),
+  v.object({ say: v.picklist(['refused', 'failed']), failure }),
+  v.object({ say: v.literal('finished'), ms: time }),
+  v.object({ say: v.literal('killed'), why: v.picklist(['blocked', 'overran', 'crashed', 'stopped']) }),
+]) satisfies v.GenericSchema<unknown, FrameMessage | { say: 'alive' }>;
+
+/**
+ * Validates a message from a sandbox. A program shares its thread with the code that sends messages and could
+ * have tampered with it, so everything that's stored or shown must pass through here.
+ *
+ * @throws TypeError if the message is malformed
+ */
+export function parseSandboxMessage(data: unknown): FrameMessage {
+  const read = v.safeParse(message, data);
+  if (!read.success) throw new TypeError('The code runner sent a malformed message.');
+  return read.output;
+}
+
+/** The failure for a run that sent a malformed message. */
+export const malformedMessageFailure = ({ message }: Error): Failure => ({
+  kind: 'tampered',
+  name: 'TamperError',
+  message: `The program interfered with the code runner, so it was stopped. ${message}`,
+});

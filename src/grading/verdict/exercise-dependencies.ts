@@ -1,0 +1,49 @@
+import type { ExerciseId } from './verdict.ts';
+
+/**
+ * The source code of solutions to other exercises that a solution can import, by exercise ID: `import {
+ * isUpToDate } from '#exercise/raft/grant-vote'`. A dependency can have its own dependencies. Fields named
+ * `parts` hold this type.
+ */
+export type DependencySources = Readonly<Record<ExerciseId, string>>;
+
+/**
+ * The specifiers that each exercise's solution can import besides `#course/unfinished`: course modules and
+ * other exercises.
+ */
+export type AllowedImports = Readonly<Record<ExerciseId, readonly string[]>>;
+
+export const dependencySpecifier = (dependency: ExerciseId): string => `#exercise/${dependency}`;
+export const parseDependencySpecifier = (specifier: string): ExerciseId | undefined =>
+  /^#exercise\/(.+)$/.exec(specifier)?.[1];
+
+/**
+ * The path of a compiled dependency in stack traces. It differs from `compiledSolutionPath`, so that their
+ * lines aren't confused.
+ */
+export const compiledDependencyPath = (dependency: ExerciseId): string => `/exercises/${dependency}.part.js`;
+
+/** The path of a dependency's source file, for the type checker and the runner. */
+export const dependencyFile = (dependency: ExerciseId): string => `/${dependency}.ts`;
+
+export const dependencyFiles = (dependencies: DependencySources): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(dependencies).map(([dependency, text]) => [dependencyFile(dependency), text]),
+  );
+
+/**
+ * The module that replaces `#course/unfinished` in a dependency, so that the message names the unfinished
+ * exercise.
+ */
+export const unfinishedPath = (dependency: ExerciseId): string =>
+  `${compiledDependencyPath(dependency)}.unfinished.js`;
+export const unfinishedModuleFor = (dependency: ExerciseId): string =>
+  `import { unfinished as toDo } from '#course/unfinished';
+export const unfinished = (what) => toDo(${JSON.stringify(`${dependency}: `)} + what);`;
+
+/**
+ * The module path of a correct solution. Index 0 is the reference solution, and the rest are its variants.
+ */
+export const referencePath = (index: number): string => `/reference/${index}.js`;
+/** The module path of the exercise's stateful test, `play.ts`. */
+export const statefulTestPath = '/reference/play.js';

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { generateScenarioStub, generateStub } from './generate-stub.ts';
+
+it('replaces the solution with an unfinished part, and adds the import that it needs', () => {
+  const solution = `/** Adds. */
+import type { Sum } from './sum.ts';
+
+export function add(a: number): Sum {
+  // BEGIN SOLUTION: add one, don't subtract
+  return a + 1;
+  // END SOLUTION
+}
+`;
+  expect(generateStub(solution)).toBe(`/** Adds. */
+import { unfinished } from '#course/unfinished';
+import type { Sum } from './sum.ts';
+
+export function add(a: number): Sum {
+  unfinished('add one, don\\'t subtract');
+}
+`);
+});
+
+it('keeps what is given in a solution, and asks for the rest if there is any', () => {
+  const solution = `/** Adds. */
+import { add } from './add.ts';
+
+function sum(a: number, b: number): number {
+  // BEGIN SOLUTION: add them
+  return add(a, b);
+  // GIVEN
+  // END SOLUTION
+}
+function price(net: number): number {
+  // BEGIN SOLUTION: add the tax
+  const tax = net / 10;
+  // GIVEN: return both together
+  return sum(net, tax);
+  // END SOLUTION
+}
+`;
+  expect(generateStub(solution)).toBe(`/** Adds. */
+import { unfinished } from '#course/unfinished';
+import { add } from './add.ts';
+
+function sum(a: number, b: number): number {
+  return add(a, b);
+}
+function price(net: number): number {
+  const tax = net / 10;
+  unfinished('return both together');
+}
+`);
+});
+
+it('leaves a comment in a scenario that says what to do', () => {
+  const solution = `# The task.
+system hunt-ferry
+
+# BEGIN SOLUTION: write what happens
+crash n1
+# END SOLUTION
+until 1s
+`;
+  expect(generateScenarioStub(solution)).toBe(`# The task.
+system hunt-ferry
+
+# To do: write what happens
+until 1s
+`);
+});
+
+it.each([
+  ['never closed', '// BEGIN SOLUTION: x\n1', /Line 1: BEGIN SOLUTION is never closed/],
+  ['never opened', '1\n// END SOLUTION', /Line 2: END SOLUTION without/],
+  ['opened twice', '// BEGIN SOLUTION: x\n// BEGIN SOLUTION: y\n', /Line 2: .* line 1/],
+  ['without a description', '// BEGIN SOLUTION\n// END SOLUTION', /Line 1: .*has no description/],
+])('rejects a marker that is %s, and names the line', (_name, solution, message) => {
+  expect(() => generateStub(solution)).toThrow(message);
+});
