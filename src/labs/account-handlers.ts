@@ -1,5 +1,5 @@
 import inspect from 'object-inspect';
-import type { CommandResult } from './state-machine.ts';
+import type { CommandResult } from './sandboxed-state-machine.ts';
 import type { LoadedSolution, RpcHandlers } from './sandboxed-solution.ts';
 
 /** The exports of the learner's `bank-account.ts` that the labs use. */

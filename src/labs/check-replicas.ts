@@ -1,6 +1,6 @@
 import type { ReplicaHistory, AppliedEntry } from './replica.ts';
 
-export interface LabResult {
+export interface ReplicaCheckResult {
   /** The number of acknowledged commands that are missing from at least one replica. */
   readonly lost: number;
   /** The number of commands that at least one replica applied more than once. */
@@ -22,7 +22,7 @@ export interface DivergentReplica {
 export function checkReplicas(
   acknowledged: Iterable<number>,
   histories: readonly ReplicaHistory[],
-): LabResult {
+): ReplicaCheckResult {
   const applied = histories.map(({ steps }) => new Set(steps.map(({ id }) => id)));
   const lost = [...acknowledged].filter((id) => applied.some((ids) => !ids.has(id)));
   const doubled = new Set(histories.flatMap(({ steps }) => [...repeats(steps)]));
@@ -59,5 +59,9 @@ const same = (one: AppliedEntry | undefined, other: AppliedEntry | undefined): b
   one.state === other.state;
 
 /** The last line that a lab prints. Scripts can parse it. */
-export const summaryLine = (engine: string, acknowledged: number, { lost, doubled, difference }: LabResult) =>
+export const summaryLine = (
+  engine: string,
+  acknowledged: number,
+  { lost, doubled, difference }: ReplicaCheckResult,
+) =>
   `${engine}: ${acknowledged} acknowledged, ${lost} lost, ${doubled} doubled, replicas ${difference ? 'differ' : 'equal'}`;

@@ -5,12 +5,12 @@ import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { exerciseFilePaths, readReferenceSolution } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { parseUntrusted, withSolution, type CompiledSolution } from './sandboxed-solution.ts';
+import { parseUntrusted, withSandboxedSolution, type CompiledSolution } from './sandboxed-solution.ts';
 import type { AuditResult } from './bank/audit.ts';
 import { generateBankRequests, type BankRequest } from './bank/requests.ts';
 import { accountCommandOf, accountCommands } from './account-commands.ts';
 import { compileWithDependencies } from './compile-solution.ts';
-import { dryRun } from './state-machine.ts';
+import { dryRun } from './sandboxed-state-machine.ts';
 import type { LabWorkload } from './workload.ts';
 
 /** How many commands the dry run applies before the servers start. */
@@ -62,7 +62,7 @@ export async function auditInSandbox(
   log: readonly BankRequest[],
 ): Promise<AuditResult> {
   const timeoutMs = Math.max(30_000, 30 * log.length);
-  const response = await withSolution(machine, (bank) =>
+  const response = await withSandboxedSolution(machine, (bank) =>
     bank.call('audit', log, 'Its audit takes', timeoutMs),
   );
   return escapeControlCharacters(parseUntrusted(auditResultSchema, response));

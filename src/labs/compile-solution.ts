@@ -1,14 +1,14 @@
 import { formatFallback } from '../grading/verdict/reference-fallback.ts';
-import { limits } from '../grading/verdict/limits.ts';
-import type { AllowedImports, DependencySources } from '../grading/verdict/dependencies.ts';
+import { limits } from '../grading/verdict/time-limits.ts';
+import type { AllowedImports, DependencySources } from '../grading/verdict/exercise-dependencies.ts';
 import { precheck } from '../grading/verdict/precheck.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { allowedImportsOf } from '../grading/cli/catalogue.ts';
 import { resolveDependenciesOnDisk } from '../grading/cli/grade.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { withTimeLimit } from '../grading/cli/time-limit.ts';
-import { buildSandboxCode } from '../grading/sandbox/process/sandbox-code.ts';
-import { compileSolutionProgram } from '../grading/sandbox/prepare.ts';
+import { buildSandboxCode } from '../grading/sandbox/process/bundle-sandbox-code.ts';
+import { compileSolutionProgram } from '../grading/sandbox/compile-job.ts';
 import { compileTimedOut } from '../grading/sandbox/compile-timeout.ts';
 import type { CompiledSolution } from './sandboxed-solution.ts';
 

@@ -1,4 +1,4 @@
-import type { RunRecord } from './run.ts';
+import type { RunRecord } from './run-with-faults.ts';
 
 /**
  * Measures `silence`, the longest gap between acknowledgments after the first kill, in milliseconds, and

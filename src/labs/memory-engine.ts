@@ -1,10 +1,10 @@
-import { servers, type LogEngine, type LabLogEntry, type OnEntry } from './engine.ts';
+import { serverNumbers, type LogEngine, type LabLogEntry, type LogEntryHandler } from './engine-interface.ts';
 
 /** An in-memory engine for tests. It acknowledges entries while at least two of its three servers are up. */
 export function memoryEngine() {
   const log: LabLogEntry[] = [];
-  const followers: OnEntry[] = [];
-  const running = new Set(servers);
+  const followers: LogEntryHandler[] = [];
+  const running = new Set(serverNumbers);
   let leader = 2;
   /** How many of the next acknowledgments to drop. */
   let acksToDrop = 0;
@@ -34,7 +34,7 @@ export function memoryEngine() {
   };
   return {
     engine,
-    follow: (onEntry: OnEntry) => void followers.push(onEntry),
+    follow: (onEntry: LogEntryHandler) => void followers.push(onEntry),
     dropAcks: (count: number) => void (acksToDrop = count),
   };
 }

@@ -1,6 +1,6 @@
-import { readArguments } from '../lib/node/arguments.ts';
+import { parseCliArguments } from '../lib/node/cli-arguments.ts';
 import { killTargets, type KillTarget } from './report.ts';
-import type { FaultPlan } from './run.ts';
+import type { FaultPlan } from './run-with-faults.ts';
 
 export interface LabOptions extends FaultPlan {
   /** Undefined if no engine was named. */
@@ -48,7 +48,7 @@ export const labCommand = {
  * @throws Error with a message that shows the correct usage
  */
 export function readLabOptions(args: readonly string[], engines: readonly string[]): LabOptions {
-  const { values, positionals } = readArguments(labCommand, args);
+  const { values, positionals } = parseCliArguments(labCommand, args);
   const [engine, ...more] = positionals.map((name) => name.toLowerCase());
   if (engine !== undefined && !engines.includes(engine))
     throw new Error(`There is no lab “${engine}”. Choose one of ${engines.join(', ')}.`);

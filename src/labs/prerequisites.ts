@@ -147,7 +147,7 @@ export const findPrerequisite = ({ candidatePaths, works = () => true }: Prerequ
  *
  * @throws Error if it isn't installed
  */
-export function pathOf(program: Prerequisite): string {
+export function prerequisitePath(program: Prerequisite): string {
   const path = findPrerequisite(program);
   if (path === undefined) throw new Error(`The lab needs ${program.name}.`);
   return path;

@@ -1,10 +1,10 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { servers, type RunEnvironment } from './engine.ts';
-import type { Processes } from './processes.ts';
+import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
+import type { ProcessSupervisor } from './process-supervisor.ts';
 import type { ReplicaMessage, ReplicaConfig } from './replica.entry.ts';
 import type { ReplicaHistory } from './replica.ts';
-import type { Replicas } from './run.ts';
+import type { Replicas } from './run-with-faults.ts';
 
 /**
  * Starts three replica processes, and waits until they've subscribed to the log.
@@ -16,11 +16,11 @@ export async function startReplicas(
   engine: string,
   environment: RunEnvironment,
   machine: string,
-  processes: Processes,
+  processes: ProcessSupervisor,
   onFail: (message: string) => void,
 ): Promise<Replicas> {
   const file = fileURLToPath(new URL('./replica.entry.ts', import.meta.url));
-  const children = servers.map((replica) => {
+  const children = serverNumbers.map((replica) => {
     const config: ReplicaConfig = { engine, environment, replica, machine };
     const child = fork(file, [JSON.stringify(config)], {
       serialization: 'advanced',

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
-import { startSolution, type CompiledSolution } from './sandboxed-solution.ts';
-import type { EngineModule, RunEnvironment } from './engine.ts';
-import { stateMachineOf } from './state-machine.ts';
+import { startSandboxedSolution, type CompiledSolution } from './sandboxed-solution.ts';
+import type { EngineModule, RunEnvironment } from './engine-interface.ts';
+import { stateMachineOf } from './sandboxed-state-machine.ts';
 import { createReplica, type ReplicaHistory } from './replica.ts';
 
 export interface ReplicaConfig {
@@ -31,7 +31,7 @@ const fail = (error: unknown) => send({ kind: 'failed', error: (error as Error).
 process.on('disconnect', () => process.exit());
 process.on('uncaughtException', fail);
 
-const solution = await startSolution(deserialize(readFileSync(machine)) as CompiledSolution);
+const solution = await startSandboxedSolution(deserialize(readFileSync(machine)) as CompiledSolution);
 process.on('exit', solution.end);
 const { onEntry, upTo } = createReplica(stateMachineOf(solution));
 process.on('message', async (message: { readonly upTo: number }) =>

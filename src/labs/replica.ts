@@ -1,6 +1,6 @@
-import { inBatches } from './batches.ts';
-import type { OnEntry } from './engine.ts';
-import type { CommandResult, BatchStateMachine } from './state-machine.ts';
+import { createBatcher } from './batcher.ts';
+import type { LogEntryHandler } from './engine-interface.ts';
+import type { CommandResult, BatchStateMachine } from './sandboxed-state-machine.ts';
 import { now } from './wait.ts';
 
 /** One entry that a replica has applied. */
@@ -25,11 +25,11 @@ export interface ReplicaHistory {
 export function createReplica(machine: BatchStateMachine) {
   const steps: AppliedEntry[] = [];
   const outcomes = new Map<number, Promise<string>>();
-  const apply = inBatches(machine);
+  const apply = createBatcher(machine);
   let lastPosition = -Infinity;
   let repeated = 0;
   let onApplied = () => {};
-  const onEntry: OnEntry = async (position, { id, command }) => {
+  const onEntry: LogEntryHandler = async (position, { id, command }) => {
     const known = outcomes.get(id);
     // After a reconnect, an engine can redeliver entries.
     if (position <= lastPosition) return known ?? 'unknown';

@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, statfsSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { servers, type RunEnvironment } from './engine.ts';
+import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
 
 const portsPerRun = 30;
 /** Below the ephemeral port range, so that an outgoing connection can't take a killed server's port. */
@@ -69,7 +69,7 @@ function cleanUpAbandonedRun(folder: string, name: string): void {
   const [, lab] = /^run-(\d+)$/.exec(name) ?? [];
   if (lab === undefined || isRunning(Number(lab))) return;
   const run = `${folder}/${name}`;
-  for (const server of servers.map((each) => `${run}/n${each}`)) {
+  for (const server of serverNumbers.map((each) => `${run}/n${each}`)) {
     if (!existsSync(`${server}/server.pid`)) continue;
     const pid = Number(readFileSync(`${server}/server.pid`, 'utf8'));
     // The PID might have been reused. Only a server from that run has this working directory.

@@ -7,7 +7,7 @@ import { dependenciesOf, readReferenceSolution } from '../grading/cli/catalogue.
 import { root } from '../lib/node/repo-root.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
-import { dryRun } from './state-machine.ts';
+import { dryRun } from './sandboxed-state-machine.ts';
 import { chooseRaft } from './raft-server/build.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-harm-'));

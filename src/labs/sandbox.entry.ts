@@ -1,17 +1,17 @@
 /** The entry point of a lab's sandbox. It loads the learner's code and serves the RPC calls that run it. */
 
-import { limits } from '../grading/verdict/limits.ts';
+import { limits } from '../grading/verdict/time-limits.ts';
 import { isUnfinished, unfinished } from '../grading/verdict/unfinished.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import type { SandboxEntry } from '../grading/sandbox/process/sandbox-code.ts';
+import type { SandboxEntry } from '../grading/sandbox/process/bundle-sandbox-code.ts';
 import { restrictGlobals } from '../grading/compiler/restrict-globals.ts';
 import { createLoopGuard } from '../grading/compiler/loop-guard.ts';
 import { toError } from '../grading/compiler/to-error.ts';
-import { asModule, createModuleLoader } from '../grading/sandbox/worker/modules.ts';
+import { asModule, createModuleLoader } from '../grading/sandbox/worker/module-loader.ts';
 import { accountHandlers } from './account-handlers.ts';
 import type { CompiledSolution, LoadedSolution, RpcHandlers, SandboxResponse } from './sandboxed-solution.ts';
-import { bankHandlers } from './bank/handlers.ts';
-import { raftHandlers } from './raft-server/handlers.ts';
+import { bankHandlers } from './bank/sandbox-handlers.ts';
+import { raftHandlers } from './raft-server/sandbox-handlers.ts';
 
 const handlersByExercise: Readonly<Record<ExerciseId, (solution: LoadedSolution) => RpcHandlers>> = {
   'state-machines/bank-account': accountHandlers,

@@ -3,7 +3,7 @@ import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { executeInSandbox } from '../grading/sandbox/process/execute.ts';
 import { openSandbox, type SandboxCode } from '../grading/sandbox/process/sandbox.ts';
-import type { CompiledProgram } from '../grading/compiler/program.ts';
+import type { CompiledProgram } from '../grading/compiler/compile-program.ts';
 
 /**
  * A compiled solution and the code of its sandbox. It's plain data, because it's passed to replica and server
@@ -40,7 +40,10 @@ const maxCpuSeconds = 900;
  *
  * @throws the same errors as `RunningSolution.call`
  */
-export async function startSolution({ code, ...solution }: CompiledSolution): Promise<RunningSolution> {
+export async function startSandboxedSolution({
+  code,
+  ...solution
+}: CompiledSolution): Promise<RunningSolution> {
   const { sandbox } = await openSandbox(code, maxCpuSeconds);
   const call: RunningSolution['call'] = async (method, argument, label, timeoutMs = 30_000) => {
     let response: unknown;
@@ -72,11 +75,11 @@ export async function startSolution({ code, ...solution }: CompiledSolution): Pr
  *
  * @throws the same errors as `RunningSolution.call`
  */
-export async function withSolution<Value>(
+export async function withSandboxedSolution<Value>(
   compiled: CompiledSolution,
   use: (solution: RunningSolution) => Promise<Value>,
 ): Promise<Value> {
-  const solution = await startSolution(compiled);
+  const solution = await startSandboxedSolution(compiled);
   return use(solution).finally(solution.end);
 }
 

@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { workFolder } from '../lib/node/work-folder.ts';
-import { servers, type RunEnvironment } from './engine.ts';
+import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
 import { callEtcd, etcdCommandOf, leaderOf, type EtcdStatus } from './engines/etcd.ts';
-import { openProcesses } from './processes.ts';
-import { pathOf, setpriv, strace } from './prerequisites.ts';
-import { folderOf, nameOf, openServers } from './servers.ts';
+import { startProcessSupervisor } from './process-supervisor.ts';
+import { prerequisitePath, setpriv, strace } from './prerequisites.ts';
+import { serverFolder, serverName, createServerGroup } from './server-group.ts';
 import { createRunEnvironment } from './run-environment.ts';
-import { pause, until } from './wait.ts';
+import { pause, pollUntil } from './wait.ts';
 
 /** An acknowledged write: the server that it was sent to, and its latency in milliseconds. */
 interface Write {
@@ -40,21 +40,21 @@ export async function runSlowLeaderLab(
   const environment = await createRunEnvironment(workFolder('labs'), megabytes);
   let fail: (error: Error) => void = () => {};
   const failure = new Promise<never>((_, reject) => (fail = reject));
-  const processes = openProcesses(environment.folder, ({ name, folder }, exitReason) =>
+  const processes = startProcessSupervisor(environment.folder, ({ name, folder }, exitReason) =>
     fail(new Error(describeExit(name, lastLines(folder), exitReason))),
   );
-  const running = openServers(environment, processes, (server) => {
+  const running = createServerGroup(environment, processes, (server) => {
     const { command, args } = etcdCommandOf(environment, server);
     return {
       command: 'sh',
       args: ['-c', launcherScript, 'sh', command, ...args],
-      env: { STRACE: pathOf(strace), SETPRIV: pathOf(setpriv) },
+      env: { STRACE: prerequisitePath(strace), SETPRIV: prerequisitePath(setpriv) },
     };
   });
   const attempt = async () => {
-    for (const server of servers) {
-      mkdirSync(folderOf(environment, server), { recursive: true });
-      execFileSync('mkfifo', [`${folderOf(environment, server)}/slow`]);
+    for (const server of serverNumbers) {
+      mkdirSync(serverFolder(environment, server), { recursive: true });
+      execFileSync('mkfifo', [`${serverFolder(environment, server)}/slow`]);
       running.start(server);
     }
     return runExperiment(environment, syncDelayMs, print);
@@ -72,8 +72,8 @@ async function runExperiment(
   syncDelayMs: number,
   print: (line: string) => void,
 ): Promise<boolean> {
-  const slow = await until('a leader', () => leaderOf(environment));
-  const next = servers.find((server) => server !== slow)!;
+  const slow = await pollUntil('a leader', () => leaderOf(environment));
+  const next = serverNumbers.find((server) => server !== slow)!;
   const writes = sendWrites(environment);
   let second = 0;
   /** Prints each server's median latency once a second. */
@@ -86,7 +86,7 @@ async function runExperiment(
       print(
         row(
           `${(second += 1)} s`,
-          servers.map((server) => formatMs(medianOf(acknowledged, [server]))),
+          serverNumbers.map((server) => formatMs(medianOf(acknowledged, [server]))),
         ),
       );
     }
@@ -99,32 +99,32 @@ async function runExperiment(
   print(
     row(
       '',
-      servers.map((server) => (server === slow ? `${nameOf(server)} leads` : nameOf(server))),
+      serverNumbers.map((server) => (server === slow ? `${serverName(server)} leads` : serverName(server))),
     ),
   );
   const before = await printLatencies((elapsed) => elapsed < 5);
 
-  await writeFile(`${folderOf(environment, slow)}/slow`, `${syncDelayMs}\n`);
-  print(`From now on, each sync of ${nameOf(slow)} takes ${syncDelayMs} ms.`);
+  await writeFile(`${serverFolder(environment, slow)}/slow`, `${syncDelayMs}\n`);
+  print(`From now on, each sync of ${serverName(slow)} takes ${syncDelayMs} ms.`);
   const entered = onEnter();
-  if (entered) print(`Press Enter to transfer leadership to ${nameOf(next)}.`);
+  if (entered) print(`Press Enter to transfer leadership to ${serverName(next)}.`);
   const during = await printLatencies((elapsed) => (entered ? !entered() : elapsed < 8));
 
-  const leads = await until('a leader', () => leaderOf(environment));
+  const leads = await pollUntil('a leader', () => leaderOf(environment));
   if (leads === slow) {
     await moveLeadership(environment, slow, next);
-    print(`${nameOf(next)} is now the leader. ${nameOf(slow)}’s disk is still slow.`);
-  } else print(`The cluster has already replaced ${nameOf(slow)}: ${nameOf(leads)} is the leader.`);
+    print(`${serverName(next)} is now the leader. ${serverName(slow)}’s disk is still slow.`);
+  } else print(`The cluster has already replaced ${serverName(slow)}: ${serverName(leads)} is the leader.`);
   const after = await printLatencies((elapsed) => elapsed < 8);
   writes.stop();
 
-  const others = servers.filter((server) => server !== slow);
+  const others = serverNumbers.filter((server) => server !== slow);
   const [initialMs, degradedMs, recoveredMs] = [before, during, after.slice(after.length / 4)].map((part) =>
     medianOf(part, others),
   );
   print('');
   print(
-    `The median write latency on ${others.map(nameOf).join(' and ')} was ${formatMs(initialMs)} at first, ${formatMs(degradedMs)} under the slow leader, and ${formatMs(recoveredMs)} at the end. Writes sent to ${nameOf(slow)} still take ${formatMs(medianOf(after, [slow]))}, so remove it from your clients’ endpoint list.`,
+    `The median write latency on ${others.map(serverName).join(' and ')} was ${formatMs(initialMs)} at first, ${formatMs(degradedMs)} under the slow leader, and ${formatMs(recoveredMs)} at the end. Writes sent to ${serverName(slow)} still take ${formatMs(medianOf(after, [slow]))}, so remove it from your clients’ endpoint list.`,
   );
   return recoveredMs !== undefined && recoveredMs < syncDelayMs / 2;
 }
@@ -146,7 +146,7 @@ function sendWrites(environment: RunEnvironment) {
   let sent = 0;
   const value = Buffer.from('payment').toString('base64');
   const timer = setInterval(() => {
-    const server = servers[sent++ % servers.length]!;
+    const server = serverNumbers[sent++ % serverNumbers.length]!;
     const startedAt = performance.now();
     callEtcd(environment, server, 'kv/put', { key: value, value }, 30_000).then(
       () => acknowledged.push({ server, took: performance.now() - startedAt }),

@@ -4,8 +4,8 @@ import { indexTrace } from '../figures/trace-index.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { ReplicaHistory } from './replica.ts';
 import { measureRun } from './measure.ts';
-import { traceOf } from './to-trace.ts';
-import type { RunRecord } from './run.ts';
+import { labRunToTrace } from './to-trace.ts';
+import type { RunRecord } from './run-with-faults.ts';
 
 /**
  * A hundred commands, one every 10 ms. After the 50th, n2 is killed, and nothing is acknowledged for 3
@@ -38,7 +38,7 @@ const run: RunRecord = {
   ],
 };
 
-const trace = traceOf(run);
+const trace = labRunToTrace(run);
 const { events } = trace;
 const pick = <Kind extends TraceEvent['kind']>(kind: Kind) =>
   events.filter((event): event is Extract<TraceEvent, { kind: Kind }> => event.kind === kind);

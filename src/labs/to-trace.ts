@@ -1,8 +1,8 @@
 import { traceVersion, type Trace, type TraceEvent } from '../sim/trace/trace.ts';
-import type { AcknowledgedCommand } from './client.ts';
-import { servers } from './engine.ts';
+import type { AcknowledgedCommand } from './retrying-client.ts';
+import { serverNumbers } from './engine-interface.ts';
 import type { AppliedEntry } from './replica.ts';
-import type { ServerEvent, RunRecord } from './run.ts';
+import type { ServerEvent, RunRecord } from './run-with-faults.ts';
 
 /** How many commands the timeline shows around each point of interest. */
 const commandsPerSample = 4;
@@ -36,7 +36,7 @@ interface LeaderPeriod {
  * and when the lab killed or started a server. The lab can't observe when the leader stored a command, so the
  * trace uses the earliest evidence.
  */
-export function traceOf({ acknowledged, serverEvents, histories }: RunRecord): Trace {
+export function labRunToTrace({ acknowledged, serverEvents, histories }: RunRecord): Trace {
   const startedAt = serverEvents[0]!.at;
   const time = (at: number) => Math.max(0, Math.round(at - startedAt));
   const applied = histories.map(({ steps }) => new Map(steps.map((step) => [step.id, step])));
@@ -49,7 +49,7 @@ export function traceOf({ acknowledged, serverEvents, histories }: RunRecord): T
   let messages = 0;
 
   const groups: EventGroup[] = [
-    ...servers.map((server) =>
+    ...serverNumbers.map((server) =>
       start(nameOf(server), 0, server === leaderPeriods[0]!.server ? 'leader' : 'follower'),
     ),
     ...replicas.map((node) => start(node, 0)),
@@ -60,7 +60,7 @@ export function traceOf({ acknowledged, serverEvents, histories }: RunRecord): T
   return {
     version: traceVersion,
     seed: 0,
-    nodes: [...servers.map(nameOf), ...replicas],
+    nodes: [...serverNumbers.map(nameOf), ...replicas],
     clients: [client],
     script: [],
     events: groups.toSorted((one, other) => one.at - other.at).flatMap(({ events }) => events),

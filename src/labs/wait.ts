@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
  * @param what completes the timeout message: "waiting for …"
  * @throws Error after `within` milliseconds
  */
-export async function until<Value>(
+export async function pollUntil<Value>(
   what: string,
   poll: () => Promise<Value | null | false> | Value | null | false,
   { within = 180_000, every = 50 } = {},

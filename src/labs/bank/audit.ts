@@ -1,7 +1,7 @@
-import { checkStep, type AppliedCommand } from '../../systems/bank/audit.ts';
+import { compareWithReferenceBank, type AppliedCommand } from '../../systems/bank/differential-check.ts';
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { feeRules, formatMoney, readLine } from '../../systems/bank/commands-and-fees.ts';
-import { machineOf } from '../../systems/bank/parts.ts';
+import { toBankMachine } from '../../systems/bank/parts.ts';
 import { balanceOf, feesAccount, reference, total } from '../../systems/bank/reference.ts';
 import type { LoadedSolution } from '../sandboxed-solution.ts';
 import type { BankRequest } from './requests.ts';
@@ -30,7 +30,7 @@ export function auditBank(
   { bank: machine, statements, guarded }: LoadedBank,
   log: readonly BankRequest[],
 ): AuditResult {
-  const referenceBank = machineOf(reference, feeRules);
+  const referenceBank = toBankMachine(reference, feeRules);
   const applied: AppliedCommand[] = [];
   /** The first successful execution of each order, by order ID. */
   const firstExecutions = new Map<string, readonly AppliedCommand[]>();
@@ -47,7 +47,7 @@ export function auditBank(
     const [before, next] = [bank, after].map((each) => ({ ...each, trail: each.trail.slice(since) }));
     const step = { client, text, line, before: before!, after: next!, output, expected, referenceResult };
     const id = line?.kind === 'order' ? line.order.id : text;
-    const violation = checkStep(step, firstExecutions.get(id) ?? []);
+    const violation = compareWithReferenceBank(step, firstExecutions.get(id) ?? []);
     if (violation) return failed(violation.sentence);
     const record: AppliedCommand = { client, request: index, text, line, output };
     applied.push(record);

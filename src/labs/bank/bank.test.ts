@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { dependenciesOf, readReferenceSolution } from '../../grading/cli/catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
-import { withSolution, type CompiledSolution } from '../sandboxed-solution.ts';
+import { withSandboxedSolution, type CompiledSolution } from '../sandboxed-solution.ts';
 import { auditInSandbox } from '../choose-workload.ts';
 import { compileSolution } from '../compile-solution.ts';
-import { stateMachineOf } from '../state-machine.ts';
+import { stateMachineOf } from '../sandboxed-state-machine.ts';
 import { generateBankRequests } from './requests.ts';
 
 const exercise = 'capstone/under-the-storm';
@@ -22,7 +22,7 @@ async function bankWith(changed = exercise, from = '', to = '') {
 }
 
 const apply = (bank: CompiledSolution, ...lines: readonly string[]) =>
-  withSolution(bank, (answer) => stateMachineOf(answer)(lines));
+  withSandboxedSolution(bank, (answer) => stateMachineOf(answer)(lines));
 
 it('generates several days of orders, with a new fee rule and retries', () => {
   const texts = log.map(({ text }) => text);

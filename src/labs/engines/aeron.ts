@@ -7,15 +7,15 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import {
   portOf,
-  servers,
+  serverNumbers,
   type LabLogEntry,
   type OpenEngine,
   type RunEnvironment,
-  type Subscribe,
-} from '../engine.ts';
-import { aeronJar, java, pathOf } from '../prerequisites.ts';
-import { folderOf, openServers } from '../servers.ts';
-import { now, pause, until } from '../wait.ts';
+  type SubscribeToLog,
+} from '../engine-interface.ts';
+import { aeronJar, java, prerequisitePath } from '../prerequisites.ts';
+import { serverFolder, createServerGroup } from '../server-group.ts';
+import { now, pause, pollUntil } from '../wait.ts';
 
 const sources = ['Member.java', 'Client.java'].map((name) =>
   fileURLToPath(new URL(`aeron/${name}`, import.meta.url)),
@@ -30,8 +30,8 @@ interface PendingAppend {
 }
 
 export const open: OpenEngine = (environment, processes) => {
-  const running = openServers(environment, processes, (server) => ({
-    command: pathOf(java),
+  const running = createServerGroup(environment, processes, (server) => ({
+    command: prerequisitePath(java),
     args: [...jvmOptions(environment, memberSettings(environment, server)), 'Member'],
   }));
   const killedAt = new Map<number, number>();
@@ -59,18 +59,22 @@ export const open: OpenEngine = (environment, processes) => {
     async start(server) {
       if (server === undefined) {
         await compile(environment);
-        servers.forEach(running.start);
-        client = spawn(pathOf(java), [...jvmOptions(environment, clientSettings(environment)), 'Client'], {
-          stdio: ['pipe', 'pipe', openSync(`${environment.folder}/client.log`, 'a')],
-        });
+        serverNumbers.forEach(running.start);
+        client = spawn(
+          prerequisitePath(java),
+          [...jvmOptions(environment, clientSettings(environment)), 'Client'],
+          {
+            stdio: ['pipe', 'pipe', openSync(`${environment.folder}/client.log`, 'a')],
+          },
+        );
         processes.guard(client);
         createInterface({ input: client.stdout! }).on('line', onClientLine);
-        await until('a leader', () => leader);
+        await pollUntil('a leader', () => leader);
       } else {
         await pause(Math.max(0, killedAt.get(server)! + restartDelayMs - now()));
         rmSync(positionFile(environment, server), { force: true });
         running.start(server);
-        await until(
+        await pollUntil(
           'the member to catch up',
           () => Number(readFileSync(positionFile(environment, server))) >= lastAcknowledged,
         );
@@ -95,7 +99,7 @@ export const open: OpenEngine = (environment, processes) => {
 };
 
 /** The member connects to the replica, sends one entry per line, and waits for each outcome. */
-export const subscribe: Subscribe = async (environment, replica, onEntry) => {
+export const subscribe: SubscribeToLog = async (environment, replica, onEntry) => {
   let position = 0;
   const server = createServer((socket) => {
     socket.setNoDelay(true);
@@ -118,15 +122,15 @@ export const subscribe: Subscribe = async (environment, replica, onEntry) => {
 
 /** The file with the last log position that a member has passed to its replica. */
 const positionFile = (environment: RunEnvironment, server: number) =>
-  `${folderOf(environment, server)}/position`;
+  `${serverFolder(environment, server)}/position`;
 
 const compile = ({ folder }: RunEnvironment) =>
-  promisify(execFile)(pathOf(java), [
+  promisify(execFile)(prerequisitePath(java), [
     ...[
       '--module',
       'jdk.compiler/com.sun.tools.javac.Main',
       '-cp',
-      pathOf(aeronJar),
+      prerequisitePath(aeronJar),
       '-d',
       `${folder}/classes`,
     ],
@@ -145,25 +149,28 @@ const jvmOptions = (
     'java.base/sun.nio.ch=ALL-UNNAMED',
   ],
   ...['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
-  ...['-cp', [pathOf(aeronJar), `${folder}/classes`].join(process.platform === 'win32' ? ';' : ':')],
+  ...[
+    '-cp',
+    [prerequisitePath(aeronJar), `${folder}/classes`].join(process.platform === 'win32' ? ';' : ':'),
+  ],
   ...Object.entries(settings).map(([name, value]) => `-D${name}=${value}`),
 ];
 
 const memberSettings = (environment: RunEnvironment, server: number) => ({
   'lab.replica': portOf(environment, server, 9),
-  'aeron.dir': `${folderOf(environment, server)}/media`,
+  'aeron.dir': `${serverFolder(environment, server)}/media`,
   'aeron.dir.delete.on.start': 'true',
   'aeron.threading.mode': 'SHARED',
   'aeron.term.buffer.sparse.file': 'true',
-  'aeron.archive.dir': `${folderOf(environment, server)}/archive`,
+  'aeron.archive.dir': `${serverFolder(environment, server)}/archive`,
   'aeron.archive.threading.mode': 'SHARED',
   'aeron.archive.control.channel': `aeron:udp?endpoint=127.0.0.1:${portOf(environment, server, 5)}`,
   'aeron.archive.control.response.channel': anyPort,
   'aeron.archive.replication.channel': anyPort,
   'aeron.archive.recording.events.enabled': 'false',
-  'aeron.cluster.dir': `${folderOf(environment, server)}/cluster`,
+  'aeron.cluster.dir': `${serverFolder(environment, server)}/cluster`,
   'aeron.cluster.member.id': server,
-  'aeron.cluster.members': servers
+  'aeron.cluster.members': serverNumbers
     .map((each) =>
       [each, ...[1, 2, 3, 4, 5].map((purpose) => `127.0.0.1:${portOf(environment, each, purpose)}`)].join(),
     )
@@ -180,7 +187,7 @@ const clientSettings = (environment: RunEnvironment) => ({
   'aeron.term.buffer.sparse.file': 'true',
   'aeron.threading.mode': 'SHARED',
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
-  'aeron.cluster.ingress.endpoints': servers
+  'aeron.cluster.ingress.endpoints': serverNumbers
     .map((each) => `${each}=127.0.0.1:${portOf(environment, each, 1)}`)
     .join(),
   'aeron.cluster.egress.channel': anyPort,

@@ -7,15 +7,15 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import {
   portOf,
-  servers,
+  serverNumbers,
   type LabLogEntry,
   type OpenEngine,
   type RunEnvironment,
-  type Subscribe,
-} from '../engine.ts';
-import { etcdServer, pathOf } from '../prerequisites.ts';
-import { folderOf, nameOf, openServers } from '../servers.ts';
-import { pause, until } from '../wait.ts';
+  type SubscribeToLog,
+} from '../engine-interface.ts';
+import { etcdServer, prerequisitePath } from '../prerequisites.ts';
+import { serverFolder, serverName, createServerGroup } from '../server-group.ts';
+import { pause, pollUntil } from '../wait.ts';
 
 const prefix = 'command/';
 const commandRange = { key: base64(prefix), range_end: base64('command0') }; // 0 is the character after /
@@ -28,23 +28,25 @@ export interface EtcdStatus {
 /** The command that starts a server. */
 export const etcdCommandOf = (environment: RunEnvironment, server: number) => {
   const args = {
-    name: nameOf(server),
-    'data-dir': `${folderOf(environment, server)}/data`,
+    name: serverName(server),
+    'data-dir': `${serverFolder(environment, server)}/data`,
     'listen-client-urls': clientUrl(environment, server),
     'advertise-client-urls': clientUrl(environment, server),
     'listen-peer-urls': peerUrl(environment, server),
     'initial-advertise-peer-urls': peerUrl(environment, server),
-    'initial-cluster': servers.map((other) => `${nameOf(other)}=${peerUrl(environment, other)}`).join(),
+    'initial-cluster': serverNumbers
+      .map((other) => `${serverName(other)}=${peerUrl(environment, other)}`)
+      .join(),
   };
   return {
-    command: pathOf(etcdServer),
+    command: prerequisitePath(etcdServer),
     args: Object.entries(args).flatMap(([key, value]) => [`--${key}`, value]),
   };
 };
 
 const statusesOf = (environment: RunEnvironment) =>
   Promise.all(
-    servers.map((server) =>
+    serverNumbers.map((server) =>
       callEtcd<EtcdStatus>(environment, server, 'maintenance/status', {}, 500).catch(() => undefined),
     ),
   );
@@ -54,11 +56,11 @@ export async function leaderOf(environment: RunEnvironment): Promise<number | nu
   const found = (await statusesOf(environment)).findIndex(
     (each) => each?.leader && each.leader === each.header.member_id,
   );
-  return found < 0 ? null : servers[found]!;
+  return found < 0 ? null : serverNumbers[found]!;
 }
 
 export const open: OpenEngine = (environment, processes) => {
-  const running = openServers(environment, processes, (server) => etcdCommandOf(environment, server));
+  const running = createServerGroup(environment, processes, (server) => etcdCommandOf(environment, server));
   const leader = () => leaderOf(environment);
   const revisions = async () =>
     (await statusesOf(environment)).map((each) => Number(each?.header.revision ?? 0));
@@ -67,13 +69,13 @@ export const open: OpenEngine = (environment, processes) => {
   return {
     leader,
     async start(server) {
-      const started = server === undefined ? servers : [server];
+      const started = server === undefined ? serverNumbers : [server];
       started.forEach(running.start);
-      await until('a leader', leader);
+      await pollUntil('a leader', leader);
       const goal = Math.max(...(await revisions()));
-      await until('the server to catch up', async () =>
+      await pollUntil('the server to catch up', async () =>
         (await revisions()).every(
-          (revision, index) => revision >= goal || !started.includes(servers[index]!),
+          (revision, index) => revision >= goal || !started.includes(serverNumbers[index]!),
         ),
       );
     },
@@ -102,7 +104,7 @@ interface WatchResponse {
   };
 }
 
-export const subscribe: Subscribe = async (environment, replica, onEntry) => {
+export const subscribe: SubscribeToLog = async (environment, replica, onEntry) => {
   let next = 1;
   /** Reads a server's watch stream, one JSON value per line, until the connection closes. */
   const watch = async (server: number, onSubscribed: () => void) => {
@@ -171,7 +173,7 @@ const clientUrl = (environment: RunEnvironment, server: number) =>
   `http://127.0.0.1:${portOf(environment, server)}`;
 const peerUrl = (environment: RunEnvironment, server: number) =>
   `http://127.0.0.1:${portOf(environment, server, 1)}`;
-const nextServer = (server: number) => 1 + (server % servers.length);
+const nextServer = (server: number) => 1 + (server % serverNumbers.length);
 
 function base64(text: string): string {
   return Buffer.from(text).toString('base64');

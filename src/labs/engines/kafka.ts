@@ -5,21 +5,21 @@ import { promisify } from 'node:util';
 import kafkajs, { type Admin, type Kafka, type Producer } from 'kafkajs';
 import {
   portOf,
-  servers,
+  serverNumbers,
   type LabLogEntry,
   type OpenEngine,
   type RunEnvironment,
-  type Subscribe,
-} from '../engine.ts';
-import { java, kafkaLibraries, pathOf } from '../prerequisites.ts';
-import { folderOf, openServers } from '../servers.ts';
-import { until } from '../wait.ts';
+  type SubscribeToLog,
+} from '../engine-interface.ts';
+import { java, kafkaLibraries, prerequisitePath } from '../prerequisites.ts';
+import { serverFolder, createServerGroup } from '../server-group.ts';
+import { pollUntil } from '../wait.ts';
 
 const topic = 'commands';
 
 export const open: OpenEngine = (environment, processes) => {
-  const running = openServers(environment, processes, () => ({
-    command: pathOf(java),
+  const running = createServerGroup(environment, processes, () => ({
+    command: prerequisitePath(java),
     args: ['-Xmx256m', '-XX:+UseSerialGC', ...classpathOptions(), 'kafka.Kafka', 'server.properties'],
   }));
   const client = clientOf(environment);
@@ -28,15 +28,15 @@ export const open: OpenEngine = (environment, processes) => {
   return {
     async start(server) {
       if (server === undefined) {
-        await Promise.all(servers.map((each) => format(environment, each)));
-        servers.forEach(running.start);
-        await until('a connection', () => admin.connect().then(() => true));
-        await until('three brokers', async () => (await admin.describeCluster()).brokers.length === 3);
+        await Promise.all(serverNumbers.map((each) => format(environment, each)));
+        serverNumbers.forEach(running.start);
+        await pollUntil('a connection', () => admin.connect().then(() => true));
+        await pollUntil('three brokers', async () => (await admin.describeCluster()).brokers.length === 3);
         const topics = [{ topic, numPartitions: 1, replicationFactor: 3 }];
         await admin.createTopics({ waitForLeaders: true, topics });
       } else {
         running.start(server);
-        await until('the server to catch up', async () => (await partition(admin)).isr.includes(server));
+        await pollUntil('the server to catch up', async () => (await partition(admin)).isr.includes(server));
       }
     },
     append: batchingProducer(client),
@@ -49,7 +49,7 @@ export const open: OpenEngine = (environment, processes) => {
   };
 };
 
-export const subscribe: Subscribe = async (environment, replica, onEntry) => {
+export const subscribe: SubscribeToLog = async (environment, replica, onEntry) => {
   const consumer = clientOf(environment, replica).consumer({
     groupId: `replica-${replica}`,
     sessionTimeout: 6_000,
@@ -66,15 +66,15 @@ export const subscribe: Subscribe = async (environment, replica, onEntry) => {
   });
 };
 
-const classpathOptions = () => ['-XX:TieredStopAtLevel=1', '-cp', `${pathOf(kafkaLibraries)}/*`];
+const classpathOptions = () => ['-XX:TieredStopAtLevel=1', '-cp', `${prerequisitePath(kafkaLibraries)}/*`];
 
 /** Writes a broker's configuration and formats its storage, which Kafka requires before the first start. */
 async function format(environment: RunEnvironment, server: number): Promise<void> {
-  const folder = folderOf(environment, server);
+  const folder = serverFolder(environment, server);
   const settings = {
     'process.roles': 'broker,controller',
     'node.id': server,
-    'controller.quorum.voters': servers
+    'controller.quorum.voters': serverNumbers
       .map((each) => `${each}@127.0.0.1:${portOf(environment, each, 1)}`)
       .join(),
     'controller.listener.names': 'CONTROLLER',
@@ -100,7 +100,7 @@ async function format(environment: RunEnvironment, server: number): Promise<void
   );
   const cluster = Buffer.from('lockstep-cluster').toString('base64url');
   const args = ['kafka.tools.StorageTool', 'format', '-t', cluster, '-c', 'server.properties'];
-  await promisify(execFile)(pathOf(java), [...classpathOptions(), ...args], { cwd: folder });
+  await promisify(execFile)(prerequisitePath(java), [...classpathOptions(), ...args], { cwd: folder });
 }
 
 /**
@@ -108,7 +108,7 @@ async function format(environment: RunEnvironment, server: number): Promise<void
  * takes.
  */
 function clientOf(environment: RunEnvironment, first = 1) {
-  const others = servers.filter((server) => server !== first);
+  const others = serverNumbers.filter((server) => server !== first);
   return new kafkajs.Kafka({
     brokers: [first, ...others].map((server) => `127.0.0.1:${portOf(environment, server)}`),
     logLevel: kafkajs.logLevel.NOTHING,

@@ -3,32 +3,32 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import {
   portOf,
-  servers,
+  serverNumbers,
   type LabLogEntry,
   type OpenEngine,
   type RunEnvironment,
-  type Subscribe,
-} from '../engine.ts';
-import { natsServer, pathOf } from '../prerequisites.ts';
-import { folderOf, nameOf, openServers } from '../servers.ts';
-import { until } from '../wait.ts';
+  type SubscribeToLog,
+} from '../engine-interface.ts';
+import { natsServer, prerequisitePath } from '../prerequisites.ts';
+import { serverFolder, serverName, createServerGroup } from '../server-group.ts';
+import { pollUntil } from '../wait.ts';
 
 const stream = 'lab';
 const subject = 'commands';
 
 export const open: OpenEngine = (environment, processes) => {
-  const running = openServers(environment, processes, (server) => {
+  const running = createServerGroup(environment, processes, (server) => {
     const args = {
-      name: nameOf(server),
+      name: serverName(server),
       addr: '127.0.0.1',
       port: portOf(environment, server),
-      store_dir: folderOf(environment, server),
+      store_dir: serverFolder(environment, server),
       cluster_name: 'lab',
       cluster: routeTo(environment, server),
-      routes: servers.map((other) => routeTo(environment, other)).join(),
+      routes: serverNumbers.map((other) => routeTo(environment, other)).join(),
     };
     return {
-      command: pathOf(natsServer),
+      command: prerequisitePath(natsServer),
       args: ['--jetstream', ...Object.entries(args).flatMap(([key, value]) => [`--${key}`, String(value)])],
     };
   });
@@ -43,10 +43,10 @@ export const open: OpenEngine = (environment, processes) => {
     leader,
     async start(server) {
       if (server === undefined) {
-        servers.forEach(running.start);
+        serverNumbers.forEach(running.start);
         connection = await dial(environment);
         // JetStream responds only after its servers have elected a metadata leader.
-        await until('a stream on three servers', async () =>
+        await pollUntil('a stream on three servers', async () =>
           (await streams()).add({
             name: stream,
             subjects: [subject],
@@ -56,11 +56,11 @@ export const open: OpenEngine = (environment, processes) => {
             duplicate_window: 600e9,
           }),
         );
-        await until('a leader', leader);
+        await pollUntil('a leader', leader);
         return;
       }
       running.start(server);
-      await until('the server to catch up', async () => {
+      await pollUntil('the server to catch up', async () => {
         const { cluster } = await (await streams()).info(stream);
         const replicas = cluster?.replicas ?? [];
         return (
@@ -77,7 +77,7 @@ export const open: OpenEngine = (environment, processes) => {
   };
 };
 
-export const subscribe: Subscribe = async (environment, replica, onEntry) => {
+export const subscribe: SubscribeToLog = async (environment, replica, onEntry) => {
   const consumer = await jetstream(await dial(environment, replica)).consumers.get(stream);
   // With the defaults, a consumer can take 30 seconds to detect that its server is down.
   const messages = await consumer.consume({ expires: 2_000, idle_heartbeat: 500 });
@@ -92,8 +92,8 @@ const routeTo = (environment: RunEnvironment, server: number) =>
 /** Connects to server `first`, and fails over to another one whenever the connection breaks. */
 const dial = (environment: RunEnvironment, first = 1): Promise<NatsConnection> =>
   connect({
-    servers: servers.map(
-      (_, index) => `127.0.0.1:${portOf(environment, 1 + ((first - 1 + index) % servers.length))}`,
+    servers: serverNumbers.map(
+      (_, index) => `127.0.0.1:${portOf(environment, 1 + ((first - 1 + index) % serverNumbers.length))}`,
     ),
     noRandomize: true,
     maxReconnectAttempts: -1,

@@ -5,32 +5,38 @@
 import { printLine } from '../../lib/node/terminal.ts';
 import {
   portOf,
-  servers,
+  serverNumbers,
   type LabLogEntry,
   type OpenEngine,
   type RunEnvironment,
-  type Subscribe,
-} from '../engine.ts';
-import { openClient } from '../raft-server/client.ts';
-import { openLink } from '../raft-server/network.ts';
-import type { FromServer, RaftServerStatus, ToServer } from '../raft-server/protocol.ts';
+  type SubscribeToLog,
+} from '../engine-interface.ts';
+import { openRaftClient } from '../raft-server/client.ts';
+import { openReconnectingLink } from '../raft-server/network.ts';
+import type {
+  ServerToClientMessage,
+  RaftServerStatus,
+  ServerInboundMessage,
+} from '../raft-server/protocol.ts';
 import type { ServerConfig } from '../raft-server/server.ts';
-import { nameOf, openServers } from '../servers.ts';
-import { until } from '../wait.ts';
+import { serverName, createServerGroup } from '../server-group.ts';
+import { pollUntil } from '../wait.ts';
 
 /** A command that the replicas skip. */
 const noOp = 'null';
 
 export const open: OpenEngine = (environment, processes) => {
-  const ports = Object.fromEntries(servers.map((server) => [nameOf(server), portOf(environment, server)]));
-  const client = openClient(Object.entries(ports).map(([name, port]) => ({ name, port })));
-  const monitors = servers.map((server) => openMonitor(portOf(environment, server)));
+  const ports = Object.fromEntries(
+    serverNumbers.map((server) => [serverName(server), portOf(environment, server)]),
+  );
+  const client = openRaftClient(Object.entries(ports).map(([name, port]) => ({ name, port })));
+  const monitors = serverNumbers.map((server) => openMonitor(portOf(environment, server)));
   // Imported lazily: the replicas load this module too, and don't need the compiler.
   const built = import('../raft-server/build.ts').then(({ buildServer }) => buildServer(environment.folder));
   const started = built.then(({ program, raft, message }) => {
     printLine(message);
-    return openServers(environment, processes, (server) => {
-      const config: ServerConfig = { self: nameOf(server), ports, raft };
+    return createServerGroup(environment, processes, (server) => {
+      const config: ServerConfig = { self: serverName(server), ports, raft };
       return {
         command: process.execPath,
         args: ['--enable-source-maps', program, JSON.stringify(config)],
@@ -41,7 +47,7 @@ export const open: OpenEngine = (environment, processes) => {
   /** The status and number of each server that responds. */
   const statuses = async () =>
     (await Promise.all(monitors.map((monitor) => monitor.status()))).flatMap((status, at) =>
-      status ? [{ ...status, server: servers[at]! }] : [],
+      status ? [{ ...status, server: serverNumbers[at]! }] : [],
     );
 
   /** A deposed leader can still consider itself the leader of an older term. */
@@ -54,15 +60,15 @@ export const open: OpenEngine = (environment, processes) => {
     async start(server) {
       const running = await started;
       if (server === undefined) {
-        servers.forEach(running.start);
-        await until('a leader', leader);
+        serverNumbers.forEach(running.start);
+        await pollUntil('a leader', leader);
         return;
       }
       running.start(server);
       // The learner's Raft commits entries from earlier terms only along with an entry from the current term.
-      await until('a majority', () => client.submit(noOp).then(() => true));
+      await pollUntil('a majority', () => client.submit(noOp).then(() => true));
       const longestLog = Math.max(...(await statuses()).map(({ length }) => length));
-      await until(`${nameOf(server)} to catch up`, async () =>
+      await pollUntil(`${serverName(server)} to catch up`, async () =>
         (await statuses()).some((status) => status.server === server && status.length >= longestLog),
       );
     },
@@ -85,8 +91,8 @@ function openMonitor(port: number) {
   const resolveAll = (status: RaftServerStatus | null) => {
     for (const resolve of waiting.splice(0)) resolve(status);
   };
-  const link = openLink(port, {
-    onValue: (value) => resolveAll(value as FromServer & RaftServerStatus),
+  const link = openReconnectingLink(port, {
+    onValue: (value) => resolveAll(value as ServerToClientMessage & RaftServerStatus),
     onDown: () => resolveAll(null),
   });
   return {
@@ -94,7 +100,7 @@ function openMonitor(port: number) {
       new Promise<RaftServerStatus | null>((resolve) => {
         if (!link.isUp()) return resolve(null);
         waiting.push(resolve);
-        link.send({ kind: 'status' } satisfies ToServer);
+        link.send({ kind: 'status' } satisfies ServerInboundMessage);
       }),
     close() {
       link.close();
@@ -103,26 +109,26 @@ function openMonitor(port: number) {
   };
 }
 
-export const subscribe: Subscribe = (environment: RunEnvironment, replica, onEntry) =>
+export const subscribe: SubscribeToLog = (environment: RunEnvironment, replica, onEntry) =>
   new Promise((resolve) => {
     let texts = 0;
     let position = 0;
-    follow(servers.indexOf(replica));
+    follow(serverNumbers.indexOf(replica));
 
     /** Reads from one server until the connection breaks, and then fails over to the next. */
     function follow(at: number): void {
-      const link = openLink(portOf(environment, servers[at]!), {
-        onUp: () => link.send({ kind: 'follow', after: texts } satisfies ToServer),
-        onValue: (value) => onMessage(value as FromServer),
+      const link = openReconnectingLink(portOf(environment, serverNumbers[at]!), {
+        onUp: () => link.send({ kind: 'follow', after: texts } satisfies ServerInboundMessage),
+        onValue: (value) => onMessage(value as ServerToClientMessage),
         onDown() {
           link.close();
-          setTimeout(() => follow((at + 1) % servers.length), 20);
+          setTimeout(() => follow((at + 1) % serverNumbers.length), 20);
         },
       });
       resolve();
     }
 
-    function onMessage(value: FromServer): void {
+    function onMessage(value: ServerToClientMessage): void {
       if (value.kind !== 'texts') return;
       for (const text of value.texts) {
         for (const entry of JSON.parse(text) as readonly (LabLogEntry | null)[])

@@ -8,7 +8,7 @@ import { readText } from '../../lib/node/read-text.ts';
 import {
   parseUntrusted,
   UnfinishedSolutionError,
-  withSolution,
+  withSandboxedSolution,
   type CompiledSolution,
 } from '../sandboxed-solution.ts';
 import { compileWithDependencies } from '../compile-solution.ts';
@@ -59,7 +59,7 @@ export async function chooseRaft(
   let problem: string;
   try {
     const { answer } = await compileWithDependencies(exercise, text);
-    const response = await withSolution(answer, (raft) =>
+    const response = await withSandboxedSolution(answer, (raft) =>
       raft.call('smokeTest', undefined, 'A simulated run takes'),
     );
     problem = escapeControlCharacters(parseUntrusted(v.string(), response));

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { openClient } from './client.ts';
+import { openRaftClient } from './client.ts';
 import { listen } from './network.ts';
-import type { FromServer, RaftServerReply, ToServer } from './protocol.ts';
+import type { ServerToClientMessage, RaftServerReply, ServerInboundMessage } from './protocol.ts';
 
-type Request = ToServer & { readonly kind: 'request' };
+type Request = ServerInboundMessage & { readonly kind: 'request' };
 
 /** Starts servers that each always send the same reply, and records the requests that they receive. */
 async function start(replies: Readonly<Record<string, RaftServerReply>>) {
@@ -13,12 +13,12 @@ async function start(replies: Readonly<Record<string, RaftServerReply>>) {
       const server = await listen(0, (value, from) => {
         const { client, request, command } = value as Request;
         received.push(`${name} #${request} ${command}`);
-        from.send({ kind: 'reply', client, request, reply } satisfies FromServer);
+        from.send({ kind: 'reply', client, request, reply } satisfies ServerToClientMessage);
       });
       return { name, ...server };
     }),
   );
-  const client = openClient(servers);
+  const client = openRaftClient(servers);
   return {
     received,
     client,

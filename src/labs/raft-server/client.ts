@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
-import { openLink } from './network.ts';
-import type { FromServer, ToServer } from './protocol.ts';
+import { openReconnectingLink } from './network.ts';
+import type { ServerToClientMessage, ServerInboundMessage } from './protocol.ts';
 
 export interface RaftClient {
   /** Resolves when the command has been applied. Rejects if no server responds within 20 seconds. */
@@ -24,7 +24,9 @@ const requestTimeoutMs = 20_000;
  * Sends one request at a time to the leader. Each request is a JSON array of all the waiting commands. A
  * retry reuses the request's sequence number, so the servers execute it only once.
  */
-export function openClient(servers: readonly { readonly name: NodeId; readonly port: number }[]): RaftClient {
+export function openRaftClient(
+  servers: readonly { readonly name: NodeId; readonly port: number }[],
+): RaftClient {
   let waiting: PendingCommand[] = [];
   let sent: readonly PendingCommand[] = [];
   let request = 0;
@@ -36,8 +38,8 @@ export function openClient(servers: readonly { readonly name: NodeId; readonly p
   let deadline = Infinity;
 
   const links = servers.map(({ port }, index) =>
-    openLink(port, {
-      onValue: (value) => onResponse(value as FromServer),
+    openReconnectingLink(port, {
+      onValue: (value) => onResponse(value as ServerToClientMessage),
       onDown: () => index === leader && retrySoon(),
     }),
   );
@@ -62,7 +64,7 @@ export function openClient(servers: readonly { readonly name: NodeId; readonly p
     leader = to;
     dueAt = performance.now() + attemptTimeoutMs;
     if (links[to]!.isUp())
-      links[to]!.send({ kind: 'request', client: 'lab', request, command } satisfies ToServer);
+      links[to]!.send({ kind: 'request', client: 'lab', request, command } satisfies ServerInboundMessage);
     else retrySoon();
   }
 
@@ -71,7 +73,7 @@ export function openClient(servers: readonly { readonly name: NodeId; readonly p
     if (sent.length > 0) dueAt = 0;
   }
 
-  function onResponse(response: FromServer): void {
+  function onResponse(response: ServerToClientMessage): void {
     if (response.kind !== 'reply' || response.request !== request || sent.length === 0) return;
     const { reply } = response;
     if (reply.kind !== 'done') {

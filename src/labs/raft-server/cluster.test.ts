@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { raftServer } from '../../systems/raft/index.ts';
 import { textLogMachine, textsAfter } from './text-log.ts';
-import type { RaftProgram } from './handlers.ts';
+import type { RaftProgram } from './sandbox-handlers.ts';
 import type { DurableStorage } from './storage.ts';
 import { createSimulatedHosts } from './simulated-hosts.ts';
 

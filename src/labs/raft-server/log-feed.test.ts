@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createLogFeed } from './log-feed.ts';
 import { textLogMachine, type TextLog } from './text-log.ts';
-import type { FromServer } from './protocol.ts';
+import type { ServerToClientMessage } from './protocol.ts';
 
 const logOf = (...texts: string[]): TextLog =>
   texts.reduce((log, text) => textLogMachine.apply(log, text).state, textLogMachine.initial);
@@ -10,7 +10,7 @@ function follower() {
   const read: string[] = [];
   const connection = {
     isUp: () => true,
-    send: (value: unknown) => void read.push(...(value as FromServer & { texts: string[] }).texts),
+    send: (value: unknown) => void read.push(...(value as ServerToClientMessage & { texts: string[] }).texts),
   };
   return { connection, read };
 }

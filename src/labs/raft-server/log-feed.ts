@@ -1,6 +1,6 @@
-import { lengthOf, textsAfter, type TextLog } from './text-log.ts';
+import { textLogLength, textsAfter, type TextLog } from './text-log.ts';
 import type { FramedConnection } from './network.ts';
-import type { FromServer } from './protocol.ts';
+import type { ServerToClientMessage } from './protocol.ts';
 
 /** Streams the log's entries to subscribers. Each one gets the entries after its own position, once. */
 export function createLogFeed(): {
@@ -12,9 +12,9 @@ export function createLogFeed(): {
 
   function bringUpToDate(follower: FramedConnection, after: number): void {
     // A restarted server can be behind its subscriber.
-    if (lengthOf(log) <= after) return;
-    followers.set(follower, lengthOf(log));
-    follower.send({ kind: 'texts', after, texts: textsAfter(log, after) } satisfies FromServer);
+    if (textLogLength(log) <= after) return;
+    followers.set(follower, textLogLength(log));
+    follower.send({ kind: 'texts', after, texts: textsAfter(log, after) } satisfies ServerToClientMessage);
   }
 
   return {

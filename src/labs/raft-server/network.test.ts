@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listen, openLink } from './network.ts';
+import { listen, openReconnectingLink } from './network.ts';
 
 describe('a link', () => {
   it('is opened again when the other side has restarted, and loses what was sent meanwhile', async () => {
@@ -10,7 +10,7 @@ describe('a link', () => {
     let down: () => void = () => {};
     const opened = new Promise<void>((resolve) => (up = resolve));
     const broken = new Promise<void>((resolve) => (down = resolve));
-    const link = openLink(first.port, { onUp: () => up(), onDown: () => down() });
+    const link = openReconnectingLink(first.port, { onUp: () => up(), onDown: () => down() });
     await opened;
     const one = next();
     link.send('one');
@@ -33,7 +33,7 @@ describe('a link', () => {
   it('carries responses back', async () => {
     const server = await listen(0, (value, from) => from.send(`${String(value)}, too`));
     const answer = await new Promise((resolve) => {
-      const link = openLink(server.port, {
+      const link = openReconnectingLink(server.port, {
         onUp: () => link.send('hello'),
         onValue(value) {
           link.close();

@@ -57,7 +57,7 @@ const maxBacklogBytes = 16 * 1024 * 1024;
  * A connection that reconnects whenever it breaks. Messages sent in the meantime are dropped, which is safe
  * because Raft retries.
  */
-export function openLink(
+export function openReconnectingLink(
   port: number,
   { onValue = () => {}, onUp, onDown }: LinkOptions = {},
 ): ReconnectingLink {

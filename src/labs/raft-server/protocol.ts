@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { NodeId } from '../../sim/index.ts';
 
 /** The messages that a Raft lab server receives. */
-export type ToServer =
+export type ServerInboundMessage =
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: unknown }
   | {
       readonly kind: 'request';
@@ -15,7 +15,7 @@ export type ToServer =
   | { readonly kind: 'follow'; readonly after: number };
 
 /** The messages that a server sends to clients and subscribers. */
-export type FromServer =
+export type ServerToClientMessage =
   | {
       readonly kind: 'reply';
       readonly client: NodeId;
@@ -47,11 +47,11 @@ export type HostInput =
       readonly nodes: readonly NodeId[];
       readonly disk: string;
     }
-  | Extract<ToServer, { readonly kind: 'message' | 'request' }>
+  | Extract<ServerInboundMessage, { readonly kind: 'message' | 'request' }>
   | { readonly kind: 'timer'; readonly timer: number };
 
 /** The I/O that the sandboxed host asks the server process to perform. */
-export const hostOutput = v.variant('kind', [
+export const hostOutputSchema = v.variant('kind', [
   v.object({ kind: v.literal('send'), to: v.string(), message: v.unknown() }),
   v.object({
     kind: v.literal('reply'),
@@ -72,4 +72,4 @@ export const hostOutput = v.variant('kind', [
   }),
 ]);
 
-export type HostOutput = v.InferOutput<typeof hostOutput>;
+export type HostOutput = v.InferOutput<typeof hostOutputSchema>;

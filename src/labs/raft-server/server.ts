@@ -6,17 +6,23 @@ import type { NodeId } from '../../sim/index.ts';
 import { raftServer } from '../../systems/raft/index.ts';
 import {
   parseUntrusted,
-  startSolution,
+  startSandboxedSolution,
   type CompiledSolution,
   type RunningSolution,
 } from '../sandboxed-solution.ts';
-import { inBatches } from '../batches.ts';
+import { createBatcher } from '../batcher.ts';
 import { createLogFeed } from './log-feed.ts';
 import { openDurableFile } from './durable-file.ts';
-import { lengthOf, textLogMachine } from './text-log.ts';
-import { listen, openLink, type FramedConnection } from './network.ts';
-import { hostOutput, type FromServer, type HostInput, type HostOutput, type ToServer } from './protocol.ts';
-import { raftHandlers } from './handlers.ts';
+import { textLogLength, textLogMachine } from './text-log.ts';
+import { listen, openReconnectingLink, type FramedConnection } from './network.ts';
+import {
+  hostOutputSchema,
+  type ServerToClientMessage,
+  type HostInput,
+  type HostOutput,
+  type ServerInboundMessage,
+} from './protocol.ts';
+import { raftHandlers } from './sandbox-handlers.ts';
 
 export interface ServerConfig {
   readonly self: NodeId;
@@ -39,10 +45,10 @@ process.on('uncaughtException', fail);
 
 const { text: disk, file } = await openDurableFile('disk');
 const host = raft
-  ? await startSolution(deserialize(readFileSync(raft)) as CompiledSolution)
+  ? await startSandboxedSolution(deserialize(readFileSync(raft)) as CompiledSolution)
   : openReferenceRaft();
 process.on('exit', host.end);
-const links = new Map(nodes.map((node) => [node, openLink(ports[node]!)]));
+const links = new Map(nodes.map((node) => [node, openReconnectingLink(ports[node]!)]));
 const clients = new Map<NodeId, FramedConnection>();
 const timers = new Map<number, NodeJS.Timeout>();
 const feed = createLogFeed();
@@ -55,8 +61,11 @@ function openReferenceRaft(): RunningSolution {
   return { call: async (method, argument) => handlers[method]!(argument as never), end: () => {} };
 }
 
-const submitInput = inBatches(async (inputs: readonly HostInput[]) => {
-  const outputs = parseUntrusted(v.array(hostOutput), await host.call('take', inputs, 'One step takes'));
+const submitInput = createBatcher(async (inputs: readonly HostInput[]) => {
+  const outputs = parseUntrusted(
+    v.array(hostOutputSchema),
+    await host.call('take', inputs, 'One step takes'),
+  );
   for (const output of outputs) await perform(output);
   return inputs;
 });
@@ -69,7 +78,7 @@ function perform(output: HostOutput): Promise<void> | void {
     case 'send':
       return links
         .get(output.to)
-        ?.send({ kind: 'message', from: self, message: output.message } satisfies ToServer);
+        ?.send({ kind: 'message', from: self, message: output.message } satisfies ServerInboundMessage);
     case 'reply':
       return clients.get(output.client)?.send(output);
     case 'setTimer': {
@@ -93,9 +102,9 @@ function perform(output: HostOutput): Promise<void> | void {
 }
 
 await submitInput({ kind: 'start', self, nodes, disk });
-await listen(ports[self]!, (value, from) => onMessage(value as ToServer, from)).catch(fail);
+await listen(ports[self]!, (value, from) => onMessage(value as ServerInboundMessage, from)).catch(fail);
 
-function onMessage(value: ToServer, from: FramedConnection): void {
+function onMessage(value: ServerInboundMessage, from: FramedConnection): void {
   switch (value.kind) {
     case 'request':
       clients.set(value.client, from);
@@ -106,7 +115,12 @@ function onMessage(value: ToServer, from: FramedConnection): void {
       return feed.follow(from, value.after);
     case 'status': {
       const { leads, term } = status;
-      return from.send({ kind: 'status', leads, term, length: lengthOf(log) } satisfies FromServer);
+      return from.send({
+        kind: 'status',
+        leads,
+        term,
+        length: textLogLength(log),
+      } satisfies ServerToClientMessage);
     }
   }
 }

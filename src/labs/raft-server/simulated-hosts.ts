@@ -1,5 +1,5 @@
 import { seededRandom, type NodeId, type Program, type Time } from '../../sim/index.ts';
-import { createQueue } from '../../sim/event-queue.ts';
+import { createEventQueue } from '../../sim/event-queue.ts';
 import { startHost, type ProgramHost } from './host.ts';
 import { openStorage, type DurableFile, type DurableStorage } from './storage.ts';
 
@@ -30,7 +30,7 @@ export function createSimulatedHosts<State, Message, Command, Reply>({
   wrapStorage = (storage) => storage,
 }: SimulatedHostsOptions<State, Message, Command, Reply>) {
   const random = seededRandom(seed);
-  const queue = createQueue<ScheduledTask>();
+  const queue = createEventQueue<ScheduledTask>();
   const files = new Map(nodes.map((node) => [node, '']));
   const running = new Map<
     NodeId,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lengthOf, textLogMachine, textsAfter } from './text-log.ts';
+import { textLogLength, textLogMachine, textsAfter } from './text-log.ts';
 
 describe('the replicated log', () => {
   it('has every text after any position', () => {
@@ -10,7 +10,7 @@ describe('the replicated log', () => {
       expect(output).toBe(n + 1);
       log = state;
     }
-    expect(lengthOf(log)).toBe(600);
+    expect(textLogLength(log)).toBe(600);
     for (let position = 0; position <= 600; position++)
       expect(textsAfter(log, position)).toEqual(texts.slice(position));
   });

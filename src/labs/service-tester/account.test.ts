@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
-import { testFolder } from './testing.ts';
+import { testServiceInFolder } from './testing.ts';
 
 const points = `
   import { appendFileSync, readFileSync } from 'node:fs';
@@ -53,7 +53,7 @@ async function test(more = '', only?: string) {
       ${more}
     };`,
   );
-  return { ...(await testFolder(folder, only)), files: readdirSync(folder) };
+  return { ...(await testServiceInFolder(folder, only)), files: readdirSync(folder) };
 }
 
 // These tests spend most of their time waiting, so they run concurrently.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findViolation, type SentPayment } from './check-balance.ts';
+import { findBalanceViolation, type SentPayment } from './check-balance.ts';
 import type { PaymentOutcome } from './config.ts';
 
 const sent = (...outcomes: PaymentOutcome[]): SentPayment[] =>
@@ -15,7 +15,7 @@ it.each([
   [[], 0],
   [['done', 'known', 'done'], 111],
 ] as const)('finds nothing if the balance has each acknowledged payment once', (outcomes, balance) => {
-  expect(findViolation(sent(...outcomes), balance)).toBeUndefined();
+  expect(findBalanceViolation(sent(...outcomes), balance)).toBeUndefined();
 });
 
 it.each([
@@ -23,7 +23,7 @@ it.each([
   [121, 'twice', 'p2', 2],
   [11, 'lost', 'p3', 0],
 ] as const)('decodes a balance of %d as the violation “%s” of %s', (balance, kind, id, times) => {
-  expect(findViolation(sent('done', 'done', 'done'), balance)).toMatchObject({
+  expect(findBalanceViolation(sent('done', 'done', 'done'), balance)).toMatchObject({
     kind,
     times,
     payment: { id },
@@ -32,12 +32,12 @@ it.each([
 });
 
 it('reports a duplicate response for a payment that was never applied', () => {
-  expect(findViolation(sent('known'), 0)?.kind).toBe('denied');
+  expect(findBalanceViolation(sent('known'), 0)?.kind).toBe('denied');
 });
 
 it('allows a rejection only if the payment isn’t applied', () => {
-  expect(findViolation(sent('done', 'refused'), 1)).toBeUndefined();
-  expect(findViolation(sent('done', 'refused'), 11)).toMatchObject({
+  expect(findBalanceViolation(sent('done', 'refused'), 1)).toBeUndefined();
+  expect(findBalanceViolation(sent('done', 'refused'), 11)).toMatchObject({
     kind: 'refused',
     times: 1,
     expected: 1,
@@ -45,7 +45,7 @@ it('allows a rejection only if the payment isn’t applied', () => {
 });
 
 it('reports an unacknowledged payment as stuck, not lost', () => {
-  expect(findViolation(sent('unknown'), 0)?.kind).toBe('stuck');
-  expect(findViolation(sent('unknown'), 1)?.kind).toBe('stuck');
-  expect(findViolation(sent('unknown'), 2)?.kind).toBe('twice');
+  expect(findBalanceViolation(sent('unknown'), 0)?.kind).toBe('stuck');
+  expect(findBalanceViolation(sent('unknown'), 1)?.kind).toBe('stuck');
+  expect(findBalanceViolation(sent('unknown'), 2)?.kind).toBe('twice');
 });

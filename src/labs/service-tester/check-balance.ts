@@ -34,7 +34,10 @@ export interface BalanceViolation {
  * Finds the first payment that wasn't applied as its outcome says. The payments to an account are 1, 10, 100, … cents,
  * so each decimal digit of the balance counts one of them.
  */
-export function findViolation(sent: readonly SentPayment[], balance: number): BalanceViolation | undefined {
+export function findBalanceViolation(
+  sent: readonly SentPayment[],
+  balance: number,
+): BalanceViolation | undefined {
   const expected = sent.reduce((sum, { outcome, cents }) => (outcome === 'refused' ? sum : sum + cents), 0);
   for (const { outcome, ...payment } of sent) {
     const times = timesApplied(balance, payment);
@@ -69,4 +72,5 @@ const kindIfMissing: KindByOutcome = { done: 'lost', known: 'denied', unknown: '
 const kindIfApplied: KindByOutcome = { unknown: 'stuck', refused: 'refused' };
 
 /** Whether the cause can be a lock that a failed request left behind, and that will expire. */
-export const canBeLock = ({ kind }: BalanceViolation): boolean => kind === 'stuck' || kind === 'denied';
+export const mayBeCausedByLock = ({ kind }: BalanceViolation): boolean =>
+  kind === 'stuck' || kind === 'denied';

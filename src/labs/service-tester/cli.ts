@@ -2,12 +2,12 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { formatHelp, readArguments } from '../../lib/node/arguments.ts';
+import { formatHelp, parseCliArguments } from '../../lib/node/cli-arguments.ts';
 import { terminalWidth, printLine, printStatus, warn } from '../../lib/node/terminal.ts';
 import { experiments } from './experiments.ts';
 import { templates } from './templates.ts';
 import { runInitWizard, type WizardQuestion } from './init-wizard.ts';
-import { toJUnit } from './reports.ts';
+import { toJUnit } from './json-junit-reports.ts';
 import { testService } from './test-service.ts';
 
 /** How the CLI was started: from the course's repository, or from the standalone package. */
@@ -86,7 +86,7 @@ export async function runServiceTesterCli(
     return 0;
   }
   try {
-    const { values, positionals } = readArguments(command, args);
+    const { values, positionals } = parseCliArguments(command, args);
     if (values.sample) return writeSample(invocation);
     const [file = `mine.${invocation.extension}`, ...more] = positionals;
     if (more.length > 0) throw new Error('Pass only one config file at a time.');

@@ -1,9 +1,9 @@
 /** The fault injection experiments: retries, concurrent requests, dropped connections and crashes. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { causes, type LikelyCause } from './causes.ts';
+import { likelyCauses, type LikelyCause } from './diagnose.ts';
 import type { BalanceViolation } from './check-balance.ts';
 import { statementKey } from './dependency-proxy.ts';
-import { findFaultPoints, payUntil, type FaultPoint } from './fault-points.ts';
+import { findFaultPoints, payWithFaultAt, type FaultPoint } from './fault-points.ts';
 import type { ServiceUnderTest } from './service-process.ts';
 import { startTrial, type PaymentContext, type Trial } from './trial.ts';
 
@@ -169,7 +169,7 @@ const killAfterResponse: FaultScenario = async (trial, { service }) => {
 
 function cutAt(point: FaultPoint): FaultScenario {
   const scenario: FaultScenario = async (trial, context) => {
-    const isReached = await payUntil(point, trial, context, (connection) => {
+    const isReached = await payWithFaultAt(point, trial, context, (connection) => {
       trial.record(`✂ the connection to ${connection.dependency} drops, ${point.description}`, 'service');
       connection.cut();
     });
@@ -181,7 +181,7 @@ function cutAt(point: FaultPoint): FaultScenario {
 
 function killAt(point: FaultPoint): FaultScenario {
   const scenario: FaultScenario = async (trial, context) => {
-    const isReached = await payUntil(point, trial, context, (connection) => {
+    const isReached = await payWithFaultAt(point, trial, context, (connection) => {
       context.service.killNow();
       trial.record(`☠ kill -9, ${point.description}`, 'service');
       connection.cut();
@@ -224,7 +224,7 @@ const read: FaultExperiment = {
   title: 'read the balance right after a payment',
   instances: 1,
   scenarios: () => repeat(5, readAfterWrite),
-  usualCause: causes.staleRead,
+  usualCause: likelyCauses.staleRead,
 };
 
 const sequentialRetry: FaultExperiment = {
@@ -232,7 +232,7 @@ const sequentialRetry: FaultExperiment = {
   title: 'retry a payment',
   instances: 1,
   scenarios: () => repeat(2, retry),
-  usualCause: causes.noDeduplication,
+  usualCause: likelyCauses.noDeduplication,
 };
 
 const races: readonly FaultExperiment[] = [
@@ -241,14 +241,14 @@ const races: readonly FaultExperiment[] = [
     title: 'send the same payment several times concurrently',
     instances: 1,
     scenarios: () => repeat(8, concurrentDuplicates(2), concurrentDuplicates(5)),
-    usualCause: causes.checkThenAct,
+    usualCause: likelyCauses.checkThenAct,
   },
   {
     name: 'concurrent-payments',
     title: 'send different payments to one account concurrently',
     instances: 1,
     scenarios: () => repeat(8, concurrentPayments(2), concurrentPayments(5)),
-    usualCause: causes.lostUpdate,
+    usualCause: likelyCauses.lostUpdate,
   },
 ];
 
@@ -261,7 +261,7 @@ const paymentExperiments: readonly FaultExperiment[] = [
     title: 'drop the response to a payment, then retry',
     instances: 1,
     scenarios: () => repeat(2, loseResponse),
-    usualCause: causes.unsafeRetry,
+    usualCause: likelyCauses.unsafeRetry,
   },
   ...races,
   {
@@ -274,7 +274,7 @@ const paymentExperiments: readonly FaultExperiment[] = [
       await findFaultPoints(context);
       return repeat(2, slowRead);
     },
-    usualCause: causes.staleCacheFill,
+    usualCause: likelyCauses.staleCacheFill,
   },
   {
     name: 'cut',
@@ -282,21 +282,21 @@ const paymentExperiments: readonly FaultExperiment[] = [
     instances: 1,
     needsDependency: true,
     scenarios: async (context) => (await findFaultPoints(context)).map(cutAt),
-    usualCause: causes.nonAtomic,
+    usualCause: likelyCauses.nonAtomic,
   },
   {
     name: 'restart',
     title: 'kill the service after a payment, then retry',
     instances: 1,
     scenarios: () => repeat(2, killAfterResponse),
-    usualCause: causes.notDurable,
+    usualCause: likelyCauses.notDurable,
   },
   ...[read, sequentialRetry, ...races].map((experiment) => ({
     ...experiment,
     name: `${experiment.name}-2`,
     title: `${experiment.title}, with two instances`,
     instances: 2 as const,
-    usualCause: causes.processLocalState,
+    usualCause: likelyCauses.processLocalState,
   })),
   {
     name: 'kill',
@@ -306,7 +306,7 @@ const paymentExperiments: readonly FaultExperiment[] = [
       const points = context.service.hasDependencies ? await findFaultPoints(context) : [];
       return points.length > 0 ? points.map(killAt) : timedKills(context);
     },
-    usualCause: causes.nonAtomic,
+    usualCause: likelyCauses.nonAtomic,
   },
   {
     name: 'reuse',
@@ -316,7 +316,7 @@ const paymentExperiments: readonly FaultExperiment[] = [
       reuseKeyWithOtherAmount,
       ...(otherAccount ? [reuseKeyAsOtherCustomer] : []),
     ],
-    usualCause: causes.uncheckedKeyReuse,
+    usualCause: likelyCauses.uncheckedKeyReuse,
   },
 ];
 

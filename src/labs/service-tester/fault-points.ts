@@ -132,7 +132,7 @@ const lateStatementMs = 1_000;
  *
  * @returns false if the service never sent the statement, so that no fault was injected
  */
-export async function payUntil(
+export async function payWithFaultAt(
   { statement: target, lose }: FaultPoint,
   trial: Trial,
   { service, config }: PaymentContext,

@@ -1,6 +1,6 @@
 /** The HTML report: each finding with a sequence diagram of its trial. */
 import type { FaultFinding } from './run-experiments.ts';
-import { describeBalance, headline, reproductionScript } from './text-report.ts';
+import { describeBalanceViolation, findingHeadline, reproductionScript } from './text-report.ts';
 import type { TrialEvent } from './trial.ts';
 
 const laneWidth = 300;
@@ -24,7 +24,7 @@ export const renderHtmlReport = (findings: readonly FaultFinding[]): string => `
 <meta charset="utf-8">
 ${generatorTag}
 <meta name="viewport" content="width=device-width">
-<title>${escapeHtml(headline(findings[0]!))}</title>
+<title>${escapeHtml(findingHeadline(findings[0]!))}</title>
 <style>
   :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
   body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem; }
@@ -44,8 +44,8 @@ function renderFinding(finding: FaultFinding): string {
   const { violation, experiment, trial, diagnosis } = finding;
   const block = (title: string, text: string) =>
     text ? `<p>${title}</p>\n<pre>${escapeHtml(text)}</pre>` : '';
-  return `<h1>${escapeHtml(headline(finding))}</h1>
-<p>${escapeHtml(describeBalance(violation))} Experiment: ${escapeHtml(experiment.title)}.</p>
+  return `<h1>${escapeHtml(findingHeadline(finding))}</h1>
+<p>${escapeHtml(describeBalanceViolation(violation))} Experiment: ${escapeHtml(experiment.title)}.</p>
 ${renderSequenceDiagram(trial.events)}
 <p><strong>Likely cause:</strong> ${escapeHtml(diagnosis.cause)}</p>
 <p><strong>Fix:</strong> ${escapeHtml(diagnosis.fix)}</p>

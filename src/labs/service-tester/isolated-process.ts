@@ -3,14 +3,14 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { openProcesses } from '../processes.ts';
+import { startProcessSupervisor } from '../process-supervisor.ts';
 import { parseConfig } from './config.ts';
-import type { TcpSocketInfo } from './connections.ts';
+import type { TcpSocketInfo } from './list-sockets.ts';
 import { connectLocal } from './dependency-proxy.ts';
 import { experiments, findExperiment } from './experiments.ts';
 import { isHtmlReport, renderHtmlReport } from './html-report.ts';
 import type { ServiceTestReport } from './report-schema.ts';
-import { createReport } from './reports.ts';
+import { createReport } from './json-junit-reports.ts';
 import { runExperiments, type ServiceTestOptions } from './run-experiments.ts';
 import { prepareService, type HostNetwork } from './service-process.ts';
 import { formatFinding, formatOutcome, formatSummary } from './text-report.ts';
@@ -85,7 +85,7 @@ async function run(
   // The report of an earlier run would be misleading.
   if (existsSync(htmlFile) && isHtmlReport(readFileSync(htmlFile, 'utf8'))) rmSync(htmlFile);
   const startedAt = performance.now();
-  const processes = openProcesses(undefined, () => {});
+  const processes = startProcessSupervisor(undefined, () => {});
   const host = { listeners, connect: createHostConnector(hostPorts) };
   const service = await prepareService(config, folder, scratch, processes, host);
   try {

@@ -4,9 +4,9 @@ import { copyFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } fr
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { causes } from './causes.ts';
+import { likelyCauses } from './diagnose.ts';
 import { runServiceTesterCli } from './cli.ts';
-import { isolationError, testFolder as test } from './testing.ts';
+import { isolationError, testServiceInFolder as test } from './testing.ts';
 
 /** `insert` adds a row unless its ID exists, `find` checks for an ID, and `select` sums an account. */
 const rows = new Map<string, readonly [account: string, cents: number]>();
@@ -190,7 +190,7 @@ itOnUnix.each(['cut', 'kill'])('finds a response that is sent before the commit 
   const startup = `let write; const send = query; query = async (text) => (await write?.catch(() => {}), send(text));`;
   const pay = `respond(200); await (write = send('insert ' + id + ' ' + account + ' ' + cents));`;
   const { faults } = await test(writeWallet(pay, { startup }), only);
-  expect(faults).toMatchObject([{ kind: 'lost', reproduced: 3, cause: causes.earlyResponse.cause }]);
+  expect(faults).toMatchObject([{ kind: 'lost', reproduced: 3, cause: likelyCauses.earlyResponse.cause }]);
 });
 
 itOnUnix('finds the same fault point despite a background poller', async () => {
@@ -213,7 +213,7 @@ itOnUnix('diagnoses an unknown commit outcome that is recorded as a failure', as
   const pay = `if (failed.has(id)) reject(400, 'failed earlier');
     try { ${inOne} } catch (error) { failed.add(id); throw error; }`;
   const { faults } = await test(writeWallet(pay, { startup: 'const failed = new Set();' }), 'cut:2');
-  expect(faults).toMatchObject([{ kind: 'refused', cause: causes.unknownOutcome.cause }]);
+  expect(faults).toMatchObject([{ kind: 'refused', cause: likelyCauses.unknownOutcome.cause }]);
 });
 
 itOnUnix('suggests consistencyDelayMs for an asynchronous service, which then passes', async () => {

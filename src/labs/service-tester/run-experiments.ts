@@ -1,8 +1,8 @@
 /** The test runner: calibrates against the config, runs each experiment's scenarios, and confirms what they find. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCents } from './account.ts';
-import { diagnose, type LikelyCause } from './causes.ts';
-import { canBeLock, type BalanceViolation } from './check-balance.ts';
+import { diagnose, type LikelyCause } from './diagnose.ts';
+import { mayBeCausedByLock, type BalanceViolation } from './check-balance.ts';
 import type { ServiceConfig } from './config.ts';
 import { experiments, findExperiment, type FaultExperiment, type FaultScenario } from './experiments.ts';
 import { serializeRequest, summarizeResponse } from './http-proxy.ts';
@@ -85,7 +85,7 @@ const maxInjectionAttempts = 4;
 const outOfTime = 'the time limit was reached. Raise it with --minutes';
 
 /** The name under which `known` lists a finding. */
-export const knownNameOf = ({
+export const knownFaultName = ({
   experiment,
   violation,
 }: Pick<FaultFinding, 'experiment' | 'violation'>): string => `${experiment.name} ${violation.kind}`;
@@ -171,7 +171,7 @@ export async function runExperiments(
     } else finish(result.untested ? 'incomplete' : 'passed', result.untested);
   }
   if (findings.length === 0) await recheckBalances();
-  const stillFailing = outcomes.flatMap((outcome) => outcome.known.map(knownNameOf));
+  const stillFailing = outcomes.flatMap((outcome) => outcome.known.map(knownFaultName));
   const fixed = [...knownNames].filter(
     (name) =>
       findings.length === 0 &&
@@ -235,7 +235,8 @@ export async function runExperiments(
       const scenario = scenarios[index]!;
       const result = await runScenario(experiment, scenario);
       if (!result) unreached.add(`${experiment.name}:${index + 1} (${scenario.point?.description})`);
-      else if (result.violation && canBeLock(result.violation)) locked.push({ index, trial: result.trial });
+      else if (result.violation && mayBeCausedByLock(result.violation))
+        locked.push({ index, trial: result.trial });
       else if (result.violation) {
         const finding = await confirm(experiment, scenarios, index, result.trial, result.violation);
         if (finding) return { finding };
@@ -289,8 +290,8 @@ export async function runExperiments(
 
   /** Adds a finding to `list` if the config lists it as known. */
   function acceptIfKnown(finding: FaultFinding, list: FaultFinding[]): boolean {
-    const name = knownNameOf(finding);
-    if (knownNames.has(name) && !list.some((other) => knownNameOf(other) === name)) list.push(finding);
+    const name = knownFaultName(finding);
+    if (knownNames.has(name) && !list.some((other) => knownFaultName(other) === name)) list.push(finding);
     return knownNames.has(name);
   }
 
@@ -354,7 +355,7 @@ export async function runExperiments(
       const cause = restarts > 0 && violation.kind === 'lost' ? findExperiment('restart')! : experiment;
       const finding = { ...toFinding(cause, trial, violation), foundBy: experiment };
       const listed = outcomes.some((outcome) =>
-        outcome.known.map(knownNameOf).includes(knownNameOf(finding)),
+        outcome.known.map(knownFaultName).includes(knownFaultName(finding)),
       );
       if (listed || acceptIfKnown(finding, outcomes[position]!.known)) continue;
       outcomes[position] = { ...outcomes[position]!, status: 'failed' };

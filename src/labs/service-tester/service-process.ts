@@ -7,28 +7,28 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Processes } from '../processes.ts';
+import type { ProcessSupervisor } from '../process-supervisor.ts';
 import {
   connectLocal,
   startDependencyProxy,
   type DependencyProxy,
   type StatementListener,
 } from './dependency-proxy.ts';
-import { listSockets, processesWithHome, type TcpSocketInfo } from './connections.ts';
+import { listSockets, processesWithHome, type TcpSocketInfo } from './list-sockets.ts';
 import { startHttpProxy, type HttpProxy } from './http-proxy.ts';
-import { condenseLog } from './log.ts';
+import { condenseLog } from './condense-log.ts';
 import {
   tlsRequiredMessage,
-  isHost,
+  isBareHostName,
   isRedis,
   testServerPort,
-  productOf,
-  requireLocal,
+  detectServerProduct,
+  requireLocalAddress,
   requireTestDatabase,
   requireTestRedis,
   describeStrayConnection,
   withPort,
-} from './safety.ts';
+} from './production-safeguards.ts';
 import type { ServiceConfig } from './config.ts';
 
 /** The running service, with a proxy in front of it and one in front of each dependency. */
@@ -94,7 +94,7 @@ export async function prepareService(
   config: ServiceConfig,
   folder: string,
   scratch: string,
-  processes: Processes,
+  processes: ProcessSupervisor,
   host: HostNetwork,
 ): Promise<ServiceUnderTest> {
   const home = `${scratch}/home`;
@@ -102,7 +102,7 @@ export async function prepareService(
   const env: Record<string, string> = {};
   const proxies: DependencyProxy[] = [];
   for (const [name, value] of Object.entries(config.env ?? {})) {
-    requireLocal(name, value);
+    requireLocalAddress(name, value);
     env[name] = value.replaceAll('{folder}', scratch);
   }
   let rejectAborted: (error: Error) => void = () => {};
@@ -117,8 +117,8 @@ export async function prepareService(
   const addresses = Object.entries(config.dependencies ?? {});
   const dependencies: { port: number; address: string }[] = [];
   for (const [name, value] of addresses) {
-    if (isHost(value) && addresses.some(([other]) => other.endsWith('PORT'))) {
-      requireLocal(name, `tcp://${value}`);
+    if (isBareHostName(value) && addresses.some(([other]) => other.endsWith('PORT'))) {
+      requireLocalAddress(name, `tcp://${value}`);
       env[name] = '127.0.0.1';
       continue;
     }
@@ -131,7 +131,7 @@ export async function prepareService(
     dependencies.push({ port, address: value });
     const proxy = await startDependencyProxy({
       variable: name,
-      product: productOf(value, port),
+      product: detectServerProduct(value, port),
       connect: () => host.connect(port),
       allows(bytes) {
         try {

@@ -12,7 +12,11 @@ export const isolationError = (() => {
 })();
 
 /** Tests the service in a folder's `mine.mjs`, isolated if possible. `text` is the terminal output. */
-export async function testFolder(folder: string, only?: string, unguarded = isolationError !== undefined) {
+export async function testServiceInFolder(
+  folder: string,
+  only?: string,
+  unguarded = isolationError !== undefined,
+) {
   const lines: string[] = [];
   const report = await testService(
     `${folder}/mine.mjs`,

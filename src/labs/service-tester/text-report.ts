@@ -2,9 +2,9 @@
 import { formatCents } from './account.ts';
 import type { BalanceViolation } from './check-balance.ts';
 import { serializeRequest, type RecordedRequest } from './http-proxy.ts';
-import { condenseLog } from './log.ts';
+import { condenseLog } from './condense-log.ts';
 import type { ServiceTestReport } from './report-schema.ts';
-import { knownNameOf, type ExperimentOutcome, type FaultFinding } from './run-experiments.ts';
+import { knownFaultName, type ExperimentOutcome, type FaultFinding } from './run-experiments.ts';
 import { hasInjectedFault, type ServiceWarningKind, type Trial, type TrialEvent } from './trial.ts';
 
 export const warningMessages: Readonly<Record<ServiceWarningKind, string>> = {
@@ -18,7 +18,7 @@ export const warningMessages: Readonly<Record<ServiceWarningKind, string>> = {
 /** One line for an experiment, and one for each of its known faults and warnings. */
 export function formatOutcome({ experiment, status, reason, known, warnings }: ExperimentOutcome): string {
   const notes = [
-    ...known.map((finding) => `  Known fault “${knownNameOf(finding)}”: ${headline(finding)}`),
+    ...known.map((finding) => `  Known fault “${knownFaultName(finding)}”: ${findingHeadline(finding)}`),
     ...warnings.map((kind) => `  Warning: ${warningMessages[kind]}`),
   ];
   const symbol = { passed: notes.length > 0 ? '!' : '✓', failed: '✗', skipped: '–', incomplete: '?' }[status];
@@ -42,7 +42,7 @@ export function formatSummary(report: ServiceTestReport, seconds: number): strin
 }
 
 /** What happened to the customer's money, in one sentence. */
-export function headline({ violation, experiment }: FaultFinding): string {
+export function findingHeadline({ violation, experiment }: FaultFinding): string {
   const { kind, payment, times } = violation;
   const effect = {
     twice: `was charged ${times === 2 ? 'twice' : `${times} times`}`,
@@ -59,7 +59,7 @@ export function headline({ violation, experiment }: FaultFinding): string {
     : `Payment ${payment.id} ${effect}.`;
 }
 
-export function describeBalance({ kind, balance, expected }: BalanceViolation): string {
+export function describeBalanceViolation({ kind, balance, expected }: BalanceViolation): string {
   if (kind === 'uneven')
     return `${formatCents(expected)} left one account, and ${balance} reached the other.`;
   return `The balance changed by ${formatCents(balance)}${balance === expected ? '' : ` instead of ${expected}`}.`;
@@ -77,11 +77,11 @@ export function formatFinding(finding: FaultFinding, command: string): string {
     lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
   const rerunCount = reruns > 0 ? `Reproduced in ${reproduced} of ${reruns} reruns. ` : '';
   return [
-    headline(finding),
+    findingHeadline(finding),
     '',
     ...timeline.map((event) => `  ${event.at.toFixed(0).padStart(width)} ms  ${formatEvent(event)}`),
     '',
-    `  ${describeBalance(violation)}`,
+    `  ${describeBalanceViolation(violation)}`,
     '',
     ...section('Service log:', condenseLog(trial.log)),
     ...(configHint ? [configHint, ''] : []),
@@ -94,7 +94,7 @@ export function formatFinding(finding: FaultFinding, command: string): string {
       ? 'The balance was correct at first and changed later. To repeat the whole run:'
       : `${rerunCount}To run only this scenario:`,
     `  ${command}${scenario === undefined ? '' : ` --only ${experiment.name}:${scenario}`}`,
-    `To accept it as a known fault, add this to your config: known: ['${knownNameOf(finding)}'],`,
+    `To accept it as a known fault, add this to your config: known: ['${knownFaultName(finding)}'],`,
   ].join('\n');
 }
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
-import { testFolder } from './testing.ts';
+import { testServiceInFolder } from './testing.ts';
 
 const bank = `
   import { createServer } from 'node:http';
@@ -63,7 +63,7 @@ function test(fault: string, only: string) {
       balance: async (url, account) => (await (await fetch(url + '/accounts/' + account)).json()).cents,
     };`,
   );
-  return testFolder(folder, only);
+  return testServiceInFolder(folder, only);
 }
 
 // These tests spend most of their time waiting, so they run concurrently.

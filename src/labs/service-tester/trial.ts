@@ -3,9 +3,9 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCents, openAccount, type TestAccount } from './account.ts';
 import {
-  canBeLock,
+  mayBeCausedByLock,
   findUnbalancedTransfer,
-  findViolation,
+  findBalanceViolation,
   type BalanceViolation,
   type SentPayment,
 } from './check-balance.ts';
@@ -255,7 +255,7 @@ export async function startTrial(context: PaymentContext): Promise<Trial> {
         for (const [index, { outcome }] of sent.entries())
           if (outcome !== 'done') await trial.payWithRetries(index);
         const violation = await trial.verify();
-        if (!violation || !canBeLock(violation) || performance.now() - startedAt > timeoutMs)
+        if (!violation || !mayBeCausedByLock(violation) || performance.now() - startedAt > timeoutMs)
           return violation;
       }
     },
@@ -264,10 +264,10 @@ export async function startTrial(context: PaymentContext): Promise<Trial> {
   return trial;
 
   async function check(balance: number): Promise<BalanceViolation | undefined> {
-    const own = sent.filter((payment) => payment.account === account.id);
-    const violation = findViolation(own, balance);
+    const accountPayments = sent.filter((payment) => payment.account === account.id);
+    const violation = findBalanceViolation(accountPayments, balance);
     if (violation || context.otherAccount) return violation;
-    return findUnbalancedTransfer(own, balance, -sign * (await otherAccount.change()));
+    return findUnbalancedTransfer(accountPayments, balance, -sign * (await otherAccount.change()));
   }
 
   function requestedDelay(): number | undefined {

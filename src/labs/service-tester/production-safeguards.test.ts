@@ -7,17 +7,17 @@ import { connect, createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { expect, it, vi } from 'vitest';
 import { root } from '../../lib/node/repo-root.ts';
-import { until } from '../wait.ts';
+import { pollUntil } from '../wait.ts';
 import { connectLocal, startDependencyProxy } from './dependency-proxy.ts';
-import { listSockets, parseLsof } from './connections.ts';
+import { listSockets, parseLsof } from './list-sockets.ts';
 import {
   testServerPort,
   requireTestDatabase,
   requireTestRedis,
   describeStrayConnection,
   withPort,
-} from './safety.ts';
-import { isolationError, testFolder } from './testing.ts';
+} from './production-safeguards.ts';
+import { isolationError, testServiceInFolder } from './testing.ts';
 
 /** A minimal wallet. It evaluates the code in INJECTED at startup, or on each payment if it starts with `pay:`. */
 const wallet = `
@@ -55,7 +55,8 @@ function writeWallet(more: string): string {
 }
 
 /** Runs without network isolation by default, because other systems have only these checks. */
-const test = async (folder: string, unguarded = true) => (await testFolder(folder, 'read', unguarded)).status;
+const test = async (folder: string, unguarded = true) =>
+  (await testServiceInFolder(folder, 'read', unguarded)).status;
 const injected = (program: string) => `env: { INJECTED: ${JSON.stringify(program)} },`;
 
 /** The tester can't inspect a service's sockets on Windows. */
@@ -85,7 +86,7 @@ itOnUnix('kills and rejects a service that leaves the foreground, where it canâ€
   const run = test(writeWallet(`start: ${JSON.stringify(start)}, ${note}`));
   await expect(run).rejects.toThrow('left the foreground');
   const pid = Number(readFileSync(file, 'utf8'));
-  if (process.platform === 'linux') await until('its end', () => !isRunning(pid));
+  if (process.platform === 'linux') await pollUntil('its end', () => !isRunning(pid));
   else process.kill(pid);
 });
 
@@ -157,7 +158,7 @@ it.each([
   const checked = requireTestRedis('REDIS', value, socket);
   await (why ? expect(checked).rejects.toThrow(why) : checked);
   if (size === 0)
-    await until('the mark', () => received.some((text) => text.startsWith('SET lockstep-test')));
+    await pollUntil('the mark', () => received.some((text) => text.startsWith('SET lockstep-test')));
   redis.close();
 });
 
@@ -197,10 +198,10 @@ it('reads that name although the driver prefers TLS, and detects a driver that r
     return driver;
   };
   (await askForTls()).end();
-  await until('the end of the first connection', () => proxy.tlsRequiredAt !== undefined);
+  await pollUntil('the end of the first connection', () => proxy.tlsRequiredAt !== undefined);
   const driver = await askForTls();
   driver.write('the name');
-  await until('the name', () => received.length > 0);
+  await pollUntil('the name', () => received.length > 0);
   expect(received).toEqual(['the name']);
   expect(proxy.tlsRequiredAt).toBeUndefined();
   driver.destroy();
@@ -295,11 +296,11 @@ itOnUnix.each(['SIGKILL', 'SIGTERM', 'SIGINT'] as const)(
     const start = `sleep 1000 & echo $$ $! > ${file}; node wallet.mjs`;
     const folder = writeWallet(`start: ${JSON.stringify(start)},`);
     const lab = startLab(folder, '--unguarded');
-    const text = await until('the service', () => existsSync(file) && readFileSync(file, 'utf8'));
+    const text = await pollUntil('the service', () => existsSync(file) && readFileSync(file, 'utf8'));
     const pids = text.trim().split(' ').map(Number);
     expect(pids.map(isRunning)).toEqual([true, true]);
     lab.kill(signal);
-    await until('the end of the service', () => !pids.some(isRunning));
+    await pollUntil('the end of the service', () => !pids.some(isRunning));
   },
 );
 
@@ -436,9 +437,9 @@ itIsolated('leaves nothing behind when the lab is killed', async () => {
   for (const [how, ...options] of [['env --ignore-environment setsid'], ['setsid', '--unguarded']]) {
     const { word, folder } = writeForkingWallet(how!);
     const lab = startLab(folder, ...options);
-    await until('the service', () => runs(word));
+    await pollUntil('the service', () => runs(word));
     lab.kill('SIGKILL');
-    await until('the end of the service', () => !runs(word));
+    await pollUntil('the end of the service', () => !runs(word));
   }
 });
 

@@ -2,10 +2,10 @@ import { expect, it, vi } from 'vitest';
 import { exerciseFilePaths, readStub } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { withSolution } from './sandboxed-solution.ts';
+import { withSandboxedSolution } from './sandboxed-solution.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
-import { stateMachineOf, dryRun as rehearseCompiled } from './state-machine.ts';
+import { stateMachineOf, dryRun as rehearseCompiled } from './sandboxed-state-machine.ts';
 
 const exercise = 'state-machines/bank-account';
 const solution = readText(exerciseFilePaths(exercise, root).solution);
@@ -14,7 +14,9 @@ const dryRunText = async (text: string, timeoutMs?: number) =>
   rehearseCompiled(await compileSolution(exercise, text), commands, timeoutMs);
 /** Applies commands to a new account. */
 const apply = async (commands: readonly unknown[]) =>
-  withSolution(await compileSolution(exercise, solution), (answer) => stateMachineOf(answer)(commands));
+  withSandboxedSolution(await compileSolution(exercise, solution), (answer) =>
+    stateMachineOf(answer)(commands),
+  );
 
 const first = "if (command.kind === 'open')";
 /** The reference solution with an extra statement in `applyOpen`. */

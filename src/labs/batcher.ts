@@ -8,7 +8,7 @@ const maxBatchSize = 1_000;
  * further batch runs, so the process has to exit.
  * @returns a function that submits an item and resolves to its result
  */
-export function inBatches<Item, Result>(
+export function createBatcher<Item, Result>(
   processBatch: (items: readonly Item[]) => Promise<readonly Result[]>,
 ): (item: Item) => Promise<Result> {
   const waiting: { readonly item: Item; readonly done: (result: Result) => void }[] = [];

@@ -1,7 +1,7 @@
-import type { Processes } from './processes.ts';
+import type { ProcessSupervisor } from './process-supervisor.ts';
 
 /** The three servers are numbered 1, 2 and 3, and called n1, n2 and n3. */
-export const servers: readonly number[] = [1, 2, 3];
+export const serverNumbers: readonly number[] = [1, 2, 3];
 
 /** One command in the log. The client chooses the ID, and reuses it when it retries. */
 export interface LabLogEntry {
@@ -45,7 +45,7 @@ export interface RunEnvironment {
 export const portOf = ({ firstPort }: RunEnvironment, server: number, purpose = 0): number =>
   firstPort + 10 * (server - 1) + purpose;
 
-export type OpenEngine = (environment: RunEnvironment, processes: Processes) => LogEngine;
+export type OpenEngine = (environment: RunEnvironment, processes: ProcessSupervisor) => LogEngine;
 
 /**
  * Runs in a replica's process. Calls `onEntry` for every log entry from the beginning, and resolves once it's
@@ -54,11 +54,15 @@ export type OpenEngine = (environment: RunEnvironment, processes: Processes) => 
  *
  * Replica N reads from server N while that server is up, and afterwards from any server.
  */
-export type Subscribe = (environment: RunEnvironment, replica: number, onEntry: OnEntry) => Promise<void>;
+export type SubscribeToLog = (
+  environment: RunEnvironment,
+  replica: number,
+  onEntry: LogEntryHandler,
+) => Promise<void>;
 
-export type OnEntry = (position: number, entry: LabLogEntry) => Promise<string>;
+export type LogEntryHandler = (position: number, entry: LabLogEntry) => Promise<string>;
 
 export interface EngineModule {
   readonly open: OpenEngine;
-  readonly subscribe: Subscribe;
+  readonly subscribe: SubscribeToLog;
 }

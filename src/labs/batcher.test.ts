@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { inBatches } from './batches.ts';
+import { createBatcher } from './batcher.ts';
 
 it('batches the items that arrive during a call, and resolves each with its result', async () => {
   const batches: (readonly number[])[] = [];
   const finish: (() => void)[] = [];
-  const double = inBatches(async (items: readonly number[]) => {
+  const double = createBatcher(async (items: readonly number[]) => {
     batches.push(items);
     await new Promise<void>((resolve) => finish.push(resolve));
     return items.map((item) => 2 * item);

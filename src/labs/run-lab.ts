@@ -1,21 +1,21 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { ignoringFsErrors, writeAtomically } from '../lib/node/cache-file.ts';
-import { devServerUrl } from '../grading/cli/dev-server.ts';
+import { devServerUrl } from '../grading/cli/dev-server-registration.ts';
 import { workFolder } from '../lib/node/work-folder.ts';
 import type { AuditResult } from './bank/audit.ts';
-import { servers, type EngineModule, type RunEnvironment } from './engine.ts';
-import type { EngineInfo } from './engines.ts';
-import { labRunHashPrefix } from './run-link.ts';
+import { serverNumbers, type EngineModule, type RunEnvironment } from './engine-interface.ts';
+import type { EngineInfo } from './engine-registry.ts';
+import { labRunHashPrefix } from './run-link-prefix.ts';
 import { measureRun } from './measure.ts';
-import { openProcesses } from './processes.ts';
-import { traceOf } from './to-trace.ts';
+import { startProcessSupervisor } from './process-supervisor.ts';
+import { labRunToTrace } from './to-trace.ts';
 import { startReplicas } from './replica-processes.ts';
 import type { LabReport } from './report.ts';
-import { runWithFaults, formatSeconds, type FaultPlan, type RunRecord } from './run.ts';
+import { runWithFaults, formatSeconds, type FaultPlan, type RunRecord } from './run-with-faults.ts';
 import { createRunEnvironment } from './run-environment.ts';
 import type { LabWorkload } from './workload.ts';
-import { checkReplicas, summaryLine, type LabResult } from './check-replicas.ts';
+import { checkReplicas, summaryLine, type ReplicaCheckResult } from './check-replicas.ts';
 
 export interface LabConfig {
   readonly engine: EngineInfo;
@@ -53,7 +53,7 @@ export async function runLab(lab: LabConfig, print: (line: string) => void): Pro
     repeated: Math.max(...finished.histories.map(({ repeated }) => repeated)),
     equal: verdict.difference === undefined,
     ...measureRun(finished),
-    trace: traceOf(finished),
+    trace: labRunToTrace(finished),
   };
   ignoringFsErrors(() => writeAtomically(`${folder}/${engine.name}.json`, JSON.stringify(report)));
   const audit = verdict.difference
@@ -71,10 +71,12 @@ async function runOn(
   const startedAt = performance.now();
   let fail: (message: string) => void = () => {};
   const failure = new Promise<never>((_, reject) => (fail = (message) => reject(new Error(message))));
-  const processes = openProcesses(keep ? undefined : environment.folder, ({ name, folder }, exitReason) =>
-    fail(
-      `Server ${name} exited unexpectedly with ${exitReason}. Its last output:\n${logOf(folder).split('\n').slice(-5).join('\n')}`,
-    ),
+  const processes = startProcessSupervisor(
+    keep ? undefined : environment.folder,
+    ({ name, folder }, exitReason) =>
+      fail(
+        `Server ${name} exited unexpectedly with ${exitReason}. Its last output:\n${logOf(folder).split('\n').slice(-5).join('\n')}`,
+      ),
   );
   const { open } = (await import(`./engines/${engine.name}.ts`)) as EngineModule;
   const running = open(environment, processes);
@@ -105,11 +107,11 @@ const logOf = (folder: string): string =>
   existsSync(`${folder}/server.log`) ? readFileSync(`${folder}/server.log`, 'utf8').trim() : '';
 
 const diskIsFull = ({ folder }: RunEnvironment): boolean =>
-  servers.some((server) => /no space left|not enough space/i.test(logOf(`${folder}/n${server}`)));
+  serverNumbers.some((server) => /no space left|not enough space/i.test(logOf(`${folder}/n${server}`)));
 
 function formatResult(
   { engine, acknowledged, silence, perSecond, repeated }: LabReport,
-  verdict: LabResult,
+  verdict: ReplicaCheckResult,
   { commandOf }: LabWorkload,
   audit: AuditResult | undefined,
 ): readonly string[] {

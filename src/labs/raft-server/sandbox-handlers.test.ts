@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { cancelTimer, persist, send, setTimer, type Effect } from '../../sim/index.ts';
 import { textLogMachine } from './text-log.ts';
 import type { HostInput, HostOutput } from './protocol.ts';
-import { raftHandlers, type RaftProgram } from './handlers.ts';
+import { raftHandlers, type RaftProgram } from './sandbox-handlers.ts';
 
 /**
  * Hosts a program that responds to messages and timers with the given effects. Returns a function from inputs

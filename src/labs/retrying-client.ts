@@ -1,4 +1,4 @@
-import type { LogEngine } from './engine.ts';
+import type { LogEngine } from './engine-interface.ts';
 import { now, pause } from './wait.ts';
 
 /** A command that the engine acknowledged. `sent` and `at` are fractional Unix milliseconds. */
@@ -16,7 +16,10 @@ const maxInFlight = 100;
 const retryTimeoutMs = 180_000;
 
 /** A client that retries each command until it's acknowledged, which gives at-least-once delivery. */
-export function createClient({ append }: Pick<LogEngine, 'append'>, commandOf: (id: number) => unknown) {
+export function createRetryingClient(
+  { append }: Pick<LogEngine, 'append'>,
+  commandOf: (id: number) => unknown,
+) {
   const acknowledged: AcknowledgedCommand[] = [];
   const waiting = new Set<{ readonly count: number; readonly reached: () => void }>();
 

@@ -1,7 +1,7 @@
 /** The machine-readable reports: JSON and JUnit XML. */
 import { formerNameOf } from './experiments.ts';
-import { knownNameOf, type ExperimentResults, type FaultFinding } from './run-experiments.ts';
-import { formatFinding, headline, warningMessages } from './text-report.ts';
+import { knownFaultName, type ExperimentResults, type FaultFinding } from './run-experiments.ts';
+import { formatFinding, findingHeadline, warningMessages } from './text-report.ts';
 import type { ReportedFault, ServiceTestReport } from './report-schema.ts';
 
 const formerEndings = { passed: 'right', failed: 'faulty', incomplete: 'untested' } as const;
@@ -29,9 +29,9 @@ export function createReport({ findings, outcomes }: ExperimentResults, command:
 function toReportedFault(finding: FaultFinding, command: string): ReportedFault {
   const { experiment, foundBy, trial, violation, diagnosis, scenario, reproduced, reruns } = finding;
   return {
-    knownName: knownNameOf(finding),
+    knownName: knownFaultName(finding),
     experimentId: foundBy.name,
-    headline: headline(finding),
+    headline: findingHeadline(finding),
     text: formatFinding(finding, command),
     ...violation,
     ...diagnosis,
@@ -58,10 +58,12 @@ export function toJUnit(report: ServiceTestReport | Error, file: string): string
           ]),
         ]
       : report.experiments.map(({ id, title, status, reason = '', seconds }) => {
-          const own = <Item extends { experimentId: string }>(items: readonly Item[]) =>
+          const ofThisExperiment = <Item extends { experimentId: string }>(items: readonly Item[]) =>
             items.filter(({ experimentId }) => experimentId === id);
-          const children = own(report.faults).map((fault) => element('failure', fault.headline, fault.text));
-          const known = own(report.known);
+          const children = ofThisExperiment(report.faults).map((fault) =>
+            element('failure', fault.headline, fault.text),
+          );
+          const known = ofThisExperiment(report.known);
           const knownLines = known.map((fault) => `Known fault “${fault.knownName}”: ${fault.headline}`);
           if (status === 'incomplete') children.push(element('error', reason, reason));
           if (status === 'skipped') children.push(element('skipped', reason, ''));
@@ -69,7 +71,10 @@ export function toJUnit(report: ServiceTestReport | Error, file: string): string
             children.push(
               element('skipped', knownLines.join(' '), known.map(({ text }) => text).join('\n\n')),
             );
-          const output = [...knownLines, ...own(report.warnings).map(({ message }) => `Warning: ${message}`)];
+          const output = [
+            ...knownLines,
+            ...ofThisExperiment(report.warnings).map(({ message }) => `Warning: ${message}`),
+          ];
           if (output.length > 0) children.push(`<system-out>${escapeXml(output.join('\n'))}</system-out>`);
           return testCase(title, seconds, children);
         });

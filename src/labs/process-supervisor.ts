@@ -12,7 +12,7 @@ export interface ServerCommand {
 }
 
 /** The child processes of a run. All of them exit with the lab, even if the lab is killed. */
-export interface Processes {
+export interface ProcessSupervisor {
   server(command: ServerCommand): ServerProcess;
   /** Registers a process that was spawned elsewhere, so that it also exits with the lab. */
   guard(child: ChildProcess): void;
@@ -65,10 +65,10 @@ const watchdogSource = `
  * @param folder is deleted when this process exits
  * @param onEnd is called when a server exits without being killed by the lab
  */
-export function openProcesses(
+export function startProcessSupervisor(
   folder: string | undefined,
   onEnd: (server: ServerCommand, exitReason: string) => void,
-): Processes {
+): ProcessSupervisor {
   // Detached, so that Ctrl+C in a terminal doesn't reach it.
   const watchdog = spawn(process.execPath, ['--eval', watchdogSource], {
     detached: true,

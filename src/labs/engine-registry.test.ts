@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, it, vi } from 'vitest';
-import { engines, listEngines, requirePrerequisites } from './engines.ts';
+import { engines, formatEngineList, requirePrerequisites } from './engine-registry.ts';
 import { findPrerequisite, natsServer } from './prerequisites.ts';
 
 afterEach(() => vi.unstubAllEnvs());
@@ -34,7 +34,7 @@ it('keeps installation commands within 80 columns', () => {
   );
   expect(lines.filter((line) => `    ${line}`.length > 80)).toEqual([]);
   expect(
-    listEngines(80)
+    formatEngineList(80)
       .split('\n')
       .filter((line) => line.length > 80),
   ).toEqual([]);

@@ -1,8 +1,8 @@
-import { createClient, type AcknowledgedCommand } from './client.ts';
-import { servers, type LogEngine } from './engine.ts';
+import { createRetryingClient, type AcknowledgedCommand } from './retrying-client.ts';
+import { serverNumbers, type LogEngine } from './engine-interface.ts';
 import type { ReplicaHistory } from './replica.ts';
 import type { KillTarget } from './report.ts';
-import { now, pause, until } from './wait.ts';
+import { now, pause, pollUntil } from './wait.ts';
 
 export interface FaultPlan {
   readonly commands: number;
@@ -45,8 +45,8 @@ export async function runWithFaults(
   outageMs = 5_000,
 ): Promise<RunRecord> {
   const serverEvents: ServerEvent[] = [];
-  const client = createClient(engine, commandOf);
-  const leader = () => until('a leader', () => engine.leader());
+  const client = createRetryingClient(engine, commandOf);
+  const leader = () => pollUntil('a leader', () => engine.leader());
   const record = (event: ServerEvent) => void serverEvents.push(event);
 
   record({ kind: 'lead', server: await leader(), at: now() });
@@ -69,7 +69,7 @@ export async function runWithFaults(
 
   async function killAndRestart(round: number): Promise<void> {
     const leading = await leader();
-    const victims = victimsOf(kill, leading);
+    const victims = serversToKill(kill, leading);
     record({ kind: 'kill', servers: victims, at: now() });
     const before = client.acknowledged.length;
     await Promise.all(victims.map(engine.kill));
@@ -90,7 +90,7 @@ export async function runWithFaults(
   async function watchElection(old: number, victims: readonly number[]): Promise<void> {
     if (!victims.includes(old)) return;
     const killed = now();
-    const server = await until('a new leader', async () => {
+    const server = await pollUntil('a new leader', async () => {
       const found = await engine.leader();
       return found !== old && found;
     });
@@ -104,15 +104,15 @@ export async function runWithFaults(
     const before = client.acknowledged.length;
     await pause(outageMs);
     const count = client.acknowledged.length - before;
-    const left = servers.length - victims.length;
+    const left = serverNumbers.length - victims.length;
     print(
       `${count === 0 ? 'Nothing was' : `${count} commands were`} acknowledged for ${formatSeconds(outageMs)}: ${left === 0 ? 'no server is' : 'only 1 of 3 servers is'} running, and a majority is 2.`,
     );
   }
 }
 
-export function victimsOf(kill: KillTarget, leader: number): readonly number[] {
-  const followers = servers.filter((server) => server !== leader);
+export function serversToKill(kill: KillTarget, leader: number): readonly number[] {
+  const followers = serverNumbers.filter((server) => server !== leader);
   switch (kill) {
     case 'leader':
       return [leader];
@@ -121,7 +121,7 @@ export function victimsOf(kill: KillTarget, leader: number): readonly number[] {
     case 'majority':
       return [leader, followers[0]!];
     case 'all':
-      return servers;
+      return serverNumbers;
   }
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { condenseLog } from './log.ts';
+import { condenseLog } from './condense-log.ts';
 
 it('removes library frames and duplicate lines from a traceback', () => {
   const traceback = `Traceback (most recent call last):

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { accountCommandOf } from './account-commands.ts';
 import { createReplica } from './replica.ts';
-import { runWithFaults, victimsOf, type FaultPlan } from './run.ts';
+import { runWithFaults, serversToKill, type FaultPlan } from './run-with-faults.ts';
 import { memoryEngine } from './memory-engine.ts';
 import { checkReplicas } from './check-replicas.ts';
 
@@ -70,8 +70,8 @@ it('retries a command whose acknowledgment is lost, and the replicas apply it on
 });
 
 it('chooses which servers to kill', () => {
-  expect(victimsOf('leader', 2)).toEqual([2]);
-  expect(victimsOf('follower', 2)).toEqual([1]);
-  expect(victimsOf('majority', 2)).toEqual([2, 1]);
-  expect(victimsOf('all', 2)).toEqual([1, 2, 3]);
+  expect(serversToKill('leader', 2)).toEqual([2]);
+  expect(serversToKill('follower', 2)).toEqual([1]);
+  expect(serversToKill('majority', 2)).toEqual([2, 1]);
+  expect(serversToKill('all', 2)).toEqual([1, 2, 3]);
 });

@@ -1,5 +1,5 @@
 /** Diagnosis: maps a violation, and the history that led to it, to its likely cause and the usual fix. */
-import { canBeLock, type BalanceViolation } from './check-balance.ts';
+import { mayBeCausedByLock, type BalanceViolation } from './check-balance.ts';
 import { lastPaymentResponse, type Trial } from './trial.ts';
 
 export interface LikelyCause {
@@ -21,7 +21,7 @@ const lessons = {
   locks: { title: 'Fencing tokens and distributed locks', path: '/in-production/the-leader-that-slept/' },
 };
 
-export const causes = {
+export const likelyCauses = {
   staleRead: {
     cause:
       'A stale read. The balance comes from a cache or a replica, or the payment is applied asynchronously.',
@@ -134,12 +134,14 @@ export const causes = {
 export function diagnose(violation: BalanceViolation, trial: Trial, usual: LikelyCause): LikelyCause {
   const { kind, lagMs = 0 } = violation;
   const [first] = trial.results;
-  if (kind === 'shared-key') return causes.sharedKey;
-  if (kind === 'uneven') return causes.nonAtomicTransfer;
+  if (kind === 'shared-key') return likelyCauses.sharedKey;
+  if (kind === 'uneven') return likelyCauses.nonAtomicTransfer;
   if (kind === 'late') {
     const stale =
-      usual === causes.processLocalState || usual === causes.staleCacheFill ? usual : causes.staleRead;
-    const { cause, fix, lesson } = first?.status === 202 ? causes.asynchronous : stale;
+      usual === likelyCauses.processLocalState || usual === likelyCauses.staleCacheFill
+        ? usual
+        : likelyCauses.staleRead;
+    const { cause, fix, lesson } = first?.status === 202 ? likelyCauses.asynchronous : stale;
     const suggestedMs = Math.ceil((2 * (trial.events.at(-1)!.at + lagMs)) / 1_000) * 1_000;
     return {
       cause: `${cause} The balance became correct ${lagMs} ms later.`,
@@ -147,16 +149,18 @@ export function diagnose(violation: BalanceViolation, trial: Trial, usual: Likel
       lesson,
     };
   }
-  if (kind === 'lost' && trial.wasAcknowledgedBeforeFault) return causes.earlyResponse;
-  if (kind === 'lost' && usual === causes.nonAtomic && first?.outcome === 'done')
-    return causes.ignoredFailure;
+  if (kind === 'lost' && trial.wasAcknowledgedBeforeFault) return likelyCauses.earlyResponse;
+  if (kind === 'lost' && usual === likelyCauses.nonAtomic && first?.outcome === 'done')
+    return likelyCauses.ignoredFailure;
   if (kind === 'refused') {
     const reportedFailure = first?.outcome === 'refused' || (first?.status ?? 0) >= 500;
-    return reportedFailure ? causes.unknownOutcome : causes.duplicateRejected;
+    return reportedFailure ? likelyCauses.unknownOutcome : likelyCauses.duplicateRejected;
   }
-  if (!canBeLock(violation)) return usual;
+  if (!mayBeCausedByLock(violation)) return usual;
   const seconds = (trial.events.at(-1)!.at / 1_000).toFixed(0);
   const stuck =
-    (lastPaymentResponse(trial)?.status ?? 500) < 500 ? causes.abandonedLock : causes.partialState;
+    (lastPaymentResponse(trial)?.status ?? 500) < 500
+      ? likelyCauses.abandonedLock
+      : likelyCauses.partialState;
   return { ...stuck, cause: `${stuck.cause} The payment was still stuck after ${seconds} seconds.` };
 }

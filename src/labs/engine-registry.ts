@@ -1,4 +1,4 @@
-import { formatColumns, wrap } from '../lib/text/word-wrap.ts';
+import { formatColumns, wordWrap } from '../lib/text/word-wrap.ts';
 import {
   aeronJar,
   etcdServer,
@@ -68,9 +68,9 @@ export const engines: readonly EngineInfo[] = [
 ];
 
 /** The output of `npm run lab`: which engines are ready, and how to install the others. */
-export const listEngines = (columns: number): string =>
+export const formatEngineList = (columns: number): string =>
   [
-    wrap(
+    wordWrap(
       'npm run lab -- <engine> runs your bank account on three real servers and kills one of them. With --capstone, it runs the capstone bank and audits its balances.',
       columns,
     ),
@@ -84,7 +84,7 @@ export const listEngines = (columns: number): string =>
       ];
     }),
     '',
-    wrap('npm run lab -- mine tests your own service instead.', columns),
+    wordWrap('npm run lab -- mine tests your own service instead.', columns),
   ].join('\n');
 
 /** @throws Error with installation instructions if a prerequisite is missing */

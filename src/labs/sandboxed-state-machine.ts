@@ -3,7 +3,7 @@ import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import {
   parseUntrusted,
   UnfinishedSolutionError,
-  withSolution,
+  withSandboxedSolution,
   type CompiledSolution,
   type RunningSolution,
 } from './sandboxed-solution.ts';
@@ -42,7 +42,7 @@ export async function dryRun(
   timeoutMs?: number,
 ): Promise<boolean> {
   try {
-    await withSolution(compiled, (solution) => stateMachineOf(solution, timeoutMs)(commands));
+    await withSandboxedSolution(compiled, (solution) => stateMachineOf(solution, timeoutMs)(commands));
     return true;
   } catch (error) {
     if (error instanceof UnfinishedSolutionError) return false;

@@ -4,15 +4,15 @@ import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
 import { root } from '../lib/node/repo-root.ts';
-import { until } from './wait.ts';
+import { pollUntil } from './wait.ts';
 
 /** Spawns a process that starts a server as a lab does, and then runs the code in `then`. */
 function startLab(then: string) {
   const folder = mkdtempSync(`${tmpdir()}/lockstep-lab-`);
   const lab = `
-    import { openProcesses } from '${new URL('./processes.ts', import.meta.url)}';
+    import { startProcessSupervisor } from '${new URL('./process-supervisor.ts', import.meta.url)}';
     const server = { name: 'n1', folder: ${JSON.stringify(`${folder}/n1`)}, command: process.execPath };
-    const processes = openProcesses(${JSON.stringify(folder)}, (server, how) => {
+    const processes = startProcessSupervisor(${JSON.stringify(folder)}, (server, how) => {
       console.log(server.name, how);
       processes.end();
     });
@@ -41,7 +41,7 @@ it('ends its servers and deletes their files when the lab is killed', async () =
   const server = Number(readFileSync(`${folder}/n1/server.pid`, 'utf8'));
   expect(isRunning(server)).toBe(true);
   child.kill('SIGKILL');
-  await until('the end of everything', () => !isRunning(server) && !existsSync(folder));
+  await pollUntil('the end of everything', () => !isRunning(server) && !existsSync(folder));
 });
 
 it('has ended everything when `end` resolves', async () => {

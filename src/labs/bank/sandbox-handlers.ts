@@ -1,6 +1,6 @@
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { formatMoney } from '../../systems/bank/commands-and-fees.ts';
-import type { CommandResult } from '../state-machine.ts';
+import type { CommandResult } from '../sandboxed-state-machine.ts';
 import type { LoadedSolution, RpcHandlers } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
 import type { BankRequest } from './requests.ts';

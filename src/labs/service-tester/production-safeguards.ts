@@ -1,7 +1,7 @@
 /** Safety checks that keep a test away from production: every dependency must be a local test server. */
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { listSockets, type TcpSocketInfo } from './connections.ts';
+import { listSockets, type TcpSocketInfo } from './list-sockets.ts';
 import { isPostgresStartup } from './wire-protocols.ts';
 
 const isLocal = (host: string) => /^(localhost|127\.0\.0\.1|::1|0\.0\.0\.0|::ffff:127\.0\.0\.1)$/.test(host);
@@ -36,10 +36,10 @@ const parseAddress = (value: string): Readonly<Record<string, string | undefined
   (address.exec(value) ?? bareAddress.exec(value))?.groups ?? parseKeywords(value);
 
 /** Whether the value is only a host name, with its port in another variable. */
-export const isHost = (value: string): boolean => /^(?!\d+$)[\w.-]+$/.test(value);
+export const isBareHostName = (value: string): boolean => /^(?!\d+$)[\w.-]+$/.test(value);
 
 /** @throws Error if the variable's value contains a URL of another machine */
-export function requireLocal(variable: string, value: string): void {
+export function requireLocalAddress(variable: string, value: string): void {
   for (const { groups } of value.matchAll(new RegExp(address, 'gi'))) {
     const { host } = groups!;
     if (!isLocal(host!.replaceAll(/[[\]]/g, '')))
@@ -60,7 +60,7 @@ export function testServerPort(
   all: () => readonly TcpSocketInfo[] = () => listSockets(),
 ): number {
   const { scheme = '', host = 'localhost', port: given, path = '' } = parseAddress(value);
-  requireLocal(variable, `${scheme || 'tcp'}://${host}`);
+  requireLocalAddress(variable, `${scheme || 'tcp'}://${host}`);
   const port = Number(given ?? defaultPorts[scheme]);
   if (!port)
     throw new Error(
@@ -95,7 +95,7 @@ const products = [
 ] as const;
 
 /** The kind of server, for reports, if the address's scheme or the port shows it. */
-export function productOf(value: string, port: number): string | undefined {
+export function detectServerProduct(value: string, port: number): string | undefined {
   const { scheme } = parseAddress(value);
   return products.find(([, pattern, usualPort]) => (scheme ? pattern.test(scheme) : port === usualPort))?.[0];
 }
@@ -185,11 +185,12 @@ export function describeStrayConnection(
   connections: readonly TcpSocketInfo[],
   proxyPorts: readonly number[],
 ): string | undefined {
-  const own = new Set(connections.flatMap(({ port, remote }) => (remote ? [] : [port])));
+  const listeningPorts = new Set(connections.flatMap(({ port, remote }) => (remote ? [] : [port])));
   for (const { port, remote } of connections) {
     if (
       !remote ||
-      (isLocal(remote.address) && (own.has(port) || own.has(remote.port) || proxyPorts.includes(remote.port)))
+      (isLocal(remote.address) &&
+        (listeningPorts.has(port) || listeningPorts.has(remote.port) || proxyPorts.includes(remote.port)))
     )
       continue;
     const where = `${remote.address}:${remote.port}`;
