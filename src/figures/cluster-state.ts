@@ -67,7 +67,7 @@ export interface FlightEnd {
  * The fraction of its route at which an immediately lost message is drawn. The trace records no position for
  * a loss.
  */
-export const lossProgress = 0.42;
+export const lostMessageProgress = 0.42;
 
 export const emptyClusterState = ({ nodes }: Pick<Trace, 'nodes'>): TracedClusterState => ({
   nodes: new Map(nodes.map((name) => [name, { status: 'down', state: null, timers: [], ...idleDisk }])),

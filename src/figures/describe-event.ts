@@ -3,7 +3,7 @@ import { messageLabel, formatEvent } from '../sim/trace/format.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { Flight } from './cluster-state.ts';
 import { formatEntryRange, formatMessageName, summarizeMessage } from './message-summary.ts';
-import { serverOf, type ServerFrame } from './raft-state.ts';
+import { readRaftState, type RaftServerState } from './raft-state.ts';
 import { flightAt, latestStep, stateAfter, type IndexedTrace } from './trace-index.ts';
 
 /** Describes the latest step or, in the middle of one, its latest event. Empty before the first step. */
@@ -30,12 +30,14 @@ export function describeEvent(
 ): string {
   const event = indexedTrace.trace.events[index];
   if (!event) return '';
-  const told = mainClause(indexedTrace, event, formatData);
+  const clause = mainClause(indexedTrace, event, formatData);
   const changes = [
     ...('node' in event && 'state' in event ? stateChanges(indexedTrace, event, index) : []),
     ...responses(indexedTrace, event, index + 1, until),
   ];
-  return capitalize(`${told.replace(/\.$/, '')}${changes.length > 0 ? `: it ${joinPhrases(changes)}` : ''}.`);
+  return capitalize(
+    `${clause.replace(/\.$/, '')}${changes.length > 0 ? `: it ${joinPhrases(changes)}` : ''}.`,
+  );
 }
 
 function mainClause(
@@ -48,10 +50,10 @@ function mainClause(
   const message = 'id' in event ? index.ofMessage.get(event.id)?.[0] : undefined;
   const named = (id: number) => (message ? nameInSentence(message, formatData) : messageLabel(id, undefined));
   // A handwritten trace can contain unknown kinds of events.
-  const told = formatEvent(event, named, formatData) ?? String(event.kind);
-  if (event.kind !== 'deliver' || !message) return told;
+  const clause = formatEvent(event, named, formatData) ?? String(event.kind);
+  if (event.kind !== 'deliver' || !message) return clause;
   const { kind, says } = summarizeMessage(message.message, message.role);
-  return kind === 'granted' || kind === 'refused' ? `${told} (${says})` : told;
+  return kind === 'granted' || kind === 'refused' ? `${clause} (${says})` : clause;
 }
 
 /** Unknown kinds of messages are identified by their ID. */
@@ -68,9 +70,9 @@ function stateChanges(
   event: TraceEvent & { readonly node: string },
   index: number,
 ): string[] {
-  const after = serverOf('state' in event ? event.state : null);
+  const after = readRaftState('state' in event ? event.state : null);
   if (!after || event.kind === 'start') return [];
-  const before = serverOf(stateAfter(indexedTrace, index).nodes.get(event.node)?.state);
+  const before = readRaftState(stateAfter(indexedTrace, index).nodes.get(event.node)?.state);
   if (!before) return [];
   const clusterSize = indexedTrace.trace.nodes.length;
   return [
@@ -86,9 +88,9 @@ function stateChanges(
 
 /** The node's immediate response as a verb phrase, if it's worth mentioning. */
 function responses(indexedTrace: IndexedTrace, event: TraceEvent, from: number, until: number): string[] {
-  const told = indexedTrace.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
-  if (event.kind === 'timer' && told > 0 && !isElection(event))
-    return [`sends ${formatCount(told, 'message')}`];
+  const sentCount = indexedTrace.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
+  if (event.kind === 'timer' && sentCount > 0 && !isElection(event))
+    return [`sends ${formatCount(sentCount, 'message')}`];
   if (event.kind !== 'deliver') return [];
   const received = flightAt(indexedTrace, from - 1);
   const isResponse = (flight: Flight | undefined) => flight?.from === event.node && flight.to === event.from;
@@ -100,7 +102,7 @@ function responses(indexedTrace: IndexedTrace, event: TraceEvent, from: number, 
     if (kind === 'answer' && received?.role === 'request') return [`responds with ${says}`];
     if (kind === 'granted' && isPreVote(received)) return ['grants the pre-vote'];
   }
-  return received?.role === 'request' && told > 0 ? [`sends ${formatCount(told, 'message')}`] : [];
+  return received?.role === 'request' && sentCount > 0 ? [`sends ${formatCount(sentCount, 'message')}`] : [];
 }
 
 /** A candidate always requests votes from all other servers, so the sentence doesn't mention it. */
@@ -109,7 +111,7 @@ const isElection = ({ timer }: { readonly timer: string }): boolean => /elect/i.
 const isPreVote = (flight: Flight | undefined): boolean =>
   flight !== undefined && summarizeMessage(flight.message, flight.role).kind === 'pre-vote';
 
-function roleChanges(before: ServerFrame, after: ServerFrame, clusterSize: number): string[] {
+function roleChanges(before: RaftServerState, after: RaftServerState, clusterSize: number): string[] {
   const { currentTerm: term, role } = after;
   const changes: string[] = [];
   if (role !== before.role || (role === 'candidate' && term > before.currentTerm)) {

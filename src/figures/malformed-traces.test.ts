@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runAnswer, systems, defaultScenarioOf } from '../systems/harness/index.ts';
-import { readTrace } from '../sim/trace/read.ts';
+import { readTrace } from '../sim/trace/validate-trace.ts';
 import type { Trace } from '../sim/trace/trace.ts';
 import { playheadAfter } from './playhead.ts';
 import { drawTimeline } from './timeline/drawing.ts';

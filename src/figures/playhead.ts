@@ -32,7 +32,7 @@ export const isAtEndOfRun = ({ trace, until }: IndexedTrace, { event, time }: Pl
   event >= trace.events.length && time >= until;
 
 /** The event to describe: the first of a completed step or, within a step, the latest. Null before the first step. */
-export function eventAt({ steps }: IndexedTrace, event: number): number | null {
+export function eventToDescribe({ steps }: IndexedTrace, event: number): number | null {
   const step = steps[latestStep(steps, event)];
   if (!step) return null;
   return event < step.end ? event - 1 : step.start;

@@ -25,7 +25,7 @@ export function nodeRole(state: unknown): NodeRole | null {
 const fieldOf = (data: unknown, key: string): unknown => (isRecord(data) ? data[key] : undefined);
 
 /** The fields of a Raft server, extracted from its state. */
-export interface ServerFrame extends RaftServerView {
+export interface RaftServerState extends RaftServerView {
   readonly leader: NodeId | null;
   /** The nodes that voted for it; empty except for candidates. */
   readonly votes: readonly NodeId[];
@@ -37,10 +37,10 @@ export interface ServerFrame extends RaftServerView {
 }
 
 /** States are immutable, so the results are cached. */
-const cache = new WeakMap<object, ServerFrame | null>();
+const cache = new WeakMap<object, RaftServerState | null>();
 
 /** Extracts the Raft fields from a node's state. Null if it isn't the state of a Raft server. */
-export function serverOf(state: unknown): ServerFrame | null {
+export function readRaftState(state: unknown): RaftServerState | null {
   if (typeof state !== 'object' || state === null) return null;
   let server = cache.get(state);
   if (server === undefined) cache.set(state, (server = readServer(state)));
@@ -51,7 +51,7 @@ export function serverOf(state: unknown): ServerFrame | null {
  * Reads the fields that every server has, and those that the course's own server and a learner's may store in
  * different places.
  */
-function readServer(state: object): ServerFrame | null {
+function readServer(state: object): RaftServerState | null {
   const observed = observe(state);
   // A learner's log can contain anything.
   if (!observed?.log.entries.every(isRecord)) return null;

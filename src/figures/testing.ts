@@ -17,7 +17,7 @@ import { indexTrace, type IndexedTrace } from './trace-index.ts';
  * that.
  */
 export function runCluster(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
-  const system = raftSystem({ servers: serversOf(count), preVote: false, ...options });
+  const system = raftSystem({ servers: serverNames(count), preVote: false, ...options });
   const text = `seed 1\nlatency 10ms\n${lines}`;
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
@@ -25,7 +25,8 @@ export function runCluster(count: number, lines: string, options: RaftClusterOpt
 export const indexedRun = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
   indexTrace(runCluster(count, lines, options));
 
-export const serversOf = (count: number): NodeId[] => Array.from({ length: count }, (_, at) => `n${at + 1}`);
+export const serverNames = (count: number): NodeId[] =>
+  Array.from({ length: count }, (_, at) => `n${at + 1}`);
 
 /** n1 is the leader from 120 ms on, and receives two requests. */
 export const faultFreeScript =

@@ -1,7 +1,7 @@
 import type { Flight } from '../cluster-state.ts';
 import { formatMessageName, summarizeMessage } from '../message-summary.ts';
-import type { ServerFrame } from '../raft-state.ts';
-import type { FlightFrame } from './flights.ts';
+import type { RaftServerState } from '../raft-state.ts';
+import type { FlightFrame } from './message-positions.ts';
 import type { NodeFrame } from './frame.ts';
 
 /** A node's role and status: `leader`, `follower, paused`, `down`. */
@@ -21,7 +21,7 @@ export function formatFlight({ message, role, from, to, copy }: Flight, fate: Fl
 }
 
 /** Summarizes a log by term: `1–3 of term 1, 4 of term 2`. */
-export function formatLogTerms({ log: { after, entries } }: ServerFrame): string {
+export function formatLogTerms({ log: { after, entries } }: RaftServerState): string {
   const runs: { readonly from: number; to: number; readonly term: number }[] = [];
   entries.forEach(({ term }, at) => {
     const index = after.index + at + 1;

@@ -4,10 +4,10 @@ import { startOfRun, playheadAfter, playheadAt } from '../playhead.ts';
 import { faultFreeScript, indexedRun, runCluster, faultyScript } from '../testing.ts';
 import { buildTimelineModel } from '../timeline/view-model.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
-import { frameAt, nodeOf, type ClusterFrame } from './frame.ts';
+import { clusterFrameAt, findNode, type ClusterFrame } from './frame.ts';
 
 const frame = (indexedTrace: IndexedTrace, time: number): ClusterFrame =>
-  frameAt(indexedTrace, playheadAt(indexedTrace, time));
+  clusterFrameAt(indexedTrace, playheadAt(indexedTrace, time));
 const flying = (frame: ClusterFrame, from: string, to: string) =>
   frame.flights.filter(({ flight }) => flight.from === from && flight.to === to);
 /** The index of the first event that loses a message between two nodes. */
@@ -21,14 +21,15 @@ describe('at any moment of a run', () => {
 
   it('every node has its last state from the trace', () => {
     for (const event of events)
-      for (const { name, status, state } of frameAt(indexedTrace, playheadAfter(indexedTrace, event)).nodes)
+      for (const { name, status, state } of clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event))
+        .nodes)
         if (status !== 'down') expect(state).toBe(stateOf(trace, name, event - 1));
   });
 
   it('the messages in flight are those that were sent and have not ended', () => {
     const messages = [...messagesOf(trace).values()];
     for (const event of events) {
-      const { flights } = frameAt(indexedTrace, playheadAfter(indexedTrace, event));
+      const { flights } = clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event));
       const sent = messages.filter(
         ({ sent, ends }) => sent < event && !ends.some(({ index }) => index < event),
       );
@@ -43,7 +44,7 @@ describe('at any moment of a run', () => {
   it('nodes are down or paused, and links are cut, exactly as the trace says', () => {
     const spans = spansOf(trace);
     for (const event of events) {
-      const { time, nodes, cuts } = frameAt(indexedTrace, playheadAfter(indexedTrace, event));
+      const { time, nodes, cuts } = clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event));
       const isNow = ({ from, until }: { from: number; until: number | null }) =>
         from < time && (until === null || until > time);
       for (const span of spans.filter(isNow)) {
@@ -73,8 +74,8 @@ describe('at any moment of a run', () => {
     grown = indexTrace(trace, grown);
     expect(grown.steps).toEqual(indexedTrace.steps);
     for (const event of events.filter((event) => event % 50 === 0))
-      expect(frameAt(grown, playheadAfter(grown, event))).toEqual(
-        frameAt(indexedTrace, playheadAfter(indexedTrace, event)),
+      expect(clusterFrameAt(grown, playheadAfter(grown, event))).toEqual(
+        clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event)),
       );
   });
 
@@ -83,7 +84,7 @@ describe('at any moment of a run', () => {
     const steps = [...short.steps];
     indexTrace(trace, short);
     expect(short.steps).toEqual(steps);
-    expect(frameAt(short, { event: 9_999, time: short.until }).event).toBe(200);
+    expect(clusterFrameAt(short, { event: 9_999, time: short.until }).event).toBe(200);
   });
 
   it('two branches of one run do not affect each other', () => {
@@ -91,7 +92,7 @@ describe('at any moment of a run', () => {
     const one = indexTrace(trace, past);
     const events = [...trace.events.slice(0, 200), { at: 9_000, kind: 'crash', node: 'n1' } as never];
     const other = indexTrace({ ...trace, events }, past);
-    expect(nodeOf(frame(other, 9_000), 'n1')!.status).toBe('down');
+    expect(findNode(frame(other, 9_000), 'n1')!.status).toBe('down');
     expect(one.steps).toEqual(indexedTrace.steps);
   });
 });
@@ -100,7 +101,9 @@ describe('a server', () => {
   const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
 
   it('is not started before the first event', () => {
-    expect(frameAt(indexedTrace, startOfRun).nodes.map(({ status, server }) => [status, server])).toEqual([
+    expect(
+      clusterFrameAt(indexedTrace, startOfRun).nodes.map(({ status, server }) => [status, server]),
+    ).toEqual([
       ['down', null],
       ['down', null],
       ['down', null],
@@ -108,25 +111,28 @@ describe('a server', () => {
   });
 
   it('that is a candidate has its votes', () => {
-    const { server, role } = nodeOf(frame(indexedTrace, 105), 'n1')!;
+    const { server, role } = findNode(frame(indexedTrace, 105), 'n1')!;
     expect(role).toBe('candidate');
     expect(server).toMatchObject({ currentTerm: 1, votedFor: 'n1', votes: ['n1'] });
   });
 
   it('that is the leader has matchIndex and nextIndex, and its followers have its name', () => {
     const now = frame(indexedTrace, 399);
-    expect(nodeOf(now, 'n1')!.server).toMatchObject({
+    expect(findNode(now, 'n1')!.server).toMatchObject({
       role: 'leader',
       commitIndex: 3,
       lastApplied: 3,
       matchIndex: { n2: 3, n3: 3 },
       nextIndex: { n2: 4, n3: 4 },
     });
-    expect(nodeOf(now, 'n2')!.server).toMatchObject({ leader: 'n1', matchIndex: null, votes: [] });
+    expect(findNode(now, 'n2')!.server).toMatchObject({ leader: 'n1', matchIndex: null, votes: [] });
   });
 
   it('that is down shows its last state, and has no role and no timer', () => {
-    const down = nodeOf(frame(indexedRun(3, `${faultFreeScript}at 300ms crash n1\nuntil 350ms`), 320), 'n1')!;
+    const down = findNode(
+      frame(indexedRun(3, `${faultFreeScript}at 300ms crash n1\nuntil 350ms`), 320),
+      'n1',
+    )!;
     expect(down).toMatchObject({ status: 'down', role: null, timers: [] });
     expect(down.server!.log.entries).toHaveLength(3);
   });
@@ -138,8 +144,8 @@ describe('a server', () => {
       expect(timers[0]).toMatchObject({ name: 'election', setAt: 0, left: timers[0]!.due - 50 });
     }
     const [leads, follows] = [
-      nodeOf(frame(indexedTrace, 390), 'n1')!,
-      nodeOf(frame(indexedTrace, 390), 'n2')!,
+      findNode(frame(indexedTrace, 390), 'n1')!,
+      findNode(frame(indexedTrace, 390), 'n2')!,
     ];
     expect(leads.timers.map(({ name }) => name)).toContain('heartbeat');
     expect(follows.timers.map(({ name }) => name)).toEqual(['election']);
@@ -173,7 +179,7 @@ describe('a server', () => {
       events,
       omitted: 0,
     });
-    expect(nodeOf(frame(learners, 0), 'n1')!.server).toMatchObject({
+    expect(findNode(frame(learners, 0), 'n1')!.server).toMatchObject({
       role: 'leader',
       nextIndex: { n2: 2 },
       lastApplied: 0,
@@ -263,7 +269,11 @@ describe('a message', () => {
   it('never arrives if the run ends first', () => {
     const trace = runCluster(3, `${faultFreeScript}until 104ms`);
     const indexedTrace = indexTrace(trace, undefined, 150);
-    const [open] = flying(frameAt(indexedTrace, { event: trace.events.length, time: 149 }), 'n1', 'n2');
+    const [open] = flying(
+      clusterFrameAt(indexedTrace, { event: trace.events.length, time: 149 }),
+      'n1',
+      'n2',
+    );
     expect(open).toMatchObject({ fate: 'flies' });
     expect(open!.progress).toBeLessThan(1);
   });

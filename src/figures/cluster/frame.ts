@@ -9,9 +9,9 @@ import type {
   RunningTimer,
 } from '../cluster-state.ts';
 import type { Playhead } from '../playhead.ts';
-import { nodeRole, serverOf, type NodeRole, type ServerFrame } from '../raft-state.ts';
+import { nodeRole, readRaftState, type NodeRole, type RaftServerState } from '../raft-state.ts';
 import { stateAfter, type IndexedTrace } from '../trace-index.ts';
-import { placeFlights, type FlightFrame } from './flights.ts';
+import { placeFlights, type FlightFrame } from './message-positions.ts';
 
 /** The state of a run at the playhead, as the cluster lab and the inspector show it. */
 export interface ClusterFrame extends Playhead {
@@ -29,7 +29,7 @@ export interface NodeFrame {
   readonly status: NodeState['status'];
   readonly state: unknown;
   /** Its Raft state, or the last one while it's down. Null if it isn't a Raft server or has never started. */
-  readonly server: ServerFrame | null;
+  readonly server: RaftServerState | null;
   /** Its role in the cluster; null while it is down. */
   readonly role: NodeRole | 'pre-candidate' | null;
   readonly timers: readonly TimerFrame[];
@@ -44,13 +44,13 @@ export interface TimerFrame extends RunningTimer {
   readonly portion: number;
 }
 
-export function frameAt(indexedTrace: IndexedTrace, { event, time }: Playhead): ClusterFrame {
+export function clusterFrameAt(indexedTrace: IndexedTrace, { event, time }: Playhead): ClusterFrame {
   const within = Math.max(0, Math.min(event, indexedTrace.trace.events.length));
-  return frameOf(indexedTrace, stateAfter(indexedTrace, within), { event: within, time });
+  return buildClusterFrame(indexedTrace, stateAfter(indexedTrace, within), { event: within, time });
 }
 
 /** @param state the state after the playhead's events, which can be reused until the next event */
-export function frameOf(
+export function buildClusterFrame(
   indexedTrace: IndexedTrace,
   state: TracedClusterState,
   { event, time }: Playhead,
@@ -83,7 +83,7 @@ function nodeFrame(
   time: Time,
   longest: ReadonlyMap<string, Time>,
 ): NodeFrame {
-  const server = serverOf(state);
+  const server = readRaftState(state);
   return {
     name,
     status,
@@ -97,7 +97,7 @@ function nodeFrame(
   };
 }
 
-export const nodeOf = (frame: ClusterFrame, name: NodeId): NodeFrame | undefined =>
+export const findNode = (frame: ClusterFrame, name: NodeId): NodeFrame | undefined =>
   frame.nodes.find((node) => node.name === name);
 
 /** The leader with the highest term, or null if there is none. */

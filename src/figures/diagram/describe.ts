@@ -6,20 +6,22 @@ import { contains } from './geometry.ts';
 export const joinPhrases = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
-export const nameIn = ({ boxes }: Pick<DiagramFrame, 'boxes'>, id: string): string =>
+export const boxName = ({ boxes }: Pick<DiagramFrame, 'boxes'>, id: string): string =>
   boxes.find((box) => box.id === id)?.name ?? id;
 
 /** A name inside a sentence: "Server 1" and "Client A", but "the read model". */
-export const nounOf = (name: string): string =>
+export const toNounPhrase = (name: string): string =>
   / (\d+|[A-Z])$/.test(name)
     ? name
     : `the ${name.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())}`;
 
 /**
- * Sentences for `Diagram.changes`. Subjects that do the same thing share a sentence, and `(s)` or `(y|ies)` marks the
- * ending of a verb: `['Server 2', 'store(s) entry 2.']`.
+ * Builds sentences for `Diagram.changes`. Subjects with the same predicate share a sentence. `(s)` and
+ * `(y|ies)` mark verb endings that depend on the number of subjects: `['Server 2', 'store(s) entry 2.']`.
  */
-export function sentencesOf(changes: readonly (readonly [subject: string, predicate: string])[]): string[] {
+export function groupIntoSentences(
+  changes: readonly (readonly [subject: string, predicate: string])[],
+): string[] {
   const predicates = [...new Set(changes.map(([, predicate]) => predicate))];
   const subjects = predicates.map((each) =>
     changes.flatMap(([subject, predicate]) => (predicate === each ? [subject] : [])),
@@ -35,13 +37,13 @@ export function sentencesOf(changes: readonly (readonly [subject: string, predic
   });
 }
 
-export const labelOf = ({ label, storage }: BoxSection): string =>
+export const sectionLabel = ({ label, storage }: BoxSection): string =>
   label ?? (storage === 'disk' ? 'Disk' : 'Memory');
 
 export const rowText = (row: SectionRow | LogCell): string =>
   `${'index' in row ? `${row.index} ` : ''}${row.text}${row.isPending ? ' (pending)' : ''}`;
 
-export const itemsOf = ({ value, rows = [], cells = [] }: BoxSection): readonly string[] => [
+export const sectionTexts = ({ value, rows = [], cells = [] }: BoxSection): readonly string[] => [
   ...(value === undefined ? [] : [value]),
   ...[...rows, ...cells].map(rowText),
 ];
@@ -50,7 +52,7 @@ export const messageText = ({ text, isLost }: MessageFrame): string => `${text}$
 
 /** The text alternative of a frame: one line for each box, arrow and message. */
 export function describeFrame(frame: DiagramFrame): readonly string[] {
-  const link = (from: string, to: string) => `from ${nameIn(frame, from)} to ${nameIn(frame, to)}`;
+  const link = (from: string, to: string) => `from ${boxName(frame, from)} to ${boxName(frame, to)}`;
   return [
     ...frame.boxes.map(describeBox),
     ...frame.groups.map(({ name, wide }) => {
@@ -66,5 +68,5 @@ export function describeFrame(frame: DiagramFrame): readonly string[] {
 const describeBox = ({ name, status, sections, runsSolution }: BoxFrame): string =>
   [
     `${name}${runsSolution ? ' (runs your code)' : ''}${status ? `: ${status}` : ''}.`,
-    ...sections.map((section) => `${labelOf(section)}: ${itemsOf(section).join('; ') || 'empty'}.`),
+    ...sections.map((section) => `${sectionLabel(section)}: ${sectionTexts(section).join('; ') || 'empty'}.`),
   ].join(' ');

@@ -1,6 +1,6 @@
 import type { Disk, NodeId, System, Time } from '../../sim/index.ts';
 import type { NodeRole } from '../raft-state.ts';
-import type { SystemSnapshot } from './snapshot.ts';
+import type { SystemSnapshot } from './system-snapshot.ts';
 
 /** An architecture diagram whose boxes and messages come from a simulated run. See "Live diagrams" in AUTHORING.md. */
 export interface Diagram extends DiagramArchitecture {
@@ -32,7 +32,7 @@ export interface SolutionSlot {
 
 /** Everything that is needed to draw a snapshot of a run. */
 export interface DiagramArchitecture {
-  /** In pixels. See `widths` for the other dimension. */
+  /** In pixels. See `layoutWidths` for the widths. */
   readonly height: Readonly<Record<DiagramLayout, number>>;
   readonly boxes: readonly DiagramBox[];
   /** A function if the arrows depend on the state, for example on who the leader is. */
@@ -40,7 +40,7 @@ export interface DiagramArchitecture {
   /** Labeled outlines around boxes that belong together. Leave 22 pixels at the top for the name. */
   readonly groups?: readonly BoxGroup[];
   /** Detours for connections whose straight line would cross a box. */
-  readonly routes?: readonly Route[];
+  readonly routes?: readonly ArrowRoute[];
   /** Declare `message` with the system's own type. Return null to hide a message that the diagram isn't about. */
   label(message: never, link: { readonly from: NodeId; readonly to: NodeId }): DiagramLabel | null;
 }
@@ -57,17 +57,22 @@ export interface DiagramBox extends Readonly<Record<DiagramLayout, Rect>> {
   readonly id: string;
   readonly name: string;
   /**
-   * The reader can crash a service. A store is the disk of the service `of`, drawn as a cylinder; without `of`,
-   * it's a database node that never crashes. A part is another component in the process of `of`, and crashes with it.
+   * The reader can crash a service. A store is the disk of the service `of`, drawn as a cylinder; without
+   * `of`, it's a database node that never crashes. A part is another component in the process of `of`, and
+   * crashes with it.
    */
   readonly kind: 'client' | 'service' | 'store' | 'part';
   readonly of?: NodeId;
   /**
-   * What the box shows. Declare `state` with the node's own type; a client gets a `ClientState`. While a node is down,
-   * this is its last state, and its memory sections are emptied for you. A store should read only `disk`.
+   * What the box shows. Declare `state` with the node's own type; a client gets a `ClientSnapshot`. While a
+   * node is down, this is its last state, and its memory sections are emptied for you. A store should read
+   * only `disk`.
    */
   show?(state: never, disk: Disk): BoxContent;
-  /** For a store: the label of a write on its way, or null to hide it. Writes travel for as long as `syncs take` says. */
+  /**
+   * For a store: the label of a pending write, or null to hide it. The scenario's `syncs take` line sets how
+   * long a write is pending.
+   */
   write?(value: never, key: string): string | null;
   /** For a store: the label of what its service reads after a restart, or null if there is nothing to read. */
   read?(disk: Disk): string | null;
@@ -106,7 +111,7 @@ export interface BoxSection {
 }
 
 /** A section on disk with one plain row for each text. */
-export const onDisk = (texts: readonly string[], label?: string): BoxSection => ({
+export const diskSection = (texts: readonly string[], label?: string): BoxSection => ({
   storage: 'disk',
   ...(label && { label }),
   rows: texts.map((text) => ({ text })),
@@ -130,7 +135,7 @@ export interface LogCell extends SectionRow {
 export type DiagramArrow = readonly [from: string, to: string, label?: string];
 
 /** The corners of the line from the first box to the second. */
-export interface Route extends Partial<Readonly<Record<DiagramLayout, readonly DiagramPoint[]>>> {
+export interface ArrowRoute extends Partial<Readonly<Record<DiagramLayout, readonly DiagramPoint[]>>> {
   readonly between: readonly [string, string];
 }
 
@@ -157,21 +162,21 @@ export interface DiagramCase {
    * flight, so that the line can be canceled if the reader takes over earlier.
    */
   readonly script: readonly string[];
-  readonly steps: readonly DiagramStop[];
+  readonly steps: readonly AuthoredStep[];
   readonly goal?: DiagramGoal;
   /** Replaces parts of the diagram, for a case that removes or adds a component. */
   readonly architecture?: Partial<DiagramArchitecture>;
 }
 
-/** A moment at which the reader stops. */
-export interface DiagramStop {
+/** A step of a case as its author wrote it: a time and a caption. */
+export interface AuthoredStep {
   readonly at: Time;
   /** Can contain `code` and **bold** text. */
   readonly caption: string;
   /**
-   * The evidence for the caption, which a test looks for in the frame. A key is a box, or a link such as `n1>n2`. A
-   * value is the exact text of a status, value, row, cell (`2 x=1`) or message, followed by ` (pending)` or ` (lost)` if
-   * it is. With `not ` in front, it must be absent.
+   * What the frame must show for the caption to be true; a test checks it. A key is a box, or a link such as
+   * `n1>n2`. A value is the exact text of a status, value, row, cell (`2 x=1`) or message, including any `
+   * (pending)` or ` (lost)` suffix. A value that starts with `not ` must be absent.
    */
   readonly shows: Readonly<Record<string, string | readonly string[]>>;
   /** A question that the next step answers. */

@@ -3,8 +3,8 @@ import { append, apply, parseScenario, runScenario, type System } from '../../si
 import { indexTrace } from '../trace-index.ts';
 import { describeFrame, messageText } from './describe.ts';
 import type { DiagramArchitecture, Rect } from './diagram.ts';
-import { frameOf } from './frame.ts';
-import { snapshotAt } from './snapshot.ts';
+import { buildDiagramFrame } from './frame.ts';
+import { snapshotAt } from './system-snapshot.ts';
 
 /** Logs each command, applies it, and keeps a count that it recovers from the log. */
 const system: System<number, never, string> = {
@@ -55,7 +55,7 @@ const architecture: DiagramArchitecture = {
 function frameAt(time: number, ...faults: string[]) {
   const script = ['latency 10ms', 'syncs take 10ms', 'at 10ms client c sends a to n1', ...faults];
   const { trace } = runScenario(system, parseScenario(script.join('\n'), system));
-  const frame = frameOf(architecture, snapshotAt(indexTrace(trace), time));
+  const frame = buildDiagramFrame(architecture, snapshotAt(indexTrace(trace), time));
   return { messages: frame.messages.map(messageText), lines: describeFrame(frame) };
 }
 

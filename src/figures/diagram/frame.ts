@@ -9,10 +9,10 @@ import type {
   BoxGroup,
   DiagramLabel,
   DiagramLayout,
-  Route,
+  ArrowRoute,
   BoxSection,
 } from './diagram.ts';
-import type { SystemSnapshot } from './snapshot.ts';
+import type { SystemSnapshot } from './system-snapshot.ts';
 
 /** What a diagram shows at one moment, as plain data. */
 export interface DiagramFrame {
@@ -20,7 +20,7 @@ export interface DiagramFrame {
   readonly boxes: readonly BoxFrame[];
   readonly groups: readonly BoxGroup[];
   readonly arrows: readonly DiagramArrow[];
-  readonly routes: readonly Route[];
+  readonly routes: readonly ArrowRoute[];
   /** Pairs of boxes whose link is cut. */
   readonly cuts: readonly (readonly [string, string])[];
   readonly messages: readonly MessageFrame[];
@@ -47,10 +47,13 @@ export interface MessageFrame extends DiagramLabel {
   readonly packet?: OneMessage;
 }
 
-/** The latency of a diagram's network in milliseconds. Whatever takes no time in the simulator stays visible this long. */
+/**
+ * The latency of a diagram's network in milliseconds. Operations that are instantaneous in the simulator stay
+ * visible this long.
+ */
 export const hopLatencyMs = 10;
 
-export function frameOf(architecture: DiagramArchitecture, now: SystemSnapshot): DiagramFrame {
+export function buildDiagramFrame(architecture: DiagramArchitecture, now: SystemSnapshot): DiagramFrame {
   const { height, boxes, arrows, routes = [], groups = [] } = architecture;
   const transfers = boxes.flatMap((box) => transfersOf(box, now));
   const has = (id: string) => boxes.some((box) => box.id === id);
@@ -125,7 +128,10 @@ function boxFrameOf(box: DiagramBox, now: SystemSnapshot, isLoading: boolean): B
   };
 }
 
-/** What is under way within a node: reads and writes of a store, and entries for a part. */
+/**
+ * The transfers in progress within a node: a store's reads and writes, and log entries on their way to a
+ * part.
+ */
 function transfersOf(box: DiagramBox, { frames, count, time, cluster }: SystemSnapshot): MessageFrame[] {
   const { id, of: node } = box;
   if (node === undefined) return [];

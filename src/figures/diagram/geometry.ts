@@ -9,14 +9,14 @@ export const rectAround = ([x, y]: DiagramPoint, width: number, height: number):
   height,
 ];
 
-export const grow = ([x, y, width, height]: Rect, by: number): Rect => [
+export const inflateRect = ([x, y, width, height]: Rect, by: number): Rect => [
   x - by,
   y - by,
   width + 2 * by,
   height + 2 * by,
 ];
 
-export const overlap = (a: Rect, b: Rect): boolean =>
+export const rectsOverlap = (a: Rect, b: Rect): boolean =>
   a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
 
 export const contains = (outer: Rect, [x, y, width, height]: Rect): boolean =>
@@ -42,7 +42,7 @@ export function pointAlong(
 }
 
 /** The fraction of a path's length at which the middle of its longest segment is. */
-export function middleOf(path: readonly DiagramPoint[]): number {
+export function longestSegmentMidpoint(path: readonly DiagramPoint[]): number {
   const lengths = path.slice(1).map((point, index) => distance(path[index]!, point));
   const longest = lengths.indexOf(Math.max(...lengths));
   const sum = (some: readonly number[]) => some.reduce((total, length) => total + length, 0);
@@ -55,7 +55,7 @@ export function pathBetween(
   to: Rect,
   corners: readonly DiagramPoint[] = [],
 ): readonly DiagramPoint[] {
-  const [a, b] = [grow(from, 3), grow(to, 3)];
+  const [a, b] = [inflateRect(from, 3), inflateRect(to, 3)];
   if (corners.length > 0) return [nearest(a, corners[0]!), ...corners, nearest(b, corners.at(-1)!)];
   // Boxes that face each other get a horizontal or vertical line.
   for (const axis of [0, 1] as const) {

@@ -7,7 +7,7 @@ import {
   type SectionRow,
   type BoxSection,
 } from './diagram.ts';
-import { labelOf, rowText } from './describe.ts';
+import { sectionLabel, rowText } from './describe.ts';
 import type { BoxFrame, DiagramFrame, MessageFrame } from './frame.ts';
 import {
   pointAlong,
@@ -15,9 +15,9 @@ import {
   centerOf,
   clamp,
   distance,
-  grow,
-  middleOf,
-  overlap,
+  inflateRect,
+  longestSegmentMidpoint,
+  rectsOverlap,
   pathBetween,
 } from './geometry.ts';
 
@@ -111,7 +111,7 @@ function textAt(text: string, font: Font, x: number, y: number, align: Align = '
   return { text, font, align, rect: [left, y - height / 2, width, height] };
 }
 
-export function layOut(frame: DiagramFrame, layout: DiagramLayout): DiagramDrawing {
+export function layOutFrame(frame: DiagramFrame, layout: DiagramLayout): DiagramDrawing {
   const [width, height] = [layoutWidths[layout], frame.height[layout]];
   const boxes = frame.boxes.map((box) => layOutBox(box, box[layout]));
   const rectOf = (id: string) => boxes.find(({ box }) => box.id === id)!.rect;
@@ -125,7 +125,7 @@ export function layOut(frame: DiagramFrame, layout: DiagramLayout): DiagramDrawi
     rect,
     name: textAt(name, 'label', rect[0] + 10, rect[1] + 13),
   }));
-  const taken = [...boxes, ...groups.map(({ name }) => name)].map(({ rect }) => grow(rect, 2));
+  const taken = [...boxes, ...groups.map(({ name }) => name)].map(({ rect }) => inflateRect(rect, 2));
   const lines = frame.arrows.map(([from, to]) => {
     const path = pathOf(from, to);
     return {
@@ -141,7 +141,7 @@ export function layOut(frame: DiagramFrame, layout: DiagramLayout): DiagramDrawi
   function place(from: string, to: string, size: DiagramPoint, offsets: readonly DiagramPoint[] = []) {
     const path = pathOf(from, to);
     const others = lines.filter((line) => !joins(from, to)(line));
-    const preferred = middleOf(path);
+    const preferred = longestSegmentMidpoint(path);
     const spotAt = (fraction: number, [dx, dy]: DiagramPoint) => {
       const { point, direction } = pointAlong(path, fraction);
       const center: DiagramPoint = [
@@ -149,18 +149,18 @@ export function layOut(frame: DiagramFrame, layout: DiagramLayout): DiagramDrawi
         clamp(point[1] + dy, size[1] / 2 + 1, height - size[1] / 2 - 1),
       ];
       const rect = rectAround(center, ...size);
-      const covered = others.filter(({ dots }) => dots.some((dot) => overlap(dot, rect))).length;
+      const covered = others.filter(({ dots }) => dots.some((dot) => rectsOverlap(dot, rect))).length;
       const cost = 2 * distance(center, point) + 60 * Math.abs(fraction - preferred) + 22 * covered;
       return { rect, direction, cost };
     };
-    const isFree = ({ rect }: { rect: Rect }) => !taken.some((other) => overlap(rect, other));
+    const isFree = ({ rect }: { rect: Rect }) => !taken.some((other) => rectsOverlap(rect, other));
     const middle = spotAt(preferred, [0, 0]);
     const bestOf = (shifts: readonly DiagramPoint[]) =>
       [middle, ...shifts.flatMap((shift) => fractions.map((fraction) => spotAt(fraction, shift)))]
         .filter(isFree)
         .sort((a, b) => a.cost - b.cost)[0];
     const free = bestOf([[0, 0]]) ?? bestOf(offsets);
-    if (free) taken.push(grow(free.rect, 1.5));
+    if (free) taken.push(inflateRect(free.rect, 1.5));
     return { ...(free ?? middle), isFree: free !== undefined };
   }
 
@@ -219,9 +219,9 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
     const hasLabel = box.kind !== 'store' || section.label !== undefined;
     const content = section.cells ? 46 : section.rows ? (section.lines ?? 1) * rowHeight + 2 : 0;
     const needed = Math.max(headHeight, (hasLabel ? headHeight : 0) + content);
-    const own = index === box.sections.length - 1 ? Math.max(bottom - next, headHeight) : needed;
-    const area: Rect = [x + padding, next, width - 2 * padding, own];
-    next += own + 4;
+    const sectionHeight = index === box.sections.length - 1 ? Math.max(bottom - next, headHeight) : needed;
+    const area: Rect = [x + padding, next, width - 2 * padding, sectionHeight];
+    next += sectionHeight + 4;
     return layOutSection(section, area, hasLabel);
   });
   return {
@@ -282,6 +282,6 @@ function layOutSection(section: BoxSection, rect: Rect, hasLabel: boolean): Draw
           ];
     items.push({ key: `${cell.term} ${rowText(cell)}`, row: cell, rect: area, texts });
   });
-  const label = hasLabel && textAt(labelOf(section), 'small', x + 21, y + headHeight / 2);
+  const label = hasLabel && textAt(sectionLabel(section), 'small', x + 21, y + headHeight / 2);
   return { storage, rect, notes, items, ...(label && { label }) };
 }

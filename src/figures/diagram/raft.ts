@@ -3,10 +3,10 @@ import type { NodeId } from '../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
 import { formatEntry } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
-import { serverOf, type ServerFrame } from '../raft-state.ts';
+import { readRaftState, type RaftServerState } from '../raft-state.ts';
 import type { BoxContent, DiagramLabel } from './diagram.ts';
-import { sentencesOf } from './describe.ts';
-import type { SystemSnapshot } from './snapshot.ts';
+import { groupIntoSentences } from './describe.ts';
+import type { SystemSnapshot } from './system-snapshot.ts';
 
 /** The parts that all diagrams of a Raft cluster share. They work for a learner's servers, too. */
 
@@ -15,8 +15,8 @@ export const serverName = (id: NodeId): string => id.replace(/^n(?=\d+$)/, 'Serv
 const roleNames = { leader: 'Leader', follower: 'Follower', candidate: 'Candidate' } as const;
 
 /** Role, term, election timer, state machine and log. It needs a box of at least 152 by 144 pixels. */
-export function showServer(state: unknown): BoxContent {
-  const server = serverOf(state);
+export function serverBoxContent(state: unknown): BoxContent {
+  const server = readRaftState(state);
   if (!server) return {};
   const { currentTerm, log, commitIndex, machine } = server;
   const role = server.role === 'pre-candidate' ? 'candidate' : server.role;
@@ -46,7 +46,7 @@ export function showServer(state: unknown): BoxContent {
 
 const range = (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`);
 
-export function raftLabel(
+export function raftMessageLabel(
   message: Message<KeyValues, KeyValueCommand> | Reply | KeyValueCommand,
 ): DiagramLabel {
   if (typeof message === 'string') return { kind: 'command', text: abbreviateCommand(message) };
@@ -75,11 +75,11 @@ export function raftLabel(
   }
 }
 
-export type RunningServer = ServerFrame & { readonly id: NodeId };
+export type RunningServer = RaftServerState & { readonly id: NodeId };
 
 export const runningServers = (now: SystemSnapshot): readonly RunningServer[] =>
   now.frames.trace.nodes.flatMap((id) => {
-    const server = now.isUp(id) && serverOf(now.state(id));
+    const server = now.isUp(id) && readRaftState(now.state(id));
     return server ? [{ ...server, id }] : [];
   });
 
@@ -90,15 +90,15 @@ export const leaderOf = (now: SystemSnapshot): RunningServer | undefined =>
     .sort((a, b) => b.currentTerm - a.currentTerm)[0];
 
 /** Elections, changes to the logs, and commits. */
-export const raftChanges = (before: SystemSnapshot, after: SystemSnapshot): readonly string[] =>
-  sentencesOf(
+export const describeRaftChanges = (before: SystemSnapshot, after: SystemSnapshot): readonly string[] =>
+  groupIntoSentences(
     runningServers(after).flatMap((server) => {
-      const old = before.isUp(server.id) && serverOf(before.state(server.id));
+      const old = before.isUp(server.id) && readRaftState(before.state(server.id));
       return old ? [...changesOf(old, server)].map((change) => [serverName(server.id), change] as const) : [];
     }),
   );
 
-function* changesOf(old: ServerFrame, now: RunningServer): Generator<string> {
+function* changesOf(old: RaftServerState, now: RunningServer): Generator<string> {
   const entries = (first: number, last: number) =>
     `${first === last ? 'entry' : 'entries'} ${range(first, last)}`;
   const { role, currentTerm: term, votedFor, log, commitIndex } = now;

@@ -1,11 +1,11 @@
 import type { Disk, System } from '../../sim/index.ts';
 import { bus, type BusState } from '../../systems/events/bus/bus.ts';
 import type { BusMessage } from '../../systems/events/bus/messages.ts';
-import { systemOf } from '../../systems/shop/build-architecture.ts';
+import { createShopSystem } from '../../systems/shop/build-architecture.ts';
 import type { Parcel } from '../../systems/shop/domain/external-effects.ts';
 import type { ShopRow } from '../../systems/shop/domain/rows.ts';
 import { orderTable, userTable, type OrderRow, type UserRow } from '../../systems/shop/domain/tables.ts';
-import { ship } from '../../systems/shop/bus-architecture.ts';
+import { shipPaidOrder } from '../../systems/shop/bus-architecture.ts';
 import {
   busService,
   topics,
@@ -16,18 +16,18 @@ import {
 import type { RowResponse, RowQuery } from '../../systems/shop/service-runtime.ts';
 import type { ShopRequest } from '../../systems/shop/protocol.ts';
 import { joinPhrases } from './describe.ts';
-import { onDisk, type DiagramBox, type Diagram, type BoxSection } from './diagram.ts';
-import type { SystemSnapshot } from './snapshot.ts';
+import { diskSection, type DiagramBox, type Diagram, type BoxSection } from './diagram.ts';
+import type { SystemSnapshot } from './system-snapshot.ts';
 
 // What the diagrams of event notification and event-carried state transfer share, so that they differ only where the patterns do.
 
 /** The shop without invoicing. */
-export const shopWith = (events: EventDetail): System =>
-  systemOf({
+export const shopSystem = (events: EventDetail): System =>
+  createShopSystem({
     services: {
       users: busService('users', events, { table: userTable }),
       orders: busService('orders', events, { table: orderTable(2) }),
-      shipping: busService('shipping', events, { work: ship, publishes: 'OrderShipped' }),
+      shipping: busService('shipping', events, { work: shipPaidOrder, publishes: 'OrderShipped' }),
     },
     others: {
       bus: bus({
@@ -44,11 +44,11 @@ export const shopWith = (events: EventDetail): System =>
   });
 
 /** Ana lives in Berlin and has placed order 7 by 199 ms. */
-export const shopSetup = [
+export const shopSetupScript = [
   'at 10ms client setup sends create ana in Berlin, DE to users',
   'at 80ms client setup sends order 7: lamp for 40.00 by ana to orders',
 ];
-export const paysAt = (time: number): string => `at ${time}ms client ana sends pay 7 to orders`;
+export const paymentScriptLine = (time: number): string => `at ${time}ms client ana sends pay 7 to orders`;
 
 const tablesOn = (disk: Disk) => disk['tables'] as BusServiceState['kept'] | undefined;
 const orderOn = (disk: Disk) => tablesOn(disk)?.rows['7'] as OrderRow | undefined;
@@ -80,7 +80,7 @@ const parcels = (disk: Disk): BoxSection => ({
   ],
 });
 
-export function boxesWith(events: EventDetail): readonly DiagramBox[] {
+export function shopBoxes(events: EventDetail): readonly DiagramBox[] {
   const isThin = events === 'thin';
   return [
     {
@@ -91,7 +91,7 @@ export function boxesWith(events: EventDetail): readonly DiagramBox[] {
       narrow: [1, 1, 160, 96],
       show: (_: unknown, disk) => ({
         status: 'owns orders',
-        sections: [onDisk([`#7 lamp: ${orderOn(disk)?.status}`], 'Orders')],
+        sections: [diskSection([`#7 lamp: ${orderOn(disk)?.status}`], 'Orders')],
       }),
     },
     {
@@ -102,7 +102,7 @@ export function boxesWith(events: EventDetail): readonly DiagramBox[] {
       narrow: [179, 1, 160, 96],
       show: (_: unknown, disk) => ({
         status: 'owns addresses',
-        sections: [onDisk([`Ana: ${addressOn(disk)}`], 'Addresses')],
+        sections: [diskSection([`Ana: ${addressOn(disk)}`], 'Addresses')],
       }),
     },
     {
@@ -116,7 +116,7 @@ export function boxesWith(events: EventDetail): readonly DiagramBox[] {
         return {
           status: 'routes events to subscribers',
           sections: [
-            onDisk(
+            diskSection(
               queued.map(({ event }) => eventText(event as BusShopEvent)),
               'Events to deliver',
             ),
@@ -133,7 +133,7 @@ export function boxesWith(events: EventDetail): readonly DiagramBox[] {
       show: (_: unknown, disk) => ({
         status: isThin ? 'keeps no copy' : 'makes no queries',
         sections: [
-          ...(isThin ? [] : [onDisk([`Ana: ${copiedAddressOn(disk)}`], 'Local copy')]),
+          ...(isThin ? [] : [diskSection([`Ana: ${copiedAddressOn(disk)}`], 'Local copy')]),
           parcels(disk),
         ],
       }),

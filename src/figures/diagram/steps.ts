@@ -8,10 +8,16 @@ import {
   type DiagramOutcome,
   type DiagramPrediction,
 } from './diagram.ts';
-import { joinPhrases, nameIn, nounOf } from './describe.ts';
-import { frameOf, type DiagramFrame, type MessageFrame } from './frame.ts';
-import { cancelsScript, scenarioOf, traceOf, type DiagramAction, type InjectedFault } from './run.ts';
-import { snapshotAt, type SystemSnapshot } from './snapshot.ts';
+import { joinPhrases, boxName, toNounPhrase } from './describe.ts';
+import { buildDiagramFrame, type DiagramFrame, type MessageFrame } from './frame.ts';
+import {
+  cancelsScriptedFaults,
+  scenarioWithFaults,
+  simulateCase,
+  type DiagramAction,
+  type InjectedFault,
+} from './fault-injection.ts';
+import { snapshotAt, type SystemSnapshot } from './system-snapshot.ts';
 
 /** A frame with its caption. */
 export interface DiagramStep {
@@ -29,37 +35,38 @@ export interface DiagramStep {
 }
 
 /** The reader's faults after an action. Those of later steps are discarded. */
-export const withAction = (
+export const faultsAfterAction = (
   { faults, actsAt }: DiagramStep,
   action: DiagramAction,
 ): readonly InjectedFault[] => [...faults, { ...action, at: actsAt }];
 
 /**
- * The steps of a case: the written ones up to the reader's first fault, then generated ones that end with the outcome.
+ * The steps of a case: the authored ones up to the reader's first fault, then generated ones that end with
+ * the outcome.
  *
- * @param ownTrace a run of `scenarioOf(of, faults)` with other code, such as the learner's. The written captions may not
- * be true of it, so all captions are generated.
+ * @param solutionTrace a run of `scenarioWithFaults(of, faults)` with other code, such as the learner's. The
+ * authored captions may not apply to it, so all captions are generated.
  */
-export function stepsOf(
+export function buildDiagramSteps(
   diagram: Diagram,
   of: DiagramCase,
   faults: readonly InjectedFault[] = [],
-  ownTrace?: Trace,
+  solutionTrace?: Trace,
 ): readonly DiagramStep[] {
   const architecture = architectureOf(diagram, of);
-  const frames = indexTrace(ownTrace ?? traceOf(of, faults));
-  const stops = ownTrace
+  const frames = indexTrace(solutionTrace ?? simulateCase(of, faults));
+  const stops = solutionTrace
     ? [{ at: of.steps[0]!.at, caption: 'This run uses your solution. Select Next to follow it.' }]
     : of.steps;
   const written = stops.filter(({ at }) => at < (faults[0]?.at ?? Infinity));
   const steps = written.map((stop): DiagramStep => ({
-    frame: frameOf(architecture, snapshotAt(frames, stop.at)),
+    frame: buildDiagramFrame(architecture, snapshotAt(frames, stop.at)),
     caption: stop.caption,
     ...('predict' in stop && faults.length === 0 && { predict: stop.predict }),
     faults: [],
     actsAt: stop.at + 1,
   }));
-  if (faults.length === 0 && !ownTrace) return steps;
+  if (faults.length === 0 && !solutionTrace) return steps;
   const shown = steps.flatMap(({ frame }) => frame.messages);
   return [...steps, ...generatedSteps(diagram, of, faults, snapshotAt(frames, written.at(-1)!.at), shown)];
 }
@@ -78,7 +85,7 @@ function generatedSteps(
   const steps: DiagramStep[] = [];
   const times = new Set([...events, ...faults].map(({ at }) => at).filter((at) => at > start.time));
   let before = start;
-  let frameBefore = frameOf(architecture, start);
+  let frameBefore = buildDiagramFrame(architecture, start);
   let taken = 0;
   /** How often each message has been sent since the last fault. A retry is shown once, and then left out. */
   const sent = new Map<string, number>();
@@ -88,14 +95,14 @@ function generatedSteps(
   const seen = new Set(shown.map(keyOf));
 
   function visit(now: SystemSnapshot, fault?: InjectedFault): void {
-    const frame = frameOf(architecture, now);
+    const frame = buildDiagramFrame(architecture, now);
     if (fault) sent.clear();
     if (fault) unreachable.delete(fault.target);
     const fresh = frame.messages.filter(
       ({ id, isIdle }) => !isIdle && !frameBefore.messages.some((old) => old.id === id),
     );
     for (const key of new Set(fresh.map(keyOf))) sent.set(key, (sent.get(key) ?? 0) + 1);
-    const news = fresh.filter((each) => !each.isLost && sent.get(keyOf(each))! <= 2);
+    const newMessages = fresh.filter((each) => !each.isLost && sent.get(keyOf(each))! <= 2);
     const changes = [
       ...statusChanges(frameBefore, frame),
       ...diagram.changes(before, now).filter((each) => typeof each === 'string'),
@@ -107,13 +114,13 @@ function generatedSteps(
     );
     for (const { id } of down) unreachable.add(id);
     const sentences = [
-      ...(fault?.kind === 'drop' ? [dropped(frameBefore, fault)] : []),
+      ...(fault?.kind === 'drop' ? [describeDrop(frameBefore, fault)] : []),
       ...changes,
-      ...(changes.length === 0 ? sendings(frame, news, isRetry) : []),
+      ...(changes.length === 0 ? describeSends(frame, newMessages, isRetry) : []),
       ...(down.length > 0
-        ? [`Messages to ${joinPhrases(down.map(({ name }) => nounOf(name)))} are lost.`]
+        ? [`Messages to ${joinPhrases(down.map(({ name }) => toNounPhrase(name)))} are lost.`]
         : []),
-      ...(fault && fault === faults[0] && cancelsScript(of, fault)
+      ...(fault && fault === faults[0] && cancelsScriptedFaults(of, fault)
         ? ['From here on, the only faults are the ones that you inject.']
         : []),
     ];
@@ -139,13 +146,13 @@ function generatedSteps(
     visit(snapshotAt(frames, time));
   }
 
-  const { until } = scenarioOf(of, faults);
+  const { until } = scenarioWithFaults(of, faults);
   const end = snapshotAt(frames, until);
   const broke = events.find((event) => event.kind === 'broke');
   const outcome: DiagramOutcome = broke ? { kind: 'failed', text: broke.sentence } : diagram.outcome(end);
   const last: DiagramStep = {
     // Only heartbeats and retries are still in flight.
-    frame: { ...frameOf(architecture, end), messages: [] },
+    frame: { ...buildDiagramFrame(architecture, end), messages: [] },
     caption: outcome.text,
     outcome,
     ...(of.goal && { isGoalMet: of.goal.isMet(end) }),
@@ -166,7 +173,10 @@ const effects: readonly TraceEvent['kind'][] = [
   'note',
 ];
 
-/** How many events have happened once a fault has taken effect. Time stands still, so the reader can add another. */
+/**
+ * How many events have happened once a fault has taken effect. The clock doesn't advance, so the reader can
+ * add another fault at the same time.
+ */
 function countAfter({ trace: { events } }: IndexedTrace, from: number, { kind, at }: InjectedFault): number {
   const wanted = ({ crash: 'crash', restart: 'start', drop: 'lose' } as const)[kind];
   let count =
@@ -182,30 +192,34 @@ const statusChanges = (before: DiagramFrame, after: DiagramFrame): string[] =>
     const stores = after.boxes.some((box) => box.kind === 'store' && box.of === id);
     const hasDisk = stores || sections.some(({ storage }) => storage === 'disk');
     if (!isDown)
-      return [`${nounOf(name)} restarts${hasDisk ? ' and reads its data from disk' : ' with empty memory'}.`];
+      return [
+        `${toNounPhrase(name)} restarts${hasDisk ? ' and reads its data from disk' : ' with empty memory'}.`,
+      ];
     const write = after.messages.find((each) => each.from === id && each.kind === 'disk' && each.isLost);
     const disk = write
       ? ` The write of \`${write.text}\` never reaches the disk.`
       : ' Its data on disk survives.';
-    return [`${nounOf(name)} crashes and loses its memory.${hasDisk ? disk : ''}`];
+    return [`${toNounPhrase(name)} crashes and loses its memory.${hasDisk ? disk : ''}`];
   });
 
-function dropped(frame: DiagramFrame, { target }: InjectedFault): string {
+function describeDrop(frame: DiagramFrame, { target }: InjectedFault): string {
   const message = frame.messages.find(({ id }) => id === target);
   return message
-    ? `The network drops \`${message.text}\` on its way to ${nounOf(nameIn(frame, message.to))}.`
+    ? `The network drops \`${message.text}\` on its way to ${toNounPhrase(boxName(frame, message.to))}.`
     : 'The network drops the message.';
 }
 
 /** One sentence for each text, however many boxes send or receive it. */
-function sendings(
+function describeSends(
   frame: DiagramFrame,
   messages: readonly MessageFrame[],
   isRetry: (each: MessageFrame) => boolean,
 ) {
   return [...new Set(messages.map(({ text }) => text))].map((text) => {
     const same = messages.filter((each) => each.text === text);
-    const names = (end: 'from' | 'to') => [...new Set(same.map((each) => nounOf(nameIn(frame, each[end]))))];
+    const names = (end: 'from' | 'to') => [
+      ...new Set(same.map((each) => toNounPhrase(boxName(frame, each[end])))),
+    ];
     const verb = `${same[0]!.kind === 'disk' ? 'write' : 'send'}${names('from').length > 1 ? '' : 's'}`;
     const again = same[0]!.kind !== 'disk' && same.every(isRetry) ? ' again,' : '';
     return `${joinPhrases(names('from'))} ${verb} \`${text}\`${again} to ${joinPhrases(names('to'))}.`;

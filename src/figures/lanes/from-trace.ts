@@ -1,7 +1,7 @@
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
 import type { SummaryCell } from '../../sim/trace/node-summary.ts';
-import { spansOf } from '../../sim/trace/spans.ts';
-import { serverOf } from '../raft-state.ts';
+import { spansOf } from '../../sim/trace/fault-spans.ts';
+import { readRaftState } from '../raft-state.ts';
 import { summarizeNode } from '../timeline/node-summaries.ts';
 import { hueOf } from '../timeline/colors.ts';
 import type { Flight } from '../cluster-state.ts';
@@ -67,7 +67,7 @@ interface LevelOptions {
  * Builds a swimlane figure from a trace. By default, a lane shows the node's summary
  * (sim/trace/node-summary.ts), so a system needs no drawing code of its own.
  */
-export function lanesOf(
+export function lanesFromTrace(
   trace: Trace,
   {
     names,
@@ -117,7 +117,8 @@ export function lanesOf(
       const { at } = steps[step]!;
       if (
         states.some(
-          (state, nth) => state.at === at && !haveSameContent(state.cells, states[nth - 1]?.cells ?? []),
+          (state, position) =>
+            state.at === at && !haveSameContent(state.cells, states[position - 1]?.cells ?? []),
         )
       )
         return true;
@@ -179,16 +180,16 @@ const isFixedHue = (name: string | undefined) => name === 'good' || name === 'wr
 function logOf(events: readonly TraceEvent[], node: NodeId): NonNullable<Lane['log']> {
   let terms: readonly number[] = [];
   return events.flatMap((event) => {
-    const server = 'state' in event && event.node === node && serverOf(event.state);
+    const server = 'state' in event && event.node === node && readRaftState(event.state);
     if (!server) return [];
     const { after, entries } = server.log;
     // A snapshot keeps only the term of its last entry.
-    const compacted = Array.from({ length: after.index }, (_, nth) => terms[nth] ?? after.term);
+    const compacted = Array.from({ length: after.index }, (_, position) => terms[position] ?? after.term);
     terms = [...compacted, ...entries.map(({ term }) => term)];
     const cells = summarizeNode(event.state).rows[0]!.cells.slice(after.index > 0 ? 1 : 0);
     const labels = [
       ...compacted.map(() => ''),
-      ...entries.map(({ kind }, nth) => (kind === 'no-op' ? kind : cells[nth]!.words)),
+      ...entries.map(({ kind }, position) => (kind === 'no-op' ? kind : cells[position]!.words)),
     ];
     return [{ at: event.at, terms, labels, committed: server.commitIndex, snapshot: after.index }];
   });
@@ -258,8 +259,8 @@ function clientStates(
 const cellOf = (words: string): SummaryCell => ({ words, hue: words });
 
 const statusesOf = (states: readonly LaneState[]): NonNullable<Lane['statuses']> =>
-  states.flatMap(({ at, status: says = '', leaderTerm }, nth) =>
-    says === (states[nth - 1]?.status ?? '')
+  states.flatMap(({ at, status: says = '', leaderTerm }, position) =>
+    says === (states[position - 1]?.status ?? '')
       ? []
       : [{ at, words: says, ...(leaderTerm !== undefined && { leaderTerm }) }],
   );
@@ -270,8 +271,8 @@ function stepFunction(
   { name, legend = name.replace(/:$/, ''), max }: LevelOptions,
   time: TimeRange,
 ): NonNullable<Lane['level']> {
-  const steps = states.flatMap(({ at, level = 0 }, nth) =>
-    within(time)([at, states[nth + 1]?.at ?? Infinity]).flatMap((span) =>
+  const steps = states.flatMap(({ at, level = 0 }, position) =>
+    within(time)([at, states[position + 1]?.at ?? Infinity]).flatMap((span) =>
       span.map((end) => [end, Math.min(1, level / max)] as const),
     ),
   );
@@ -285,19 +286,19 @@ function bandsOf(
   time: TimeRange,
 ): readonly (Band & { kind?: string })[] {
   const bands: (Band & { kind?: string })[] = [];
-  for (let nth = 0; nth < layers; nth++) {
+  for (let position = 0; position < layers; position++) {
     let begins = 0;
     states.forEach(({ cells }, state) => {
       const next = states[state + 1];
-      const [cell, after] = [cells[nth], next?.cells[nth]];
+      const [cell, after] = [cells[position], next?.cells[position]];
       if (next && isSame(cell, after)) return;
       if (cell)
         for (const [from, to] of within(time)([states[begins]!.at, next?.at ?? Infinity]))
           bands.push({
             ...{ from, to, isUnsure: cell.isUnsure ?? false },
             words: cell.words,
-            isNewlyDurable: from > time[0] && wasUnsure(states[begins - 1]?.cells[nth], cell),
-            ...(layers > 1 && { layer: { nth, of: layers } }),
+            isNewlyDurable: from > time[0] && wasUnsure(states[begins - 1]?.cells[position], cell),
+            ...(layers > 1 && { layer: { nth: position, of: layers } }),
             ...(cell.hue !== undefined && { kind: cell.hue }),
           });
       begins = state + 1;
@@ -319,7 +320,9 @@ const within =
 
 const haveSameContent = (some: readonly SummaryCell[], others: readonly SummaryCell[]): boolean =>
   some.length === others.length &&
-  some.every(({ words, hue }, nth) => words === others[nth]!.words && hue === others[nth]!.hue);
+  some.every(
+    ({ words, hue }, position) => words === others[position]!.words && hue === others[position]!.hue,
+  );
 
 /** The messages between the lanes that the caller gives a label, even if they have no effect. */
 function customMessages(

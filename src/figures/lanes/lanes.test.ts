@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/index.ts';
 import { differingBands, logsAt, describeLane, timeFormatter, truncateLanes, type Band } from './lanes.ts';
-import { placeLabels } from './labels.ts';
-import { lanesOf } from './from-trace.ts';
-import { cutLinesOf, layOutLanes, zoomedTo } from './layout.ts';
+import { placeLabels } from './label-placement.ts';
+import { lanesFromTrace } from './from-trace.ts';
+import { cutLinesOf, layOutLanes, visibleTimeRange } from './layout.ts';
 
 const system = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const { trace } = runScenario(
@@ -19,7 +19,7 @@ const { trace } = runScenario(
     system,
   ),
 );
-const { lanes, messages } = lanesOf(trace, {
+const { lanes, messages } = lanesFromTrace(trace, {
   names: { ana: 'Ana’s phone', n1: 'n1', n3: 'n3' },
   time: [40, 200],
   cellOfReply: () => 'done',
@@ -33,7 +33,7 @@ describe('the lanes of a run', () => {
       of: (state: unknown) => (state as { currentTerm: number }).currentTerm,
       max: 4,
     };
-    const [lane] = lanesOf(trace, { names: { n1: 'n1' }, time: [0, 200], level }).lanes;
+    const [lane] = lanesFromTrace(trace, { names: { n1: 'n1' }, time: [0, 200], level }).lanes;
     expect(lane!.bands).toEqual([]);
     expect(lane!.level!.at.at(-1)).toEqual([200, 0.25]);
     expect(lane!.statuses!.at(-1)).toMatchObject({ words: 'leader, term 1', leaderTerm: 1 });
@@ -92,7 +92,7 @@ describe('the lanes of a run', () => {
 
   it('use the colors of outcomes where a demo asks for them', () => {
     const cellOfReply = () => ({ words: 'rejected', hue: 'wrong' });
-    const [client] = lanesOf(trace, { names: { ana: 'Ana' }, time: [40, 200], cellOfReply }).lanes;
+    const [client] = lanesFromTrace(trace, { names: { ana: 'Ana' }, time: [40, 200], cellOfReply }).lanes;
     expect(client!.bands.at(-1)).toMatchObject({ words: 'rejected', hue: 'wrong' });
   });
 
@@ -115,7 +115,7 @@ it('finds only the periods in which another run’s bands differ', () => {
 it('draws one line for a partition, and names a cut link between lanes that are not adjacent', () => {
   const linesOf = (fault: string) => {
     const { trace } = runScenario(system, parseScenario(`seed 1\nat 50ms ${fault}\nuntil 400ms`, system));
-    const figure = lanesOf(trace, { names: { n1: 'n1', n2: 'n2', n3: 'n3' }, time: [0, 100] });
+    const figure = lanesFromTrace(trace, { names: { n1: 'n1', n2: 'n2', n3: 'n3' }, time: [0, 100] });
     const layout = layOutLanes(figure, [0, 100], 756);
     return cutLinesOf(figure.lanes, layout).map(({ words, from, y }) => [
       words,
@@ -128,8 +128,8 @@ it('draws one line for a partition, and names a cut link between lanes that are 
 });
 
 it('zooms so that what has happened fills 80% of the axis', () => {
-  expect(zoomedTo([100, 1_100], 180)).toEqual([100, 200]);
-  expect(zoomedTo([100, 1_100], 1_000)).toEqual([100, 1_100]);
+  expect(visibleTimeRange([100, 1_100], 180)).toEqual([100, 200]);
+  expect(visibleTimeRange([100, 1_100], 1_000)).toEqual([100, 1_100]);
 });
 
 it('puts a label that is too long for its band beside it, or else in a footnote', () => {

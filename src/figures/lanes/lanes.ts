@@ -8,16 +8,16 @@ import { formatList } from '../../lib/text/format-list.ts';
 export interface Lanes {
   readonly lanes: readonly Lane[];
   readonly messages: readonly LaneMessage[];
-  readonly branches?: Branches;
+  readonly branches?: ComparedScenarios;
 }
 
 /** Two scenarios, each with half of the lanes. The last lane of each half belongs to the node that can't tell them apart. */
-export interface Branches {
+export interface ComparedScenarios {
   readonly indistinguishableUntil: Time;
-  readonly both: readonly [Branch, Branch];
+  readonly both: readonly [ComparedScenario, ComparedScenario];
 }
 
-export interface Branch {
+export interface ComparedScenario {
   readonly name: string;
   /** What only the reader knows: "A has crashed." */
   readonly truth: string;
@@ -123,13 +123,13 @@ export const timeFormatter =
 /** A band that has just been committed shows a check mark, because the band before it has the label. */
 export const bandLabel = ({ words, isNewlyDurable }: Band): string => (isNewlyDurable ? '✓' : words);
 
-/** The parts of the bands in `other` that have no matching band in `own`. */
-export function differingBands(own: readonly Band[], other: readonly Band[]): readonly Band[] {
+/** The parts of the bands in `other` that have no matching band in `reference`. */
+export function differingBands(reference: readonly Band[], other: readonly Band[]): readonly Band[] {
   const isSameBand = (one: Band, two: Band) =>
     one.words === two.words && one.isUnsure === two.isUnsure && one.layer?.nth === two.layer?.nth;
   return other.flatMap((band) => {
     let rest: readonly TimeRange[] = [[band.from, band.to]];
-    for (const { from, to } of own.filter((each) => isSameBand(each, band)))
+    for (const { from, to } of reference.filter((each) => isSameBand(each, band)))
       rest = rest.flatMap(([start, end]): TimeRange[] =>
         (
           [

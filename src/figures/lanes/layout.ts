@@ -46,18 +46,21 @@ export function layOutLanes({ lanes }: Pick<Lanes, 'lanes'>, time: TimeRange, wi
   };
 }
 
-/** The part of the axis to show when the run has reached `now`: what has happened fills 80% of it, until the whole run fits. */
-export const zoomedTo = ([from, to]: TimeRange, now: Time): TimeRange =>
+/**
+ * The visible time range when the run has reached `now`. The elapsed time fills 80% of it, until the whole
+ * run fits.
+ */
+export const visibleTimeRange = ([from, to]: TimeRange, now: Time): TimeRange =>
   now > from ? [from, Math.min(to, from + (now - from) / 0.8)] : [from, to];
 
 /** The box of a band, or of any period, in the lane with this index. */
 export function bandBox(
   { lanes, along }: LanesLayout,
-  nth: number,
+  laneIndex: number,
   band: Pick<Band, 'from' | 'to' | 'layer'>,
 ): Box {
   const { from, to, layer = { nth: 0, of: 1 } } = band;
-  const lane = lanes[nth]!;
+  const lane = lanes[laneIndex]!;
   const height = lane.height / layer.of;
   return {
     x: along(from),
@@ -112,10 +115,12 @@ export interface CutLine {
 /** A line in the gap between two lanes whose link is cut. The links of one partition share a line. */
 export function cutLinesOf(lanes: readonly Lane[], layout: LanesLayout): readonly CutLine[] {
   const links = lanes
-    .flatMap(({ cuts = [] }, nth) =>
+    .flatMap(({ cuts = [] }, laneIndex) =>
       cuts.flatMap(({ to, during: [from, until] }) => {
         const other = lanes.findIndex(({ name }) => name === to);
-        return other < 0 ? [] : [{ upper: Math.min(nth, other), lower: Math.max(nth, other), from, until }];
+        return other < 0
+          ? []
+          : [{ upper: Math.min(laneIndex, other), lower: Math.max(laneIndex, other), from, until }];
       }),
     )
     .toSorted((one, other) => one.lower - one.upper - (other.lower - other.upper));
@@ -128,15 +133,15 @@ export function cutLinesOf(lanes: readonly Lane[], layout: LanesLayout): readonl
     if (!line) lines.push(link);
     else if (line.upper !== upper || line.lower !== lower) line.isPartition = true;
   }
-  const nameOf = (nth: number) => lanes[nth]!.title ?? lanes[nth]!.name;
-  return lines.map(({ upper, lower, from, until, isPartition }, nth) => {
+  const nameOf = (laneIndex: number) => lanes[laneIndex]!.title ?? lanes[laneIndex]!.name;
+  return lines.map(({ upper, lower, from, until, isPartition }, laneIndex) => {
     const { y, height } = layout.lanes[upper]!;
     const together = lines.filter((each) => each.upper === upper && each.from < until && from < each.until);
     return {
       from: layout.along(from),
       to: layout.along(until),
       isAdjacent: lower - upper === 1,
-      y: y + height + (gap * (together.indexOf(lines[nth]!) + 0.5)) / together.length,
+      y: y + height + (gap * (together.indexOf(lines[laneIndex]!) + 0.5)) / together.length,
       words: isPartition
         ? 'partition'
         : lower - upper === 1

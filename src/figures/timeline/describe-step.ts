@@ -1,7 +1,7 @@
 import type { NodeId, TraceEvent } from '../../sim/index.ts';
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import { describeEvent } from '../describe-event.ts';
-import { serverOf, type ServerFrame } from '../raft-state.ts';
+import { readRaftState, type RaftServerState } from '../raft-state.ts';
 import { stateAfter } from '../trace-index.ts';
 import { summarizeNode, type DigestedSummary } from './node-summaries.ts';
 import { messageLabel } from './message-labels.ts';
@@ -31,7 +31,7 @@ function describeInput(model: TimelineModel, stepIndex: number): string {
   if (!('node' in input)) return describeEvent(indexedTrace, step.start, step.end);
   const { node, kind } = input;
   const [before, after] = [step.start, step.end].map((event) =>
-    serverOf(stateAfter(indexedTrace, event).nodes.get(node)?.state),
+    readRaftState(stateAfter(indexedTrace, event).nodes.get(node)?.state),
   );
   if (kind === 'crash' && before?.role === 'leader')
     return `${node} crashes. The followers won’t notice until an election timer fires.`;
@@ -54,8 +54,8 @@ interface ServerChange {
   readonly node: NodeId;
   /** The sender of the message that caused the change, or an empty string. */
   readonly from: NodeId;
-  readonly before: ServerFrame;
-  readonly after: ServerFrame;
+  readonly before: RaftServerState;
+  readonly after: RaftServerState;
 }
 
 function describeServerChange(
@@ -86,12 +86,12 @@ function describeServerChange(
 function describeLogChange(
   node: NodeId,
   from: NodeId,
-  before: ServerFrame,
-  after: ServerFrame,
+  before: RaftServerState,
+  after: RaftServerState,
   entry: (index: number) => string,
 ): string | undefined {
-  const lastIndexOf = ({ log }: ServerFrame) => log.after.index + log.entries.length;
-  const termAt = ({ log }: ServerFrame, index: number) => log.entries[index - 1 - log.after.index]?.term;
+  const lastIndexOf = ({ log }: RaftServerState) => log.after.index + log.entries.length;
+  const termAt = ({ log }: RaftServerState, index: number) => log.entries[index - 1 - log.after.index]?.term;
   const [old, length] = [lastIndexOf(before), lastIndexOf(after)];
   if (after.log.after.index > old)
     return `${node} installs ${from}’s snapshot, which covers the log up to entry ${after.log.after.index}.`;
@@ -112,7 +112,7 @@ function describeLogChange(
   return isCommitted ? `${node} learns that ${entry(after.commitIndex)} is committed.` : undefined;
 }
 
-function formatEntryAt(log: ServerFrame['log'], index: number): string {
+function formatEntryAt(log: RaftServerState['log'], index: number): string {
   const entry = log.entries[index - 1 - log.after.index];
   if (entry === undefined) return `entry ${index}`;
   return entry.kind === 'no-op' ? `the no-op entry of term ${entry.term}` : `“${abbreviateCommand(entry)}”`;

@@ -3,10 +3,10 @@ import { playheadAfter } from '../playhead.ts';
 import { runCluster } from '../testing.ts';
 import { indexTrace } from '../trace-index.ts';
 import { drawTimeline, clipDrawing } from './drawing.ts';
-import { faultsIn, playheadAfterKey, nextFault } from './keyboard-navigation.ts';
+import { faultPlayheads, playheadAfterKey, nextFault } from './keyboard-navigation.ts';
 import { computeLayout } from './layout.ts';
 import { buildTimelineModel } from './view-model.ts';
-import { timelinePaths } from './shapes.ts';
+import { timelinePaths } from './svg-paths.ts';
 
 /** Fifteen servers that keep starting elections, on slow and lossy links. */
 const busyTrace = indexTrace(
@@ -31,7 +31,7 @@ describe('a timeline with all messages', () => {
   });
 
   it('navigates from fault to fault, and wraps around', () => {
-    const faults = faultsIn(model);
+    const faults = faultPlayheads(model);
     expect(faults.length).toBeGreaterThan(busyTrace.index.lost.length / 2);
     const [first, second] = faults;
     expect(nextFault(faults, playheadAfter(busyTrace, 0))).toBe(first);

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { NodeSummary } from '../../sim/trace/node-summary.ts';
-import { lossProgress } from '../cluster-state.ts';
+import { lostMessageProgress } from '../cluster-state.ts';
 import type { RequestInterval, StatusInterval, FaultMark } from './node-activity.ts';
 import { textWidth, wrapText } from './text-metrics.ts';
 import { axisPosition, type PlacedSegment, type TimelineLayout } from './layout.ts';
@@ -132,7 +132,9 @@ export function drawTimeline(model: TimelineModel, layout: TimelineLayout): Time
     if (!segment || segment.size < minSegmentSize) return [];
     const line: LineSegment = {
       from: point(start, one),
-      to: isLostImmediately ? point(start + 16, one + (other - one) * lossProgress) : point(end, other),
+      to: isLostImmediately
+        ? point(start + 16, one + (other - one) * lostMessageProgress)
+        : point(end, other),
     };
     const isFocused = isVertical || segment === layout.segments[layout.open];
     return [{ arrow, isOpen: segment.isOpen, isFocused, ...trimToBoxes(line, obstacles) }];

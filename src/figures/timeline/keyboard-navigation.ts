@@ -32,7 +32,7 @@ export function playheadAfterKey(
 }
 
 /** The positions just after each failure: of a node, a link, a message or an invariant. In order of time. */
-export function faultsIn({ indexedTrace, faults, messages }: TimelineModel): readonly Playhead[] {
+export function faultPlayheads({ indexedTrace, faults, messages }: TimelineModel): readonly Playhead[] {
   const steps = [
     ...faults.flatMap(({ step, isFailure }) => (isFailure ? [step] : [])),
     ...messages.flatMap(({ isLost, flight }) =>

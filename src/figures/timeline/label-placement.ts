@@ -31,7 +31,7 @@ interface Label extends Box {
   readonly tone?: string | undefined;
 }
 
-export const isFramed = ({ kind }: Pick<Label, 'kind'>): boolean => kind === 'asks' || kind === 'wrote';
+export const hasBorder = ({ kind }: Pick<Label, 'kind'>): boolean => kind === 'asks' || kind === 'wrote';
 
 interface LabelRequest extends Pick<Label, 'kind' | 'hue' | 'tone'> {
   /** An array is placed as one block of lines. */
@@ -66,8 +66,8 @@ export function createLabelPlacer(area: Box) {
     put({ words, at, ...style }: LabelRequest): Box | undefined {
       const lines = typeof words === 'string' ? [words] : words;
       const size = fontSizes[style.kind];
-      const height = isFramed(style) ? size + 5 : size + 2;
-      const width = Math.max(0, ...lines.map((line) => textWidth(line, size))) + (isFramed(style) ? 10 : 4);
+      const height = hasBorder(style) ? size + 5 : size + 2;
+      const width = Math.max(0, ...lines.map((line) => textWidth(line, size))) + (hasBorder(style) ? 10 : 4);
       const box = at
         .map(({ x, y }): Box => ({
           // Shift labels that would cross the left or right edge.

@@ -121,7 +121,7 @@ function horizontalLayout(
   const { above, below } = isCompact ? compactPadding : space;
   let top = above;
   for (const lane of model.lanes) {
-    const size = isCompact ? lowHeightOf(lane) : heightOf(lane);
+    const size = isCompact ? compactHeightOf(lane) : heightOf(lane);
     // Timer areas are drawn above the line, and written entries below it.
     const at =
       lane.isActive && model.timerIntervals.length > 0 && lane.kind === 'node' ? size - 27 : size / 2;
@@ -147,7 +147,7 @@ const heightOf = ({ kind, isActive, rows }: TimelineLane): number => {
   return isActive ? [52, 70, 80][Math.min(rows, 2)]! + Math.max(0, rows - 2) * 20 : 26;
 };
 
-const lowHeightOf = ({ kind, isActive, rows }: TimelineLane): number =>
+const compactHeightOf = ({ kind, isActive, rows }: TimelineLane): number =>
   kind === 'client' ? 24 : isActive ? 46 + Math.max(0, rows - 1) * 18 : 26;
 
 /** The layout for narrow pages. The page scrolls, so every segment is expanded. */
@@ -297,7 +297,7 @@ export function playheadAtPosition(
  *
  * @param speed in pixels per second
  */
-export function createPlayer(speed: number) {
+export function createPlayheadAnimator(speed: number) {
   let shown: Playhead | undefined;
   let [pointIndex, fraction] = [-1, 0];
   const edges = ({ timePoints, length }: TimelineLayout) =>

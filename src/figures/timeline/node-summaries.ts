@@ -3,7 +3,7 @@ import { summarizeOrderingNode } from '../../systems/ordering/node-summary.ts';
 import { summarizeShopNode } from '../../systems/shop/node-summary.ts';
 import { abbreviateCommand, type SummaryCell, type NodeSummary } from '../../sim/trace/node-summary.ts';
 import type { Entry } from '../../systems/raft/types.ts';
-import { nodeRole, serverOf, type ServerFrame } from '../raft-state.ts';
+import { nodeRole, readRaftState, type RaftServerState } from '../raft-state.ts';
 
 /** A node summary with a digest for comparisons: summaries with equal digests look the same. */
 export interface DigestedSummary extends NodeSummary {
@@ -83,7 +83,7 @@ function* shortFields(state: object, depth: number): Generator<string> {
   }
 }
 
-/** The labs only know whether a server of a real engine is the leader. */
+/** For a server of a real consensus engine, the labs only know whether it's the leader. */
 function engineSummary(state: object): NodeSummary | undefined {
   const role = Object.keys(state).length === 1 ? nodeRole(state) : null;
   if (role === null) return undefined;
@@ -91,7 +91,7 @@ function engineSummary(state: object): NodeSummary | undefined {
 }
 
 function raftSummary(state: object): NodeSummary | undefined {
-  const server = serverOf(state);
+  const server = readRaftState(state);
   if (!server) return undefined;
   const { role, currentTerm: term, leader, log, commitIndex, votes, votedFor, matchIndex } = server;
   const cells = log.entries.map((entry, at): SummaryCell => ({
@@ -113,7 +113,7 @@ function raftSummary(state: object): NodeSummary | undefined {
   };
 }
 
-const statusOf = ({ role, currentTerm }: ServerFrame): Pick<NodeSummary, 'says'> => {
+const statusOf = ({ role, currentTerm }: RaftServerState): Pick<NodeSummary, 'says'> => {
   if (role === 'leader') return { says: `leader, term ${currentTerm}` };
   if (role === 'candidate') return { says: 'candidate' };
   return role === 'pre-candidate' ? { says: 'pre-candidate' } : {};

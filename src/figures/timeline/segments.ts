@@ -248,10 +248,10 @@ function titlesOf(
 
 /** `x=1 and x=2 are done, n1 crashes` */
 function formatTitle(notable: readonly NotableEvent[]): string {
-  const told = new Map<string, Set<string>>();
+  const subjectsByPredicate = new Map<string, Set<string>>();
   for (const { subject, predicate } of notable)
-    told.set(predicate, (told.get(predicate) ?? new Set()).add(subject));
-  return [...told]
+    subjectsByPredicate.set(predicate, (subjectsByPredicate.get(predicate) ?? new Set()).add(subject));
+  return [...subjectsByPredicate]
     .map(([predicate, all]) =>
       `${formatList([...all])} ${all.size > 1 ? plural(predicate) : predicate}`.trim(),
     )
@@ -268,9 +268,9 @@ const plural = (predicate: string): string =>
 /** The title of a segment without notable events: its first lost message, or else its first message. */
 function titleFromMessages({ messages }: Omit<TimelineModel, 'segments'>, from: number, to: number): string {
   const sent = messages.filter((message) => message.from >= from && message.from <= to);
-  const told = sent.find(({ isLost }) => isLost) ?? sent[0];
-  if (!told) return '';
-  return told.isLost ? `“${told.words}” is lost` : `${told.flight.from}: “${told.words}”`;
+  const featured = sent.find(({ isLost }) => isLost) ?? sent[0];
+  if (!featured) return '';
+  return featured.isLost ? `“${featured.words}” is lost` : `${featured.flight.from}: “${featured.words}”`;
 }
 
 function notableEventsOf(

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { root } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { runText } from '../../systems/registry.ts';
+import { runRegisteredScenario } from '../../systems/registry.ts';
 import { indexTrace } from '../trace-index.ts';
 import { buildTimelineModel } from './view-model.ts';
 
 const modelOf = (path: string) =>
-  buildTimelineModel(indexTrace(runText(readText(`${root}/src/systems/${path}.scenario`)).trace));
+  buildTimelineModel(
+    indexTrace(runRegisteredScenario(readText(`${root}/src/systems/${path}.scenario`)).trace),
+  );
 
 describe('election timer intervals', () => {
   it.each([

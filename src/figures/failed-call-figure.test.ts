@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SerializedCall } from '../grading/verdict/verdict.ts';
-import { drawCall, drawFailure, type CallValue } from './failed-call.ts';
+import { buildCallFigure, buildFailureFigure, type CallValue } from './failed-call-figure.ts';
 
 const format = (cells: readonly CallValue[]) =>
   cells.map(({ name, text, isWrong }) => [isWrong && '✗', name, text].filter(Boolean).join(' '));
@@ -15,7 +15,7 @@ const withdrawal: SerializedCall = {
 };
 
 it('draws a state machine’s step as state, input, output and next state', () => {
-  const drawn = drawCall(withdrawal, [
+  const drawn = buildCallFigure(withdrawal, [
     { at: 'account.balance', expected: '250', received: '-1' },
     { at: 'outcome', expected: "'insufficient-funds'", received: "'done'" },
   ]);
@@ -39,7 +39,7 @@ it('draws only the wrong fields of a large state', () => {
     ],
     result: before,
   };
-  const drawn = drawCall(call, [{ at: 'currentTerm', expected: '7', received: '5' }]);
+  const drawn = buildCallFigure(call, [{ at: 'currentTerm', expected: '7', received: '5' }]);
   expect([drawn.asked, format(drawn.before), format(drawn.yours.after), format(drawn.right!.after)]).toEqual([
     'term 7',
     ['currentTerm 5'],
@@ -50,7 +50,7 @@ it('draws only the wrong fields of a large state', () => {
 
 it('draws a stateless function as arguments and result', () => {
   const call = { name: 'isAmount', given: [{ name: 'cents', value: 0 }], result: true };
-  const drawn = drawCall(call, [{ at: '', expected: 'false', received: 'true' }]);
+  const drawn = buildCallFigure(call, [{ at: '', expected: 'false', received: 'true' }]);
   expect([drawn.asked, format(drawn.before), format(drawn.yours.after), format(drawn.right!.after)]).toEqual([
     'isAmount',
     ['cents 0'],
@@ -61,16 +61,16 @@ it('draws a stateless function as arguments and result', () => {
 
 it('draws the compared values if the test recorded no call', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: '' } as const;
-  const drawn = drawFailure({
+  const drawn = buildFailureFigure({
     ...failure,
     differences: [{ at: 'calls of now()', expected: '1', received: '2' }],
   });
   expect([format(drawn!.yours.after), format(drawn!.right!.after)]).toEqual([['✗ 2'], ['1']]);
-  expect(drawFailure(failure)).toBeUndefined();
+  expect(buildFailureFigure(failure)).toBeUndefined();
 });
 
 it('draws no outcome for a call that never returns', () => {
   const call = { name: 'isAmount', given: [{ name: 'cents', value: 1 }] };
-  expect(drawCall(call, []).yours).toEqual({ answer: [], after: [] });
-  expect(format(drawCall({ ...call, result: null }, []).yours.after)).toEqual(['null']);
+  expect(buildCallFigure(call, []).yours).toEqual({ answer: [], after: [] });
+  expect(format(buildCallFigure({ ...call, result: null }, []).yours.after)).toEqual(['null']);
 });

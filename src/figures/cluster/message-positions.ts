@@ -1,5 +1,5 @@
 import type { Time } from '../../sim/index.ts';
-import { lossProgress, type TracedClusterState, type Flight } from '../cluster-state.ts';
+import { lostMessageProgress, type TracedClusterState, type Flight } from '../cluster-state.ts';
 
 /** The position of a message at one moment. */
 export interface FlightFrame {
@@ -74,7 +74,9 @@ function stopProgressOf(
 ): number {
   if (end!.lost === 'down') return 1;
   if (end!.lost === 'loss')
-    return end!.at === sentAt ? lossProgress : Math.min(0.94, fractionOf(end!.at - sentAt, arrival - sentAt));
+    return end!.at === sentAt
+      ? lostMessageProgress
+      : Math.min(0.94, fractionOf(end!.at - sentAt, arrival - sentAt));
   if (end!.at === sentAt) return cutProgress;
   const cut = cuts.get(`${from} ${to}`);
   return cut ? Math.max(cutProgress, fractionOf(cut.since - sentAt, arrival - sentAt)) : 1;

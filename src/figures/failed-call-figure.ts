@@ -1,4 +1,8 @@
-import { partsOfCall, findArgumentMutation, locateDifferences } from '../grading/verdict/call-parts.ts';
+import {
+  inferStateAndArguments,
+  findArgumentMutation,
+  locateDifferences,
+} from '../grading/verdict/infer-state-and-arguments.ts';
 import {
   isList,
   isRecord,
@@ -35,9 +39,9 @@ export interface DrawnCall {
  * The figure for a failed test: its last call or, if there is none, the values that it compared. Undefined if
  * it has neither.
  */
-export function drawFailure({ calls = [], differences = [] }: Failure): DrawnCall | undefined {
+export function buildFailureFigure({ calls = [], differences = [] }: Failure): DrawnCall | undefined {
   const call = calls.at(-1);
-  if (call) return drawCall(call, differences);
+  if (call) return buildCallFigure(call, differences);
   if (differences.length === 0) return undefined;
   const [yours, right] = (['received', 'expected'] as const).map((side) => ({
     answer: [],
@@ -54,8 +58,8 @@ const maxValues = 3;
  *
  * @param differences between the actual and the expected result
  */
-export function drawCall(call: SerializedCall, differences: readonly ValueDifference[]): DrawnCall {
-  const { state, args: asked, output: answer } = partsOfCall(call);
+export function buildCallFigure(call: SerializedCall, differences: readonly ValueDifference[]): DrawnCall {
+  const { state, args: asked, output: answer } = inferStateAndArguments(call);
   const mutated = findArgumentMutation(call, differences);
   const args = asked.map(({ name, value }) => formatArgument(value, name)).filter(Boolean);
   const places = mutated ? [mutated.wrong] : locateDifferences(call, differences);

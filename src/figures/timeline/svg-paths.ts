@@ -3,7 +3,7 @@ import { pointOn, rowsArea, type TimelineDrawing, type LineSegment } from './dra
 import { hueOf } from './colors.ts';
 import type { TimelineLayout } from './layout.ts';
 import type { Box, Point } from '../geometry.ts';
-import { isFramed } from './label-placement.ts';
+import { hasBorder } from './label-placement.ts';
 import type { TimelineModel } from './segments.ts';
 
 /**
@@ -82,7 +82,7 @@ export function timelinePaths(
     else if (fault.isFailure) draw('fails', crossPath(at, 8));
     else draw('returns', `M${round(at.x)} ${round(at.y)}h0`);
   for (const label of placer.labels)
-    if (isFramed(label))
+    if (hasBorder(label))
       draw('frame', (label.kind === 'asks' ? pillPath : boxPath)(label), label.hue, label.tone);
   return [...found.values()].map(({ paths, ...stroke }) => ({ ...stroke, path: paths.join('') }));
 }

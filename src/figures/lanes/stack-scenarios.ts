@@ -1,12 +1,12 @@
 import type { Time } from '../../sim/index.ts';
-import type { Branch, Lanes } from './lanes.ts';
+import type { ComparedScenario, Lanes } from './lanes.ts';
 
 /**
  * Stacks two scenarios in one figure, to show that a node can't distinguish them.
  *
  * @param draw returns the lanes of one scenario. The last lane must be that node's.
  */
-export function stackBranches<Scenario extends Branch>(
+export function stackScenarios<Scenario extends ComparedScenario>(
   indistinguishableUntil: Time,
   both: readonly [Scenario, Scenario],
   draw: (branch: Scenario) => Lanes,

@@ -8,7 +8,7 @@ import {
   type Trace,
 } from '../../sim/index.ts';
 import type { DiagramCase } from './diagram.ts';
-import { nameIn } from './describe.ts';
+import { boxName } from './describe.ts';
 import { hopLatencyMs, type DiagramFrame } from './frame.ts';
 
 /** Something that the reader can do in a frame. */
@@ -28,7 +28,7 @@ export interface InjectedFault extends DiagramAction {
   readonly at: Time;
 }
 
-export function actionsIn(frame: DiagramFrame): readonly DiagramAction[] {
+export function availableActions(frame: DiagramFrame): readonly DiagramAction[] {
   const lose = (packet: OneMessage): Intervention => ({ kind: 'lose', ...packet });
   const onBoxes = frame.boxes
     .filter(({ kind }) => kind === 'service')
@@ -43,7 +43,7 @@ export function actionsIn(frame: DiagramFrame): readonly DiagramAction[] {
     });
   const onMessages = frame.messages.flatMap(({ id, text, from, to, isLost, packet }): DiagramAction[] => {
     if (isLost || !packet) return [];
-    const label = `Drop ${text} from ${nameIn(frame, from)} to ${nameIn(frame, to)}`;
+    const label = `Drop ${text} from ${boxName(frame, from)} to ${boxName(frame, to)}`;
     return [{ id: `drop ${from}>${to}`, kind: 'drop', target: id, label, interventions: [lose(packet)] }];
   });
   return [...onBoxes, ...onMessages];
@@ -55,15 +55,19 @@ const settlingTime = 2_000;
 const scripted = ({ script, system }: DiagramCase): Scenario =>
   parseScenario(['seed 1', `latency ${hopLatencyMs}ms`, ...script].join('\n'), system);
 
-/** Clients and operators carry on after the reader has taken over. Everything else in a script is a fault. */
-const carriesOn = ({ kind }: Intervention) => ['request', 'fire', 'network', 'disk', 'clock'].includes(kind);
+/**
+ * Whether a scripted line still applies after the reader's first fault. Requests, timers and settings do;
+ * scripted faults don't.
+ */
+const survivesTakeover = ({ kind }: Intervention) =>
+  ['request', 'fire', 'network', 'disk', 'clock'].includes(kind);
 
 /** Whether the reader's first fault cancels faults of the script. */
-export const cancelsScript = (of: DiagramCase, first: InjectedFault): boolean =>
-  scripted(of).script.some((line) => line.at >= first.at && !carriesOn(line.do));
+export const cancelsScriptedFaults = (of: DiagramCase, first: InjectedFault): boolean =>
+  scripted(of).script.some((line) => line.at >= first.at && !survivesTakeover(line.do));
 
 /** The scenario of a case with the reader's faults, as plain data that a sandbox can run, too. */
-export function scenarioOf(
+export function scenarioWithFaults(
   of: DiagramCase,
   faults: readonly InjectedFault[],
 ): Scenario & { readonly until: Time } {
@@ -71,13 +75,13 @@ export function scenarioOf(
   const takeover = faults[0]?.at ?? Infinity;
   const script = [
     ...faults.flatMap(({ at, interventions }) => interventions.map((each) => ({ at, do: each }))),
-    ...scenario.script.filter((line) => line.at < takeover || carriesOn(line.do)),
+    ...scenario.script.filter((line) => line.at < takeover || survivesTakeover(line.do)),
   ].toSorted((a, b) => a.at - b.at);
   return { ...scenario, script, until: Math.max(script.at(-1)!.at, of.steps.at(-1)!.at) + settlingTime };
 }
 
 /** Runs a case with the course's own code. Invariants are off, because some cases exist to show one being violated. */
-export function traceOf(of: DiagramCase, faults: readonly InjectedFault[]): Trace {
+export function simulateCase(of: DiagramCase, faults: readonly InjectedFault[]): Trace {
   const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
-  return runScenario(system, scenarioOf(of, faults)).trace;
+  return runScenario(system, scenarioWithFaults(of, faults)).trace;
 }

@@ -64,7 +64,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     box.y + box.height <= layout.axis &&
     ![labels, obstacles].some((boxes) => boxes.some((other) => overlaps(box, other)));
 
-  /** Uses the first free place, and prefers one that no line crosses among the first `near`. */
+  /** Uses the first free position. Among the first `near` candidates, it prefers one that no line crosses. */
   function place(
     label: Omit<LaneLabel, keyof Box | 'size'>,
     centers: (width: number) => readonly Point[],

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { Playhead } from '../playhead.ts';
-import { serverOf } from '../raft-state.ts';
+import { readRaftState } from '../raft-state.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import {
   layoutWidths,
@@ -10,9 +10,9 @@ import {
   type DiagramPoint,
   type Rect,
 } from './diagram.ts';
-import { frameOf, type DiagramFrame } from './frame.ts';
+import { buildDiagramFrame, type DiagramFrame } from './frame.ts';
 import { clamp } from './geometry.ts';
-import { snapshotAt } from './snapshot.ts';
+import { snapshotAt } from './system-snapshot.ts';
 
 // The cluster lab's diagram. The servers face each other across a gap that all links run through, so no link crosses a
 // box. Hundreds of messages can be in flight, so they are markers without labels, and aren't part of the frame.
@@ -76,7 +76,7 @@ const roleNames = {
 } as const;
 
 function showServer(id: NodeId, state: unknown, timer: string): BoxContent {
-  const server = serverOf(state);
+  const server = readRaftState(state);
   if (!server) return {};
   const { role, currentTerm, log, commitIndex, members } = server;
   const isOutside = role === 'follower' && members?.includes(id) === false;
@@ -103,7 +103,7 @@ function showServer(id: NodeId, state: unknown, timer: string): BoxContent {
  *
  * @param electionTimer picks the election timer from the names of a server's timers
  */
-export function clusterFrame(
+export function clusterDiagramFrame(
   frames: IndexedTrace,
   { time, event }: Playhead,
   electionTimer: (timers: readonly string[]) => string,
@@ -126,13 +126,13 @@ export function clusterFrame(
     arrows: [],
     label: () => null,
   };
-  return { ...frameOf(architecture, now), cuts: [] };
+  return { ...buildDiagramFrame(architecture, now), cuts: [] };
 }
 
 export type TrafficKind = 'vote' | 'entries' | 'heartbeat' | 'reply';
 
 /** A message between two servers, which are given by their indexes. */
-export interface Traffic {
+export interface InFlightMessage {
   readonly kind: TrafficKind;
   readonly from: number;
   readonly to: number;
@@ -141,11 +141,11 @@ export interface Traffic {
 }
 
 /** The messages that are in flight between servers at a moment. */
-export function trafficAt(
+export function messagesInFlightAt(
   { trace: { nodes }, index }: IndexedTrace,
   { time, event }: Playhead,
-): readonly Traffic[] {
-  const traffic: Traffic[] = [];
+): readonly InFlightMessage[] {
+  const traffic: InFlightMessage[] = [];
   for (const flight of index.flights) {
     const { sent, sentAt, end } = flight;
     if (sent >= event || (end !== null && end.event < event)) continue;

@@ -4,10 +4,10 @@ import { raftSystem } from '../../systems/raft/cluster.ts';
 import { minServers, maxServers } from '../../systems/raft/variant.ts';
 import { playheadAt } from '../playhead.ts';
 import { indexTrace } from '../trace-index.ts';
-import { clusterFrame, clusterLayout, trafficAt } from './cluster.ts';
+import { clusterDiagramFrame, clusterLayout, messagesInFlightAt } from './cluster-lab-diagram.ts';
 import { layouts, layoutWidths } from './diagram.ts';
-import { rectAround, contains, grow, overlap } from './geometry.ts';
-import { layOut } from './layout.ts';
+import { rectAround, contains, inflateRect, rectsOverlap } from './geometry.ts';
+import { layOutFrame } from './layout.ts';
 
 const sizes = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
@@ -23,7 +23,7 @@ describe.each(sizes)('a cluster of %s', (size) => {
   const frames = indexTrace(runScenario(system, parseScenario(script, system)).trace);
 
   it('shows vote requests, and then the replies', () => {
-    const at = (time: number) => trafficAt(frames, playheadAt(frames, time));
+    const at = (time: number) => messagesInFlightAt(frames, playheadAt(frames, time));
     const others = Array.from({ length: size - 1 }, (_, index) => index + 1);
     expect(at(5)).toEqual(others.map((to) => ({ kind: 'vote', from: 0, to, progress: 0.5 })));
     expect(at(12)).toEqual(others.map((from) => ({ kind: 'reply', from, to: 0, progress: 0.2 })));
@@ -34,21 +34,21 @@ describe.each(sizes)('a cluster of %s', (size) => {
     rects.forEach((rect, from) => {
       expect(contains([0, 0, layoutWidths[layout], height], rect)).toBe(true);
       for (let to = 0; to < from; to++) {
-        expect(overlap(rect, rects[to]!)).toBe(false);
+        expect(rectsOverlap(rect, rects[to]!)).toBe(false);
         const dots = [0.1, 0.3, 0.5, 0.7, 0.9].map((fraction) =>
           rectAround(pointOn(from, to, fraction), 1, 1),
         );
-        expect(dots.filter((dot) => rects.some((box) => overlap(dot, box)))).toEqual([]);
+        expect(dots.filter((dot) => rects.some((box) => rectsOverlap(dot, box)))).toEqual([]);
       }
     });
     for (const time of [5, 190])
-      for (const { rect, status, timer, sections } of layOut(
-        clusterFrame(frames, playheadAt(frames, time), () => 'election'),
+      for (const { rect, status, timer, sections } of layOutFrame(
+        clusterDiagramFrame(frames, playheadAt(frames, time), () => 'election'),
         layout,
       ).boxes) {
-        expect(timer && overlap(status!.rect, timer)).toBeFalsy();
+        expect(timer && rectsOverlap(status!.rect, timer)).toBeFalsy();
         for (const part of [status!, ...sections.flatMap(({ items }) => items)])
-          expect(contains(grow(rect, -2), part.rect)).toBe(true);
+          expect(contains(inflateRect(rect, -2), part.rect)).toBe(true);
       }
   });
 });

@@ -7,7 +7,7 @@ import { indexTrace } from './trace-index.ts';
  * Explains a short run with one sentence for each delivery, timeout, crash, loss and duplication, including
  * its effect on the node.
  */
-export function describeCauses(trace: Trace): readonly string[] {
+export function narrateTrace(trace: Trace): readonly string[] {
   const indexedTrace = indexTrace(trace);
   return trace.events.flatMap((event, at) =>
     isCause(event) ? [describeEvent(indexedTrace, at, at + 1, formatAsProse)] : [],

@@ -5,10 +5,10 @@ import {
   type AccountReply,
   type AccountState,
   type AccountLogEntry,
-  type Sourcing,
+  type SourcingStrategy,
 } from '../../systems/sourced-account.ts';
-import { onDisk, type Diagram } from './diagram.ts';
-import type { SystemSnapshot } from './snapshot.ts';
+import { diskSection, type Diagram } from './diagram.ts';
+import type { SystemSnapshot } from './system-snapshot.ts';
 
 // What the diagrams of event sourcing and command sourcing share. They appear side by side, with one story and one layout.
 
@@ -19,9 +19,14 @@ export const accountScript = [
   'at 100ms client ana sends Withdraw 30 to account',
   'at 150ms client ana sends Withdraw 100 to account',
 ];
-export const withRestart = [...accountScript, 'at 210ms crash account', 'at 230ms restart account'];
+export const accountScriptWithRestart = [
+  ...accountScript,
+  'at 210ms crash account',
+  'at 230ms restart account',
+];
 
-export const ruleOf = ({ rules }: AccountState): string => `rule: balance ≥ ${minimumBalance[rules]}`;
+export const describeBalanceRule = ({ rules }: AccountState): string =>
+  `rule: balance ≥ ${minimumBalance[rules]}`;
 
 const commandText = ({ kind, amount }: AccountCommand) => `${kind} ${amount}`;
 const entryText = (entry: AccountLogEntry) =>
@@ -30,7 +35,7 @@ const logOn = (disk: Disk) => (disk['log'] ?? []) as readonly AccountLogEntry[];
 const stateOf = (now: SystemSnapshot) => now.state<AccountState>('account');
 
 interface Variant {
-  readonly sourcing: Sourcing<object>;
+  readonly sourcing: SourcingStrategy<object>;
   /** The names of the boxes for the log and for the state. */
   readonly logName: string;
   readonly stateName: string;
@@ -66,7 +71,7 @@ export const accountDiagram = ({
       narrow: [20, 278, 300, 128],
       show: (_: unknown, disk) => ({
         status: 'source of truth',
-        sections: [onDisk(logOn(disk).map(entryText))],
+        sections: [diskSection(logOn(disk).map(entryText))],
       }),
       write: entryText,
     },
