@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ConsoleEntry } from '../../grading/sandbox/runner-types.ts';
-import { reduceConsole, emptyConsole, expectedRows } from './console-rows.ts';
+import { reduceConsole, emptyConsole, expectedOutputRows } from './console-rows.ts';
 
 const entry = (id: number, text: string): ConsoleEntry => ({ id, level: 'log', depth: 0, text });
 
@@ -26,7 +26,7 @@ describe('the console', () => {
 
 it('reads the lines of a file with expected output, including levels and groups', () => {
   expect(
-    expectedRows(['plain', 'warn: careful', '  inner', '! RangeError: no']).map(({ level, text }) => [
+    expectedOutputRows(['plain', 'warn: careful', '  inner', '! RangeError: no']).map(({ level, text }) => [
       level,
       text,
     ]),

@@ -25,7 +25,7 @@ export function reduceConsole(state: ConsoleState, event: RunEvent): ConsoleStat
 }
 
 /** Converts the lines of an `.out` file to console rows, which are shown until the first run. */
-export function expectedRows(lines: readonly string[]): ConsoleEntry[] {
+export function expectedOutputRows(lines: readonly string[]): ConsoleEntry[] {
   return lines
     .filter((line) => !line.startsWith('! '))
     .map((line, index) => {

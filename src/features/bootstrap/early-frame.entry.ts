@@ -1,5 +1,5 @@
 import { createFrame } from '../../grading/sandbox/frame-element.ts';
-import { visibleCodeElements } from '../../grading/sandbox/in-view.ts';
+import { visibleCodeElements } from '../../grading/sandbox/visible-code-elements.ts';
 
 /**
  * An inline script at the end of every page except lessons. On an exercise page, it creates the sandbox

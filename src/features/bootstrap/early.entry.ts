@@ -1,5 +1,5 @@
 import { recordEarlyPresses } from './replay-early-press.ts';
-import { corePath, coreSetting } from '../course/core-page.ts';
+import { coreModulePath, coreModuleSettingName } from '../course/core-module-constants.ts';
 import { storeKeyPrefix } from '../progress/versioned-store.ts';
 import { installChunkLoadRecovery } from './chunk-load-recovery.ts';
 import { startBundles } from './deferred-hydration.ts';
@@ -11,12 +11,15 @@ watchForFirstInteraction();
 recordEarlyPresses();
 const isLesson = document.documentElement.classList.contains('docs-doc-page');
 startBundles(isLesson && !hasStoredWork());
-if (location.pathname.endsWith(corePath)) followCoreModule();
+if (location.pathname.endsWith(coreModulePath)) followCoreModule();
 
-/** A reader can click a link on the core module's page before React has started there. */
+/**
+ * Makes Previous and Next follow the core module. It runs here because a reader can leave the page before
+ * hydration.
+ */
 function followCoreModule(): void {
   try {
-    localStorage.setItem(`${storeKeyPrefix}setting:${coreSetting}`, 'true');
+    localStorage.setItem(`${storeKeyPrefix}setting:${coreModuleSettingName}`, 'true');
   } catch {
     // Storage is forbidden or full, so Next follows the whole course.
   }

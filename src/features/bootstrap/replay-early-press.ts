@@ -17,23 +17,29 @@ interface Press {
 
 /** Starts recording. Called by the inline script, before any bundle has started. */
 export function recordEarlyPresses(): void {
-  let held: { readonly control: HTMLElement; readonly nth: number } | undefined;
+  let pressedControl: { readonly control: HTMLElement; readonly nth: number } | undefined;
   const record = ({ clientX: x, clientY: y, pointerId }: PointerEvent) => {
-    const container = held?.control.closest(staticFigures)?.parentElement;
-    if (!held || !container) return;
-    container.dataset['pressed'] = JSON.stringify({ nth: held.nth, x, y, pointerId } satisfies Press);
-    if (held.control.role !== 'slider') return;
-    const { left, top, width, height } = held.control.parentElement!.getBoundingClientRect();
+    const container = pressedControl?.control.closest(staticFigures)?.parentElement;
+    if (!pressedControl || !container) return;
+    container.dataset['pressed'] = JSON.stringify({
+      nth: pressedControl.nth,
+      x,
+      y,
+      pointerId,
+    } satisfies Press);
+    if (pressedControl.control.role !== 'slider') return;
+    const { left, top, width, height } = pressedControl.control.parentElement!.getBoundingClientRect();
     const clamp = (offset: number, size: number) => `${Math.min(size, Math.max(0, offset))}px`;
-    if (held.control.ariaOrientation === 'horizontal') held.control.style.left = clamp(x - left, width);
-    else held.control.style.top = clamp(y - top, height);
+    if (pressedControl.control.ariaOrientation === 'horizontal')
+      pressedControl.control.style.left = clamp(x - left, width);
+    else pressedControl.control.style.top = clamp(y - top, height);
   };
   addEventListener('pointerdown', (event) => {
     const control =
       event.target instanceof Element &&
       event.target.closest<HTMLElement>(`${staticFigures} :is(${controls})`);
     const all = control && control.closest('[data-width], [data-still]')!.querySelectorAll(controls);
-    held = control && all ? { control, nth: [...all].indexOf(control) } : undefined;
+    pressedControl = control && all ? { control, nth: [...all].indexOf(control) } : undefined;
     record(event);
   });
   // Keyboards and screen readers fire a click without pointer events.
@@ -45,12 +51,12 @@ export function recordEarlyPresses(): void {
     button.closest(staticFigures)!.parentElement!.dataset['pressed'] = JSON.stringify(press);
   });
   addEventListener('pointermove', record);
-  addEventListener('pointerup', () => (held = undefined));
+  addEventListener('pointerup', () => (pressedControl = undefined));
   // The touch turned into a scroll.
   addEventListener('pointercancel', () => {
-    const container = held?.control.closest(staticFigures)?.parentElement;
+    const container = pressedControl?.control.closest(staticFigures)?.parentElement;
     if (container) delete container.dataset['pressed'];
-    held = undefined;
+    pressedControl = undefined;
   });
 }
 

@@ -62,9 +62,11 @@ export function survivePageTranslation(): void {
   }
 
   /**
-   * @param node what is about to be added to `parent` or removed from it
-   * @param expected a node that the caller believes to be a child of `parent`
-   * @returns whether React has lost track of `expected` even so
+   * Undoes the translation of `parent` before React changes its children.
+   *
+   * @param node the node that's about to be added or removed
+   * @param expected a node that the caller assumes is a child of `parent`
+   * @returns whether `expected` is a React node that's still missing from `parent`
    */
   function prepare(parent: Node, node: Node, expected: Node | null): boolean {
     const isMissing = () => !!expected && expected.parentNode !== parent;

@@ -12,9 +12,9 @@ import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { progressFile, type ProgressData } from '../progress/progress-file.ts';
-import type { CodeVersion } from '../progress/versions.ts';
-import { changesOnDisk, exportFromDisk, importToDisk, recordVerdicts } from './disk-progress.ts';
+import { toProgressFile, type ProgressData } from '../progress/progress-file.ts';
+import type { CodeVersion } from '../progress/code-versions.ts';
+import { previewImportToDisk, exportFromDisk, importToDisk, recordVerdicts } from './disk-progress.ts';
 
 const stub = "import { unfinished } from '#course/unfinished';\n\nunfinished('do it');\n";
 
@@ -56,7 +56,7 @@ const version = (text: string, at: number, what: 'edited' | 'solved' = 'edited')
 });
 const fileWith = (versions: CodeVersion[], more: Partial<ProgressData> = {}) =>
   JSON.stringify(
-    progressFile({ exercises: { 'c/a': { versions } }, examples: {}, predictions: {}, ...more }, 1_000),
+    toProgressFile({ exercises: { 'c/a': { versions } }, examples: {}, predictions: {}, ...more }, 1_000),
   );
 const verdict = concludeVerdict('c/a', [
   { name: 'x', state: 'passed' },
@@ -191,11 +191,11 @@ describe('importing to the disk', () => {
   it('lists the files that would change without changing them', () => {
     write('exercises/c/a.ts', 'from the desk', 500_000);
     const before = everything();
-    const theirs = (text: string, at: number) => changesOnDisk(root, fileWith([version(text, at)]));
+    const theirs = (text: string, at: number) => previewImportToDisk(root, fileWith([version(text, at)]));
     expect(theirs('from the laptop', 600_000)).toEqual(['c/a']);
     expect(theirs('from the laptop', 400_000)).toEqual([]);
     expect(theirs('from the desk', 600_000)).toEqual([]);
-    expect(changesOnDisk(root, '{"torn')).toEqual([]);
+    expect(previewImportToDisk(root, '{"torn')).toEqual([]);
     expect(everything()).toEqual(before);
   });
 

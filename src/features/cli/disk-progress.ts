@@ -6,12 +6,12 @@ import { warn } from '../../lib/node/terminal.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
-import { toStoredVerdict, hasAccepted, type StoredVerdict } from '../progress/stored-verdict.ts';
-import { asImported, describeMerge, mergeProgress, type ImportReport } from '../progress/merge.ts';
+import { toStoredVerdict, wasSolvedByCode, type StoredVerdict } from '../progress/stored-verdict.ts';
+import { markAsImported, describeMerge, mergeProgress, type ImportReport } from '../progress/merge.ts';
 import {
   emptyProgress,
   parseProgressFile,
-  progressFile,
+  toProgressFile,
   InvalidProgressError,
   type ProgressData,
   type ProgressFile,
@@ -19,8 +19,8 @@ import {
   type SavedWork,
 } from '../progress/progress-file.ts';
 import { sameFiles } from '../progress/same-files.ts';
-import { compactHistory, type VersionMark, type CodeVersion } from '../progress/versions.ts';
-import { replaceFiles, type FileChange } from './replace-file.ts';
+import { compactHistory, type VersionMark, type CodeVersion } from '../progress/code-versions.ts';
+import { replaceFiles, type FileChange } from './replace-files-atomically.ts';
 import { writeBackup } from './backup.ts';
 
 /**
@@ -40,14 +40,14 @@ export interface DiskImportResult {
 
 /** All local progress: what `npm test` has recorded, plus the current exercise files. */
 export function exportFromDisk(root: string, now = Date.now()): ProgressFile {
-  return progressFile(withFiles(readRecord(root, now), root), now);
+  return toProgressFile(withFiles(readRecord(root, now), root), now);
 }
 
 /**
  * The exercises whose files an import would change. The user should confirm, because `npm test` will run that
  * code.
  */
-export function changesOnDisk(root: string, text: string, now = Date.now()): readonly ExerciseId[] {
+export function previewImportToDisk(root: string, text: string, now = Date.now()): readonly ExerciseId[] {
   const planned = planImport(root, text, now);
   return typeof planned === 'string' ? [] : planned.changes.map(({ id }) => id);
 }
@@ -90,7 +90,7 @@ function planImport(root: string, text: string, now: number) {
   try {
     const file = parseProgressFile(text);
     const local = withFiles(readRecord(root, now), root);
-    const theirs = asImported(file, local);
+    const theirs = markAsImported(file, local);
     const after = mergeProgress(local, theirs);
     const changes = exerciseIds(root).flatMap((id) => changeOf(root, id, after.exercises[id]));
     return { file, mine: local, theirs, after, changes };
@@ -160,7 +160,7 @@ function withVerdict(
   const passedBefore =
     dependenciesUnchanged &&
     (work.versions.some(({ what, files }) => what === 'solved' && sameFiles(files, current.files)) ||
-      Object.values(current.files).some((text) => hasAccepted(work.graded, text)));
+      Object.values(current.files).some((text) => wasSolvedByCode(work.graded, text)));
   const graded = toStoredVerdict(work.graded, verdict, at, undefined, passedBefore);
   const { passed, total } = verdict;
   const mark: VersionMark = isSolved({ ...work, graded })
@@ -193,7 +193,7 @@ function readRecord(root: string, now: number): ProgressData {
 
 const recordOf = (root: string, progress: ProgressData, now: number): FileChange => ({
   path: recordPath(root),
-  text: `${JSON.stringify(progressFile(progress, now), null, 2)}\n`,
+  text: `${JSON.stringify(toProgressFile(progress, now), null, 2)}\n`,
 });
 
 function withFiles(progress: ProgressData, root: string): ProgressData {

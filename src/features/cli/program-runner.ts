@@ -1,8 +1,8 @@
-import { openWorkers } from '../../grading/sandbox/process/workers.ts';
+import { openWorkers } from '../../grading/sandbox/process/worker-pool.ts';
 import type { RunProgram } from '../exercise/run-in-sandbox.ts';
 
 /** Implements the page's `RunProgram` interface with sandboxed Node workers. */
-export async function openRunner(): Promise<RunProgram> {
+export async function createProgramRunner(): Promise<RunProgram> {
   const workers = await openWorkers();
   return ({ files, entry }, onEvent) => {
     void workers.run(files, entry).then((messages) => {

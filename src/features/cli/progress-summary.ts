@@ -1,7 +1,7 @@
 import type { CatalogueChapter } from '../../grading/cli/catalogue.ts';
 import { learnerFile } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
-import { wrap } from '../../lib/text/word-wrap.ts';
+import { wordWrap } from '../../lib/text/word-wrap.ts';
 import { coreExercises } from '../course/core-module.ts';
 import { progressBar } from './progress-bar.ts';
 
@@ -40,5 +40,5 @@ export function progressSummary(
     next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${learnerFile(next)}`,
     'To export or import your progress: npm run progress -- --help',
   ];
-  return wrap(lines.join('\n'), columns);
+  return wordWrap(lines.join('\n'), columns);
 }

@@ -3,7 +3,7 @@ import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { writeBackup } from './backup.ts';
-import { replaceFiles } from './replace-file.ts';
+import { replaceFiles } from './replace-files-atomically.ts';
 
 /** Whether the exercise's file exists and differs from the starter code. */
 export function isEdited(id: ExerciseId, root: string): boolean {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { concludeVerdict, type Failure, type TestVerdict } from '../../grading/verdict/verdict.ts';
-import { loadHints } from './revealed-hints.ts';
+import { loadRevealedHints } from './revealed-hints.ts';
 
 let root: string;
 beforeEach(() => {
@@ -16,31 +16,33 @@ const hunt = (...tests: TestVerdict[]) => concludeVerdict('hunts/sluice', tests)
 const wrong = hunt({ name: 'breaks', state: 'failed', failure }, { name: 'keeps', state: 'not-run' });
 
 it('reveals one more hint per request, and remembers the revealed ones', () => {
-  expect(loadHints(root, wrong, hints)).toEqual({ hints: [] });
-  expect(loadHints(root, wrong, hints, true)).toEqual({
+  expect(loadRevealedHints(root, wrong, hints)).toEqual({ hints: [] });
+  expect(loadRevealedHints(root, wrong, hints, true)).toEqual({
     hints: [{ test: 'breaks', says: ['Which promise?'] }],
   });
   const two = { hints: [{ test: 'breaks', says: ['Which promise?', 'Which fault?'] }] };
-  expect(loadHints(root, wrong, hints, true)).toEqual(two);
-  expect(loadHints(root, wrong, hints)).toEqual(two);
+  expect(loadRevealedHints(root, wrong, hints, true)).toEqual(two);
+  expect(loadRevealedHints(root, wrong, hints)).toEqual(two);
 });
 
 it('stops after the last hint, and hides the hints of passing tests', () => {
   for (let index = 0; index < 4; index++)
-    expect(loadHints(root, wrong, hints, true).unavailableReason).toBeUndefined();
-  expect(loadHints(root, wrong, hints, true).unavailableReason).toMatch(/^There are no more hints/);
+    expect(loadRevealedHints(root, wrong, hints, true).unavailableReason).toBeUndefined();
+  expect(loadRevealedHints(root, wrong, hints, true).unavailableReason).toMatch(/^There are no more hints/);
   const halfSolved = hunt({ name: 'breaks', state: 'passed' }, { name: 'keeps', state: 'failed', failure });
-  expect(loadHints(root, halfSolved, hints)).toEqual({ hints: [{ test: 'keeps', says: ['Send less.'] }] });
+  expect(loadRevealedHints(root, halfSolved, hints)).toEqual({
+    hints: [{ test: 'keeps', says: ['Send less.'] }],
+  });
 });
 
 it('reveals no hint while the file has a syntax error', () => {
   const typo = hunt({ name: 'breaks', state: 'failed', failure: { ...failure, line: 3 } });
-  expect(loadHints(root, typo, hints, true)).toEqual({
+  expect(loadRevealedHints(root, typo, hints, true)).toEqual({
     unavailableReason: expect.stringContaining('No hint yet'),
   });
   const noProgram = concludeVerdict('raft/grant-vote', [], { ...failure, kind: 'does-not-compile' });
-  expect(loadHints(root, noProgram, hints, true)).toEqual({
+  expect(loadRevealedHints(root, noProgram, hints, true)).toEqual({
     unavailableReason: expect.stringContaining('No hint yet'),
   });
-  expect(loadHints(root, wrong, hints)).toEqual({ hints: [] });
+  expect(loadRevealedHints(root, wrong, hints)).toEqual({ hints: [] });
 });

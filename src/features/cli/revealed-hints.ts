@@ -1,5 +1,5 @@
-import { hasRun, type Hint } from '../../grading/verdict/hint.ts';
-import type { RevealedHints } from '../../grading/cli/reporter.ts';
+import { didSolutionRun, type Hint } from '../../grading/verdict/hint.ts';
+import type { RevealedHints } from '../../grading/cli/format-scoreboard.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { hintsShown, nextHint } from '../course/hints.ts';
@@ -10,13 +10,13 @@ import { hintsShown, nextHint } from '../course/hints.ts';
  *
  * @param revealNext whether to reveal one more hint first
  */
-export function loadHints(
+export function loadRevealedHints(
   root: string,
   verdict: Verdict,
   hints: Readonly<Record<string, Hint>>,
   revealNext = false,
 ): RevealedHints {
-  if (!hasRun(verdict))
+  if (!didSolutionRun(verdict))
     return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
   const path = `${root}/.lockstep/hints.json`;
   /** For each exercise, the test name of each revealed hint, as `nextHint` expects them. */

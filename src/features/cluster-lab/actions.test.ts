@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../systems/raft/index.ts';
 import { printIntervention } from '../../sim/index.ts';
-import { parseLabCommand } from './command.ts';
+import { parseLabCommand } from './parse-command.ts';
 import {
-  machineActions,
+  serverFaultActions,
   messageActions,
-  serverActions,
-  freeClient,
-  toggleLink,
+  serverAdminActions,
+  nextIdleClientName,
+  toggleNetworkLink,
   type SelectedServer,
 } from './actions.ts';
-import { labKeys } from './shortcuts.ts';
+import { labShortcuts } from './shortcuts.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 const selected: SelectedServer = {
@@ -24,8 +24,8 @@ const selected: SelectedServer = {
   timer: 'election',
 };
 const all = (change: Partial<SelectedServer> = {}) => [
-  ...machineActions({ ...selected, ...change }),
-  ...serverActions({ ...selected, ...change }),
+  ...serverFaultActions({ ...selected, ...change }),
+  ...serverAdminActions({ ...selected, ...change }),
 ];
 const every = [
   ...all(),
@@ -65,20 +65,23 @@ describe('the actions of the lab', () => {
   });
 
   it('can also be written as lines of a script', () => {
-    for (const what of [...every.flatMap(({ interventions: does }) => does), toggleLink('n1', 'n3', false)]) {
+    for (const what of [
+      ...every.flatMap(({ interventions: does }) => does),
+      toggleNetworkLink('n1', 'n3', false),
+    ]) {
       const [line] = printIntervention(what);
       expect(() => parseLabCommand(line!, { nodes, readCommand }), line).not.toThrow();
     }
   });
 
   it('use a client that has no request outstanding', () => {
-    expect(freeClient('c', [])).toBe('c1');
-    expect(freeClient('c', ['c1', 'c3', 'admin'])).toBe('c2');
-    expect(freeClient('admin', ['c1', 'admin'])).toBe('admin2');
+    expect(nextIdleClientName('c', [])).toBe('c1');
+    expect(nextIdleClientName('c', ['c1', 'c3', 'admin'])).toBe('c2');
+    expect(nextIdleClientName('admin', ['c1', 'admin'])).toBe('admin2');
   });
 
   it('each have their own key, which the help lists', () => {
-    const help: readonly string[] = labKeys.flatMap(({ keys }) => keys.map((key) => key.toLowerCase()));
+    const help: readonly string[] = labShortcuts.flatMap(({ keys }) => keys.map((key) => key.toLowerCase()));
     for (const { key } of every) expect(help).toContain(key);
     for (const actions of [all(), messageActions({ from: 'n1', to: 'n2', nth: 4 })]) {
       const keys = actions.map(({ key }) => key);

@@ -14,7 +14,7 @@ export interface LabAction {
  * A client or administrator name for the next request. A client has at most one request outstanding (Raft
  * paper, §8), so those in `waiting` are skipped.
  */
-export function freeClient(of: 'c' | 'admin', waiting: readonly NodeId[]): NodeId {
+export function nextIdleClientName(of: 'c' | 'admin', waiting: readonly NodeId[]): NodeId {
   for (let number = 1; ; number++) {
     const name = of === 'admin' && number === 1 ? of : `${of}${number}`;
     if (!waiting.includes(name)) return name;
@@ -22,10 +22,10 @@ export function freeClient(of: 'c' | 'admin', waiting: readonly NodeId[]): NodeI
 }
 
 /** How long a message is delayed, in milliseconds. A duplicate arrives after half that time. */
-export const messageDelayMs = 60;
+export const injectedDelayMs = 60;
 
 /** Finds the election timer by name, because a learner's server can name it differently. */
-export const electionTimer = (timers: readonly string[]): string =>
+export const findElectionTimerName = (timers: readonly string[]): string =>
   timers.find((timer) => /elect/i.test(timer)) ?? 'election';
 
 /** The selected server, with the state that determines which actions are available. */
@@ -44,7 +44,7 @@ export interface SelectedServer {
 }
 
 /** Faults that affect a server's machine or its network links. */
-export function machineActions({ node, nodes, status, isCutOff, timer }: SelectedServer): LabAction[] {
+export function serverFaultActions({ node, nodes, status, isCutOff, timer }: SelectedServer): LabAction[] {
   const others = nodes.filter((other) => other !== node);
   const cut: LabAction = isCutOff
     ? {
@@ -106,7 +106,7 @@ export function machineActions({ node, nodes, status, isCutOff, timer }: Selecte
 }
 
 /** Administrative requests about a server: snapshots, membership changes and leadership transfer. */
-export function serverActions({
+export function serverAdminActions({
   node,
   status,
   isMember,
@@ -142,19 +142,19 @@ interface InFlightMessage {
 export const messageActions = ({ from, to, nth }: InFlightMessage): LabAction[] => [
   { label: 'Drop', key: 'l', interventions: [{ kind: 'lose', from, to, nth }] },
   {
-    label: `Delay by ${messageDelayMs} ms`,
+    label: `Delay by ${injectedDelayMs} ms`,
     key: 'd',
-    interventions: [{ kind: 'delay', from, to, nth, by: messageDelayMs }],
+    interventions: [{ kind: 'delay', from, to, nth, by: injectedDelayMs }],
   },
   {
     label: 'Duplicate',
     key: 'u',
-    interventions: [{ kind: 'duplicate', from, to, nth, after: messageDelayMs / 2 }],
+    interventions: [{ kind: 'duplicate', from, to, nth, after: injectedDelayMs / 2 }],
   },
 ];
 
 /** Cuts one direction of a link, or heals it if it is cut. */
-export const toggleLink = (from: NodeId, to: NodeId, isCut: boolean): Intervention => ({
+export const toggleNetworkLink = (from: NodeId, to: NodeId, isCut: boolean): Intervention => ({
   kind: isCut ? 'heal' : 'cut',
   from,
   to,

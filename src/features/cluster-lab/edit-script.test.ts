@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { printScript, type Intervention, type Recording, type Scenario } from '../../sim/index.ts';
 import { startOfRun, playheadAfter, playheadAt, type Playhead } from '../../figures/playhead.ts';
-import { roundUpToStep } from './moment.ts';
+import { roundUpToStep } from './step-boundaries.ts';
 import { amendScenario, branchScenario, withTimesOnly } from './edit-script.ts';
-import { record, scenarioOf } from './testing.ts';
+import { recordScenario, parseTestScenario } from './testing.ts';
 
 const text = `seed 3
   latency 5ms to 15ms
@@ -12,8 +12,8 @@ const text = `seed 3
   at 200ms pause n2
   at 260ms resume n2
   at 400ms client A sends y to n1`;
-const scenario = scenarioOf(text);
-const recording = record(scenario);
+const scenario = parseTestScenario(text);
+const recording = recordScenario(scenario);
 const crash: readonly Intervention[] = [{ kind: 'crash', node: 'n1' }];
 
 /** Every event up to the moment is unchanged, and the action follows. */
@@ -33,7 +33,7 @@ describe('a manual action', () => {
         branchScenario({ scenario, recording, moment }, crash),
         amendScenario({ scenario, recording, moment }, crash),
       ])
-        expectDoneAt(recording, moment, record(scenarioAfter));
+        expectDoneAt(recording, moment, recordScenario(scenarioAfter));
     }
   });
 
@@ -42,7 +42,7 @@ describe('a manual action', () => {
     for (let step = 0; step < 90; step++) {
       moment = roundUpToStep(recording, playheadAfter(recording, moment.event + 1));
       if (moment.time === 0) continue;
-      expectDoneAt(recording, moment, record(branchScenario({ scenario, recording, moment }, crash)));
+      expectDoneAt(recording, moment, recordScenario(branchScenario({ scenario, recording, moment }, crash)));
     }
   });
 
@@ -63,12 +63,12 @@ describe('a manual action', () => {
   it('can come twice between the same two events, in order', () => {
     const moment = playheadAt(recording, 230);
     const first = amendScenario({ scenario, recording, moment }, crash);
-    const then = record(first);
+    const then = recordScenario(first);
     const second = amendScenario(
       { scenario: first, recording: then, moment: { ...moment, event: moment.event + 1 } },
       [{ kind: 'restart', node: 'n1' }],
     );
-    const kinds = record(second).trace.events.slice(moment.event, moment.event + 2);
+    const kinds = recordScenario(second).trace.events.slice(moment.event, moment.event + 2);
     expect(kinds.map(({ kind }) => kind)).toEqual(['crash', 'start']);
   });
 
@@ -76,7 +76,7 @@ describe('a manual action', () => {
     const moment = playheadAt(recording, 230);
     const first = amendScenario({ scenario, recording, moment }, crash);
     const other: Intervention = { kind: 'stop', node: 'n3' };
-    const second = branchScenario({ scenario: first, recording: record(first), moment }, [other]);
+    const second = branchScenario({ scenario: first, recording: recordScenario(first), moment }, [other]);
     expect(lines(second).filter((line) => /crash n1/.test(line))).toEqual([]);
     expect(second.script.at(-1)!.do).toEqual(other);
   });

@@ -1,7 +1,7 @@
 import type { Playhead } from '../../figures/playhead.ts';
 import type { Intervention, Recording, Scenario, Script, ScriptLine } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { stepCountAt } from './moment.ts';
+import { stepCountAt } from './step-boundaries.ts';
 
 /** A scenario, its recording, and the moment of a manual action. */
 export type ActionPoint = {

@@ -5,20 +5,20 @@ import {
   applyAction,
   completeSeek,
   wouldFork,
-  keepShown,
+  keepShownBranch,
   showMoment,
-  openLab,
+  createLabState,
   rerunWith,
-  scenarioOf,
+  shownScenarioOf,
   showBranch,
-  openAt,
+  createLabStateAt,
   type ClusterLabState,
 } from './lab-state.ts';
-import { record, scenarioOf as read } from './testing.ts';
+import { recordScenario, parseTestScenario as read } from './testing.ts';
 
 const text = 'seed 3\nat 40ms client A sends x to n1\nat 400ms client A sends y to n1';
 const crash: Intervention = { kind: 'crash', node: 'n1' };
-const runOf = (lab: ClusterLabState): Recording => record(scenarioOf(lab));
+const runOf = (lab: ClusterLabState): Recording => recordScenario(shownScenarioOf(lab));
 const at = (lab: ClusterLabState, time: number): ClusterLabState =>
   showMoment(lab, playheadAt(runOf(lab), time));
 const doing = (lab: ClusterLabState, what: Intervention): ClusterLabState => {
@@ -28,35 +28,37 @@ const doing = (lab: ClusterLabState, what: Intervention): ClusterLabState => {
 
 describe('the lab', () => {
   it('amends the run if the learner acts at the latest moment that they have seen', () => {
-    const lab = doing(at(openLab(read(text)), 100), crash);
+    const lab = doing(at(createLabState(read(text)), 100), crash);
     expect(lab.branches.kind).toBe('one');
     expect(runOf(lab).trace.events[lab.moment.event - 1]).toMatchObject({ kind: 'crash', at: 100 });
     // The client's second command is still scheduled.
-    expect(scenarioOf(lab).script.at(-1)).toMatchObject({ at: 400 });
+    expect(shownScenarioOf(lab).script.at(-1)).toMatchObject({ at: 400 });
   });
 
   it('opens at the given moment, once the run has reached it', () => {
-    const lab = openAt(read(text), 100);
+    const lab = createLabStateAt(read(text), 100);
     expect(lab.moment.event).toBe(0);
     const { moment } = completeSeek(lab, runOf(lab));
     expect(moment).toEqual(playheadAt(runOf(lab), 100));
   });
 
   it('forks the run when the learner changes the past', () => {
-    const seen = at(at(openLab(read(text)), 300), 100);
+    const seen = at(at(createLabState(read(text)), 300), 100);
     expect(wouldFork(seen)).toBe(true);
     const lab = doing(seen, crash);
     expect(lab.branches).toMatchObject({ kind: 'two', shown: 'second', from: seen.moment });
     expect(lab.branches.first).toEqual(read(text));
     expect(wouldFork(lab)).toBe(false);
-    const [first, second] = ['first', 'second'].map((which) => record(lab.branches[which as 'first']));
+    const [first, second] = ['first', 'second'].map((which) =>
+      recordScenario(lab.branches[which as 'first']),
+    );
     const { event } = seen.moment;
     expect(second!.trace.events.slice(0, event)).toEqual(first!.trace.events.slice(0, event));
     expect(second!.trace.events[event]).toMatchObject({ kind: 'crash' });
   });
 
   it('lets the learner change the second branch, and go back in it', () => {
-    const forked = doing(at(at(openLab(read(text)), 300), 100), crash);
+    const forked = doing(at(at(createLabState(read(text)), 300), 100), crash);
     const more = doing(at(forked, 200), { kind: 'restart', node: 'n1' });
     expect(more.branches).toMatchObject({ kind: 'two', from: { time: 100 } });
     expect(runOf(more).trace.events[more.moment.event]!.at).toBeGreaterThanOrEqual(200);
@@ -70,17 +72,17 @@ describe('the lab', () => {
   });
 
   it('shows the other branch at the same time, and can keep only one of them', () => {
-    const forked = at(doing(at(at(openLab(read(text)), 300), 100), crash), 180);
+    const forked = at(doing(at(at(createLabState(read(text)), 300), 100), crash), 180);
     const first = showBranch(forked, 'first');
     const there = completeSeek(first, runOf(first));
     expect(there.moment.time).toBe(180);
-    expect(there.moment).toEqual(playheadAt(record(read(text)), 180));
-    expect(keepShown(there).branches).toEqual({ kind: 'one', first: read(text) });
-    expect(keepShown(forked).branches).toMatchObject({ kind: 'one', first: { script: { length: 2 } } });
+    expect(there.moment).toEqual(playheadAt(recordScenario(read(text)), 180));
+    expect(keepShownBranch(there).branches).toEqual({ kind: 'one', first: read(text) });
+    expect(keepShownBranch(forked).branches).toMatchObject({ kind: 'one', first: { script: { length: 2 } } });
   });
 
   it('runs the same script at the same times with another seed, and stays at its time', () => {
-    const lab = doing(at(openLab(read(text)), 100), crash);
+    const lab = doing(at(createLabState(read(text)), 100), crash);
     const other = rerunWith(lab, { seed: 8 });
     const there = completeSeek(other, runOf(other));
     expect(there.moment.time).toBe(100);
@@ -88,9 +90,9 @@ describe('the lab', () => {
   });
 
   it('does not move until the run has reached the moment', () => {
-    const lab = applyAction(at(openLab(read(text)), 100), record(read(text)), [crash]);
-    expect(completeSeek(lab, record(scenarioOf(lab), 50))).toBe(lab);
-    expect(completeSeek(lab, record(scenarioOf(lab), 100)).pendingSeek).toBeNull();
+    const lab = applyAction(at(createLabState(read(text)), 100), recordScenario(read(text)), [crash]);
+    expect(completeSeek(lab, recordScenario(shownScenarioOf(lab), 50))).toBe(lab);
+    expect(completeSeek(lab, recordScenario(shownScenarioOf(lab), 100)).pendingSeek).toBeNull();
   });
 
   it.each<Intervention>([
@@ -102,7 +104,7 @@ describe('the lab', () => {
     { kind: 'network', faults: { loss: 0.5 } },
     { kind: 'lose', from: 'n1', to: 'n2', nth: 9_999 },
   ])('moves to just after the action: %j', (what) => {
-    const before = at(openLab(read(text)), 100);
+    const before = at(createLabState(read(text)), 100);
     const lab = doing(before, what);
     const { events } = runOf(lab).trace;
     const made = events.slice(before.moment.event, lab.moment.event);

@@ -1,6 +1,6 @@
 import { startOfRun, playheadAfter, playheadAt, type Playhead } from '../../figures/playhead.ts';
 import type { Intervention, Recording, Scenario, Time } from '../../sim/index.ts';
-import { afterAction, roundUpToStep } from './moment.ts';
+import { playheadAfterAction, roundUpToStep } from './step-boundaries.ts';
 import { amendScenario, branchScenario, withTimesOnly } from './edit-script.ts';
 
 /**
@@ -44,16 +44,16 @@ export type SeekTarget =
 export const shownBranchOf = ({ branches }: ClusterLabState): BranchName =>
   branches.kind === 'two' ? branches.shown : 'first';
 
-export const scenarioOf = ({ branches }: ClusterLabState): Scenario =>
+export const shownScenarioOf = ({ branches }: ClusterLabState): Scenario =>
   branches.kind === 'two' ? branches[branches.shown] : branches.first;
 
-export function openLab(first: Scenario, moment: Playhead = startOfRun): ClusterLabState {
+export function createLabState(first: Scenario, moment: Playhead = startOfRun): ClusterLabState {
   return { branches: { kind: 'one', first }, moment, seen: moment.event, pendingSeek: null };
 }
 
 /** Opens a scenario, and shows a time as soon as the run has reached it. */
-export const openAt = (first: Scenario, time: Time): ClusterLabState => ({
-  ...openLab(first),
+export const createLabStateAt = (first: Scenario, time: Time): ClusterLabState => ({
+  ...createLabState(first),
   pendingSeek: { to: 'time', time },
 });
 
@@ -68,14 +68,14 @@ export const showMoment = (lab: ClusterLabState, moment: Playhead): ClusterLabSt
 /** Moves to the pending seek target if the run has reached it. Otherwise, returns `lab` unchanged. */
 export function completeSeek(lab: ClusterLabState, recording: Recording): ClusterLabState {
   const { pendingSeek, moment } = lab;
-  if (pendingSeek === null || !reaches(recording, pendingSeek, moment)) return lab;
+  if (pendingSeek === null || !hasReachedSeekTarget(recording, pendingSeek, moment)) return lab;
   switch (pendingSeek.to) {
     case 'time':
       return showMoment(lab, playheadAt(recording, pendingSeek.time));
     case 'event':
       return showMoment(lab, notBefore(playheadAfter(recording, pendingSeek.event), pendingSeek.time));
     case 'action':
-      return showMoment(lab, afterAction(recording, moment, pendingSeek.what));
+      return showMoment(lab, playheadAfterAction(recording, moment, pendingSeek.what));
   }
 }
 
@@ -84,7 +84,7 @@ const notBefore = (moment: Playhead, time: Time): Playhead => ({
   time: Math.max(moment.time, time),
 });
 
-export function reaches(
+export function hasReachedSeekTarget(
   { trace, until, halted }: Recording,
   pendingSeek: SeekTarget,
   moment: Playhead,
@@ -110,7 +110,7 @@ export function applyAction(
   interventions: readonly Intervention[],
 ): ClusterLabState {
   const moment = roundUpToStep(recording, lab.moment);
-  const point = { scenario: scenarioOf(lab), recording, moment };
+  const point = { scenario: shownScenarioOf(lab), recording, moment };
   const branches = wouldFork(lab)
     ? fork(lab.branches, branchScenario(point, interventions), moment)
     : replaceShown(lab.branches, amendScenario(point, interventions));
@@ -141,14 +141,14 @@ export const showBranch = (lab: ClusterLabState, which: BranchName): ClusterLabS
       };
 
 /** Discards the branch that isn't shown. */
-export const keepShown = (lab: ClusterLabState): ClusterLabState => ({
+export const keepShownBranch = (lab: ClusterLabState): ClusterLabState => ({
   ...lab,
-  branches: { kind: 'one', first: scenarioOf(lab) },
+  branches: { kind: 'one', first: shownScenarioOf(lab) },
 });
 
-/** Opens another run at the same time. */
-export const reopen = (lab: ClusterLabState, scenario: Scenario): ClusterLabState => ({
-  ...openLab(scenario),
+/** Replaces the scenario, and seeks to the simulated time that was shown. */
+export const replaceScenario = (lab: ClusterLabState, scenario: Scenario): ClusterLabState => ({
+  ...createLabState(scenario),
   pendingSeek: { to: 'time', time: lab.moment.time },
 });
 
@@ -160,6 +160,6 @@ export const rerunWith = (
   lab: ClusterLabState,
   change: Partial<Omit<Scenario, 'script'>>,
 ): ClusterLabState => {
-  const scenario = scenarioOf(lab);
-  return reopen(lab, { ...scenario, ...change, script: withTimesOnly(scenario.script) });
+  const scenario = shownScenarioOf(lab);
+  return replaceScenario(lab, { ...scenario, ...change, script: withTimesOnly(scenario.script) });
 };

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { labHashPrefix, type LabLink } from '../../systems/raft/lab-link.ts';
-import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
+import { decodeUrlHash, encodeUrlHash, type HashFormat } from '../progress/url-hash.ts';
 
 const time = v.pipe(v.number(), v.finite(), v.minValue(0));
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -22,11 +22,11 @@ const format: HashFormat<LabLink> = {
  *
  * @throws Error with a message for the learner if the scenarios are too long for a link
  */
-export const writeLabHash = (link: LabLink) => writeHash(link, format);
+export const writeLabHash = (link: LabLink) => encodeUrlHash(link, format);
 
 /**
  * Decodes a URL hash, either compressed or in the plain form that a test prints.
  *
  * @throws Error with a message for the learner if the link is invalid
  */
-export const readLabHash = (hash: string) => readHash(hash, format);
+export const readLabHash = (hash: string) => decodeUrlHash(hash, format);

@@ -4,16 +4,16 @@ import { lastIndex, observe } from '../../systems/raft/index.ts';
 import { readSystemName, systemName, type RaftVariant } from '../../systems/raft/variant.ts';
 import { systemFor } from '../../systems/raft/systems.ts';
 import { stateOf, type Trace } from '../../sim/index.ts';
-import { createInvariantMonitor, linearizability, violationsIn } from './invariant-monitor.ts';
-import { presetIds, presetOf, type PresetId } from './presets.ts';
+import { createInvariantMonitor, linearizabilityInvariant, violationsIn } from './invariant-monitor.ts';
+import { presetIds, parsePreset, type PresetId } from './presets.ts';
 import { readScenario } from './read-scenario.ts';
-import { record } from './testing.ts';
+import { recordScenario } from './testing.ts';
 
 function play(id: PresetId, change: Partial<RaftVariant> = {}) {
   const scenario = readScenario(readPreset(id).text);
   const setup = { ...readSystemName(scenario.system)!, ...change };
   const changed = { ...scenario, system: systemName(setup) };
-  const { trace } = record(changed, scenario.until!, systemFor(changed));
+  const { trace } = recordScenario(changed, scenario.until!, systemFor(changed));
   const monitor = createInvariantMonitor();
   monitor.check(trace);
   return { trace, broken: violationsIn(monitor.statuses()).map(({ invariant }) => invariant) };
@@ -36,8 +36,10 @@ describe('a preset', () => {
   });
 
   it('is rejected with a message if it has no title, or does not say what to watch', () => {
-    expect(() => presetOf('x', 'system raft\n# Watch.\n')).toThrow('x.scenario needs a line “scenario …”');
-    expect(() => presetOf('x', 'scenario X\nsystem raft\n')).toThrow('below it a comment on what to watch');
+    expect(() => parsePreset('x', 'system raft\n# Watch.\n')).toThrow('x.scenario needs a line “scenario …”');
+    expect(() => parsePreset('x', 'scenario X\nsystem raft\n')).toThrow(
+      'below it a comment on what to watch',
+    );
     expect(() => readPreset('nothing')).toThrow(
       'There is no preset “nothing”. The presets are leader-crash,',
     );
@@ -60,7 +62,7 @@ describe('in the presets', () => {
   });
 
   it('an isolated leader serves stale reads, unless reads need a majority', () => {
-    expect(play('isolated-leader').broken).toEqual([linearizability]);
+    expect(play('isolated-leader').broken).toEqual([linearizabilityInvariant]);
     expect(play('isolated-leader', { reads: 'read-index' }).broken).toEqual([]);
     expect(play('isolated-leader', { reads: 'log' }).broken).toEqual([]);
   });
@@ -96,7 +98,7 @@ describe('in the presets', () => {
   it('a leader with a slow disk is not replaced, and one with a much slower disk is', () => {
     const leaders = (text: string) => {
       const scenario = readScenario(text);
-      const { trace } = record(scenario, scenario.until!, systemFor(scenario));
+      const { trace } = recordScenario(scenario, scenario.until!, systemFor(scenario));
       return trace.nodes.filter((node) => serverIn(trace, node).role === 'leader');
     };
     const { text } = readPreset('slow-leader');

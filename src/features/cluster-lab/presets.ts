@@ -34,7 +34,7 @@ export const presetIds = Object.keys(openingTimes) as readonly PresetId[];
  *
  * @throws Error if either is missing
  */
-export function presetOf(id: string, text: string): LabPreset {
+export function parsePreset(id: string, text: string): LabPreset {
   const lines = text.split(/\r?\n/);
   const title = lines.find((line) => line.startsWith('scenario '))?.slice('scenario '.length);
   const first = lines.findIndex((line) => line.startsWith('#'));

@@ -2,7 +2,7 @@
  * The lab's keyboard shortcuts. They work while the focus is in the lab, except in a text field. The diagram
  * has more of its own.
  */
-export const labKeys = [
+export const labShortcuts = [
   { keys: ['1', '…', '7'], words: 'Select a server', group: 'choose' },
   { keys: ['M'], words: 'Select the next message in flight', group: 'choose' },
   { keys: ['Esc'], words: 'Clear the selection', group: 'choose' },
@@ -26,4 +26,4 @@ export const labKeys = [
   { keys: ['B'], words: 'Go to the first invariant violation', group: 'time' },
 ] as const;
 
-export type LabKeyGroup = (typeof labKeys)[number]['group'];
+export type LabShortcutGroup = (typeof labShortcuts)[number]['group'];

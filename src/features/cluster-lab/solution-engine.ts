@@ -1,5 +1,5 @@
 import { printScenario, type StepMark, type Recording, type Scenario, type Time } from '../../sim/index.ts';
-import { traceBounds } from '../../sim/trace/read.ts';
+import { traceBounds } from '../../sim/trace/validate-trace.ts';
 import {
   exitedEarlyMessage,
   parseTrace,
@@ -8,7 +8,7 @@ import {
   type RunProgram,
   type SandboxResult,
 } from '../exercise/run-in-sandbox.ts';
-import type { SimulationEngine, EngineListener, SliceScheduler } from './engine.ts';
+import type { SimulationEngine, EngineListener, SliceScheduler } from './simulation-engine.ts';
 import { createInvariantMonitor } from './invariant-monitor.ts';
 
 const nodeFile = '/raft-node.ts';

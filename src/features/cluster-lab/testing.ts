@@ -2,11 +2,11 @@ import { quorumSystem } from '../../systems/ordering/quorum/system.ts';
 import { parseScenario, watchScenario, type Recording, type Scenario, type System } from '../../sim/index.ts';
 
 /** A leader-based system for tests. Like Raft, it never stops sending messages. */
-export const group = quorumSystem();
+export const testSystem = quorumSystem();
 
-export const scenarioOf = (text: string): Scenario => parseScenario(text, group);
+export const parseTestScenario = (text: string): Scenario => parseScenario(text, testSystem);
 
-export function record(scenario: Scenario, until = 600, system: System = group): Recording {
+export function recordScenario(scenario: Scenario, until = 600, system: System = testSystem): Recording {
   const simulation = watchScenario(system, scenario);
   simulation.goOn(until);
   return simulation.recording();

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { foldedRange, shownLines } from './example-folding.ts';
+import { foldedRange, visibleLineCount } from './example-folding.ts';
 
 const part = (lines: number) => `const part = [\n${'  1,\n'.repeat(lines - 2)}];\n`;
 
 it('shows a short program whole', () => {
-  expect(shownLines(`${part(10)}\n${part(15)}`)).toBe(26);
+  expect(visibleLineCount(`${part(10)}\n${part(15)}`)).toBe(26);
   expect(foldedRange(part(70))).toBeUndefined();
 });
 
 it('folds a long one between two parts', () => {
   const code = [part(5), part(14), part(20), part(9)].join('\n');
-  expect(shownLines(code)).toBe(20);
+  expect(visibleLineCount(code)).toBe(20);
   expect(foldedRange(code)).toEqual({ from: 22, to: 51 });
   expect(code.split('\n')[21]).toBe('const part = [');
 });

@@ -8,7 +8,7 @@ const targetLines = 24;
  * How many lines of a live example are initially visible. A long one is folded at the nearest blank line
  * between top-level statements.
  */
-export function shownLines(code: string): number {
+export function visibleLineCount(code: string): number {
   const lines = code.trimEnd().split('\n');
   const gaps = lines.flatMap((line, at) => (line === '' && /^[\w/]/.test(lines[at + 1]!) ? [at] : []));
   const distance = (at: number) => Math.abs(at - targetLines);
@@ -20,6 +20,6 @@ export function shownLines(code: string): number {
  * The 1-based range of lines to fold, or undefined if there is none. The blank line before it stays visible.
  */
 export function foldedRange(code: string) {
-  const [shown, to] = [shownLines(code), code.trimEnd().split('\n').length];
+  const [shown, to] = [visibleLineCount(code), code.trimEnd().split('\n').length];
   return shown < to ? { from: shown + 2, to } : undefined;
 }

@@ -26,7 +26,7 @@ export function createLastLessonStore(storage: KeyValueStorage | undefined) {
 
 let shared: ReturnType<typeof createLastLessonStore> | undefined;
 
-export const lastLesson = () => (shared ??= createLastLessonStore(browserStorage()));
+export const lastLessonStore = () => (shared ??= createLastLessonStore(browserStorage()));
 
 function isOpenedLesson(value: unknown): value is OpenedLesson {
   const opened = value as OpenedLesson | null;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ExerciseProgress } from '../progress/read-progress.ts';
 import {
-  buildOverview,
-  nextStep,
+  buildProgressOverview,
+  suggestNextStep,
   describeSolvedCount,
   describeStatus,
   combinedStatus,
@@ -23,7 +23,7 @@ const progressOn = (exercise: string, change: Partial<ExerciseProgress> = {}): E
 });
 const solved = { outcome: 'solved', passed: 4, total: 4 } as const;
 const labels = (...progress: ExerciseProgress[]) =>
-  buildOverview(chapters, progress).map(({ exercises }) =>
+  buildProgressOverview(chapters, progress).map(({ exercises }) =>
     exercises.map(({ status: standing }) => describeStatus(standing)),
   );
 
@@ -56,7 +56,7 @@ describe('the progress overview', () => {
   });
 
   it('counts the solved exercises of a chapter in words', () => {
-    const [one, two] = buildOverview(chapters, [progressOn('one/a', solved)]);
+    const [one, two] = buildProgressOverview(chapters, [progressOn('one/a', solved)]);
     expect(describeSolvedCount(one!.exercises)).toBe('1 of 2 exercises solved');
     expect(describeSolvedCount(two!.exercises)).toBe('0 of 1 exercise solved');
   });
@@ -64,7 +64,7 @@ describe('the progress overview', () => {
 
 describe('the exercises of one lesson', () => {
   const lesson = (...progress: ExerciseProgress[]) =>
-    describeStatus(combinedStatus(buildOverview(chapters, progress)[0]!.exercises));
+    describeStatus(combinedStatus(buildProgressOverview(chapters, progress)[0]!.exercises));
 
   it('are solved when all of them are, and not started when none is started', () => {
     expect(lesson(progressOn('one/a', solved), progressOn('one/b', solved))).toBe('solved');
@@ -81,7 +81,7 @@ describe('the exercises of one lesson', () => {
 
 describe('the next step', () => {
   const step = (progress: ExerciseProgress[], opened?: { title: string; path: string; openedAt: number }) =>
-    nextStep(buildOverview(chapters, progress), opened);
+    suggestNextStep(buildProgressOverview(chapters, progress), opened);
 
   it('is the first chapter at the beginning', () => {
     expect(step([])).toEqual({ kind: 'begin', title: 'One', path: '/one/' });

@@ -1,4 +1,4 @@
-import { exercisePath, type ChapterSummary, type ExerciseSummary } from './catalogue.ts';
+import { exercisePath, type ChapterSummary, type ExerciseSummary } from './catalogue-types-and-paths.ts';
 import type { ExerciseProgress } from '../progress/read-progress.ts';
 
 /** The learner's progress on an exercise. A failing solution counts as in progress. */
@@ -36,7 +36,7 @@ export type NextStep =
   | { readonly kind: 'done' };
 
 /** Every exercise of the course in order, with its status. */
-export function buildOverview(
+export function buildProgressOverview(
   chapters: readonly ChapterSummary[],
   progress: readonly ExerciseProgress[],
 ): ChapterOverview[] {
@@ -100,7 +100,7 @@ export const describeSolvedCount = (exercises: readonly ExerciseOverview[]) =>
  * recent. After a solved exercise, it's the next unsolved one, ignoring exercises that were solved far out of
  * order.
  */
-export function nextStep(map: readonly ChapterOverview[], opened?: OpenedLesson): NextStep {
+export function suggestNextStep(map: readonly ChapterOverview[], opened?: OpenedLesson): NextStep {
   const exercises = map.flatMap((chapter) => chapter.exercises);
   const touched = exercises
     .filter(({ touchedAt }) => touchedAt !== undefined)

@@ -33,7 +33,7 @@ export interface SearchResult {
 }
 
 /** The index's file name, relative to the base URL. */
-export const searchIndex = 'search-index.json';
+export const searchIndexFileName = 'search-index.json';
 
 const maxHits = 12;
 
@@ -98,8 +98,9 @@ export function createSearch() {
       const hits = searchWords(name.words);
       const [first] = hits;
       // For a synonym, also search for the course's own term.
-      const own = first?.asked && first.names?.includes(first.title) ? searchWords(wordsIn(first.title)) : [];
-      const more = own.filter(({ path }) => hits.every((hit) => hit.path !== path));
+      const synonymHits =
+        first?.asked && first.names?.includes(first.title) ? searchWords(wordsIn(first.title)) : [];
+      const more = synonymHits.filter(({ path }) => hits.every((hit) => hit.path !== path));
       return { hits: [...hits, ...more].slice(0, maxHits) };
     }
     // An all-caps query is an abbreviation, not a prefix.

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createShortcutMatcher, keyLabel, shortcuts } from './shortcuts.ts';
+import { createShortcutMatcher, keyLabel, lessonShortcuts } from './shortcuts.ts';
 
 /** Presses keys 100 ms apart; a number is a longer pause. */
 function press(...keys: (string | number)[]) {
-  const match = createShortcutMatcher(shortcuts);
+  const match = createShortcutMatcher(lessonShortcuts);
   let at = 0;
   return keys.flatMap((key) => {
     if (typeof key === 'number') {
@@ -15,7 +15,7 @@ function press(...keys: (string | number)[]) {
 }
 
 describe('shortcuts', () => {
-  it.each(shortcuts)('$description: $keys', ({ id, keys }) => {
+  it.each(lessonShortcuts)('$description: $keys', ({ id, keys }) => {
     expect(press(...keys)).toEqual([id]);
   });
 
@@ -35,7 +35,7 @@ describe('shortcuts', () => {
   });
 
   it('have different keys, and none is the beginning of another', () => {
-    const keys = shortcuts.map(({ keys }) => keys.join(' '));
+    const keys = lessonShortcuts.map(({ keys }) => keys.join(' '));
     for (const a of keys) expect(keys.filter((b) => `${b} `.startsWith(`${a} `))).toEqual([a]);
   });
 });

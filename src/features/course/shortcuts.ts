@@ -30,7 +30,7 @@ const everywhere: readonly Shortcut[] = [
   { id: 'help', keys: ['?'], description: 'Show keyboard shortcuts' },
 ];
 
-export const shortcuts: readonly Shortcut[] = [
+export const lessonShortcuts: readonly Shortcut[] = [
   { id: 'next', keys: ['n'], description: 'Go to the next lesson' },
   { id: 'previous', keys: ['p'], description: 'Go to the previous lesson' },
   { id: 'exercise', keys: ['e'], description: 'Go to this lesson’s exercise' },

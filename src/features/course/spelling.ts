@@ -1,4 +1,4 @@
-import { distance } from '../../lib/text/did-you-mean.ts';
+import { editDistance } from '../../lib/text/did-you-mean.ts';
 
 /**
  * Corrects a typo in a search word. Words of five to eight letters can have one edit, and longer ones two.
@@ -13,7 +13,7 @@ export function correctSpelling(word: string, words: Iterable<string>): string {
   for (const other of words) {
     // The first letter is rarely mistyped.
     if (other[0] !== word[0] || Math.abs(other.length - word.length) > allowed) continue;
-    const edits = distance(word, other, 0.5);
+    const edits = editDistance(word, other, 0.5);
     if (edits < minEdits) [best, minEdits] = [other, edits];
   }
   return best;

@@ -1,10 +1,10 @@
 import { changesBetween } from '../../lib/data/diff.ts';
-import { drawCall, type DrawnCall } from '../../figures/failed-call.ts';
-import { inspectBriefly } from '../../grading/compiler/print.ts';
+import { buildCallFigure, type DrawnCall } from '../../figures/failed-call-figure.ts';
+import { inspectBriefly } from '../../grading/compiler/inspect-value.ts';
 import { createSerializer } from '../../grading/verdict/serialize-value.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import {
-  generateImports,
+  generateSolutionImports,
   runInSandbox,
   type SolutionSources,
   type RunProgram,
@@ -16,7 +16,7 @@ const reference: ExerciseId = 'reference/right';
 
 const entrySource = (exercise: ExerciseId, name: string, args: string): string => `
 import { tell } from '#course/page';
-${generateImports(exercise, { [exercise]: '' })}
+${generateSolutionImports(exercise, { [exercise]: '' })}
 import * as right from './right.ts';
 const ask = (answer) => {
   try {
@@ -72,7 +72,7 @@ function compareResults(
   const copy = (value: unknown) => createSerializer().copy(value);
   const invocation = { name, given: args.map((value) => ({ value: copy(value) })) };
   if ('threw' in right) return `This call isn’t valid. The reference solution throws: ${right.threw}`;
-  const expectedCall = drawCall({ ...invocation, result: copy(right.gave) }, []);
+  const expectedCall = buildCallFigure({ ...invocation, result: copy(right.gave) }, []);
   if ('threw' in yours) {
     const text = yours.threw.startsWith('To do') ? '?' : yours.threw;
     return {
@@ -86,5 +86,5 @@ function compareResults(
     ...('before' in each && { expected: inspectBriefly(each.before) }),
     ...('after' in each && { received: inspectBriefly(each.after) }),
   }));
-  return drawCall({ ...invocation, result: copy(yours.gave) }, differences);
+  return buildCallFigure({ ...invocation, result: copy(yours.gave) }, differences);
 }

@@ -1,8 +1,8 @@
-import { headlineOf } from '../../grading/verdict/explain-failure.ts';
+import { failureHeadline } from '../../grading/verdict/explain-failure.ts';
 import { isTypeError } from '../../grading/verdict/type-problems.ts';
 import type { Failure, TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { formatInlineDifference } from '../../grading/verdict/messages.ts';
-import type { StubBlank } from '../course/blanks.ts';
+import { formatInlineDifference } from '../../grading/verdict/format-verdict.ts';
+import type { StubBlank } from '../course/stub-blanks.ts';
 
 /**
  * The one message that the exercise page shows at a time. The headline, the highlighted requirement, the
@@ -33,7 +33,7 @@ const asSentence = (text: string): string =>
 /** Feedback for a failed test: what its last call returned, and the requirement that it violates. */
 const testFeedback = ({ name, failure }: TestVerdict & { readonly failure: Failure }): Feedback => ({
   status: 'broken',
-  title: headlineOf(failure),
+  title: failureHeadline(failure),
   detail: asSentence(name.replaceAll(' › ', ' ')),
   test: name,
   line: failure.line,

@@ -4,15 +4,15 @@ import {
   withFallbacks,
   type ResolvedDependencies,
 } from '../../grading/verdict/reference-fallback.ts';
-import type { DependencySources } from '../../grading/verdict/dependencies.ts';
-import type { TypedVerdict } from '../../grading/verdict/type-problems.ts';
+import type { DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
+import type { TypeCheckedVerdict } from '../../grading/verdict/type-problems.ts';
 import { isReproducible, type ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { VersionedStore } from '../progress/versioned-store.ts';
 import type { ExerciseFiles } from './load-exercise.ts';
 
-export type GradingHandle = GradeHandle & TypedVerdict;
+export type GradingHandle = GradeHandle & TypeCheckedVerdict;
 
 /** The services that grading in the browser depends on. */
 export interface BrowserGrader {
@@ -39,10 +39,12 @@ export function gradeWithDependencies(
   const { suite, references } = files;
   if (!references) return grader.grade({ ...request, suite, parts: own });
   const sequence = new GradingSequence();
-  const started = resolveInBrowser(request.answer, files, own, grader, sequence).then(({ parts, lent }) => ({
-    lent: sequence.isStopped ? [] : lent,
-    grading: sequence.start(grader.grade({ ...request, suite, parts })),
-  }));
+  const started = resolveDependenciesInBrowser(request.answer, files, own, grader, sequence).then(
+    ({ parts, lent }) => ({
+      lent: sequence.isStopped ? [] : lent,
+      grading: sequence.start(grader.grade({ ...request, suite, parts })),
+    }),
+  );
   const verdict = started.then(async ({ grading, lent }) => withFallbacks(await grading.verdict, lent));
   const typed = started.then(async ({ grading, lent }) => {
     const found = await grading.typed;
@@ -56,7 +58,7 @@ export function gradeWithDependencies(
  * Grades a solution's dependencies, with caching, and chooses the learner's version or the reference for
  * each.
  */
-export function resolveInBrowser(
+export function resolveDependenciesInBrowser(
   answer: string,
   { parts: stubs, references = {} }: ExerciseFiles,
   own: DependencySources,

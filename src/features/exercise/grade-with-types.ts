@@ -1,21 +1,21 @@
 import { editorPath, isScenario } from '../../grading/verdict/solution-paths.ts';
-import { dependencyFiles, type DependencySources } from '../../grading/verdict/dependencies.ts';
+import { dependencyFiles, type DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
 import {
   combineTestsAndTypes,
-  type TypedVerdict,
+  type TypeCheckedVerdict,
   type TypeProblem,
 } from '../../grading/verdict/type-problems.ts';
 import * as client from '../../grading/sandbox/client.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import type { BrowserGrader } from './grade-with-dependencies.ts';
 import { loadExercise } from './load-exercise.ts';
-import { pageStore } from '../progress/read-progress.ts';
+import { sharedVersionedStore } from '../progress/read-progress.ts';
 
 /**
  * Runs the tests and the type checker concurrently. The type checker isn't loaded for an untouched stub,
  * which has no type errors, or for a scenario.
  */
-function gradeWithTypes(request: GradeRequest): GradeHandle & TypedVerdict {
+function gradeWithTypes(request: GradeRequest): GradeHandle & TypeCheckedVerdict {
   const { exercise, answer, stub, parts = {} } = request;
   const { verdict, stop } = client.grade(request);
   const types =
@@ -29,7 +29,7 @@ function gradeWithTypes(request: GradeRequest): GradeHandle & TypedVerdict {
 export const createBrowserGrader = (grade: BrowserGrader['grade'] = gradeWithTypes): BrowserGrader => ({
   grade,
   load: loadExercise,
-  cache: pageStore(),
+  cache: sharedVersionedStore(),
 });
 
 async function typeProblems(

@@ -1,5 +1,5 @@
 import type { Hint } from '../../grading/verdict/hint.ts';
-import type { DependencySources } from '../../grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { CompiledSuite } from '../../grading/sandbox/runner-types.ts';
 import { loaders } from '@generated/lockstep-exercises/default/loaders';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeCauses } from '../../figures/describe-causes.ts';
+import { narrateTrace } from '../../figures/narrate-trace.ts';
 import { modelCheck } from '../../systems/harness/index.ts';
 import type { RunEvent } from '../../grading/sandbox/runner-types.ts';
 import { startModelCheck, type ModelCheckReport } from './model-check.ts';
@@ -25,7 +25,7 @@ it('returns the shortest counterexample, and ignores malformed results', () => {
   const result = modelCheck(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
   const broken = result.broken!;
   expect(resultsOf({ kind: 'told', value: broken }, { kind: 'told', value: result }, finished)).toEqual([
-    { ...result, broken: { ...broken, causes: describeCauses(broken.trace) } },
+    { ...result, broken: { ...broken, causes: narrateTrace(broken.trace) } },
   ]);
 });
 

@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { describeCauses } from '../../figures/describe-causes.ts';
+import { narrateTrace } from '../../figures/narrate-trace.ts';
 import type { CounterexamplePath, Counterexample, ModelCheckResult } from '../../systems/harness/index.ts';
-import { listOf, text } from '../../grading/sandbox/read-message.ts';
+import { listOf, text } from '../../grading/sandbox/parse-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 import {
-  generateImports,
+  generateSolutionImports,
   parseTrace,
-  parseMismatch,
+  parseCallMismatch,
   runInSandbox,
   type SolutionSources,
   type RunProgram,
@@ -26,7 +26,7 @@ const entrySource = (
 ): string => `
 import { tell } from '#course/page';
 import { firstWrongCall, ordersInSteps, repeatOrder } from '#course/answers';
-${generateImports(exercise, solutions)}
+${generateSolutionImports(exercise, solutions)}
 const steps = ordersInSteps(${JSON.stringify(exercise)}, own);
 for (let step = steps.next(); ; step = steps.next()) {
   if (step.done) {
@@ -119,7 +119,7 @@ function parseReport(value: SandboxResult): ModelCheckReport | undefined {
   const { broken, ...report } = read.output;
   const survived = parseTrace(value['survived']);
   if (!broken) return { ...report, ...(survived && { survived }) };
-  const [should, wrong] = [parseTrace(value['should']), parseMismatch(value['wrong'])];
-  const causes = describeCauses(broken.trace);
+  const [should, wrong] = [parseTrace(value['should']), parseCallMismatch(value['wrong'])];
+  const causes = narrateTrace(broken.trace);
   return { ...report, broken: { ...broken, causes, ...(should && { should }), ...(wrong && { wrong }) } };
 }

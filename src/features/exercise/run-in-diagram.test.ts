@@ -1,17 +1,17 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import diagram from '../../diagrams/raft-election.ts';
-import { traceOf } from '../../figures/diagram/run.ts';
-import { runSolution, type SolutionResult } from './run-in-diagram.ts';
+import { simulateCase } from '../../figures/diagram/fault-injection.ts';
+import { runSolutionInDiagram, type DiagramRunResult } from './run-in-diagram.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
 const { exercise, system } = diagram.solution!;
 const of = diagram.cases.find((each) => each.system === system)!;
-const trace = traceOf(of, []);
+const trace = simulateCase(of, []);
 const tooLarge = { problem: expect.stringContaining('too much data to draw') };
 
 /** @param msPerReading how far the clock advances each time it is read */
-function resultWith(undelivered: number, msPerReading = 0): SolutionResult | undefined {
+function resultWith(undelivered: number, msPerReading = 0): DiagramRunResult | undefined {
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (now += msPerReading));
   const first = trace.events.findIndex(({ kind }) => kind === 'send');
@@ -21,8 +21,8 @@ function resultWith(undelivered: number, msPerReading = 0): SolutionResult | und
     ...extra,
     ...(undelivered ? [] : trace.events.slice(first + 1)),
   ];
-  let result: SolutionResult | undefined;
-  runSolution(
+  let result: DiagramRunResult | undefined;
+  runSolutionInDiagram(
     { diagram, of, faults: [] },
     { [exercise]: '' },
     (_request, onEvent) => {

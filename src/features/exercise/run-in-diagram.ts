@@ -1,15 +1,19 @@
 import * as v from 'valibot';
 import { joinPhrases } from '../../figures/diagram/describe.ts';
 import type { DiagramCase, Diagram, DiagramOutcome } from '../../figures/diagram/diagram.ts';
-import { scenarioOf, traceOf, type InjectedFault } from '../../figures/diagram/run.ts';
-import { snapshotAt } from '../../figures/diagram/snapshot.ts';
-import { stepsOf, type DiagramStep } from '../../figures/diagram/steps.ts';
+import {
+  scenarioWithFaults,
+  simulateCase,
+  type InjectedFault,
+} from '../../figures/diagram/fault-injection.ts';
+import { snapshotAt } from '../../figures/diagram/system-snapshot.ts';
+import { buildDiagramSteps, type DiagramStep } from '../../figures/diagram/steps.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
-import { listOf, text } from '../../grading/sandbox/read-message.ts';
+import { listOf, text } from '../../grading/sandbox/parse-message.ts';
 import type { FailureKind } from '../../grading/verdict/verdict.ts';
 import type { Time, Trace } from '../../sim/index.ts';
 import {
-  generateImports,
+  generateSolutionImports,
   parseTrace,
   runInSandbox,
   type SolutionSources,
@@ -18,7 +22,7 @@ import {
 } from './run-in-sandbox.ts';
 
 /** A case of a diagram that has a `solution`, with the reader's faults. */
-export interface SolutionRequest {
+export interface DiagramRunRequest {
   readonly diagram: Diagram;
   readonly of: DiagramCase;
   readonly faults: readonly InjectedFault[];
@@ -31,7 +35,7 @@ export interface DiagramSolutionRun {
 }
 
 /** A run, or a message that says why there is none. The message can contain `code`. */
-export type SolutionResult = DiagramSolutionRun | { readonly problem: string };
+export type DiagramRunResult = DiagramSolutionRun | { readonly problem: string };
 
 /**
  * Runs a case of a live diagram with the learner's code in the sandbox.
@@ -39,11 +43,11 @@ export type SolutionResult = DiagramSolutionRun | { readonly problem: string };
  * @param answers undefined if the learner hasn't started the exercise
  * @returns a function that stops the run, after which `onResult` isn't called
  */
-export function runSolution(
-  request: SolutionRequest,
+export function runSolutionInDiagram(
+  request: DiagramRunRequest,
   solutions: SolutionSources | undefined,
   run: RunProgram,
-  onResult: (result: SolutionResult) => void,
+  onResult: (result: DiagramRunResult) => void,
 ): () => void {
   if (!solutions) {
     onResult({ problem: 'You haven’t saved a solution in this browser yet. Write one, and then come back.' });
@@ -53,8 +57,8 @@ export function runSolution(
   const main = `
 import { tell } from '#course/page';
 import { runInDiagram } from '#course/answers';
-${generateImports(exercise, solutions)}
-tell(runInDiagram(${JSON.stringify(exercise)}, own, ${JSON.stringify(scenarioOf(request.of, request.faults))}));
+${generateSolutionImports(exercise, solutions)}
+tell(runInDiagram(${JSON.stringify(exercise)}, own, ${JSON.stringify(scenarioWithFaults(request.of, request.faults))}));
 `;
   let result: SandboxResult = {};
   return runInSandbox(
@@ -107,7 +111,7 @@ const tooLarge = {
 
 class DeadlineError extends Error {}
 
-/** `changes` is called for every moment of a run, so it can stop `stepsOf`. */
+/** `changes` is called for every moment of a run, so it can stop `buildDiagramSteps`. */
 function withDeadline(diagram: Diagram): Diagram {
   const deadline = performance.now() + drawingLimits.ms;
   return {
@@ -119,7 +123,7 @@ function withDeadline(diagram: Diagram): Diagram {
   };
 }
 
-function resultOf(request: SolutionRequest, result: SandboxResult): SolutionResult {
+function resultOf(request: DiagramRunRequest, result: SandboxResult): DiagramRunResult {
   const trace = parseTrace(result['trace']);
   const parsed = v.safeParse(reportSchema, result);
   if (!trace || !parsed.success) return unreadable;
@@ -153,9 +157,9 @@ const withBoxNames = ({ boxes, solution }: Diagram, message: string): string =>
     solution!.boxes.includes(word) ? boxes.find(({ id }) => id === word)!.name : word,
   );
 
-function runOf(request: SolutionRequest, trace: Trace, violation: string | undefined): DiagramSolutionRun {
+function runOf(request: DiagramRunRequest, trace: Trace, violation: string | undefined): DiagramSolutionRun {
   const { diagram, of, faults } = request;
-  const steps = stepsOf(diagram, of, faults, trace).map((step): DiagramStep => {
+  const steps = buildDiagramSteps(diagram, of, faults, trace).map((step): DiagramStep => {
     const boxes = step.frame.boxes.map((box) => ({
       ...box,
       runsSolution: diagram.solution!.boxes.includes(box.id),
@@ -173,16 +177,21 @@ function runOf(request: SolutionRequest, trace: Trace, violation: string | undef
   return { steps, ...(violation && { haltedAt: trace.events.at(-1)?.at ?? 0 }) };
 }
 
-/** A solution that makes no progress violates no invariant, and its outcome can sound fine on its own. */
+/**
+ * Adds the reference solution's outcome for comparison. A solution that makes no progress violates no
+ * invariant, so its outcome alone can look like a success.
+ */
 function comparedWithReference(
-  { diagram, of, faults }: SolutionRequest,
-  own: DiagramOutcome,
+  { diagram, of, faults }: DiagramRunRequest,
+  actual: DiagramOutcome,
 ): DiagramOutcome {
-  const expected = diagram.outcome(snapshotAt(indexTrace(traceOf(of, faults)), scenarioOf(of, faults).until));
-  return own.text === expected.text
-    ? { ...own, text: `${own.text} The course’s solution gives the same result in this run.` }
+  const expected = diagram.outcome(
+    snapshotAt(indexTrace(simulateCase(of, faults)), scenarioWithFaults(of, faults).until),
+  );
+  return actual.text === expected.text
+    ? { ...actual, text: `${actual.text} The course’s solution gives the same result in this run.` }
     : {
-        kind: own.kind === 'ok' ? 'stalled' : own.kind,
-        text: `${own.text} **The course’s solution gives a different result:** ${expected.text}`,
+        kind: actual.kind === 'ok' ? 'stalled' : actual.kind,
+        text: `${actual.text} **The course’s solution gives a different result:** ${expected.text}`,
       };
 }

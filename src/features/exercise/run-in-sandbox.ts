@@ -3,7 +3,7 @@ import type { ValueDifference, ExerciseId, Failure } from '../../grading/verdict
 import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner-types.ts';
 import * as v from 'valibot';
 import { changesBetween } from '../../lib/data/diff.ts';
-import { inspectBriefly } from '../../grading/compiler/print.ts';
+import { inspectBriefly } from '../../grading/compiler/inspect-value.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 
 /** Source code by exercise ID: one solution, and the solutions that it imports. */
@@ -69,7 +69,7 @@ export function runInSandbox(
  * Generates the lines of an entry file that merge all the solutions' exports into `own`. The exports of
  * `exercise` take precedence.
  */
-export function generateImports(exercise: ExerciseId, solutions: SolutionSources): string {
+export function generateSolutionImports(exercise: ExerciseId, solutions: SolutionSources): string {
   const all = [...Object.keys(solutions).filter((each) => each !== exercise), exercise];
   return `${all.map((each, index) => `import * as own${index} from '.${editorPath(each)}';`).join('\n')}
 const own = { ${all.map((_, index) => `...own${index}`).join(', ')} };`;
@@ -93,7 +93,7 @@ export interface CallMismatch extends ValueDifference {
 const callSchema = v.object({ name: v.string(), result: v.any(), expected: v.any() });
 
 /** Validates what `firstWrongCall` returned in the sandbox, and finds the first difference. */
-export function parseMismatch(payload: unknown): CallMismatch | undefined {
+export function parseCallMismatch(payload: unknown): CallMismatch | undefined {
   if (!v.is(callSchema, payload)) return undefined;
   const { name, result, expected } = payload;
   const [first] = changesBetween(expected, result);

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import type { SolutionSources } from './run-in-sandbox.ts';
-import { recordOf } from '../progress/record-of.ts';
-import { readHash, writeHash, type HashFormat } from '../progress/url-hash.ts';
+import { recordSchema } from '../progress/record-schema.ts';
+import { decodeUrlHash, encodeUrlHash, type HashFormat } from '../progress/url-hash.ts';
 
 /** A simulated run, as encoded in a link's hash. The field names are part of the link format. */
 export interface SharedSolutionRun {
@@ -21,7 +21,7 @@ const format: HashFormat<SharedSolutionRun> = {
   name: runHashPrefix,
   noun: 'run',
   schema: v.object({
-    answers: v.optional(recordOf(v.string())),
+    answers: v.optional(recordSchema(v.string())),
     on: v.optional(v.array(v.boolean())),
     seed: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     scenario: v.optional(v.string()),
@@ -35,7 +35,7 @@ const format: HashFormat<SharedSolutionRun> = {
  *
  * @throws Error with a message for the learner if the code is too long for a link
  */
-export const writeRunHash = (shared: SharedSolutionRun) => writeHash(shared, format);
+export const writeRunHash = (shared: SharedSolutionRun) => encodeUrlHash(shared, format);
 
 /**
  * Decodes a URL hash.
@@ -43,4 +43,4 @@ export const writeRunHash = (shared: SharedSolutionRun) => writeHash(shared, for
  * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
  * version
  */
-export const readRunHash = (hash: string) => readHash(hash, format);
+export const readRunHash = (hash: string) => decodeUrlHash(hash, format);

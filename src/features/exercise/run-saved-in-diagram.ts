@@ -1,9 +1,10 @@
 import { run } from '../../grading/sandbox/client.ts';
-import { runSolution, type SolutionRequest, type SolutionResult } from './run-in-diagram.ts';
+import { runSolutionInDiagram, type DiagramRunRequest, type DiagramRunResult } from './run-in-diagram.ts';
 import { savedSolutions } from './saved-solutions.ts';
 
-/** `runSolution` with the code that is saved in this browser, in the page's sandbox. */
-export const runSavedSolution = (
-  request: SolutionRequest,
-  onResult: (result: SolutionResult) => void,
-): (() => void) => runSolution(request, savedSolutions(request.diagram.solution!.exercise), run, onResult);
+/** Runs a diagram's case with the solution that's saved in this browser. See `runSolutionInDiagram`. */
+export const runSavedSolutionInDiagram = (
+  request: DiagramRunRequest,
+  onResult: (result: DiagramRunResult) => void,
+): (() => void) =>
+  runSolutionInDiagram(request, savedSolutions(request.diagram.solution!.exercise), run, onResult);

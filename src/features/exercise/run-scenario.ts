@@ -1,13 +1,13 @@
 import * as v from 'valibot';
 import type { SolutionScenarioRun, ShortestRun } from '../../systems/harness/index.ts';
-import { listOf, text } from '../../grading/sandbox/read-message.ts';
+import { listOf, text } from '../../grading/sandbox/parse-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { CheckResult, Trace } from '../../sim/index.ts';
 import {
   exitedEarlyMessage,
-  generateImports,
+  generateSolutionImports,
   parseTrace,
-  parseMismatch,
+  parseCallMismatch,
   runInSandbox,
   type SolutionSources,
   type RunProgram,
@@ -28,7 +28,7 @@ const entrySource = (
 ): string => `
 import { tell } from '#course/page';
 import { firstWrongCall, rehearseAnswer, runAnswer, shortestOwn } from '#course/answers';
-${generateImports(exercise, solutions)}
+${generateSolutionImports(exercise, solutions)}
 const asked = [${JSON.stringify(exercise)}, own, ${JSON.stringify(scenario)}];
 const run = ${stopAtTodo ? 'rehearseAnswer' : 'runAnswer'}(...asked);
 const isTold = ${!minimize} && run.judgement.kind === 'broken' && !(${stopAtTodo} && run.lent.length > 0);
@@ -94,7 +94,7 @@ export function runScenarioInSandbox(
     if (!trace) return;
     const { causes, scenario, ...details } = v.parse(runDetailsSchema, payload);
     const should = parseTrace(payload['should']);
-    const wrong = parseMismatch(payload['wrong']);
+    const wrong = parseCallMismatch(payload['wrong']);
     const run = { trace, ...details, ...(should && { should }), ...(wrong && { wrong }) };
     if (found) found = { run: found.run, shortest: { ...run, causes, scenario } };
     else found = { run, ...(options.minimize && run.judgement.kind === 'broken' && { isSearching: true }) };

@@ -1,5 +1,5 @@
 import { editorPath } from '../../grading/verdict/solution-paths.ts';
-import type { DependencySources } from '../../grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { progressReader } from '../progress/read-progress.ts';
 import { collectSolutions, type SolutionSources } from './run-in-sandbox.ts';

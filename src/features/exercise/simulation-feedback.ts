@@ -1,5 +1,5 @@
 import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
-import { formatInlineDifference } from '../../grading/verdict/messages.ts';
+import { formatInlineDifference } from '../../grading/verdict/format-verdict.ts';
 import type { CallMismatch } from './run-in-sandbox.ts';
 import type { Feedback } from './feedback.ts';
 import type { ShownSimulation, ModelCheckCoverage } from './simulate.ts';

@@ -5,7 +5,7 @@ import {
   selectResultKind,
   selectResults,
   workspaceReducer,
-  type ResultSources,
+  type VerdictSources,
   type WorkspaceAction,
   type WorkspaceColumn,
 } from './workspace-state.ts';
@@ -92,7 +92,7 @@ describe('the selected failure', () => {
 describe('selectResults', () => {
   const passing = concludeVerdict('a/b', [{ name: 'adds', state: 'passed' }]);
   const failing = concludeVerdict('a/b', [{ name: 'adds', state: 'failed', failure }]);
-  const results = (sources: Partial<ResultSources>) =>
+  const results = (sources: Partial<VerdictSources>) =>
     selectResults({
       text: 'new',
       isTyping: false,

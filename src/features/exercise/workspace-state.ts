@@ -4,7 +4,7 @@
  */
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
 import type { Feedback } from './feedback.ts';
-import type { ExerciseSource } from './page-data.ts';
+import type { ExerciseSource } from './page-data-types.ts';
 
 /** The task and the lesson share the left column. A narrow window shows only one of the three. */
 export type WorkspaceColumn = 'task' | 'lesson' | 'code';
@@ -124,7 +124,7 @@ export interface LiveVerdict {
   readonly verdict: Verdict;
 }
 
-export interface ResultSources {
+export interface VerdictSources {
   /** The code as of the last pause in typing. */
   readonly text: string;
   readonly isTyping: boolean;
@@ -152,7 +152,7 @@ export interface ShownResults {
 const noTests: readonly TestVerdict[] = [];
 
 /** Chooses between the last check's verdict and the live one. */
-export function selectResults(sources: ResultSources): ShownResults {
+export function selectResults(sources: VerdictSources): ShownResults {
   const { text, isTyping, runsLive, live, checked, isCheckCurrent, isChecking } = sources;
   const verdict = isCheckCurrent ? checked : live?.text === text ? live.verdict : undefined;
   const tests = [verdict, live?.verdict, checked].find((each) => each?.tests.length)?.tests ?? noTests;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { incidents } from '../../systems/incident/index.ts';
-import { hashOf, readDrillHash, type DrillPosition } from './url-state.ts';
+import { drillHash, readDrillHash, type DrillPosition } from './url-state.ts';
 
 it('reads the links that it writes, and one from an earlier version', () => {
   const place: DrillPosition = {
@@ -8,7 +8,7 @@ it('reads the links that it writes, and one from an earlier version', () => {
     decided: ['lead n2', 'wait'],
     seat: ['Disks', 'Cables'],
   };
-  expect(readDrillHash(hashOf(place))).toEqual(place);
+  expect(readDrillHash(drillHash(place))).toEqual(place);
   expect(readDrillHash('#every-few-seconds/stop-n5.wait/choice')).toMatchObject({
     night: { id: 'every-few-seconds' },
     decided: ['stop n5', 'wait'],

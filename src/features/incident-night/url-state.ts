@@ -1,7 +1,7 @@
 import { incidents } from '../../systems/incident/index.ts';
-import { rounds } from '../../systems/incident/sample.ts';
+import { roundCount } from '../../systems/incident/incident-sample.ts';
 import {
-  decisions,
+  allDecisions,
   roles,
   type IncidentDecision,
   type Incident,
@@ -17,12 +17,12 @@ export interface DrillPosition {
 }
 
 /** The number of decisions in a drill. */
-export const maxDecisions = rounds - 1;
+export const maxDecisions = roundCount - 1;
 
 /** `#every-few-seconds/stop-n5.wait/Disks+Cables` */
-export const hashOf = ({ night, decided, seat }: DrillPosition): string =>
+export const drillHash = ({ night: incident, decided, seat }: DrillPosition): string =>
   `#${[
-    night.id,
+    incident.id,
     decided.map((decision) => decision.replace(' ', '-')).join('.'),
     typeof seat === 'string' ? seat : seat.join('+'),
   ].join('/')}`;
@@ -36,8 +36,8 @@ export const hashOf = ({ night, decided, seat }: DrillPosition): string =>
 export function readDrillHash(hash: string): DrillPosition | undefined {
   if (hash.length < 2) return undefined;
   const [id, decisionList = '', seat = 'screen'] = hash.slice(1).split('/');
-  const night = incidents.find((each) => each.id === id);
-  if (!night)
+  const incident = incidents.find((each) => each.id === id);
+  if (!incident)
     throw new Error(
       'This link doesn’t match any drill. It might have been cut short, so ask the sender for the full link.',
     );
@@ -46,14 +46,14 @@ export function readDrillHash(hash: string): DrillPosition | undefined {
     .filter((word) => word !== '')
     .map(readDecision);
   if (decided.length > maxDecisions) throw damaged();
-  if (seat === 'screen' || seat === 'choice') return { night, decided, seat };
+  if (seat === 'screen' || seat === 'choice') return { night: incident, decided, seat };
   const taken = roles.filter((role) => seat.split('+').includes(role));
   if (taken.length === 0) throw damaged();
-  return { night, decided, seat: taken };
+  return { night: incident, decided, seat: taken };
 }
 
 function readDecision(word: string): IncidentDecision {
-  const decision = decisions.find((each) => each.replace(' ', '-') === word);
+  const decision = allDecisions.find((each) => each.replace(' ', '-') === word);
   if (!decision) throw damaged();
   return decision;
 }

@@ -1,4 +1,4 @@
-import type { IncidentRun } from '../../systems/incident/sample.ts';
+import type { IncidentRun } from '../../systems/incident/incident-sample.ts';
 import type { IncidentCause, IncidentDecision } from '../../systems/incident/incident.ts';
 
 /** The arguments of `simulateIncident`. */

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { extractLink, failureLabel, verdictSentence } from '../../grading/verdict/messages.ts';
+import { extractLink, failureLabel, verdictSentence } from '../../grading/verdict/format-verdict.ts';
 import { createVersionedStore } from './versioned-store.ts';
-import { buildOverview, nextStep, describeStatus } from '../course/progress-overview.ts';
-import { createProgress } from './progress.ts';
+import { buildProgressOverview, suggestNextStep, describeStatus } from '../course/progress-overview.ts';
+import { createProgressStore } from './progress-store.ts';
 import { maxTimestamp, parseProgressFile } from './progress-file.ts';
 import { relativeTime } from '../course/relative-time.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
-import { itemsOf } from './testing.ts';
+import { storageContents } from './testing.ts';
 
 /**
  * Fuzzes stored and imported data. Whatever it contains, the page must be able to show it, and the learner to
@@ -23,7 +23,7 @@ const now = Date.UTC(2026, 11, 24);
 const chapters = [{ id: 'c', title: 'C', exercises: [{ id, title: 'E', tests: 2, lesson: '/c/l/' }] }];
 
 const open = (storage: KeyValueStorage) =>
-  createProgress(createVersionedStore(storage), { now: () => now, session: 'me' });
+  createProgressStore(createVersionedStore(storage), { now: () => now, session: 'me' });
 
 /** Progress with every kind of entry. */
 function work() {
@@ -46,8 +46,8 @@ function work() {
 /** Reads everything that the pages read. */
 function show(storage: KeyValueStorage): void {
   const progress = open(storage);
-  const map = buildOverview(chapters, progress.readProgress());
-  nextStep(map);
+  const map = buildProgressOverview(chapters, progress.readProgress());
+  suggestNextStep(map);
   for (const { status: standing, touchedAt } of map[0]!.exercises) {
     describeStatus(standing);
     if (touchedAt !== undefined) showTime(touchedAt);
@@ -117,7 +117,7 @@ describe('a page stays usable, and its work can be exported,', () => {
         const report = open(storage).importProgress(JSON.stringify(replaceIn(file, path, value)));
         if (report.kind === 'refused') {
           expect(report.sentence).toMatch(/ Nothing was changed\.$/);
-          expect(itemsOf(storage)).toEqual({});
+          expect(storageContents(storage)).toEqual({});
         } else imported++;
         expectUsable(storage);
       }),
@@ -129,7 +129,7 @@ describe('a page stays usable, and its work can be exported,', () => {
   it('whatever is stored already', () => {
     const storage = memoryStorage();
     open(storage).importProgress(JSON.stringify(work()));
-    const items = Object.entries(itemsOf(storage));
+    const items = Object.entries(storageContents(storage));
     fc.assert(
       fc.property(fc.nat(items.length - 1), path, extreme, (index, path, value) => {
         const [key, text] = items[index]!;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createDraft, maxSaveDelayMs } from './draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
-import { createProgress } from './progress.ts';
+import { createProgressStore } from './progress-store.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
-import { smallStorage, tabs } from './testing.ts';
+import { storageWithQuota, createTabStorages } from './testing.ts';
 
 const subject = 'exercise:c/e';
 const path = '/e.ts';
@@ -36,12 +36,12 @@ function open(
   session = 'me',
   original = stub,
 ) {
-  const progress = createProgress(createVersionedStore(storage), { now: time.now, session });
+  const progress = createProgressStore(createVersionedStore(storage), { now: time.now, session });
   return createDraft(progress, subject, original, time);
 }
 
 const stored = (storage: KeyValueStorage, time: ReturnType<typeof clock>) =>
-  createProgress(createVersionedStore(storage), { now: time.now, session: 'reader' })
+  createProgressStore(createVersionedStore(storage), { now: time.now, session: 'reader' })
     .history(subject)
     .map(({ what, files }) => `${what}: ${files[path]}`);
 
@@ -172,7 +172,7 @@ describe('somebody else’s code', () => {
 describe('two tabs', () => {
   function pair() {
     const time = clock();
-    const { storages, deliver } = tabs(2);
+    const { storages, deliver } = createTabStorages(2);
     const [a, b] = storages.map((storage, n) => open(storage, time, `tab${n}`));
     return { time, storage: storages[0]!, a: a!, b: b!, deliver };
   }
@@ -277,7 +277,7 @@ describe('a new version of the course', () => {
 describe('a text that could not be stored', () => {
   it('is reported while the storage is full', () => {
     const time = clock();
-    const storage = smallStorage(1_000, { other: 'x'.repeat(990) });
+    const storage = storageWithQuota(1_000, { other: 'x'.repeat(990) });
     const draft = open(storage, time);
     draft.type(path, 'mine');
     time.pass(maxSaveDelayMs);

@@ -1,11 +1,11 @@
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import type { VerdictInputs } from './stored-verdict.ts';
-import type { SaveStatus } from './history.ts';
-import { progress as pageProgress, type ProgressStore } from './progress.ts';
+import type { SaveStatus } from './history-eviction.ts';
+import { progressStore as pageProgress, type ProgressStore } from './progress-store.ts';
 import type { HistorySubject } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
-import { fileSession, originalOf, type VersionMark, type CodeVersion } from './versions.ts';
+import { fileSyncSessionId, originalFilesOf, type VersionMark, type CodeVersion } from './code-versions.ts';
 
 /** A message shown above the editor. `before` is the text that the learner can restore. */
 export type DraftNotice =
@@ -60,7 +60,7 @@ function receive(
       { what: 'other-tab', files: newest.files, at: newest.at },
     ];
   }
-  const isFile = newest.session === fileSession;
+  const isFile = newest.session === fileSyncSessionId;
   const notice: DraftNotice | undefined = !isFile
     ? { kind: 'other-tab', end: 'lost', ...(isLocal && { before: files }) }
     : isLocal
@@ -114,7 +114,7 @@ export function createDraft(
 
   function oldOriginal(): SourceFiles | undefined {
     const history = progress.history(subject);
-    const startedFrom = originalOf(history);
+    const startedFrom = originalFilesOf(history);
     const untouched = history.at(-1)?.what === 'original' || sameFiles(text.files, original);
     return startedFrom && !untouched && !sameFiles(startedFrom, original) ? startedFrom : undefined;
   }

@@ -1,4 +1,4 @@
-import { pageStore, progressReader } from './read-progress.ts';
+import { sharedVersionedStore, progressReader } from './read-progress.ts';
 
 const setting = 'reminds-of-export';
 const exportedAt = 'exported-at';
@@ -12,9 +12,9 @@ export const isExportDue = (): boolean =>
     .readProgress()
     .filter(
       ({ outcome, touchedAt }) =>
-        outcome === 'solved' && touchedAt > Number(pageStore().readPlain(exportedAt)),
+        outcome === 'solved' && touchedAt > Number(sharedVersionedStore().readPlain(exportedAt)),
     ).length > maxUnexported;
 
-export const recordExport = (): void => pageStore().writePlain(exportedAt, String(Date.now()));
+export const recordExport = (): void => sharedVersionedStore().writePlain(exportedAt, String(Date.now()));
 
 export const stopReminding = (): void => progressReader().saveSetting(setting, false);

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createFileSyncHandler } from '../../plugins/file-sync/handler.ts';
 import { createFileClient, type ExerciseFileClient, type LabReportClient } from './file-sync-client.ts';
-import { findDevServer, type DevServer } from './dev-server.ts';
+import { findDevServer, type DevServerInfo } from './dev-server-info.ts';
 
 /** Tests the client together with the server, over a real connection. */
 const id = 'a/b';
@@ -17,9 +17,9 @@ let port = 0;
 let disk: ExerciseFileClient & LabReportClient;
 /** Requests whose responses haven't finished. */
 let openRequests: number;
-const devServer: DevServer = { token: 'token', place: 'here', base: '/' };
+const devServer: DevServerInfo = { token: 'token', place: 'here', base: '/' };
 /** What the page finds when it looks for the server's data again. */
-let renewed: DevServer | undefined;
+let renewed: DevServerInfo | undefined;
 
 async function start(token = 'token') {
   const handle = createFileSyncHandler({

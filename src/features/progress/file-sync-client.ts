@@ -1,7 +1,7 @@
 import type { LabReport } from '../../labs/report.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
-import { reconnect, type DevServer } from './dev-server.ts';
+import { refetchDevServerInfo, type DevServerInfo } from './dev-server-info.ts';
 
 /**
  * Reads and writes the exercise files through the dev server (src/plugins/file-sync). A production build has
@@ -34,17 +34,17 @@ export interface ExerciseFileClient {
 /** The reports of `npm run lab`. */
 export interface LabReportClient {
   /** The latest run of each engine. */
-  runs(): Promise<readonly LabRun[]>;
+  runs(): Promise<readonly LabReportSummary[]>;
   /** The full report, including its trace. */
   run(engine: string): Promise<LabReport>;
 }
 
-export type LabRun = Omit<LabReport, 'trace'>;
+export type LabReportSummary = Omit<LabReport, 'trace'>;
 
 export const tokenHeader = 'x-lockstep-token';
-export const changesPath = '__lockstep/changes';
-export const runsPath = '__lockstep/labs';
-export const filePath = (id: ExerciseId) => `__lockstep/exercises/${id}`;
+export const fileChangesEndpoint = '__lockstep/changes';
+export const labReportsEndpoint = '__lockstep/labs';
+export const exerciseFileEndpoint = (id: ExerciseId) => `__lockstep/exercises/${id}`;
 
 /** The body of a write request. */
 export interface FileWriteRequest {
@@ -63,19 +63,19 @@ export interface FileWriteRequest {
  *
  * @param text undefined if there is no file
  */
-export const writeFingerprint = (text: string | undefined): string =>
+export const contentFingerprint = (text: string | undefined): string =>
   text === undefined ? 'missing' : `${text.length} ${hash32(text)}`;
 
 export interface FileClientOptions {
   /** The browser's `fetch`. */
   readonly sendRequest?: typeof fetch;
   /** Fetches the server's data again after a restart, which changes the token. */
-  readonly renew?: (server: DevServer) => Promise<DevServer | undefined>;
+  readonly renew?: (server: DevServerInfo) => Promise<DevServerInfo | undefined>;
 }
 
 export function createFileClient(
-  server: DevServer,
-  { sendRequest = (...args) => fetch(...args), renew = reconnect }: FileClientOptions = {},
+  server: DevServerInfo,
+  { sendRequest = (...args) => fetch(...args), renew = refetchDevServerInfo }: FileClientOptions = {},
 ): ExerciseFileClient & LabReportClient {
   async function send(path: string, init: RequestInit & { headers?: Record<string, string> } = {}) {
     const { token, base } = server;
@@ -104,7 +104,7 @@ export function createFileClient(
     let reached: boolean | undefined;
     for (let wait = 500; !stop.aborted; wait = Math.min(wait * 2, 8_000)) {
       try {
-        const { ok, status, body } = await send(changesPath, { signal: stop });
+        const { ok, status, body } = await send(fileChangesEndpoint, { signal: stop });
         // The server never serves files at this URL. The listener will try to read, and get the reason.
         if (status === 403) return listener();
         if (ok) {
@@ -126,7 +126,7 @@ export function createFileClient(
 
   async function put(id: ExerciseId, write: FileWriteRequest, isLast = false): Promise<boolean> {
     const body = JSON.stringify(write);
-    const { status } = await request(filePath(id), {
+    const { status } = await request(exerciseFileEndpoint(id), {
       method: 'PUT',
       headers: { 'content-type': 'application/json' },
       body,
@@ -137,12 +137,12 @@ export function createFileClient(
   }
 
   return {
-    runs: async () => (await request<readonly LabRun[]>(runsPath)).body,
-    run: async (engine) => (await request<LabReport>(`${runsPath}/${engine}`)).body,
-    read: async (id) => (await request<{ code?: string }>(filePath(id))).body.code,
+    runs: async () => (await request<readonly LabReportSummary[]>(labReportsEndpoint)).body,
+    run: async (engine) => (await request<LabReport>(`${labReportsEndpoint}/${engine}`)).body,
+    read: async (id) => (await request<{ code?: string }>(exerciseFileEndpoint(id))).body.code,
 
     write: (id, code, before) => put(id, { code, before }),
-    writeLast: (id, code, seen) => put(id, { code, seen: seen.map(writeFingerprint) }, true),
+    writeLast: (id, code, seen) => put(id, { code, seen: seen.map(contentFingerprint) }, true),
 
     subscribe(id, listener) {
       const stop = new AbortController();

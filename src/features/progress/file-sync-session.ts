@@ -1,8 +1,8 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { DevServer } from './dev-server.ts';
+import type { DevServerInfo } from './dev-server-info.ts';
 import { createFileClient } from './file-sync-client.ts';
 import { startFileSync, type FileSyncState } from './file-sync.ts';
-import { pageStore } from './read-progress.ts';
+import { sharedVersionedStore } from './read-progress.ts';
 
 /**
  * Syncs an exercise with its file until `signal` aborts. A Web Lock elects one visible tab to do it, and that
@@ -10,7 +10,7 @@ import { pageStore } from './read-progress.ts';
  * connections per host.
  */
 export async function runFileSyncSession(
-  server: DevServer,
+  server: DevServerInfo,
   exercise: { readonly id: ExerciseId; readonly stub: string },
   onState: (state: FileSyncState) => void,
   signal: AbortSignal,
@@ -21,7 +21,7 @@ export async function runFileSyncSession(
   const options = {
     ...exercise,
     disk: createFileClient(server),
-    journal: pageStore(),
+    journal: sharedVersionedStore(),
     memory,
     onState(state: FileSyncState) {
       onState(state);

@@ -3,9 +3,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { typingPauseMs, startFileSync, type FileSyncState } from './file-sync.ts';
 import { createDraft } from './draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
-import { createProgress } from './progress.ts';
+import { createProgressStore } from './progress-store.ts';
 import { memoryStorage } from './storage.ts';
-import { smallStorage } from './testing.ts';
+import { storageWithQuota } from './testing.ts';
 
 const stub = { '/b.ts': 'stub' };
 
@@ -51,7 +51,7 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
 
   function open() {
     const journal = createVersionedStore(storage);
-    const draft = createDraft(createProgress(journal), 'exercise:a/b', stub);
+    const draft = createDraft(createProgressStore(journal), 'exercise:a/b', stub);
     let inFlight = 0;
     let isOpen = true;
     async function travel<T>(task: () => T, slowness = 1, outlivesPage = false): Promise<T> {
@@ -270,7 +270,7 @@ it('treats both kinds of line ends as the same', async () => {
 });
 
 it('keeps syncing when the browser’s storage is full', async () => {
-  const world = setUp({ storage: smallStorage(0) });
+  const world = setUp({ storage: storageWithQuota(0) });
   world.delay = 100;
   for (const text of ['one', 'one, two', 'one, two, three', 'one, two, three, four']) {
     world.type(text);
@@ -285,10 +285,10 @@ it('sends work that was imported since the last visit', async () => {
   const world = setUp();
   world.type('old');
   await world.wait(1_000);
-  const file = createProgress(createVersionedStore(world.storage)).exportProgress();
+  const file = createProgressStore(createVersionedStore(world.storage)).exportProgress();
   const versions = [{ what: 'solved', files: { '/b.ts': 'from the laptop' }, at: Date.now() + 1_000 }];
   const theirs = { ...file, exercises: { 'a/b': { versions } } };
-  createProgress(createVersionedStore(world.storage)).importProgress(JSON.stringify(theirs));
+  createProgressStore(createVersionedStore(world.storage)).importProgress(JSON.stringify(theirs));
   await world.reload();
   await world.wait(1_000);
   expect([world.page(), world.file]).toEqual(['from the laptop', 'from the laptop']);

@@ -2,8 +2,8 @@ import { editorPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExerciseFileClient } from './file-sync-client.ts';
 import type { VersionedStore } from './versioned-store.ts';
-import { createProgress } from './progress.ts';
-import { fileSession } from './versions.ts';
+import { createProgressStore } from './progress-store.ts';
+import { fileSyncSessionId } from './code-versions.ts';
 
 /** The sync status of an exercise's file. */
 export type FileSyncState =
@@ -37,7 +37,7 @@ interface Options {
  * @returns a function that sends any remaining edit and disconnects. The page can close without awaiting it.
  */
 export function startFileSync({ id, stub, disk, journal, memory, onState }: Options): () => Promise<void> {
-  const progress = createProgress(journal, { session: fileSession });
+  const progress = createProgressStore(journal, { session: fileSyncSessionId });
   const path = editorPath(id);
   const original = { [path]: stub };
   /** Normalized to LF, like the text that the server returns. */
@@ -49,7 +49,10 @@ export function startFileSync({ id, stub, disk, journal, memory, onState }: Opti
     known = texts;
     journal.writePlain(memory, texts.join('\0'));
   }
-  /** Texts sent after this one may still be in flight, so they stay known. */
+  /**
+   * Records that the file contains this text. Writes that were sent after it can still be in flight, so they
+   * stay in `known`.
+   */
   const found = (text: string): void =>
     remember(known.includes(text) ? known.slice(known.lastIndexOf(text)) : [text]);
 
@@ -63,7 +66,7 @@ export function startFileSync({ id, stub, disk, journal, memory, onState }: Opti
   function noteTyping(): void {
     if (inEditor() === typed) return;
     typed = inEditor();
-    if (progress.newest(`exercise:${id}`)?.session !== fileSession) typedAt = Date.now();
+    if (progress.newest(`exercise:${id}`)?.session !== fileSyncSessionId) typedAt = Date.now();
   }
 
   async function read(): Promise<void> {

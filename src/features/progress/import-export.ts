@@ -1,30 +1,30 @@
 import type { StoredVerdict } from './stored-verdict.ts';
-import { historyOf, sweepHistory } from './history.ts';
+import { historyOf, sweepHistory } from './history-eviction.ts';
 import type { VersionedStore } from './versioned-store.ts';
 import {
-  asImported,
-  codeChanges,
+  markAsImported,
+  idsWithChangedCode,
   describeMerge,
   mergeProgress,
   ownProperty,
   type ImportReport,
 } from './merge.ts';
 import {
-  isGraded,
+  isStoredVerdict,
   isPrediction,
   parseProgressFile,
-  progressFile,
+  toProgressFile,
   InvalidProgressError,
   type ProgressData,
   type ProgressFile,
   type SavedWork,
 } from './progress-file.ts';
-import { verdictName, type HistorySubject } from './read-progress.ts';
-import { readReviews, reviewName } from './reviews.ts';
-import { isSameVersion } from './versions.ts';
+import { verdictKey, type HistorySubject } from './read-progress.ts';
+import { readReviews, reviewKey } from './review-attempts.ts';
+import { isSameVersion } from './code-versions.ts';
 
-export const exportFrom = (store: VersionedStore, now: number): ProgressFile =>
-  progressFile(readAllProgress(store), now);
+export const exportFromStore = (store: VersionedStore, now: number): ProgressFile =>
+  toProgressFile(readAllProgress(store), now);
 
 interface Plan {
   readonly file: ProgressFile;
@@ -36,7 +36,7 @@ function plan(store: VersionedStore, text: string): Plan | ImportReport {
   try {
     const file = parseProgressFile(text);
     const before = readAllProgress(store);
-    return { file, before, after: mergeProgress(before, asImported(file, before)) };
+    return { file, before, after: mergeProgress(before, markAsImported(file, before)) };
   } catch (error) {
     if (error instanceof InvalidProgressError) return rejected(error.message);
     throw error;
@@ -49,7 +49,7 @@ function plan(store: VersionedStore, text: string): Plan | ImportReport {
  */
 export function previewImport(store: VersionedStore, text: string): readonly string[] {
   const planned = plan(store, text);
-  return 'kind' in planned ? [] : codeChanges(planned.before, planned.after);
+  return 'kind' in planned ? [] : idsWithChangedCode(planned.before, planned.after);
 }
 
 /**
@@ -57,7 +57,12 @@ export function previewImport(store: VersionedStore, text: string): readonly str
  *
  * @param batch a unique name for this import
  */
-export function importInto(store: VersionedStore, text: string, now: number, batch: string): ImportReport {
+export function importIntoStore(
+  store: VersionedStore,
+  text: string,
+  now: number,
+  batch: string,
+): ImportReport {
   const planned = plan(store, text);
   if ('kind' in planned) return planned;
   const { file, before, after } = planned;
@@ -95,7 +100,7 @@ function readAllProgress(store: VersionedStore): ProgressData {
   const reviews = readReviews(store);
   return {
     exercises: all([...ids('exercise:'), ...ids('verdict:')], (id) =>
-      work(`exercise:${id}`, store.newest(verdictName(id), isGraded)?.value),
+      work(`exercise:${id}`, store.newest(verdictKey(id), isStoredVerdict)?.value),
     ),
     examples: all(ids('example:'), (id) => work(`example:${id}`)),
     predictions: all(ids('prediction:'), (id) => store.newest(`prediction:${id}`, isPrediction)?.value),
@@ -115,7 +120,7 @@ function newEntries(before: ProgressData, after: ProgressData): [name: string, a
       for (const version of versions)
         if (!had?.versions.some((old) => isSameVersion(old, version)))
           newEntries.push([`${kind}:${id}`, version.at, version]);
-      if (graded && graded !== had?.graded) newEntries.push([verdictName(id), graded.at, graded]);
+      if (graded && graded !== had?.graded) newEntries.push([verdictKey(id), graded.at, graded]);
     }
   }
   for (const [id, prediction] of Object.entries(after.predictions))
@@ -124,6 +129,6 @@ function newEntries(before: ProgressData, after: ProgressData): [name: string, a
   for (const [card, reviews] of Object.entries(after.reviews ?? {}))
     for (const review of reviews)
       if (!ownProperty(before.reviews ?? {}, card)?.some(({ at }) => at === review.at))
-        newEntries.push([reviewName(card), review.at, review]);
+        newEntries.push([reviewKey(card), review.at, review]);
   return newEntries;
 }

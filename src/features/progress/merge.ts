@@ -1,8 +1,8 @@
 import type { StoredVerdict } from './stored-verdict.ts';
 import type { ProgressData, ReviewAttempt, SavedWork } from './progress-file.ts';
-import { hasAccepted, isSolved, hashOfText } from './stored-verdict.ts';
+import { wasSolvedByCode, isSolved, hashOfText } from './stored-verdict.ts';
 import { sameFiles } from './same-files.ts';
-import { compactHistory, type CodeVersion } from './versions.ts';
+import { compactHistory, type CodeVersion } from './code-versions.ts';
 
 /**
  * Merges local progress with imported progress. No text is lost: the result has the union of both histories.
@@ -55,7 +55,7 @@ function withSolvedMark(newer: SavedWork, older: SavedWork): StoredVerdict {
   const isStricter =
     gradedText !== undefined &&
     (graded.suite === undefined || graded.suite !== older.graded?.suite) &&
-    (hasAccepted(older.graded, gradedText) ||
+    (wasSolvedByCode(older.graded, gradedText) ||
       textsOf(older.versions.filter(({ what }) => what === 'solved')).includes(gradedText));
   return isStricter
     ? { ...graded, text: hashOfText(gradedText), solvedBefore: 'an earlier suite' }
@@ -108,7 +108,7 @@ function newerVerdict(
  * Labels a file's versions for this history: an edit that is new here becomes `imported`, while a check or a solution
  * keeps its label.
  */
-export function asImported(file: ProgressData, here: ProgressData): ProgressData {
+export function markAsImported(file: ProgressData, here: ProgressData): ProgressData {
   const all = (works: ProgressData['exercises'], mine: ProgressData['exercises']) =>
     Object.fromEntries(
       Object.entries(works).map(([id, work]) => {
@@ -140,7 +140,11 @@ export type ImportReport =
     }
   | { readonly kind: 'refused'; readonly sentence: string };
 
-/** @param after the result of `merge(before, file)` */
+/**
+ * Summarizes what an import changed.
+ *
+ * @param after the result of `mergeProgress(before, file)`
+ */
 export function describeMerge(before: ProgressData, file: ProgressData, after: ProgressData): ImportReport {
   const groups: Record<'added' | 'replaced' | 'stayed' | 'same', string[]> = {
     added: [],
@@ -183,8 +187,12 @@ function formatReport(
     : `Imported. Exercises and examples in the file: ${parts.join('; ')}.`;
 }
 
-/** The exercises and live examples whose editor shows other code after an import. @param after the result of `merge` */
-export const codeChanges = (before: ProgressData, after: ProgressData): readonly string[] =>
+/**
+ * The exercises and live examples whose current code an import changes.
+ *
+ * @param after the result of `mergeProgress`
+ */
+export const idsWithChangedCode = (before: ProgressData, after: ProgressData): readonly string[] =>
   (['exercises', 'examples'] as const).flatMap((section) =>
     Object.entries(after[section]).flatMap(([id, work]) => {
       const [was, is] = [editedFiles(ownProperty(before[section], id)), editedFiles(work)];

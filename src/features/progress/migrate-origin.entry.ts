@@ -4,7 +4,7 @@ import {
   itemsToMigrate,
   type MigrationPayload,
 } from './migrate-origin.ts';
-import { pageStore } from './read-progress.ts';
+import { sharedVersionedStore } from './read-progress.ts';
 import { browserStorage } from './storage.ts';
 
 /**
@@ -35,7 +35,7 @@ function sendWork(): void {
 
 function receiveWork(payload: MigrationPayload): void {
   const page = location.origin + payload.path;
-  const failure = importMigratedWork(payload, pageStore());
+  const failure = importMigratedWork(payload, sharedVersionedStore());
   if (!failure) return location.replace(page);
   const message = document.createElement('p');
   message.append(

@@ -1,5 +1,5 @@
 import { createVersionedStore, storeKeyPrefix, type VersionedStore } from './versioned-store.ts';
-import { createProgress } from './progress.ts';
+import { createProgressStore } from './progress-store.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
 
 /** The endpoint that receives work stored under another origin of this machine, such as 127.0.0.1. */
@@ -34,9 +34,9 @@ export function importMigratedWork(
   { items }: MigrationPayload,
   into: VersionedStore,
 ): { file: string; why: string } | undefined {
-  const source = createProgress(createVersionedStore(memoryStorage(items)));
+  const source = createProgressStore(createVersionedStore(memoryStorage(items)));
   const file = JSON.stringify(source.exportProgress());
-  const { kind, sentence } = createProgress(into).importProgress(file);
+  const { kind, sentence } = createProgressStore(into).importProgress(file);
   if (kind === 'refused') return { file, why: sentence };
   for (const [key, text] of Object.entries(items)) {
     const name = key.slice(storeKeyPrefix.length);

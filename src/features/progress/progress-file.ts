@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import type { StoredVerdict } from './stored-verdict.ts';
-import { recordOf } from './record-of.ts';
-import { versionMarks, type CodeVersion } from './versions.ts';
+import { recordSchema } from './record-schema.ts';
+import { versionMarks, type CodeVersion } from './code-versions.ts';
 
 export interface StoredPrediction {
   readonly answer: string;
@@ -43,7 +43,7 @@ export interface ProgressFile extends ProgressData {
 
 export const emptyProgress: ProgressData = { exercises: {}, examples: {}, predictions: {} };
 
-export const progressFile = (data: ProgressData, exportedAt: number): ProgressFile => ({
+export const toProgressFile = (data: ProgressData, exportedAt: number): ProgressFile => ({
   format: 'lockstep-progress',
   version: 1,
   exportedAt,
@@ -186,7 +186,7 @@ const graded = object({
 
 const versionFields = {
   files: v.pipe(
-    recordOf(text),
+    recordSchema(text),
     v.check((files) => Object.keys(files).length > 0, 'the contents of at least one file'),
   ),
   at: time,
@@ -215,10 +215,10 @@ const file = object({
   format: v.literal('lockstep-progress'),
   version: v.literal(1),
   exportedAt: time,
-  exercises: recordOf(work),
-  examples: recordOf(work),
-  predictions: recordOf(prediction),
-  reviews: maybe(recordOf(listOf(object({ right: v.boolean('true or false'), at: time })))),
+  exercises: recordSchema(work),
+  examples: recordSchema(work),
+  predictions: recordSchema(prediction),
+  reviews: maybe(recordSchema(listOf(object({ right: v.boolean('true or false'), at: time })))),
 }) satisfies v.GenericSchema<unknown, ProgressFile>;
 
 /**
@@ -232,6 +232,6 @@ const accepts =
     const { at } = (value ?? {}) as { readonly at?: unknown };
     return Number.isInteger(at) && (at as number) >= 0 && v.is(schema, { ...(value as object), at: 0 });
   };
-export const isVersion = accepts<CodeVersion>(version);
-export const isGraded = accepts<StoredVerdict>(graded);
+export const isCodeVersion = accepts<CodeVersion>(version);
+export const isStoredVerdict = accepts<StoredVerdict>(graded);
 export const isPrediction = accepts<StoredPrediction>(prediction);

@@ -1,11 +1,11 @@
 import type { ExerciseId, ExerciseOutcome, Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
-import { corePath } from '../course/core-page.ts';
+import { coreModulePath } from '../course/core-module-constants.ts';
 import { storedLessonName } from '../course/renamed-lessons.ts';
 import { answerId } from './prediction-answer-id.ts';
 import { isSolved } from './stored-verdict.ts';
 import { createVersionedStore, type VersionedStore } from './versioned-store.ts';
-import { isGraded, isPrediction, isVersion } from './progress-file.ts';
+import { isStoredVerdict, isPrediction, isCodeVersion } from './progress-file.ts';
 import { browserStorage } from './storage.ts';
 
 /**
@@ -22,25 +22,25 @@ export interface ExerciseProgress {
   readonly touchedAt: number;
 }
 
-export const verdictName = (exercise: ExerciseId) => `verdict:${exercise}`;
-export const predictionName = (lesson: string, id: string) => `prediction:${lesson}#${id}`;
+export const verdictKey = (exercise: ExerciseId) => `verdict:${exercise}`;
+export const predictionKey = (lesson: string, id: string) => `prediction:${lesson}#${id}`;
 
 /**
  * The name under which a lesson's work is stored, on any site and in any version: `/base/chapter/lesson/` →
  * `chapter/lesson`, or the lesson's original name if it was renamed.
  */
-export const lessonOf = (pathname: string) =>
-  pathname.endsWith(corePath)
-    ? corePath.slice(1, -1)
+export const lessonKeyFromPath = (pathname: string) =>
+  pathname.endsWith(coreModulePath)
+    ? coreModulePath.slice(1, -1)
     : storedLessonName(pathname.split('/').filter(Boolean).slice(-2).join('/'));
 
 /**
- * The read side of the progress store, which is all that a page needs to render. The write side, progress.ts,
+ * The read side of the progress store, which is all that a page needs to render. The write side, progress-store.ts,
  * loads with the editor.
  */
 export function createProgressReader(store: VersionedStore) {
-  const newest = (subject: HistorySubject) => store.newest(subject, isVersion)?.value;
-  const graded = (exercise: ExerciseId) => store.newest(verdictName(exercise), isGraded)?.value;
+  const newest = (subject: HistorySubject) => store.newest(subject, isCodeVersion)?.value;
+  const graded = (exercise: ExerciseId) => store.newest(verdictKey(exercise), isStoredVerdict)?.value;
   return {
     newest,
 
@@ -62,7 +62,7 @@ export function createProgressReader(store: VersionedStore) {
 
     /** The ID of the answer that the learner chose. */
     readPrediction(lesson: string, id: string): string | undefined {
-      const stored = store.newest(predictionName(lesson, id), isPrediction)?.value.answer;
+      const stored = store.newest(predictionKey(lesson, id), isPrediction)?.value.answer;
       return stored === undefined ? undefined : answerId(stored);
     },
 
@@ -117,7 +117,7 @@ let store: VersionedStore | undefined;
 let shared: ProgressReader | undefined;
 
 /** The page's shared key-value store. Don't call it during server-side rendering. */
-export const pageStore = (): VersionedStore => (store ??= createVersionedStore(browserStorage()));
+export const sharedVersionedStore = (): VersionedStore => (store ??= createVersionedStore(browserStorage()));
 
 /** The page's shared progress reader. */
-export const progressReader = (): ProgressReader => (shared ??= createProgressReader(pageStore()));
+export const progressReader = (): ProgressReader => (shared ??= createProgressReader(sharedVersionedStore()));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { concludeVerdict } from '../../grading/verdict/verdict.ts';
 import { createVersionedStore } from './versioned-store.ts';
-import { createProgress } from './progress.ts';
+import { createProgressStore } from './progress-store.ts';
 import { memoryStorage } from './storage.ts';
 
 const id = 'raft/grant-vote';
@@ -11,7 +11,10 @@ const solved = concludeVerdict(id, [{ name: 'a', state: 'passed' }]);
 const failed = concludeVerdict(id, [{ name: 'a', state: 'failed' }]);
 
 function open(now = 1_000) {
-  const progress = createProgress(createVersionedStore(memoryStorage()), { now: () => now, session: 'me' });
+  const progress = createProgressStore(createVersionedStore(memoryStorage()), {
+    now: () => now,
+    session: 'me',
+  });
   return {
     ...progress,
     /** Saves what the page saves after a check. */

@@ -28,7 +28,7 @@ export const hashOfText = (text: string): string => hash32(text).toString(36);
  * Whether a record shows that this code solved the exercise. The history isn't enough, because a later check
  * relabels the version.
  */
-export const hasAccepted = (graded: StoredVerdict | undefined, text: string): boolean =>
+export const wasSolvedByCode = (graded: StoredVerdict | undefined, text: string): boolean =>
   graded?.text === hashOfText(text) &&
   (graded.verdict.outcome === 'solved' || graded.solvedBefore === 'an earlier suite');
 
@@ -58,7 +58,7 @@ export function toStoredVerdict(
   const isCorrection = mark && before?.suite === mark.suite && before.text === mark.text;
   if (verdict.outcome === 'solved' || !(isCorrection ? before.solvedBefore : isSolved(before))) return graded;
   const isStricter =
-    (wasAccepted || (by && hasAccepted(before, by.answer))) &&
+    (wasAccepted || (by && wasSolvedByCode(before, by.answer))) &&
     (!by || before!.suite !== by.suite || before!.solvedBefore === 'an earlier suite');
   return { ...graded, solvedBefore: isStricter ? 'an earlier suite' : 'another answer' };
 }

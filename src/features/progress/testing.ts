@@ -1,14 +1,14 @@
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
 
 /**
- * The storages of several tabs over the same items, like localStorage: a tab is notified of what another one wrote
- * when `deliver` runs.
+ * Simulates localStorage that several tabs share. A tab is notified of another tab's writes only when
+ * `deliver` is called.
  */
-export function tabs(count: number, items: KeyValueStorage = memoryStorage()) {
+export function createTabStorages(count: number, items: KeyValueStorage = memoryStorage()) {
   const listeners: (() => void)[][] = Array.from({ length: count }, () => []);
   const waiting = new Set<number>();
-  const tab = (own: number): KeyValueStorage => {
-    const changed = () => listeners.forEach((_, other) => other !== own && waiting.add(other));
+  const tab = (tabIndex: number): KeyValueStorage => {
+    const changed = () => listeners.forEach((_, other) => other !== tabIndex && waiting.add(other));
     return {
       ...items,
       setItem(key, value) {
@@ -19,11 +19,11 @@ export function tabs(count: number, items: KeyValueStorage = memoryStorage()) {
         items.removeItem(key);
         changed();
       },
-      onElsewhere: (listener) => void listeners[own]!.push(listener),
+      onElsewhere: (listener) => void listeners[tabIndex]!.push(listener),
     };
   };
   return {
-    storages: Array.from({ length: count }, (_, own) => tab(own)),
+    storages: Array.from({ length: count }, (_, tabIndex) => tab(tabIndex)),
     deliver() {
       while (waiting.size > 0) {
         const [next] = waiting;
@@ -35,7 +35,10 @@ export function tabs(count: number, items: KeyValueStorage = memoryStorage()) {
 }
 
 /** A storage with a quota, in characters. */
-export function smallStorage(quota: number, initial: Readonly<Record<string, string>> = {}): KeyValueStorage {
+export function storageWithQuota(
+  quota: number,
+  initial: Readonly<Record<string, string>> = {},
+): KeyValueStorage {
   const items = memoryStorage(initial);
   const used = () => items.keys().reduce((sum, key) => sum + key.length + items.getItem(key)!.length, 0);
   return {
@@ -51,5 +54,5 @@ export function smallStorage(quota: number, initial: Readonly<Record<string, str
   };
 }
 
-export const itemsOf = (storage: KeyValueStorage): Record<string, string> =>
+export const storageContents = (storage: KeyValueStorage): Record<string, string> =>
   Object.fromEntries(storage.keys().map((key) => [key, storage.getItem(key)!]));

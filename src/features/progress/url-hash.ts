@@ -28,7 +28,7 @@ export interface HashFormat<T = unknown> {
  *
  * @throws Error with a message for the learner if it's too long for a link
  */
-export async function writeHash<T>(value: T, format: HashFormat<T>): Promise<string> {
+export async function encodeUrlHash<T>(value: T, format: HashFormat<T>): Promise<string> {
   const text = JSON.stringify(value);
   if (text.length > MAX_TEXT) throw tooLong(text.length, format.noun, MAX_TEXT, format);
   const hash = format.name + version + toBase64Url(await deflate(text, format));
@@ -49,7 +49,7 @@ const count = (number: number) => number.toLocaleString('en');
  * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
  * version
  */
-export async function readHash<T>(hash: string, format: HashFormat<T>): Promise<T> {
+export async function decodeUrlHash<T>(hash: string, format: HashFormat<T>): Promise<T> {
   const value = parse(await textOf(hash, format));
   if (!v.is(format.schema, value)) throw damaged(format);
   return value as T;

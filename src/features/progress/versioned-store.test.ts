@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createVersionedStore, type StoredValueGuard } from './versioned-store.ts';
-import { itemsOf, smallStorage, tabs } from './testing.ts';
+import { storageContents, storageWithQuota, createTabStorages } from './testing.ts';
 import { memoryStorage } from './storage.ts';
 
 const isText: StoredValueGuard<string> = (value) => typeof value === 'string';
@@ -57,19 +57,19 @@ describe('the versioned store', () => {
     const storage = memoryStorage();
     const store = createVersionedStore(storage);
     store.put('x', 1, 'me', 'mine');
-    const before = itemsOf(storage);
+    const before = storageContents(storage);
     for (const at of [100, 200]) {
       store.begin(`batch${at}`, at);
       store.put('x', 2, `batch${at}`, 'imported');
     }
     createVersionedStore(storage).rollBackAbandoned(150);
     store.commit('batch200');
-    expect(Object.keys(itemsOf(storage)).length).toBe(Object.keys(before).length + 1);
+    expect(Object.keys(storageContents(storage)).length).toBe(Object.keys(before).length + 1);
     expect(createVersionedStore(storage).newest('x', isText)?.value).toBe('imported');
   });
 
   it('keeps values in memory when storage is full, and stores them once there is space', () => {
-    const storage = smallStorage(80, { other: 'x'.repeat(70) });
+    const storage = storageWithQuota(80, { other: 'x'.repeat(70) });
     const store = createVersionedStore(storage);
     expect(() => store.put('x', 1, 'me', 'long enough')).toThrow();
     store.hold('x', 1, 'me', 'long enough');
@@ -83,7 +83,7 @@ describe('the versioned store', () => {
   });
 
   it('distinguishes changes by another tab from its own', () => {
-    const { storages, deliver } = tabs(2);
+    const { storages, deliver } = createTabStorages(2);
     const [mine, theirs] = storages.map((storage) => createVersionedStore(storage));
     const notifications: boolean[] = [];
     mine!.newest('x', isText);

@@ -1,4 +1,4 @@
-import { withCurrentFileNames } from './renamed-files.ts';
+import { withCurrentFileNames } from './renamed-example-files.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
 
 export interface VersionedEntry<T> {

@@ -1,5 +1,5 @@
 /** A line of a card's diff: unchanged, removed (`gone`) or added (`come`). */
-export interface ReviewLine {
+export interface CardDiffLine {
   readonly kind: 'same' | 'gone' | 'come';
   readonly text: string;
 }
@@ -12,7 +12,7 @@ export interface ReviewCard {
    */
   readonly id: string;
   /** The full text of each changed function. */
-  readonly lines: readonly ReviewLine[];
+  readonly lines: readonly CardDiffLine[];
   /** The guarantee that the change violates. Absent if the change is correct. */
   readonly breaks?: {
     readonly promise: string;
@@ -34,7 +34,7 @@ export interface ReviewDeck {
   readonly cards: readonly ReviewCard[];
 }
 
-export const exerciseOf = (card: string): string => card.split('#')[0]!;
+export const exerciseIdOfCard = (card: string): string => card.split('#')[0]!;
 
 /**
  * The ID of the planted bug that a card is based on. A bug and its fix are the same diff in opposite
@@ -42,8 +42,8 @@ export const exerciseOf = (card: string): string => card.split('#')[0]!;
  */
 export const bugIdOf = (card: string): string => card.replace('/repaired', '');
 
-/** Whether the card is a generated question: see questions.ts. */
-export const isQuestion = (card: string): boolean => card.includes('#?');
+/** Whether the card is a generated question: see question-generators.ts. */
+export const isGeneratedQuestion = (card: string): boolean => card.includes('#?');
 
 const hashPrefix = '#card=';
 export const isCardHash = (hash: string): boolean => hash.startsWith(hashPrefix);
@@ -52,16 +52,16 @@ export const isCardHash = (hash: string): boolean => hash.startsWith(hashPrefix)
  * A card's URL hash, such as `#card=raft/grant-vote/keeps-its-vote`. The seed determines a generated
  * question's numbers.
  */
-export const hashOf = (card: string, seed?: number): string =>
+export const cardUrlHash = (card: string, seed?: number): string =>
   hashPrefix + card.replace('#', '/') + (seed === undefined ? '' : `.${seed}`);
 
 /** The card that a URL hash names, if it's among `cards`. */
-export function cardIn(
+export function parseCardHash(
   hash: string,
   cards: readonly string[],
 ): { readonly card: string; readonly seed?: number } | undefined {
   const [, cardHash, seed] = /^(.*?)(?:\.(\d{1,9}))?$/.exec(hash)!;
-  const card = cards.find((card) => hashOf(card) === cardHash);
+  const card = cards.find((card) => cardUrlHash(card) === cardHash);
   return card === undefined ? undefined : { card, ...(seed !== undefined && { seed: Number(seed) }) };
 }
 

@@ -7,7 +7,7 @@ import {
   wordOverlapAccuracy,
   ruleAccuracy,
 } from './guessing-baselines.ts';
-import { catchAllTestPrefixes } from './candidates.ts';
+import { catchAllTestPrefixes } from './candidate-cards.ts';
 import { guaranteeChoices } from './card.ts';
 import chosen from './chosen.json' with { type: 'json' };
 import { readDecks } from './read-cards.ts';

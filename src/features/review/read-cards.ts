@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { isScenario } from '../../grading/verdict/solution-paths.ts';
-import { exerciseFilePaths, readCatalogue, readStub, titleOf } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readCatalogue, readStub, readPageTitle } from '../../grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../grading/cli/solution-patches.ts';
 import { renderTask } from '../../grading/cli/render-task.ts';
-import { lessonPath } from '../course/catalogue.ts';
-import { splitTask } from '../course/task.ts';
-import { candidatesOf, type CardCandidates } from './candidates.ts';
-import { exerciseOf, bugIdOf, type ReviewDeck } from './card.ts';
+import { lessonPath } from '../course/catalogue-types-and-paths.ts';
+import { splitTask } from '../course/task-requirements.ts';
+import { buildCandidateCards, type CardCandidates } from './candidate-cards.ts';
+import { exerciseIdOfCard, bugIdOf, type ReviewDeck } from './card.ts';
 import brokenByRun from './broken-by-run.json' with { type: 'json' };
 import chosen from './chosen.json' with { type: 'json' };
 
@@ -18,7 +18,7 @@ const exercisesOf = (root: string) =>
 
 /** Every usable card, and the reason why each other change was rejected. */
 export function readCandidates(root: string): CardCandidates {
-  const all = exercisesOf(root).map(({ id }) => candidatesOf(id, root));
+  const all = exercisesOf(root).map(({ id }) => buildCandidateCards(id, root));
   return {
     cards: all.flatMap(({ cards }) => cards),
     leftOut: all.flatMap(({ leftOut }) => leftOut),
@@ -29,14 +29,14 @@ export function readCandidates(root: string): CardCandidates {
 export function readDecks(root: string): readonly ReviewDeck[] {
   const ids = new Set<string>(chosen);
   return exercisesOf(root)
-    .filter(({ id }) => chosen.some((card) => exerciseOf(card) === id))
+    .filter(({ id }) => chosen.some((card) => exerciseIdOfCard(card) === id))
     .map(({ id, title, summary, lesson }) => ({
       exercise: id,
       title,
       summary,
       points: splitTask(renderTask(readStub(id, root))).points,
-      lesson: { title: titleOf(`${root}/${lesson!}`), to: lessonPath(lesson!) },
-      cards: candidatesOf(id, root).cards.filter((card) => ids.has(card.id)),
+      lesson: { title: readPageTitle(`${root}/${lesson!}`), to: lessonPath(lesson!) },
+      cards: buildCandidateCards(id, root).cards.filter((card) => ids.has(card.id)),
     }));
 }
 

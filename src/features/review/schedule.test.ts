@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createVersionedStore } from '../progress/versioned-store.ts';
-import { createProgress } from '../progress/progress.ts';
-import { readReviews, saveReview } from '../progress/reviews.ts';
+import { createProgressStore } from '../progress/progress-store.ts';
+import { readReviews, saveReview } from '../progress/review-attempts.ts';
 import { memoryStorage } from '../progress/storage.ts';
-import { tabs } from '../progress/testing.ts';
+import { createTabStorages } from '../progress/testing.ts';
 import { pickSessionCards, dueAt, recallByTopic, type ReviewHistory } from './schedule.ts';
 
 const day = 86_400_000;
@@ -89,7 +89,7 @@ it('distinguishes remembered topics from fading ones', () => {
 
 describe('the results', () => {
   it('of two tabs are all kept, even in the same millisecond', () => {
-    const { storages, deliver } = tabs(2);
+    const { storages, deliver } = createTabStorages(2);
     const [one, other] = storages.map((storage) => createVersionedStore(storage));
     saveReview(one!, 'one', 'raft/a#x', { right: true, at: monday });
     saveReview(other!, 'other', 'raft/a#x', { right: false, at: monday });
@@ -103,8 +103,8 @@ describe('the results', () => {
     const [here, there] = [createVersionedStore(memoryStorage()), createVersionedStore(memoryStorage())];
     saveReview(here, 'one', 'raft/a#x', { right: true, at: monday });
     saveReview(there, 'two', 'raft/a#x', { right: false, at: monday + day });
-    const file = JSON.stringify(createProgress(here, { now: () => monday }).exportProgress());
-    const progress = createProgress(there, { now: () => monday + day });
+    const file = JSON.stringify(createProgressStore(here, { now: () => monday }).exportProgress());
+    const progress = createProgressStore(there, { now: () => monday + day });
     for (let times = 0; times < 2; times++)
       expect(progress.importProgress(file)).toMatchObject({ kind: 'imported' });
     expect(readReviews(there)).toEqual({

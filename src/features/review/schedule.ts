@@ -1,7 +1,7 @@
 /** Spaced repetition for the review cards, using the FSRS algorithm (ts-fsrs). */
 import { createEmptyCard, fsrs, Rating, type Card as Memory } from 'ts-fsrs';
 import type { ReviewAttempt } from '../progress/progress-file.ts';
-import { exerciseOf, isQuestion, shuffleKey } from './card.ts';
+import { exerciseIdOfCard, isGeneratedQuestion, shuffleKey } from './card.ts';
 
 export type ReviewHistory = Readonly<Record<string, readonly ReviewAttempt[]>>;
 
@@ -69,7 +69,7 @@ export function pickSessionCards(
       rank: memory
         ? scheduler.get_retrievability(memory, now, false)
         : // There are fewer generated questions than diffs, so they get priority.
-          shuffleKey(id) / (isQuestion(id) ? 4 : 1),
+          shuffleKey(id) / (isGeneratedQuestion(id) ? 4 : 1),
     }))
     .toSorted((one, other) => Number(one.isNew) - Number(other.isNew) || one.rank - other.rank);
   const chosen: string[] = [];
@@ -77,7 +77,7 @@ export function pickSessionCards(
     // Interleave topics: prefer the chapters and exercises with the fewest cards chosen so far.
     const repetition = (id: string) =>
       chosen.filter((other) => chapterOf(other) === chapterOf(id)).length +
-      10 * chosen.filter((other) => exerciseOf(other) === exerciseOf(id)).length;
+      10 * chosen.filter((other) => exerciseIdOfCard(other) === exerciseIdOfCard(id)).length;
     const next = waiting.reduce((best, each) =>
       each.isNew === best.isNew && repetition(each.id) < repetition(best.id) ? each : best,
     );
@@ -104,7 +104,7 @@ export function recallByTopic(reviews: ReviewHistory, now: number): readonly Top
     if (!memory) continue;
     const isRight = attempts.toSorted((one, other) => one.at - other.at).at(-1)!.right;
     const recall = isRight ? scheduler.get_retrievability(memory, now, false) : 0;
-    recalls.set(exerciseOf(card), [...(recalls.get(exerciseOf(card)) ?? []), recall]);
+    recalls.set(exerciseIdOfCard(card), [...(recalls.get(exerciseIdOfCard(card)) ?? []), recall]);
   }
   return [...recalls].map(([id, recalls]) => ({
     id,

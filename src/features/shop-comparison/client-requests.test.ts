@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { runShop } from '../../systems/shop/run.ts';
 import { architectureNamed } from '../../systems/shop/shops.ts';
 import { requestsUpTo } from './client-requests.ts';
-import { switchesOf } from './comparison-state.ts';
+import { toShopFaults } from './settings.ts';
 
-const { trace, story } = runShop(architectureNamed('notification')!, { faults: switchesOf(['orders-down']) });
+const { trace, story } = runShop(architectureNamed('notification')!, {
+  faults: toShopFaults(['orders-down']),
+});
 const before = (time: number) =>
   requestsUpTo(
     trace,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runShop } from '../../systems/shop/run.ts';
 import { allShops } from '../../systems/shop/shops.ts';
 import { compareArchitectures } from './comparison.ts';
-import { faultIds, defaultSetting, switchesOf, toggleFault } from './comparison-state.ts';
+import { faultIds, defaultShopSettings, toShopFaults, toggleFault } from './settings.ts';
 
 /** A scheduler that the test steps manually. */
 function manualScheduler() {
@@ -40,7 +40,7 @@ describe('the comparison', () => {
     let trace: unknown;
     compareArchitectures(allShops, inputs, allShops[0]!.name, ({ run }) => (trace ??= run.trace), scheduler);
     scheduler.turn();
-    expect(trace).toEqual(runShop(allShops[0]!, { seed: 4, faults: switchesOf(['loss']) }).trace);
+    expect(trace).toEqual(runShop(allShops[0]!, { seed: 4, faults: toShopFaults(['loss']) }).trace);
   });
 
   it('stops when it is cancelled', () => {
@@ -56,13 +56,13 @@ describe('the comparison', () => {
 
 describe('the faults of a setting', () => {
   it('are switched on and off, and stay in one order', () => {
-    const both = toggleFault(toggleFault(defaultSetting, 'loss'), 'orders-down');
+    const both = toggleFault(toggleFault(defaultShopSettings, 'loss'), 'orders-down');
     expect(both.faults).toEqual(['orders-down', 'loss']);
     expect(toggleFault(both, 'orders-down').faults).toEqual(['loss']);
   });
 
   it('configure the network in one line, so that none resets another', () => {
-    const network = switchesOf(faultIds).filter(({ kind }) => kind === 'network');
+    const network = toShopFaults(faultIds).filter(({ kind }) => kind === 'network');
     expect(network).toEqual([
       { kind: 'network', loss: 0.1, duplication: 0.2, reordering: 0.25, until: 1500 },
     ]);

@@ -1,8 +1,8 @@
 import type { ShopArchitecture, ArchitectureName } from '../../systems/shop/architecture.ts';
 import { runShop, type ShopRun } from '../../systems/shop/run.ts';
-import type { SliceScheduler } from '../cluster-lab/engine.ts';
+import type { SliceScheduler } from '../cluster-lab/simulation-engine.ts';
 import { shopMetrics, type MetricValue } from './metrics.ts';
-import { switchesOf, type ShopSettings } from './comparison-state.ts';
+import { toShopFaults, type ShopSettings } from './settings.ts';
 
 /** The settings that determine the runs. They're the same for all architectures. */
 export type ComparisonInputs = Pick<ShopSettings, 'faults' | 'seed'>;
@@ -41,7 +41,7 @@ export function compareArchitectures(
     const shop = waiting.shift();
     if (!shop) return;
     cancel = schedule(next);
-    onRun(measureRun(runShop(shop, { seed, faults: switchesOf(faults) })));
+    onRun(measureRun(runShop(shop, { seed, faults: toShopFaults(faults) })));
   }
   return () => cancel();
 }

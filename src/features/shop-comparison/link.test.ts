@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { architectures } from '../../systems/shop/architecture.ts';
+import { architectureNames } from '../../systems/shop/architecture.ts';
 import { readShopHash, shopHash } from './link.ts';
-import { faultIds, defaultSetting, type ShopSettings } from './comparison-state.ts';
+import { faultIds, defaultShopSettings, type ShopSettings } from './settings.ts';
 
 describe('a link to a setting of the shop', () => {
   it.each<ShopSettings>([
-    defaultSetting,
+    defaultShopSettings,
     { architecture: 'cqrs', faults: ['loss', 'cut'], seed: 7, at: 620 },
-    ...architectures.map((architecture): ShopSettings => ({
+    ...architectureNames.map((architecture): ShopSettings => ({
       architecture,
       faults: faultIds,
       seed: 0,

@@ -1,12 +1,12 @@
 import { shopHashPrefix } from './link-prefix.ts';
-import { isArchitecture, isFault, defaultSetting, type ShopSettings } from './comparison-state.ts';
+import { isArchitecture, isFaultId, defaultShopSettings, type ShopSettings } from './settings.ts';
 
 /** `#shop=cqrs&faults=loss+cut&seed=7&at=620`: short enough for people to read. */
 export function shopHash({ architecture, faults, seed, at }: ShopSettings): string {
   const parts = [
     architecture,
     ...(faults.length > 0 ? [`faults=${faults.join('+')}`] : []),
-    ...(seed === defaultSetting.seed ? [] : [`seed=${seed}`]),
+    ...(seed === defaultShopSettings.seed ? [] : [`seed=${seed}`]),
     ...(at === null ? [] : [`at=${at}`]),
   ];
   return shopHashPrefix + parts.join('&');
@@ -16,7 +16,7 @@ export function shopHash({ architecture, faults, seed, at }: ShopSettings): stri
 export function readShopHash(hash: string): ShopSettings {
   const [architecture = '', ...rest] = hash.slice(shopHashPrefix.length).split('&');
   if (!isArchitecture(architecture)) throw linkError(`“${shorten(architecture)}” is not an architecture`);
-  return rest.reduce((setting, part) => read(setting, part), { ...defaultSetting, architecture });
+  return rest.reduce((setting, part) => read(setting, part), { ...defaultShopSettings, architecture });
 }
 
 function read(setting: ShopSettings, part: string): ShopSettings {
@@ -24,9 +24,9 @@ function read(setting: ShopSettings, part: string): ShopSettings {
   switch (key) {
     case 'faults': {
       const names = value.split('+');
-      const unknown = names.find((name) => !isFault(name));
+      const unknown = names.find((name) => !isFaultId(name));
       if (unknown !== undefined) throw linkError(`“${shorten(unknown)}” is not a fault`);
-      return { ...setting, faults: names.filter(isFault) };
+      return { ...setting, faults: names.filter(isFaultId) };
     }
     case 'seed':
       return { ...setting, seed: readCount(value, 'seed') };

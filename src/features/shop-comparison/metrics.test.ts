@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { runShop, type ShopRun } from '../../systems/shop/run.ts';
 import { allShops } from '../../systems/shop/shops.ts';
 import { shopMetrics } from './metrics.ts';
-import { faultIds, switchesOf, type FaultId } from './comparison-state.ts';
+import { faultIds, toShopFaults, type FaultId } from './settings.ts';
 
 const settings: readonly (readonly FaultId[])[] = [[], ...faultIds.map((fault) => [fault]), faultIds];
 const runs = allShops.flatMap((shop) =>
   settings.map((faults) => ({
     name: `${shop.name}, with ${faults.join(' and ') || 'no fault'}`,
     faults,
-    run: runShop(shop, { seed: 3, faults: switchesOf(faults) }),
+    run: runShop(shop, { seed: 3, faults: toShopFaults(faults) }),
   })),
 );
 

@@ -1,5 +1,5 @@
 import { deployFix } from '../../systems/shop/replay/deploy-fix.ts';
-import { rebuild } from '../../systems/shop/replay/rebuild.ts';
+import { rebuild } from '../../systems/shop/replay/rebuild-past-state.ts';
 import type { Outcome } from '../../systems/shop/outcome/outcome.ts';
 import type { ShopRun } from '../../systems/shop/run.ts';
 import type { Time } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoreView } from '../../systems/shop/architecture.ts';
 import { parseScenario, runScenario, send, type System } from '../../sim/index.ts';
-import { storeHistory, type ShownRow } from './store-history.ts';
+import { indexStoreHistory, type StoreRowSnapshot } from './store-history.ts';
 
 /** A table in which `x 1` overwrites a row, and a queue of unsent messages: `go` sends the oldest. */
 interface Desk {
@@ -48,7 +48,7 @@ const { trace } = runScenario(
   ),
 );
 
-const stores = storeHistory(
+const stores = indexStoreHistory(
   {
     stores: (_node, state): StoreView[] => {
       const { rows, queue } = state as Desk;
@@ -61,7 +61,7 @@ const stores = storeHistory(
   trace,
 );
 const at = (time: number) => stores(trace.events.findLastIndex((event) => event.at <= time))[0]!;
-const rows = (time: number, store = 0): readonly ShownRow[] => at(time).stores[store]!.rows;
+const rows = (time: number, store = 0): readonly StoreRowSnapshot[] => at(time).stores[store]!.rows;
 
 describe('the stores of a run', () => {
   it('fill during the run', () => {

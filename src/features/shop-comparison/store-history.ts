@@ -1,20 +1,20 @@
 import { diffLists } from '../../lib/data/diff.ts';
 import type { ShopArchitecture, StoreKind, StoreView } from '../../systems/shop/architecture.ts';
 import type { NodeId, Time, Trace } from '../../sim/index.ts';
-import { beginsStep } from '../../sim/trace/steps.ts';
+import { stepStartKinds } from '../../sim/trace/step-boundaries.ts';
 
 /** What a node of the shop stores at one moment of a run. */
-export interface ShownNode {
+export interface NodeStoresSnapshot {
   readonly node: NodeId;
   readonly isUp: boolean;
-  readonly stores: readonly ShownStore[];
+  readonly stores: readonly StoreSnapshot[];
 }
 
-export interface ShownStore extends Omit<StoreView, 'rows'> {
-  readonly rows: readonly ShownRow[];
+export interface StoreSnapshot extends Omit<StoreView, 'rows'> {
+  readonly rows: readonly StoreRowSnapshot[];
 }
 
-export interface ShownRow {
+export interface StoreRowSnapshot {
   readonly text: string;
   /** When its current text was written. */
   readonly at: Time;
@@ -47,10 +47,10 @@ type Reader = Pick<ShopArchitecture, 'stores'>;
  * Indexes a run, and returns a function that gives each node's stores as of an event. A null event means the
  * end of the run.
  */
-export function storeHistory(
+export function indexStoreHistory(
   architecture: Reader,
   trace: Trace,
-): (event: number | null) => readonly ShownNode[] {
+): (event: number | null) => readonly NodeStoresSnapshot[] {
   const histories = historiesOf(architecture, trace);
   return (event) => {
     const step = event === null ? null : stepOf(trace, event);
@@ -66,13 +66,13 @@ function shown(
   { gone, ...store }: Version['stores'][number],
   { event }: Version,
   step: number | null,
-): ShownStore {
+): StoreSnapshot {
   const isNow = event === step;
-  const rows = store.rows.map(({ text, at, event: written, before }): ShownRow => {
+  const rows = store.rows.map(({ text, at, event: written, before }): StoreRowSnapshot => {
     const mark = written !== step ? null : before === undefined ? 'new' : 'changed';
     return { text, at, mark, ...(mark === 'changed' && { before }) };
   });
-  const left = isNow ? gone.map(({ text, at }): ShownRow => ({ text, at, mark: 'gone' })) : [];
+  const left = isNow ? gone.map(({ text, at }): StoreRowSnapshot => ({ text, at, mark: 'gone' })) : [];
   return { ...store, rows: [...left, ...rows] };
 }
 
@@ -83,7 +83,7 @@ function stepOf({ events }: Trace, event: number): number | null {
   for (let index = event; index >= 0; index--) {
     const each = events[index]!;
     if (each.at < chosen.at) return null;
-    if ('node' in each && each.node === chosen.node && beginsStep.has(each.kind)) return index;
+    if ('node' in each && each.node === chosen.node && stepStartKinds.has(each.kind)) return index;
   }
   return null;
 }

@@ -1,7 +1,7 @@
-import { createPageScheduler } from '../cluster-lab/engine.ts';
+import { createPageScheduler } from '../cluster-lab/simulation-engine.ts';
 import { allShops } from '../../systems/shop/shops.ts';
 import { compareArchitectures } from './comparison.ts';
-import type { ComparisonRequest, ComparisonResponse } from './protocol.ts';
+import type { ComparisonRequest, ComparisonResponse } from './worker-protocol.ts';
 
 const host = self as unknown as {
   onmessage: (event: MessageEvent<ComparisonRequest>) => void;

@@ -1,12 +1,12 @@
-import type { LessonSummary } from '../course/catalogue.ts';
+import type { LessonSummary } from '../course/catalogue-types-and-paths.ts';
 import { currentLessonName } from '../course/renamed-lessons.ts';
-import { parseHashList } from './hash-list.ts';
+import { parseHashList } from './parse-hash-list.ts';
 
 /** A learning path is a list of lessons in the URL: `#path=raft/client-sessions,events/cqrs`. */
 const hashPrefix = '#path=';
 
 /** A ready-made learning path for teams that work on payments. */
-export const paymentsPath = [
+export const paymentsLearningPath = [
   'state-machines/idempotent-commands',
   'total-ordering/kafka-durability',
   'total-ordering/quorums-and-commit',
@@ -22,14 +22,14 @@ export const paymentsPath = [
   'in-production/your-own-service',
 ];
 
-export const pathHash = (lessons: readonly string[]): string => hashPrefix + lessons.join();
+export const learningPathHash = (lessons: readonly string[]): string => hashPrefix + lessons.join();
 
 /**
  * Parses a learning path from a URL hash.
  *
  * @returns the lessons that exist and the number that don't, or undefined if the hash isn't a path
  */
-export function readPathHash(hash: string, all: readonly LessonSummary[]) {
+export function readLearningPathHash(hash: string, all: readonly LessonSummary[]) {
   const names = parseHashList(hash, hashPrefix)?.filter(Boolean).map(currentLessonName);
   const known = names?.filter((name) => all.some(({ path }) => path === `/${name}/`));
   return known && { known, missing: names!.length - known.length };

@@ -3,7 +3,7 @@ import { answerId } from '../progress/prediction-answer-id.ts';
 import type { TeamMember } from './member.ts';
 
 /** A prediction question in a lesson, whose answer is stored. */
-export interface CourseQuestion {
+export interface PredictionQuestion {
   /** `chapter/lesson#id`, as in a progress file. */
   readonly name: string;
   readonly question: string;
@@ -15,15 +15,15 @@ export interface CourseQuestion {
 }
 
 /** The course data that planning a team meeting needs. */
-export interface CourseData {
-  readonly questions: readonly CourseQuestion[];
+export interface MeetingCourseData {
+  readonly questions: readonly PredictionQuestion[];
   /** The names of the tests of each exercise. */
   readonly tests: Readonly<Record<ExerciseId, readonly string[]>>;
 }
 
 /** A question, and how many people chose each answer. */
 export interface AnswerDistribution {
-  readonly question: CourseQuestion;
+  readonly question: PredictionQuestion;
   readonly counts: readonly number[];
 }
 
@@ -45,7 +45,10 @@ const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + c
 const correctCount = ({ question, counts }: AnswerDistribution): number => counts[question.right]!;
 
 /** Finds what a team should discuss. Answers and tests that this version of the course lacks are ignored. */
-export function planMeeting(members: readonly TeamMember[], { questions, tests }: CourseData): MeetingPlan {
+export function planMeeting(
+  members: readonly TeamMember[],
+  { questions, tests }: MeetingCourseData,
+): MeetingPlan {
   const splits = questions
     .map((question): AnswerDistribution => ({
       question,
@@ -59,8 +62,8 @@ export function planMeeting(members: readonly TeamMember[], { questions, tests }
     })
     .toSorted((one, other) => discussionValue(other) - discussionValue(one));
   const stops = new Map<string, BlockingTest>();
-  for (const { stops: own } of members)
-    for (const [exercise, names] of Object.entries(own))
+  for (const { stops: failingTests } of members)
+    for (const [exercise, names] of Object.entries(failingTests))
       for (const test of names) {
         if (!Object.hasOwn(tests, exercise) || !tests[exercise]!.includes(test)) continue;
         const key = `${exercise}#${test}`;

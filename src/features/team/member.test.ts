@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { progressFile, type ProgressData } from '../progress/progress-file.ts';
-import { planMeeting, type CourseData } from './meeting-plan.ts';
-import { addMember, fileNameOf, memberOf, teamFile, type TeamMember } from './member.ts';
-import { readPathHash } from './learning-path.ts';
-import { readMember } from './read-member.ts';
+import { toProgressFile, type ProgressData } from '../progress/progress-file.ts';
+import { planMeeting, type MeetingCourseData } from './meeting-plan.ts';
+import { addMember, teamFileName, teamMemberFromProgress, toTeamFile, type TeamMember } from './member.ts';
+import { readLearningPathHash } from './learning-path.ts';
+import { parseMemberFile } from './read-member.ts';
 import { questionNamesIn } from './vote-link.ts';
 
 const at = Date.UTC(2026, 11, 22, 23);
@@ -45,7 +45,7 @@ const kept: ProgressData = {
 };
 
 it('exports what a member has solved and answered, without code, attempts or timestamps', () => {
-  const file = teamFile(memberOf('Ana K.', kept), new Date(at));
+  const file = toTeamFile(teamMemberFromProgress('Ana K.', kept), new Date(at));
   expect(file).toEqual({
     format: 'lockstep-team',
     version: 1,
@@ -56,15 +56,17 @@ it('exports what a member has solved and answered, without code, attempts or tim
     answers: { 'raft/safety#can-n5-win': 'Yes' },
     cards: { 'raft/grant-vote#?vote': true },
   });
-  expect(fileNameOf(file)).toBe('lockstep-team-ana-k-2026-12-22.json');
-  expect(readMember('x.json', JSON.stringify(file))).toMatchObject(memberOf('Ana K.', kept));
+  expect(teamFileName(file)).toBe('lockstep-team-ana-k-2026-12-22.json');
+  expect(parseMemberFile('x.json', JSON.stringify(file))).toMatchObject(
+    teamMemberFromProgress('Ana K.', kept),
+  );
 });
 
 it('reads a whole progress file, too, and says what is wrong with others', () => {
-  const text = JSON.stringify(progressFile(kept, at));
-  expect(readMember('ben.json', text)).toEqual(memberOf('ben', kept));
-  const team = JSON.stringify(teamFile(memberOf('Ana', kept), new Date(at)));
-  const read = (text: string) => () => readMember('x.json', text);
+  const text = JSON.stringify(toProgressFile(kept, at));
+  expect(parseMemberFile('ben.json', text)).toEqual(teamMemberFromProgress('ben', kept));
+  const team = JSON.stringify(toTeamFile(teamMemberFromProgress('Ana', kept), new Date(at)));
+  const read = (text: string) => () => parseMemberFile('x.json', text);
   expect(read(team.slice(0, -9))).toThrow('incomplete');
   expect(read(team.replace('["raft/pre-vote"]', '7'))).toThrow('damaged at solved');
   expect(read(team.replace('"version":1', '"version":2'))).toThrow('newer version');
@@ -72,7 +74,7 @@ it('reads a whole progress file, too, and says what is wrong with others', () =>
 });
 
 it('plans a meeting from what people disagree on, and ignores what the course no longer has', () => {
-  const course: CourseData = {
+  const course: MeetingCourseData = {
     questions: [
       { name: 'raft/safety#split', question: '?', ids: ['yes', 'no'], answers: ['Yes', 'No'], right: 0 },
       { name: 'raft/safety#all-right', question: '?', ids: ['yes', 'no'], answers: ['Yes', 'No'], right: 0 },
@@ -99,7 +101,10 @@ it('plans a meeting from what people disagree on, and ignores what the course no
 });
 
 it('keeps two people who have one name, and takes a file only once', () => {
-  const [ana, other] = [memberOf('Ana', kept), { ...memberOf('Ana', kept), solved: [] }];
+  const [ana, other] = [
+    teamMemberFromProgress('Ana', kept),
+    { ...teamMemberFromProgress('Ana', kept), solved: [] },
+  ];
   const members = [ana, other, ana, other].reduce<readonly TeamMember[]>(addMember, []);
   expect(members).toEqual([ana, { ...other, name: 'Ana (2)' }]);
 });
@@ -115,15 +120,15 @@ it('reads a list in a link that a chat app has changed, and counts unknown lesso
     'raft%2Fclients%2Cevents/cqrs.',
     'raft/client-sessions,events/cqrs&utm_source=x',
   ])
-    expect(readPathHash(`#path=${sent}`, all)).toEqual({
+    expect(readLearningPathHash(`#path=${sent}`, all)).toEqual({
       known: ['raft/client-sessions', 'events/cqrs'],
       missing: 0,
     });
-  expect(readPathHash('#path=raft/client-sessions,events/cq', all)).toEqual({
+  expect(readLearningPathHash('#path=raft/client-sessions,events/cq', all)).toEqual({
     known: ['raft/client-sessions'],
     missing: 1,
   });
-  expect(readPathHash('#hour', all)).toBeUndefined();
+  expect(readLearningPathHash('#hour', all)).toBeUndefined();
   expect(questionNamesIn('#hour=raft/safety.can-n5-win%2Cevents/cqrs.one-database')).toEqual([
     'raft/safety#can-n5-win',
     'events/cqrs#one-database',

@@ -27,7 +27,10 @@ export interface TeamFile extends TeamMember {
   readonly day: string;
 }
 
-export function memberOf(name: string, { exercises, predictions, reviews = {} }: ProgressData): TeamMember {
+export function teamMemberFromProgress(
+  name: string,
+  { exercises, predictions, reviews = {} }: ProgressData,
+): TeamMember {
   const graded = Object.entries(exercises).flatMap(([id, { graded }]) =>
     graded ? [[id, graded] as const] : [],
   );
@@ -62,7 +65,7 @@ export function addMember(members: readonly TeamMember[], member: TeamMember): r
   }
 }
 
-export const teamFile = (member: TeamMember, now: Date): TeamFile => ({
+export const toTeamFile = (member: TeamMember, now: Date): TeamFile => ({
   format: 'lockstep-team',
   version: 1,
   day: now.toISOString().slice(0, 10),
@@ -73,7 +76,7 @@ export const teamFile = (member: TeamMember, now: Date): TeamFile => ({
  * For example, `lockstep-team-ana-2026-12-22.json`. It includes the name, so that files in a shared folder
  * don't collide.
  */
-export const fileNameOf = ({ name, day }: TeamFile): string =>
+export const teamFileName = ({ name, day }: TeamFile): string =>
   `lockstep-team-${
     name
       .toLowerCase()

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { maxFileSize } from '../progress/max-file-size.ts';
 import { parseProgressFile, InvalidProgressError } from '../progress/progress-file.ts';
-import { recordOf } from '../progress/record-of.ts';
-import { maxNameLength, memberOf, type TeamMember } from './member.ts';
+import { recordSchema } from '../progress/record-schema.ts';
+import { maxNameLength, teamMemberFromProgress, type TeamMember } from './member.ts';
 
 /** @returns the member, or a message that says why the file can't be read */
 export async function readMemberFile(
@@ -11,7 +11,7 @@ export async function readMemberFile(
   if (file.size > maxFileSize)
     return `${file.name}: The file is larger than ${maxFileSize / 1e6} MB, so it isn’t a team file. Ask the sender to export it again.`;
   try {
-    return readMember(file.name, await file.text());
+    return parseMemberFile(file.name, await file.text());
   } catch (error) {
     const why =
       error instanceof InvalidProgressError
@@ -28,9 +28,12 @@ export async function readMemberFile(
  * @param file the file's name, which a progress file uses as the member's name
  * @throws InvalidProgressError with a message for the learner
  */
-export function readMember(file: string, text: string): TeamMember {
+export function parseMemberFile(file: string, text: string): TeamMember {
   if (!/"format":\s*"lockstep-team"/.test(text.slice(0, 200)))
-    return memberOf(file.replace(/\.json$/i, '').slice(0, maxNameLength), parseProgressFile(text));
+    return teamMemberFromProgress(
+      file.replace(/\.json$/i, '').slice(0, maxNameLength),
+      parseProgressFile(text),
+    );
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -56,7 +59,7 @@ const schema = v.object({
   version: v.literal(1),
   name: v.pipe(v.string(), v.maxLength(maxNameLength)),
   solved: v.array(v.string()),
-  stops: recordOf(v.array(v.string())),
-  answers: recordOf(v.string()),
-  cards: recordOf(v.boolean()),
+  stops: recordSchema(v.array(v.string())),
+  answers: recordSchema(v.string()),
+  cards: recordSchema(v.boolean()),
 }) satisfies v.GenericSchema<unknown, TeamMember>;

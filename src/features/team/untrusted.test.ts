@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
 import { maxFileSize } from '../progress/max-file-size.ts';
-import { emptyProgress, progressFile } from '../progress/progress-file.ts';
-import { maxNameLength, memberOf, teamFile } from './member.ts';
+import { emptyProgress, toProgressFile } from '../progress/progress-file.ts';
+import { maxNameLength, teamMemberFromProgress, toTeamFile } from './member.ts';
 import { readMemberFile } from './read-member.ts';
-import { questionNamesIn, nextQuestions } from './vote-link.ts';
+import { questionNamesIn, remainingQuestionNames } from './vote-link.ts';
 
 const fileOf = (content: object, name = 'team.json') => new File([JSON.stringify(content)], name);
-const team = (name: string) => teamFile(memberOf(name, emptyProgress), new Date(0));
+const team = (name: string) => toTeamFile(teamMemberFromProgress(name, emptyProgress), new Date(0));
 
 it.each([
   '/localhost:9999/x.y',
@@ -26,14 +26,16 @@ it.each([
 
 it('continues a vote only with questions that the course has', () => {
   const questions = [{ name: 'a/one#q' }, { name: 'a/two#q' }];
-  expect(nextQuestions('#hour-answered=a/one.q,a/none.q,a/two.none,a/two.q', questions)).toEqual(['a/two#q']);
+  expect(remainingQuestionNames('#hour-answered=a/one.q,a/none.q,a/two.none,a/two.q', questions)).toEqual([
+    'a/two#q',
+  ]);
 });
 
 it('limits the name in a team file, and the name taken from a progress file', async () => {
   const name = 'a'.repeat(maxNameLength);
   expect(await readMemberFile(fileOf(team(name)))).toMatchObject({ name });
   expect(await readMemberFile(fileOf(team(`${name}a`)))).toContain('longer than 60 characters');
-  expect(await readMemberFile(fileOf(progressFile(emptyProgress, 0), `${name}bbb.json`))).toMatchObject({
+  expect(await readMemberFile(fileOf(toProgressFile(emptyProgress, 0), `${name}bbb.json`))).toMatchObject({
     name,
   });
 });

@@ -1,5 +1,5 @@
 import { currentLessonName } from '../course/renamed-lessons.ts';
-import { parseHashList } from './hash-list.ts';
+import { parseHashList } from './parse-hash-list.ts';
 
 /**
  * A team votes on questions together, each on its lesson's page. The hash lists the current question and the
@@ -22,13 +22,13 @@ export const questionNamesIn = (hash: string): readonly string[] =>
     .filter((name) => questionName.test(name));
 
 /** The names after the first that are questions of the course. */
-export const nextQuestions = (hash: string, questions: readonly { readonly name: string }[]) =>
+export const remainingQuestionNames = (hash: string, questions: readonly { readonly name: string }[]) =>
   questionNamesIn(hash)
     .slice(1)
     .filter((name) => questions.some((question) => question.name === name));
 
-export const isVoting = (hash: string): boolean => hash.startsWith(votingPrefix);
-export const afterVote = (hash: string): string => hash.replace(votingPrefix, answeredPrefix);
+export const isVotingHash = (hash: string): boolean => hash.startsWith(votingPrefix);
+export const toAnsweredHash = (hash: string): string => hash.replace(votingPrefix, answeredPrefix);
 
 /** The path of a question's lesson, relative to the base URL. */
 export const lessonPathOf = (name: string): string => `/${currentLessonName(name.split('#')[0]!)}/`;

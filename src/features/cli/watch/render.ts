@@ -1,9 +1,13 @@
 import colors from 'picocolors';
 import wrapAnsi from 'wrap-ansi';
-import { formatFirstProblem, outcomeStyles, type TerminalStyle } from '../../../grading/cli/reporter.ts';
+import {
+  formatFirstProblem,
+  outcomeStyles,
+  type TerminalStyle,
+} from '../../../grading/cli/format-scoreboard.ts';
 import { learnerFile, isScenario } from '../../../grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../../grading/verdict/verdict.ts';
-import { wrap } from '../../../lib/text/word-wrap.ts';
+import { wordWrap } from '../../../lib/text/word-wrap.ts';
 import { progressBar } from '../progress-bar.ts';
 import type { ScreenFrame, TerminalSize } from './full-screen.ts';
 import {
@@ -56,7 +60,7 @@ const clamp = (value: number, min: number, max: number) => Math.max(min, Math.mi
 /** Wraps between words with a hanging indent, and then splits any word that's still too long. */
 const fit = (lines: readonly string[], columns: number): string[] =>
   lines.flatMap((line) =>
-    wrapAnsi(wrap(line.replaceAll('\t', ' '), columns), columns, {
+    wrapAnsi(wordWrap(line.replaceAll('\t', ' '), columns), columns, {
       hard: true,
       trim: false,
       wordWrap: false,

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { exerciseFilePaths, dependenciesOf, type CatalogueExercise } from '../../../grading/cli/catalogue.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 import { describeFsError } from '../../../lib/node/fs-error.ts';
-import { loadHints } from '../revealed-hints.ts';
+import { loadRevealedHints } from '../revealed-hints.ts';
 import { isEdited, resetExercise } from '../reset-exercise.ts';
 import { openFullScreen } from './full-screen.ts';
 import { handleKey, type WatchActions } from './handle-key.ts';
@@ -74,7 +74,7 @@ function startingExercise(
 
 function createActions(state: WatchState, root: string): WatchActions {
   const currentHints = (revealNext: boolean) =>
-    loadHints(root, state.verdicts.get(state.current.id)!, state.current.hints, revealNext);
+    loadRevealedHints(root, state.verdicts.get(state.current.id)!, state.current.hints, revealNext);
   return {
     open(exercise) {
       state.current = exercise;

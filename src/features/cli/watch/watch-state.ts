@@ -1,5 +1,5 @@
 import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
-import type { RevealedHints } from '../../../grading/cli/reporter.ts';
+import type { RevealedHints } from '../../../grading/cli/format-scoreboard.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 
 /** Everything that watch mode shows. It's updated in place, and the screen is redrawn after each change. */

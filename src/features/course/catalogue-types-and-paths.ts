@@ -1,0 +1,44 @@
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+
+export interface ChapterSummary {
+  readonly id: string;
+  readonly title: string;
+  readonly exercises: readonly ExerciseSummary[];
+}
+
+export interface ExerciseSummary {
+  readonly id: ExerciseId;
+  readonly title: string;
+  readonly tests: number;
+  /** The lesson's path relative to the base URL, with a slash at both ends. */
+  readonly lesson: string;
+}
+
+export interface LessonSummary {
+  /** Relative to the base URL, with a slash at both ends. */
+  readonly path: string;
+  readonly title: string;
+  /** The estimated duration, including exercises. */
+  readonly minutes: number;
+}
+
+/** Estimated durations in whole hours, including exercises. */
+export interface CourseHours {
+  /** By chapter ID. */
+  readonly chapters: Readonly<Record<string, number>>;
+  readonly course: number;
+  readonly core: number;
+}
+
+/** `docs/01-state-machines/02-slug/index.mdx` → `/state-machines/slug/`. */
+export const lessonPath = (lesson: string): string =>
+  `/${lesson
+    .replace(/^docs\//, '')
+    .replace(/index\.mdx$/, '')
+    .replace(/(^|\/)\d+-/g, '$1')}`;
+
+/** The path of an exercise's page, relative to the base URL. */
+export const exercisePath = (id: ExerciseId): string => `/exercises/${id}/`;
+
+/** The anchor of an exercise's card in its lesson, without the `#`. */
+export const exerciseAnchor = (id: ExerciseId): string => `exercise-${id.split('/')[1]}`;

@@ -1,5 +1,0 @@
-/** The path of the core module's introduction, relative to the base URL. */
-export const corePath = '/core-module/';
-
-/** The name of the setting that makes Previous and Next follow the core module. Opening its page turns it on. */
-export const coreSetting = 'core-module';

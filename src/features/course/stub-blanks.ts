@@ -1,0 +1,66 @@
+/** A function for the learner to write. Its stub calls `unfinished(…)`. */
+export interface StubBlank {
+  readonly name: string;
+  /** The description in `unfinished(…)`. */
+  readonly todo: string;
+}
+
+/** The line of the stub that the learner replaces. */
+export const unfinishedCallOf = ({ todo }: StubBlank): string =>
+  `unfinished('${todo.replaceAll("'", "\\'")}');`;
+
+/** The first line of a function or method, even if its parameters are on later lines. */
+const heading =
+  /^( {0,2})(?:(?:export|default|private|async|function|const|let) +)*([\w$]+)(?:<[^>]*>)?(?: = (?:async )?)?\(/;
+const keywordPattern = /^(if|for|while|switch|return|unfinished)$/;
+
+const signatureOf = (line: string) => {
+  const [, indent, name] = heading.exec(line) ?? [];
+  return name === undefined || keywordPattern.test(name) ? undefined : { indent: indent!, name };
+};
+
+/** The functions to write in a stub, in order. */
+export function findStubBlanks(stub: string): readonly StubBlank[] {
+  const blanks: StubBlank[] = [];
+  let headings: readonly { readonly indent: string; readonly name: string }[] = [];
+  for (const line of stub.split('\n')) {
+    const [, indent = '', todo] = /^( *)unfinished\('(.*)'\);$/.exec(line) ?? [];
+    // Find the enclosing function, skipping nested ones that the stub provides.
+    const enclosing = headings.findLast((heading) => heading.indent.length < indent.length);
+    if (todo !== undefined) blanks.push({ name: enclosing?.name ?? '', todo: todo.replaceAll("\\'", "'") });
+    const heading = signatureOf(line);
+    if (heading) headings = [...headings, heading];
+  }
+  return blanks;
+}
+
+/** The 1-based line on which a function begins, or undefined if the code has no such function. */
+export function findFunctionLine(code: string, name: string): number | undefined {
+  const at = code.split('\n').findIndex((line) => signatureOf(line)?.name === name);
+  return at < 0 ? undefined : at + 1;
+}
+
+/** The text of a function, from its first line to its last. */
+export function extractFunctionSource(code: string, name: string): string {
+  const lines = code.split('\n').slice((findFunctionLine(code, name) ?? 1) - 1);
+  const { indent } = signatureOf(lines[0]!) ?? { indent: '' };
+  const end = lines.findIndex((line) => line.startsWith(`${indent}}`) && /^ *\}[;,]?$/.test(line));
+  return lines
+    .slice(0, end + 1)
+    .map((line) => line.slice(indent.length))
+    .join('\n');
+}
+
+/**
+ * How many lines come before the first function to write, or before the class that contains it: the task and the
+ * given code. 0 when there is nothing to write, or when folding would save no lines.
+ */
+export function countLinesBeforeFirstBlank(code: string, blanks: readonly StubBlank[]): number {
+  const lines = code.split('\n');
+  const first = blanks.flatMap(({ name }) => findFunctionLine(code, name) ?? []).sort((a, b) => a - b)[0];
+  if (first === undefined) return 0;
+  let at = first - 1;
+  while (at > 0 && (/^[\s})]/.test(lines[at]!) || lines[at] === '')) at--;
+  while (at > 0 && /^(\/\*\*| \*|\/\/|@)/.test(lines[at - 1]!)) at--;
+  return at > 2 ? at : 0;
+}

@@ -1,0 +1,54 @@
+import { micromark } from 'micromark';
+import { expect, it } from 'vitest';
+import { splitTask, testsByRequirement } from './task-requirements.ts';
+
+const pointsOf = (markdown: string) => splitTask(micromark(markdown)).points;
+
+it('splits a task at its first list', () => {
+  const task = 'Write a *vote*.\n\n1. One\n2. Two\n\nLater:\n\n- more';
+  expect(splitTask(micromark(task))).toEqual({
+    before: '<p>Write a <em>vote</em>.</p>',
+    points: ['<strong>One</strong>', '<strong>Two</strong>'],
+    after: '<p>Later:</p>\n<ul>\n<li>more</li>\n</ul>',
+  });
+});
+
+it('finds no requirements in a task without a list', () => {
+  expect(splitTask('<p>Write a vote.</p>')).toEqual({
+    before: '<p>Write a vote.</p>',
+    points: [],
+    after: '',
+  });
+});
+
+it('leaves a list inside a requirement where it is', () => {
+  expect(pointsOf('- Two kinds:\n  - a\n  - b\n- Last. One')).toEqual([
+    '<strong>Two kinds:\n</strong><ul>\n<li>a</li>\n<li>b</li>\n</ul>',
+    '<strong>Last.</strong> One',
+  ]);
+});
+
+it('prints the first sentence of a requirement in bold, and no part of an element', () => {
+  expect(
+    pointsOf(
+      '- `a. b` is 1.5, *so. So*. Next.\n- `a. b`\n- Ends in `code.` Next.\n- **The vote.** Next.\n- A\n  line. B',
+    ),
+  ).toEqual([
+    '<strong><code>a. b</code> is 1.5, <em>so. So</em>.</strong> Next.',
+    '<strong><code>a. b</code></strong>',
+    '<strong>Ends in <code>code.</code> Next.</strong>',
+    '<strong>The vote.</strong> Next.',
+    '<strong>A\nline.</strong> B',
+  ]);
+});
+
+it('prints it in bold inside the first paragraph of a requirement with several', () => {
+  expect(pointsOf('- One. Two.\n\n  Three.\n- Four.')[0]).toBe(
+    '<p><strong>One.</strong> Two.</p>\n<p>Three.</p>',
+  );
+});
+
+it('finds the tests of each requirement by name prefix', () => {
+  const tests = ['a vote › is given', 'does not change the voter', 'a vote › is refused', 'all of it'];
+  expect(testsByRequirement([['a vote'], [], ['does not', 'a voter']], tests)).toEqual([[0, 2], [], [1]]);
+});

@@ -1,0 +1,63 @@
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { ExampleTask } from '../../grading/cli/catalogue.ts';
+import type { CompiledProgram } from '../../grading/compiler/compile-program.ts';
+import type { StubBlank } from '../course/stub-blanks.ts';
+
+/** What the build adds to a lesson's page about the code it shows (src/plugins/remark-lesson-files.ts). */
+export interface LiveExampleSource {
+  /** Virtual path of the file that runs, for example `/example.ts`. */
+  readonly entry: string;
+  /** Virtual path → source, in the order of the tabs. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The compiled files. */
+  readonly program: CompiledProgram;
+  /** The lines that it prints, from its `.out` file. */
+  readonly expected: readonly string[];
+  readonly task?: ExampleTask;
+}
+
+/** What a lesson shows of an exercise. */
+export interface ExerciseCardSource {
+  readonly title: string;
+  /** The goal, in a sentence or two. */
+  readonly summary: string;
+  /** The stub's first comment, as HTML. */
+  readonly task: string;
+  /** How many tests the suite has. */
+  readonly tests: number;
+  readonly minutes: number;
+}
+
+/** What the page of an exercise contains from the start (src/plugins/exercises.ts). */
+export interface ExerciseSource extends ExerciseCardSource {
+  readonly id: ExerciseId;
+  /** For each requirement in the task, the 0-based indexes of the tests that cover it. */
+  readonly rules: readonly (readonly number[])[];
+  /** A fingerprint of the tests and of everything else that affects the verdict. */
+  readonly suite: string;
+  readonly stub: string;
+  readonly blanks: readonly StubBlank[];
+  /** Whether the solution can run in a simulated system: see src/systems/harness. */
+  readonly hasSystem: boolean;
+  /** Whether the model checker runs on the solution. */
+  readonly hasOrders: boolean;
+  /** Whether the page shows the simulation only after the learner asks for it. */
+  readonly runsOnRequest?: boolean;
+  /** The initial call in the call playground. */
+  readonly example?: string;
+  /** The exercises whose solutions this one can import. */
+  readonly parts: readonly ExerciseId[];
+  readonly lesson: PageLink;
+  /** The exercise's number within the lesson, from 1, and how many there are. */
+  readonly place: readonly [nth: number, of: number];
+  /** The lesson's section after the exercise, if there is one. */
+  readonly readOn?: { readonly title: string; readonly anchor: string };
+  /** The lesson's next exercise, or the next lesson; absent at the end of the course. */
+  readonly next?: PageLink;
+}
+
+export interface PageLink {
+  readonly title: string;
+  /** A path relative to the site's base URL, with a leading slash. */
+  readonly to: string;
+}

@@ -1,0 +1,58 @@
+import type { ResolvedDependencies } from '../../grading/verdict/reference-fallback.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { SolutionSources } from './run-in-sandbox.ts';
+import { resolveDependenciesInBrowser } from './grade-with-dependencies.ts';
+import { createBrowserGrader } from './grade-with-types.ts';
+import { loadExercise } from './load-exercise.ts';
+import { savedSolutions, savedDependencies } from './saved-solutions.ts';
+
+/**
+ * Resolves the dependencies that a check of this solution would use now.
+ *
+ * @throws Error if the exercise files fail to load
+ */
+export async function currentDependencies(
+  exercise: ExerciseId,
+  solution: string,
+): Promise<ResolvedDependencies> {
+  const files = await loadExercise(exercise);
+  return resolveDependenciesInBrowser(solution, files, savedDependencies(files.parts), createBrowserGrader());
+}
+
+/**
+ * The solutions that a simulation needs. An import that doesn't pass its own tests is replaced by the
+ * reference solution.
+ *
+ * @param also other exercises whose saved solutions run in the same system
+ */
+export async function solutionsForSimulation(
+  exercise: ExerciseId,
+  also: readonly ExerciseId[] = [],
+  text: string,
+): Promise<SolutionSources> {
+  const parts = text.includes('#exercise/') ? (await currentDependencies(exercise, text)).parts : {};
+  return { ...Object.assign({}, ...also.map((each) => savedSolutions(each))), ...parts, [exercise]: text };
+}
+
+/**
+ * Calls `start` when the promise resolves, unless it's canceled first.
+ *
+ * @returns a function that cancels the wait, or stops what was started
+ */
+export function startWhenReady<Value>(
+  input: Promise<Value>,
+  start: (input: Value) => () => void,
+): () => void {
+  let isCanceled = false;
+  let stop = () => {};
+  input.then(
+    (input) => {
+      if (!isCanceled) stop = start(input);
+    },
+    () => {}, // An explicit check reports load errors.
+  );
+  return () => {
+    isCanceled = true;
+    stop();
+  };
+}

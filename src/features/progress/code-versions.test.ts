@@ -1,0 +1,149 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  compactHistory,
+  evictableVersions,
+  originalFilesOf,
+  type VersionMark,
+  type CodeVersion,
+} from './code-versions.ts';
+
+const version = (
+  text: string,
+  at: number,
+  mark: VersionMark = { what: 'edited' },
+  session = 'a',
+): CodeVersion => ({
+  ...mark,
+  files: { '/a.ts': text },
+  at,
+  session,
+});
+const minute = 60_000;
+const texts = (history: readonly CodeVersion[]) => history.map(({ files }) => files['/a.ts']);
+
+describe('a history', () => {
+  it('merges edits without a pause between them into one version', () => {
+    expect(
+      texts(
+        compactHistory([
+          version('c', 0),
+          version('co', 400),
+          version('con', 800),
+          version('cons', 5 * minute),
+        ]),
+      ),
+    ).toEqual(['con', 'cons']);
+  });
+
+  it('keeps a checked text among them', () => {
+    const checked: VersionMark = { what: 'checked', passed: 3, total: 12 };
+    expect(texts(compactHistory([version('a', 0), version('b', 10, checked), version('c', 20)]))).toEqual([
+      'a',
+      'b',
+      'c',
+    ]);
+  });
+
+  it('never merges the edits of two tabs', () => {
+    expect(texts(compactHistory([version('a', 0), version('b', 10, { what: 'edited' }, 'b')]))).toEqual([
+      'a',
+      'b',
+    ]);
+  });
+
+  it('keeps equal texts once, at the place of the last one, with its result', () => {
+    expect(
+      compactHistory([
+        version('a', 0, { what: 'solved' }),
+        version('b', minute),
+        version('a', 2 * minute),
+      ]).map(({ what, at }) => [what, at]),
+    ).toEqual([
+      ['edited', minute],
+      ['solved', 2 * minute],
+    ]);
+  });
+
+  it('replaces a better result of a text with that of a newer check', () => {
+    expect(
+      compactHistory([
+        version('a', 0, { what: 'solved' }),
+        version('a', 1, { what: 'checked', passed: 1, total: 2 }),
+      ]),
+    ).toMatchObject([{ what: 'checked', passed: 1 }]);
+  });
+
+  it('has a limited number of versions: the first, the solved and the newest stay', () => {
+    const many = Array.from({ length: 100 }, (_, n) =>
+      version(`text ${n}`, n * minute, { what: n === 40 ? 'solved' : 'edited' }),
+    );
+    const kept = texts(compactHistory([version('stub', -1, { what: 'original' }), ...many]));
+    expect(kept).toHaveLength(24);
+    expect(kept.slice(0, 3)).toEqual(['stub', 'text 0', 'text 40']);
+    expect(kept.slice(-6)).toEqual(many.slice(-6).map(({ files }) => files['/a.ts']));
+  });
+
+  it('has a limited size, and never drops what the editor shows', () => {
+    const huge = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => version(`${n}`.repeat(60_000), n * minute));
+    expect(texts(compactHistory(huge)).at(-1)).toBe(huge.at(-1)!.files['/a.ts']);
+    expect(compactHistory(huge).length).toBeLessThan(9);
+  });
+
+  it('knows the latest original that the learner began from', () => {
+    expect(
+      originalFilesOf([
+        version('stub', 0, { what: 'original' }),
+        version('new stub', 1, { what: 'original' }),
+        version('mine', 2),
+      ]),
+    ).toEqual({ '/a.ts': 'new stub' });
+  });
+});
+
+const marks = fc.constantFrom<VersionMark>(
+  { what: 'original' },
+  { what: 'edited' },
+  { what: 'run' },
+  { what: 'solved' },
+  { what: 'imported' },
+  { what: 'checked', passed: 1, total: 2 },
+);
+const histories = fc.array(
+  fc
+    .tuple(fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 20 }), marks, fc.constantFrom('a', 'b'))
+    .map(([text, at, mark, session]) => version(`${text}`, at * 10_000, mark, session)),
+  { maxLength: 60 },
+);
+
+describe('compaction', () => {
+  it('does not depend on the order in which versions are stored', () => {
+    fc.assert(
+      fc.property(histories, (history) => {
+        expect(compactHistory([...history].reverse())).toEqual(compactHistory(history));
+      }),
+    );
+  });
+
+  it('does not change when it is compacted again', () => {
+    fc.assert(
+      fc.property(histories, (history) => {
+        expect(compactHistory(compactHistory(history))).toEqual(compactHistory(history));
+      }),
+    );
+  });
+
+  it('never drops the newest text', () => {
+    fc.assert(
+      fc.property(
+        histories.filter(({ length }) => length > 0),
+        (history) => {
+          const newest = Math.max(...history.map(({ at }) => at));
+          const last = compactHistory(history).at(-1)!;
+          expect(last.at).toBe(newest);
+          expect(evictableVersions(compactHistory(history))).not.toContainEqual(last);
+        },
+      ),
+    );
+  });
+});

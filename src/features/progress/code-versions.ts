@@ -1,0 +1,161 @@
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
+import { sameFiles } from './same-files.ts';
+
+/**
+ * The labels for a version's origin or result. `original` is the course's own stub or example. These values
+ * are stored.
+ */
+export const versionMarks = [
+  'original',
+  'edited',
+  'run',
+  'solved',
+  'before-reset',
+  'before-import',
+  'before-file',
+  'from-file',
+  'other-tab',
+  'imported',
+] as const;
+
+export type VersionMark =
+  | { readonly what: (typeof versionMarks)[number] }
+  | { readonly what: 'checked'; readonly passed: number; readonly total: number };
+
+/** The text of one exercise or one live example at one time. */
+export type CodeVersion = VersionMark & {
+  readonly files: SourceFiles;
+  /** Milliseconds since 1970. Unique within a session. */
+  readonly at: number;
+  /** The visit to the page that wrote it. Only edits of the same visit are merged. */
+  readonly session?: string;
+};
+
+/** The `session` of a version that another program wrote to the exercise's file (file-sync.ts). */
+export const fileSyncSessionId = 'file';
+
+/** The pause in typing after which the next keystroke begins a new version, in milliseconds. */
+const newVersionPauseMs = 30_000;
+
+const limits = { count: 24, bytes: 100_000, newest: 6 };
+
+/** Of two versions with the same text, the mark with the higher rank stays. */
+const rank: Readonly<Record<CodeVersion['what'], number>> = {
+  edited: 0,
+  run: 1,
+  'before-reset': 2,
+  'before-import': 2,
+  'before-file': 2,
+  'from-file': 2,
+  'other-tab': 2,
+  imported: 2,
+  checked: 3,
+  solved: 3,
+  original: 4,
+};
+
+/**
+ * Log compaction: the same history, but shorter. Edits without a pause between them become one version, and so do
+ * equal texts. If too many are left, the least useful are dropped, oldest first. The result depends only on the set
+ * of versions, so two tabs or two machines with the same versions keep the same ones.
+ *
+ * @returns the remaining versions, oldest first; the last one is what the editor shows
+ */
+export function compactHistory(versions: readonly CodeVersion[]): CodeVersion[] {
+  const history = coalesce(distinct([...versions].sort(earlierFirst)));
+  const kept = new Set(history);
+  let bytes = history.reduce((sum, version) => sum + sizeOf(version), 0);
+  for (const version of evictableVersions(history, limits.newest)) {
+    if (kept.size <= limits.count && bytes <= limits.bytes) break;
+    kept.delete(version);
+    bytes -= sizeOf(version);
+  }
+  return history.filter((version) => kept.has(version));
+}
+
+/**
+ * The versions that may be dropped, least useful first. They never include the newest ones, the first that the
+ * learner wrote, the newest original, or the newest solution.
+ */
+export function evictableVersions(history: readonly CodeVersion[], newest = 1): CodeVersion[] {
+  const needed = new Set([
+    ...history.slice(-newest),
+    history.find(({ what }) => what !== 'original'),
+    history.findLast(({ what }) => what === 'original'),
+    history.findLast(({ what }) => what === 'solved'),
+  ]);
+  return history.filter((version) => !needed.has(version)).sort(leastUsefulFirst);
+}
+
+export const leastUsefulFirst = (a: CodeVersion, b: CodeVersion): number =>
+  rank[a.what] - rank[b.what] || earlierFirst(a, b);
+
+/**
+ * Whether the label `before` takes precedence when the same text is labeled again. On equal ranks the new
+ * label wins, so a newer check replaces `solved`.
+ */
+export const outranks = (before: VersionMark, after: VersionMark): boolean =>
+  rank[before.what] > rank[after.what];
+
+export const isSameVersion = (a: CodeVersion, b: CodeVersion): boolean =>
+  a.at === b.at && a.what === b.what && sameFiles(a.files, b.files);
+
+/** The original that the learner started from, for detecting that the course has changed it. */
+export const originalFilesOf = (history: readonly CodeVersion[]): SourceFiles | undefined =>
+  history.findLast(({ what }) => what === 'original')?.files;
+
+function distinct(versions: readonly CodeVersion[]): CodeVersion[] {
+  const byText = new Map<string, CodeVersion>();
+  for (const version of versions) {
+    const text = textOf(version.files);
+    const before = byText.get(text);
+    byText.delete(text); // Moves it to the position of the later version.
+    byText.set(
+      text,
+      before && outranks(before, version) ? { ...before, at: version.at, session: version.session } : version,
+    );
+  }
+  return [...byText.values()];
+}
+
+function coalesce(versions: readonly CodeVersion[]): CodeVersion[] {
+  return versions.filter((version, index) => {
+    const next = versions[index + 1];
+    return !(
+      next &&
+      version.what === 'edited' &&
+      next.what === 'edited' &&
+      version.session !== undefined &&
+      version.session === next.session &&
+      next.at - version.at < newVersionPauseMs
+    );
+  });
+}
+
+/** Versions are immutable, and the same ones are compared at every save. */
+const texts = new WeakMap<SourceFiles, string>();
+
+function textOf(files: SourceFiles): string {
+  let text = texts.get(files);
+  if (text === undefined) {
+    text = JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1)));
+    texts.set(files, text);
+  }
+  return text;
+}
+
+const sizeOf = ({ files }: CodeVersion) => textOf(files).length;
+
+/** A total order, so that the result does not depend on the order of the versions. */
+function earlierFirst(a: CodeVersion, b: CodeVersion): number {
+  return (
+    a.at - b.at ||
+    compare(textOf(a.files), textOf(b.files)) ||
+    rank[a.what] - rank[b.what] ||
+    compare(rest(a), rest(b))
+  );
+}
+
+const rest = ({ files: _, ...version }: CodeVersion) => JSON.stringify(Object.entries(version).sort());
+
+const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);

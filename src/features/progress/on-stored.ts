@@ -1,8 +1,0 @@
-import { progressReader } from './read-progress.ts';
-
-/**
- * Calls the listener when this tab or another one stores anything.
- *
- * @returns a function that unsubscribes
- */
-export const onStored = (listener: () => void): (() => void) => progressReader().subscribe(listener);

@@ -1,0 +1,143 @@
+import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
+import { toStoredVerdict, type VerdictInputs } from './stored-verdict.ts';
+import { historyOf, storeWithEviction, sweepHistory, type SaveStatus } from './history-eviction.ts';
+import type { StoredValueGuard, VersionedStore } from './versioned-store.ts';
+import type { ImportReport } from './merge.ts';
+import { isStoredVerdict, isPrediction, isCodeVersion, type ProgressFile } from './progress-file.ts';
+import {
+  createProgressReader,
+  sharedVersionedStore,
+  predictionKey,
+  verdictKey,
+  type HistorySubject,
+} from './read-progress.ts';
+import { sameFiles } from './same-files.ts';
+import { previewImport, exportFromStore, importIntoStore } from './import-export.ts';
+import { outranks, type VersionMark, type CodeVersion } from './code-versions.ts';
+
+interface Options {
+  readonly now?: () => number;
+  /** A unique ID for this page visit. */
+  readonly session?: string;
+}
+
+/**
+ * The writable store for the learner's code, history, verdicts and predictions. If storage is blocked, it
+ * works in memory.
+ */
+export function createProgressStore(
+  store: VersionedStore,
+  { now = Date.now, session = newSession() }: Options = {},
+) {
+  const read = createProgressReader(store);
+  store.rollBackAbandoned(now() - abandonedImportMs);
+
+  const later = (than = 0) => Math.max(now(), than + 1);
+
+  function append(name: string, at: number, value: unknown): SaveStatus {
+    const saved = storeWithEviction(store, name, at, session, value);
+    store.notify();
+    return saved;
+  }
+
+  /** Stores a value without a history: the previous one is deleted once the new one is stored. */
+  function replace<T>(
+    name: string,
+    accept: StoredValueGuard<T>,
+    next: (at: number, before?: T) => T,
+  ): SaveStatus {
+    const entries = store.read(name, accept);
+    for (const { key } of entries.slice(0, -1)) store.remove(key);
+    const at = later(entries.at(-1)?.at);
+    return append(name, at, next(at, entries.at(-1)?.value));
+  }
+
+  return {
+    ...read,
+
+    /** The `session` of every version that is stored here. */
+    session,
+
+    history: (subject: HistorySubject): CodeVersion[] => historyOf(store, subject),
+
+    /**
+     * Saves a text as the current version. Edits without a pause between them are merged into one version.
+     *
+     * @param original the text in this version of the course
+     * @param writtenAt when the learner wrote it, if not now
+     */
+    save(
+      subject: HistorySubject,
+      original: SourceFiles,
+      files: SourceFiles,
+      mark: VersionMark,
+      writtenAt = now(),
+    ): SaveStatus {
+      sweepHistory(store, subject);
+      const history = historyOf(store, subject);
+      const newest = history.at(-1);
+      const same = history.find((version) => sameFiles(version.files, files));
+      const known = same && (outranks(same, mark) || (same.what === mark.what && mark.what !== 'checked'));
+      if (known && same === newest) return store.forbidden ? 'forbidden' : store.full() ? 'full' : 'saved';
+      const at = Math.max(writtenAt, (newest?.at ?? 0) + 2);
+      const begins = !newest || (newest.what === 'original' && !sameFiles(newest.files, original));
+      if (begins && mark.what !== 'original')
+        append(subject, at - 1, { what: 'original', files: original, at: at - 1, session });
+      return append(subject, at, { ...(known ? same : mark), files, at, session });
+    },
+
+    /** Puts a text into the history at a time in the past, before the one that the editor shows. */
+    archive(subject: HistorySubject, files: SourceFiles, at: number, mark: VersionMark): SaveStatus {
+      return append(subject, at, { ...mark, files, at, session });
+    },
+
+    /** Records that the learner has seen the course's changes to the original, and keeps their code. */
+    acceptEdition(subject: HistorySubject, original: SourceFiles): SaveStatus {
+      const newest = read.newest(subject);
+      if (!newest) return 'saved';
+      const at = later(newest.at);
+      // Store the code first: if the tab crashes between the two writes, the code is still the current
+      // version.
+      const saved = append(subject, at + 1, { ...newest, at: at + 1, session });
+      append(subject, at, { what: 'original', files: original, at, session });
+      return saved;
+    },
+
+    saveVerdict(exercise: ExerciseId, verdict: Verdict, by?: VerdictInputs): SaveStatus {
+      const wasAccepted = store
+        .read(`exercise:${exercise}`, isCodeVersion)
+        .some(
+          ({ value: { what, files } }) => what === 'solved' && by && Object.values(files).includes(by.answer),
+        );
+      return replace(verdictKey(exercise), isStoredVerdict, (at, before) =>
+        toStoredVerdict(before, verdict, at, by, wasAccepted),
+      );
+    },
+
+    savePrediction: (lesson: string, id: string, answer: string): SaveStatus =>
+      replace(predictionKey(lesson, id), isPrediction, (at) => ({ answer, at })),
+
+    exportProgress: (): ProgressFile => exportFromStore(store, now()),
+
+    /** The exercises and live examples whose code `importProgress` would change. */
+    changesBy: (text: string): readonly string[] => previewImport(store, text),
+
+    /** Merges a progress file into the store, atomically. */
+    importProgress: (text: string): ImportReport => importIntoStore(store, text, now(), newSession()),
+  };
+}
+
+export type ProgressStore = ReturnType<typeof createProgressStore>;
+
+/** An import takes less than a second; one that is still open after a minute was interrupted. */
+const abandonedImportMs = 60_000;
+
+const newSession = () => Math.random().toString(36).slice(2, 10);
+
+let shared: ProgressStore | undefined;
+
+/** The page's shared store. Don't call it during server-side rendering. */
+export function progressStore(): ProgressStore {
+  return (shared ??= createProgressStore(sharedVersionedStore()));
+}

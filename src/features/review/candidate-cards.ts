@@ -1,0 +1,201 @@
+import {
+  readExerciseMetadata,
+  readReferenceSolution,
+  readStub,
+  type ExerciseMetadata,
+} from '../../grading/cli/catalogue.ts';
+import {
+  isIncidentalVariant,
+  readBuggySolutions,
+  readVariants,
+  type BuggySolution,
+  type SolutionVariant,
+} from '../../grading/cli/solution-patches.ts';
+import { hintLevelsOf } from '../../grading/verdict/hint.ts';
+import { withoutStubMarkers } from '../../grading/verdict/generate-stub.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { findStubBlanks, extractFunctionSource, findFunctionLine } from '../course/stub-blanks.ts';
+import { testsByRequirement } from '../course/task-requirements.ts';
+import { unifiedDiff } from '../progress/unified-diff.ts';
+import { countSharedWords } from './guessing-baselines.ts';
+import { bugIdOf, type ReviewCard, type CardDiffLine } from './card.ts';
+import { excludedDistractors, excludedCards } from './excluded-cards.ts';
+
+/** A code change that doesn't make a usable card, and why. */
+export interface RejectedCandidate {
+  readonly id: string;
+  readonly why: string;
+}
+
+export interface CardCandidates {
+  readonly cards: readonly ReviewCard[];
+  readonly leftOut: readonly RejectedCandidate[];
+}
+
+const limits = { changed: 8, lines: 42, wrongChoices: 3 };
+const minExplanationWords = 6;
+
+/** Name prefixes of catch-all tests. They name no specific guarantee, so they can't be offered as choices. */
+export const catchAllTestPrefixes = [
+  'matches the reference solution',
+  'in every case',
+  'every bid',
+  'a cluster',
+  'three members',
+  'under the storm',
+];
+const isCatchAll = (test: string) => catchAllTestPrefixes.some((prefix) => test.startsWith(prefix));
+/** Code that nobody would write at work, which gives the answer away. */
+const givesAway =
+  / as (?!const)|-readonly|somebody|nobody|void |\(false\)|= true;|\{ \.\.\.\{|slice\(0, 0\)| \| 0|\p{Script=Cyrillic}/u;
+/** Comparing numbers as strings is a JavaScript pitfall, unrelated to the subject. */
+const comparesTexts = /`\$\{[^`]*\}` *[<>=]|String\([^)]*\) *[<>]/;
+
+/**
+ * Builds a card from each of an exercise's planted bugs, their fixes and its correct variants, if it can be
+ * judged by reading.
+ */
+export function buildCandidateCards(exercise: ExerciseId, root: string): CardCandidates {
+  const about = readExerciseMetadata(exercise, root);
+  const solution = withoutStubMarkers(readReferenceSolution(exercise, root));
+  const names = findStubBlanks(readStub(exercise, root)).map(({ name }) => name);
+  const cards: ReviewCard[] = [];
+  const leftOut: RejectedCandidate[] = [];
+
+  function consider(
+    id: string,
+    before: string,
+    after: string,
+    judge: (lines: readonly CardDiffLine[]) => Omit<ReviewCard, 'id' | 'lines'> | string,
+  ) {
+    const lines = excludedCards.get(bugIdOf(id)) ?? pullRequest(before, after, names);
+    const verdict = typeof lines === 'string' ? lines : judge(lines);
+    if (typeof verdict === 'string') leftOut.push({ id, why: verdict });
+    else cards.push({ id, lines: lines as readonly CardDiffLine[], ...verdict });
+  }
+
+  for (const bug of readBuggySolutions(exercise, root)) {
+    const text = withoutStubMarkers(bug.text);
+    const id = `${exercise}#${bug.name}`;
+    consider(id, solution, text, (lines) => buggyCard(bug, about, lines, excludedDistractors[id]));
+    // The same change in reverse fixes the bug.
+    consider(`${id}/repaired`, text, solution, () => fixCard(bug, about));
+  }
+  for (const variant of readVariants(exercise, root))
+    consider(`${exercise}#${variant.name}`, solution, withoutStubMarkers(variant.text), () =>
+      variantCard(variant),
+    );
+  return { cards, leftOut };
+}
+
+/** The diff of the changed functions, or the reason why it doesn't make a small pull request. */
+function pullRequest(
+  before: string,
+  after: string,
+  names: readonly string[],
+): readonly CardDiffLine[] | string {
+  const changed = names.filter(
+    (name) => extractFunctionSource(before, name) !== extractFunctionSource(after, name),
+  );
+  const inFunctions = changed.map((name) =>
+    linesOf(
+      withoutComments(extractFunctionSource(before, name)),
+      withoutComments(extractFunctionSource(after, name)),
+    ),
+  );
+  const count = inFunctions.flat().filter(({ kind }) => kind !== 'same').length;
+  if (count === 0) return 'It doesn’t change any function that the learner writes.';
+  if (
+    count !==
+    linesOf(withoutComments(before), withoutComments(after)).filter(({ kind }) => kind !== 'same').length
+  )
+    return 'It also changes code that the exercise provides.';
+  if (count > limits.changed) return `It changes ${count} lines, but the limit is ${limits.changed}.`;
+  const lines = changed.flatMap((name, index) => [
+    ...(index > 0 ? [same('')] : []),
+    ...docOf(before, name).map(same),
+    ...inFunctions[index]!,
+  ]);
+  if (lines.length > limits.lines)
+    return `Its functions have ${lines.length} lines, but the limit is ${limits.lines}.`;
+  const texts = lines.filter(({ kind }) => kind !== 'same').map(({ text }) => text);
+  if (texts.some((text) => givesAway.test(text))) return 'A cast or a name gives the answer away.';
+  if (texts.some((text) => comparesTexts.test(text)))
+    return 'It’s a JavaScript pitfall, unrelated to the lesson’s topic.';
+  return lines;
+}
+
+const same = (text: string): CardDiffLine => ({ kind: 'same', text });
+
+const linesOf = (before: string, after: string): readonly CardDiffLine[] =>
+  unifiedDiff(before, after, Infinity).flatMap((line) => (line.kind === 'skipped' ? [] : [line]));
+
+/** A comment next to a changed line would give away its intent. */
+const withoutComments = (code: string): string =>
+  code.replace(/^ *\/\*[\s\S]*?\*\/\n/gm, '').replace(/^ *\/\/.*\n/gm, '');
+
+/** A function's doc comment, which states its contract. */
+function docOf(code: string, name: string): readonly string[] {
+  const above = code.split('\n').slice(0, findFunctionLine(code, name)! - 1);
+  const begin = above.findLastIndex((line) => line.trim().startsWith('/**'));
+  const isAbove = above.at(-1)?.trim().endsWith('*/') && begin > 0;
+  return isAbove ? above.slice(begin).map((line) => line.replace(/^ {2}(?=\/| \*)/, '')) : [];
+}
+
+function buggyCard(
+  { caughtBy }: BuggySolution,
+  about: ExerciseMetadata,
+  lines: readonly CardDiffLine[],
+  others: readonly string[] = [],
+): Omit<ReviewCard, 'id' | 'lines'> | string {
+  const because = hintLevelsOf(about.hints[caughtBy]!).join(' ');
+  if (isCatchAll(caughtBy))
+    return 'The test that catches it checks everything, and names no specific guarantee.';
+  const tests = Object.keys(about.hints);
+  const points = testsByRequirement(about.rules ?? [], tests);
+  const sameRequirementTests = new Set(
+    points.filter((indexes) => indexes.includes(tests.indexOf(caughtBy))).flat(),
+  );
+  /**
+   * Lower for a better distractor: similar in length to the violated guarantee, and sharing words with the
+   * code.
+   */
+  const distance = (guarantee: string) =>
+    Math.abs(guarantee.length - guaranteeOf(caughtBy).length) / 40 - countSharedWords(lines, guarantee);
+  const keeps = tests
+    // Another guarantee from the same requirement could be defended as the answer.
+    .filter(
+      (test, index) =>
+        !sameRequirementTests.has(index) && groupOf(test) !== groupOf(caughtBy) && !isCatchAll(test),
+    )
+    .map(guaranteeOf)
+    .filter((guarantee) => !others.some((prefix) => guarantee.startsWith(prefix)))
+    .toSorted((a, b) => distance(a) - distance(b))
+    .slice(0, limits.wrongChoices);
+  if (keeps.length < 2) return 'The task has too few other guarantees.';
+  return { breaks: { promise: guaranteeOf(caughtBy), keeps }, because };
+}
+
+function fixCard(
+  { caughtBy }: BuggySolution,
+  about: ExerciseMetadata,
+): Omit<ReviewCard, 'id' | 'lines'> | string {
+  if (isCatchAll(caughtBy))
+    return 'The test that catches it checks everything, and names no specific guarantee.';
+  return {
+    because: `It fixes a bug. The old code violated this guarantee: ${guaranteeOf(caughtBy)}. ${hintLevelsOf(about.hints[caughtBy]!).join(' ')}`,
+  };
+}
+
+function variantCard(variant: SolutionVariant): Omit<ReviewCard, 'id' | 'lines'> | string {
+  if (isIncidentalVariant(variant))
+    return 'It’s correct only because the task leaves the behavior unspecified.';
+  if (variant.because.split(' ').length < minExplanationWords) return 'Its explanation is too short.';
+  return { because: sentence(variant.because) };
+}
+
+const groupOf = (test: string) => (test.includes(' › ') ? test.split(' › ')[0] : test);
+const guaranteeOf = (test: string) =>
+  test.replace(/ › (?=(but|not|only|even)\b)/g, ', ').replaceAll(' › ', ' ');
+const sentence = (text: string) =>
+  text.replace(/^[a-z]/, (letter) => letter.toUpperCase()).replace(/\.?$/, '.');
