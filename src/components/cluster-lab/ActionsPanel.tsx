@@ -2,19 +2,19 @@ import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import type { CutLink } from '../../figures/cluster-state.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { parseLabCommand } from '../../features/cluster-lab/command.ts';
+import { parseLabCommand } from '../../features/cluster-lab/parse-command.ts';
 import {
-  machineActions,
+  serverFaultActions,
   messageActions,
-  serverActions,
-  toggleLink,
+  serverAdminActions,
+  toggleNetworkLink,
 } from '../../features/cluster-lab/actions.ts';
 import { ClientCommandForm, ScenarioCommandForm } from './CommandForms.tsx';
 import type { ResolvedSelection } from './selection.ts';
 import { Button, ButtonPair, ButtonRow, Select } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { ActionList } from '../figures/Timeline/FaultMenu.tsx';
-import { useInView, useIsBelow } from '../ui/useInView.ts';
+import { useInView, useIsBelowViewport } from '../ui/useInView.ts';
 import styles from './Lab.module.css';
 
 interface ActionsPanelProps {
@@ -22,12 +22,12 @@ interface ActionsPanelProps {
   readonly act: (what: readonly Intervention[]) => void;
   readonly nodes: readonly NodeId[];
   readonly cuts: readonly CutLink[];
-  /** An action now starts another future. */
+  /** Whether an action now would branch the run. */
   readonly forks: boolean;
   readonly system: Scenario;
   /** The client that sends the reader’s next request. */
   readonly client: NodeId;
-  /** Whether an action now would branch the run. */
+  /** A description of the reader's last action, or an empty string. */
   readonly done: string;
   readonly onUndo?: () => void;
   readonly lab: RefObject<Element | null>;
@@ -37,27 +37,27 @@ interface ActionsPanelProps {
 
 /** The actions available at the playhead, for the selection and for the whole cluster. */
 export function ActionsPanel(props: ActionsPanelProps) {
-  const { chosen, act, nodes, cuts, forks, system, client, done, onUndo, lab, onClose } = props;
-  const to = chosen?.kind === 'server' ? chosen.server.node : null;
+  const { chosen: selection, act, nodes, cuts, forks, system, client, done, onUndo, lab, onClose } = props;
+  const to = selection?.kind === 'server' ? selection.server.node : null;
   const place = useRef<HTMLDivElement>(null);
-  const isBelow = useIsBelow(place);
-  const isSheet = useInView(lab) && isBelow && chosen !== null;
-  // The sheet may cover the selection.
+  const isBelow = useIsBelowViewport(place);
+  const isSheet = useInView(lab) && isBelow && selection !== null;
+  // Scroll the lab to the top, so that the bottom sheet doesn't cover the selection.
   useEffect(() => {
     if (isSheet && lab.current!.getBoundingClientRect().top > 0) lab.current!.scrollIntoView();
   }, [isSheet, lab]);
   return (
     <Panel className={styles.controls}>
       <div ref={place} className={styles.chosen}>
-        {chosen === null || isSheet ? (
+        {selection === null || isSheet ? (
           <NetworkActions act={act} anyCut={cuts.length > 0} />
         ) : (
-          <SelectionActions {...{ chosen, nodes, cuts, act }} />
+          <SelectionActions {...{ chosen: selection, nodes, cuts, act }} />
         )}
       </div>
       {isSheet && (
         <Sheet onClose={onClose}>
-          <SelectionActions {...{ chosen, nodes, cuts, act }} />
+          <SelectionActions {...{ chosen: selection, nodes, cuts, act }} />
         </Sheet>
       )}
       <ClientCommandForm {...{ nodes, act, to, system, client }} />
@@ -93,30 +93,30 @@ const Sheet = ({ onClose, children }: { readonly onClose: () => void; readonly c
   );
 
 function SelectionActions({
-  chosen,
+  chosen: selection,
   nodes,
   cuts,
   act,
 }: { readonly chosen: NonNullable<ResolvedSelection> } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
-  if (chosen.kind === 'message')
+  if (selection.kind === 'message')
     return (
       <>
-        <p className={styles.title}>{chosen.words}</p>
-        <ActionList actions={messageActions(chosen.message)} onAct={act} hasKeys />
+        <p className={styles.title}>{selection.words}</p>
+        <ActionList actions={messageActions(selection.message)} onAct={act} hasKeys />
       </>
     );
   return (
     <>
       <p className={styles.title}>
-        <b>{chosen.server.node}</b> {chosen.words}
+        <b>{selection.server.node}</b> {selection.words}
       </p>
-      <ActionList actions={machineActions(chosen.server)} onAct={act} hasKeys />
+      <ActionList actions={serverFaultActions(selection.server)} onAct={act} hasKeys />
       <details>
         <summary>Links, disk, snapshots and membership</summary>
-        <ActionList actions={serverActions(chosen.server)} onAct={act} hasKeys />
-        <Links node={chosen.server.node} {...{ nodes, cuts, act }} />
+        <ActionList actions={serverAdminActions(selection.server)} onAct={act} hasKeys />
+        <LinkToggles node={selection.server.node} {...{ nodes, cuts, act }} />
         <ButtonRow>
-          <Setting label="Set disk latency" lines={diskLatenciesOf(chosen.server.node)} act={act} />
+          <SettingMenu label="Set disk latency" lines={diskLatenciesOf(selection.server.node)} act={act} />
         </ButtonRow>
       </details>
     </>
@@ -124,7 +124,7 @@ function SelectionActions({
 }
 
 /** Both directions of each link of a server. */
-function Links({
+function LinkToggles({
   node,
   nodes,
   cuts,
@@ -137,7 +137,7 @@ function Links({
       <Button
         aria-pressed={!isCut}
         aria-label={`Link from ${from} to ${to}`}
-        onClick={() => act([toggleLink(from, to, isCut)])}
+        onClick={() => act([toggleNetworkLink(from, to, isCut)])}
       >
         {from === node ? `to ${to}` : `from ${from}`}
       </Button>
@@ -173,8 +173,8 @@ function NetworkActions({
     <>
       <p className={styles.title}>Select a server or a message in the timeline for more actions.</p>
       <ButtonRow>
-        <Setting label="Set network latency" lines={latencies} act={act} />
-        <Setting label="Set message loss" lines={losses} act={act} />
+        <SettingMenu label="Set network latency" lines={latencies} act={act} />
+        <SettingMenu label="Set message loss" lines={losses} act={act} />
         <Button aria-keyshortcuts="h" aria-disabled={!anyCut} onClick={() => act([{ kind: 'heal-all' }])}>
           Restore all links
         </Button>
@@ -184,7 +184,7 @@ function NetworkActions({
 }
 
 /** A menu whose options are commands in the scenario language. */
-function Setting({
+function SettingMenu({
   label,
   lines,
   act,

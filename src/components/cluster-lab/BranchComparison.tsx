@@ -3,7 +3,7 @@ import { findDivergence } from '../../features/cluster-lab/divergence.ts';
 import type { ForkedBranches } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { branchNames } from './LabTimeline.tsx';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 import { Button, ButtonPair } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
 
@@ -17,8 +17,14 @@ interface BranchComparisonProps {
 }
 
 /** Shows where two branches of a run diverge, and lets the reader switch between them or keep one. */
-export function BranchComparison({ futures, indexedTrace, other, goTo, controller }: BranchComparisonProps) {
-  const { from, shown } = futures;
+export function BranchComparison({
+  futures: branches,
+  indexedTrace,
+  other,
+  goTo,
+  controller,
+}: BranchComparisonProps) {
+  const { from, shown } = branches;
   const divergence = useMemo(() => {
     if (other === null) return null;
     const [first, second] = shown === 'first' ? [indexedTrace, other] : [other, indexedTrace];

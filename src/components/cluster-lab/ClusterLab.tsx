@@ -1,6 +1,6 @@
 import { Suspense, useRef } from 'react';
 import { lazyComponent } from '../ui/lazyComponent.ts';
-import { useNearView } from '../ui/useNearView.ts';
+import { useNearViewport } from '../ui/useNearViewport.ts';
 import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
@@ -23,7 +23,7 @@ interface ClusterLabProps {
 export function ClusterLab({ preset, about }: ClusterLabProps) {
   const { title, watch } = JSON.parse(about) as { readonly title: string; readonly watch: string };
   const figure = useRef<HTMLElement>(null);
-  const near = useNearView(figure, '400px');
+  const near = useNearViewport(figure, '400px');
   return (
     <figure ref={figure} className={styles.figure} data-lab={preset}>
       <div className={styles.about}>

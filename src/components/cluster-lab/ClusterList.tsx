@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { frameAt, leaderOf, type ClusterFrame, type NodeFrame } from '../../figures/cluster/frame.ts';
+import { clusterFrameAt, leaderOf, type ClusterFrame, type NodeFrame } from '../../figures/cluster/frame.ts';
 import { formatLogTerms, formatFlight, formatRole } from '../../figures/cluster/format.ts';
 import type { Playhead } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
@@ -17,7 +17,7 @@ interface ClusterListProps {
 /** The cluster at the playhead as tables and lists: a complete text alternative to the diagram. */
 export function ClusterList({ indexedTrace, playhead, selected = null, onSelect }: ClusterListProps) {
   const { event, time } = playhead;
-  const frame = useMemo(() => frameAt(indexedTrace, { event, time }), [indexedTrace, event, time]);
+  const frame = useMemo(() => clusterFrameAt(indexedTrace, { event, time }), [indexedTrace, event, time]);
   return (
     <div className={styles.list}>
       <Servers {...{ frame, selected, onSelect }} />

@@ -1,26 +1,26 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { CutLink } from '../../figures/cluster-state.ts';
 import {
-  clusterFrame,
+  clusterDiagramFrame,
   clusterLayout,
-  trafficAt,
+  messagesInFlightAt,
   type ClusterLayout,
-  type Traffic,
+  type InFlightMessage,
   type TrafficKind,
-} from '../../figures/diagram/cluster.ts';
+} from '../../figures/diagram/cluster-lab-diagram.ts';
 import { layoutWidths, type DiagramLayout, type DiagramPoint } from '../../figures/diagram/diagram.ts';
 import { distance } from '../../figures/diagram/geometry.ts';
-import { actionsIn } from '../../figures/diagram/run.ts';
+import { availableActions } from '../../figures/diagram/fault-injection.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { electionTimer, machineActions } from '../../features/cluster-lab/actions.ts';
+import { findElectionTimerName, serverFaultActions } from '../../features/cluster-lab/actions.ts';
 import { FrameView } from '../figures/LiveDiagram/FrameView.tsx';
 import { Legend, LegendEntry } from '../figures/LiveDiagram/Legend.tsx';
 import type { PlayheadStore } from '../figures/inspector/animated-store.ts';
 import { Button, Select } from '../ui/Button.tsx';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { resolveSelection } from './selection.ts';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 import type { LabView } from './useLabView.ts';
 import styles from './ClusterView.module.css';
 
@@ -49,7 +49,7 @@ export function ClusterView({
   const { indexedTrace } = view.model;
   const { cuts, flights } = view.frame;
   const frame = useMemo(
-    () => clusterFrame(indexedTrace, lab.moment, electionTimer),
+    () => clusterDiagramFrame(indexedTrace, lab.moment, findElectionTimerName),
     [indexedTrace, lab.moment],
   );
   return (
@@ -57,7 +57,7 @@ export function ClusterView({
       <FaultControls view={view} />
       <FrameView
         frame={frame}
-        actions={actionsIn(frame)}
+        actions={availableActions(frame)}
         onAction={({ interventions }) => view.act(interventions)}
         overlay={(layout) => <Network {...{ indexedTrace, clock, cuts, layout }} />}
       />
@@ -92,7 +92,7 @@ function FaultControls({ view: { frame, selected, act } }: { readonly view: LabV
   const chosen = resolveSelection(frame, { kind: 'node', name });
   const actions =
     chosen?.kind === 'server'
-      ? machineActions(chosen.server).filter(({ key }) => commonFaults.includes(key))
+      ? serverFaultActions(chosen.server).filter(({ key }) => commonFaults.includes(key))
       : [];
   return (
     <div className={styles.faults} role="group" aria-label="Faults">
@@ -132,7 +132,8 @@ function Network({ indexedTrace, clock, cuts, layout }: NetworkProps) {
   const places = useMemo(() => clusterLayout(nodes.length, layout), [nodes.length, layout]);
   const isCut = (from: number, to: number) =>
     cuts.some((cut) => cut.from === nodes[from] && cut.to === nodes[to]);
-  // Each half of a link stands for the direction that ends there, so a one-way cut is half red.
+  // Each half of a link shows the direction that ends there, so only half of the line is red for a one-way
+  // cut.
   const halves = nodes.flatMap((_, from) =>
     nodes.flatMap((_, to) => (from === to ? [] : [[from, to] as const])),
   );
@@ -141,7 +142,7 @@ function Network({ indexedTrace, clock, cuts, layout }: NetworkProps) {
       .filter(([from, to]) => isCut(from, to) === wanted)
       .map(
         ([from, to]) =>
-          `M${secondHalf.map((fraction) => print(places.pointOn(from, to, fraction))).join(' ')}`,
+          `M${secondHalf.map((fraction) => formatPoint(places.pointOn(from, to, fraction))).join(' ')}`,
       )
       .join('');
   const viewBox = `0 0 ${layoutWidths[layout]} ${places.height}`;
@@ -172,14 +173,14 @@ function Messages({ indexedTrace, clock, places, viewBox }: MessagesProps) {
   useLayoutEffect(() => {
     const paths = layer.current!.querySelectorAll('path');
     let isShown = false;
-    function markerOf({ from, to, progress }: Traffic): string {
+    function markerOf({ from, to, progress }: InFlightMessage): string {
       // The margin keeps markers clear of the boxes and of each other.
       const fraction = 0.18 + 0.64 * progress;
       return marker(places.pointOn(from, to, fraction), places.pointOn(from, to, fraction + 0.01));
     }
     function draw() {
       if (!isShown) return;
-      const traffic = trafficAt(indexedTrace, clock.now());
+      const traffic = messagesInFlightAt(indexedTrace, clock.now());
       trafficKinds.forEach((kind, index) => {
         const markers = traffic.filter((each) => each.kind === kind).map(markerOf);
         paths[index]!.setAttribute('d', markers.join(''));
@@ -207,13 +208,13 @@ function Messages({ indexedTrace, clock, places, viewBox }: MessagesProps) {
   );
 }
 
-const print = ([x, y]: DiagramPoint) => `${Math.round(x * 4) / 4},${Math.round(y * 4) / 4}`;
+const formatPoint = ([x, y]: DiagramPoint) => `${Math.round(x * 4) / 4},${Math.round(y * 4) / 4}`;
 
 /** An arrowhead at one point that aims at another. */
 function marker(at: DiagramPoint, toward: DiagramPoint): string {
   const length = distance(at, toward);
   const [dx, dy] = [(toward[0] - at[0]) / length, (toward[1] - at[1]) / length];
   const corner = (ahead: number, aside: number) =>
-    print([at[0] + ahead * dx - aside * dy, at[1] + ahead * dy + aside * dx]);
+    formatPoint([at[0] + ahead * dx - aside * dy, at[1] + ahead * dy + aside * dx]);
   return `M${corner(7, 0)} ${corner(-5, 5)} ${corner(-5, -5)}Z`;
 }

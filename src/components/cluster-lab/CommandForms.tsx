@@ -1,7 +1,7 @@
 import { useId, useState, type FormEvent } from 'react';
 import { systemFor } from '../../systems/raft/systems.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { parseLabCommand } from '../../features/cluster-lab/command.ts';
+import { parseLabCommand } from '../../features/cluster-lab/parse-command.ts';
 import { clientRequest } from '../../features/cluster-lab/actions.ts';
 import { Button, Select } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';

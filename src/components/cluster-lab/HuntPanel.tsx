@@ -3,14 +3,18 @@ import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { huntSystemName } from '../../systems/raft/hunts/index.ts';
 import type { Scenario, Time } from '../../sim/index.ts';
-import { exercisePath } from '../../features/course/catalogue.ts';
-import { toHuntSolution, exerciseOf, type ActiveHunt } from '../../features/cluster-lab/hunt.ts';
+import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
+import {
+  toHuntSolution,
+  huntExerciseId,
+  type ActiveHunt,
+} from '../../features/cluster-lab/bug-hunt-scenarios.ts';
 import { useExerciseTitle } from '../progress/useCourseOverview.ts';
 import { Button, ButtonPair, ButtonRow } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
-import type { LabHandoff } from '../exercise/useHuntLab.ts';
+import type { LabHandoff } from '../exercise/useOpenHuntInLab.ts';
 import { SeedField } from './SeedField.tsx';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
 
 interface HuntPanelProps {
@@ -27,7 +31,7 @@ interface HuntPanelProps {
  */
 export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelProps) {
   const { hunt, isRepaired } = hunted;
-  const exercise = exerciseOf(hunt);
+  const exercise = huntExerciseId(hunt);
   const title = useExerciseTitle(exercise);
   const path = useBaseUrl(exercisePath(exercise));
   const history = useHistory();

@@ -1,15 +1,15 @@
 import { useCallback } from 'react';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { labKeys } from '../../features/cluster-lab/shortcuts.ts';
+import { labShortcuts } from '../../features/cluster-lab/shortcuts.ts';
 import { ClusterList } from './ClusterList.tsx';
 import { SelectionDetails } from '../figures/inspector/SelectionDetails.tsx';
 import { EventList } from '../figures/inspector/EventList.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { Tabs } from '../ui/Tabs.tsx';
-import { OwnServerPanel } from './OwnServerPanel.tsx';
+import { ServerCodePanel } from './ServerCodePanel.tsx';
 import { ScriptPanel } from './ScriptPanel.tsx';
 import type { LabView } from './useLabView.ts';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
 
 interface InspectorTabsProps {
@@ -51,15 +51,15 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
             show: () => <ClusterList {...{ indexedTrace, selected }} playhead={moment} onSelect={select} />,
           },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
-          { name: 'My server', show: () => <OwnServerPanel controller={controller} /> },
-          { name: 'Shortcuts', show: () => <KeysPanel /> },
+          { name: 'My server', show: () => <ServerCodePanel controller={controller} /> },
+          { name: 'Shortcuts', show: () => <ShortcutsPanel /> },
         ]}
       />
     </Panel>
   );
 }
 
-function KeysPanel() {
+function ShortcutsPanel() {
   return (
     <>
       <p className={styles.aside}>
@@ -67,14 +67,14 @@ function KeysPanel() {
       </p>
       <table className={styles.keys}>
         <tbody>
-          {labKeys.map(({ keys, words }) => (
-            <tr key={words}>
+          {labShortcuts.map(({ keys, words: description }) => (
+            <tr key={description}>
               <th scope="row">
                 {keys.map((key) => (
                   <kbd key={key}>{key}</kbd>
                 ))}
               </th>
-              <td>{words}</td>
+              <td>{description}</td>
             </tr>
           ))}
         </tbody>

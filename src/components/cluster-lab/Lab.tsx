@@ -4,8 +4,8 @@ import type { ClusterLabState as State } from '../../features/cluster-lab/lab-st
 import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
-import { useUrlState } from './useUrlState.ts';
-import { useLab } from './useLab.ts';
+import { useSaveLabToUrl } from './useSaveLabToUrl.ts';
+import { useLabController } from './useLabController.ts';
 import { Button } from '../ui/Button.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './Lab.module.css';
@@ -25,10 +25,10 @@ export interface LabProps {
 
 /** The cluster lab: a run that the reader can inspect and change at any moment. */
 export function Lab({ opening, own = false, page = false, focused = false }: LabProps) {
-  const controller = useLab(opening, own);
+  const controller = useLabController(opening, own);
   const first = useIndexedTrace(controller.run?.recording.trace);
   const second = useIndexedTrace(controller.other?.recording.trace);
-  useUrlState(controller.lab, controller.own !== null, page);
+  useSaveLabToUrl(controller.lab, controller.own !== null, page);
   const [problem, setProblem] = useState<string>();
   useEffect(() => setProblem(controller.problem), [controller.problem]);
   return (

@@ -1,19 +1,19 @@
-import type { LabSource } from './OpenLab.tsx';
+import type { LabSource } from './LabLoader.tsx';
 import presets from '@generated/lockstep-lab/default/presets.json';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import { labHashPrefix } from '../../systems/raft/lab-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { exercisePath } from '../../features/course/catalogue.ts';
+import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useExerciseTitle } from '../progress/useCourseOverview.ts';
-import type { OpenedRunInfo } from './OpenLab.tsx';
+import type { OpenedRunInfo } from './LabLoader.tsx';
 import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
-const OpenLab = lazyComponent(
-  () => import(/* webpackChunkName: "lockstep-lab" */ './OpenLab.tsx').then(({ OpenLab }) => OpenLab),
+const LabLoader = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-lab" */ './LabLoader.tsx').then(({ LabLoader }) => LabLoader),
   LabLoadError,
 );
 
@@ -54,7 +54,7 @@ export function LabPage() {
       <div className={styles.pageRoom}>
         {isMounted ? (
           <Suspense fallback={<LabPlaceholder />}>
-            <OpenLab source={source} onOpen={setRun} />
+            <LabLoader source={source} onOpen={setRun} />
           </Suspense>
         ) : (
           <LabPlaceholder />

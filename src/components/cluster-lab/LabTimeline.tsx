@@ -9,7 +9,7 @@ import { TimelineView } from '../figures/Timeline/TimelineView.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import type { LabView } from './useLabView.ts';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
 
 interface LabTimelineProps {

@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { freeClient } from '../../features/cluster-lab/actions.ts';
+import { nextIdleClientName } from '../../features/cluster-lab/actions.ts';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
-import { huntIn } from '../../features/cluster-lab/hunt.ts';
+import { findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
 import { wouldFork } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { resolveSelection, waitingClients } from './selection.ts';
@@ -9,13 +9,13 @@ import { ActionsPanel } from './ActionsPanel.tsx';
 import { ClusterView } from './ClusterView.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
-import { Invariants } from './Invariants.tsx';
+import { InvariantStatusList } from './InvariantStatusList.tsx';
 import { HuntPanel } from './HuntPanel.tsx';
-import { SetupPanel } from './SetupPanel.tsx';
+import { ClusterSettingsPanel } from './ClusterSettingsPanel.tsx';
 import { LabTimeline } from './LabTimeline.tsx';
 import { useLabView } from './useLabView.ts';
-import { useLabKeys } from './useLabKeys.ts';
-import type { LabController } from './useLab.ts';
+import { useLabShortcuts } from './useLabShortcuts.ts';
+import type { LabController } from './useLabController.ts';
 import { Button } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import styles from './Lab.module.css';
@@ -43,7 +43,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
   const first = violations[0];
   const brokenAt = first && indexedTrace.trace.events[first.after - 1]?.at;
   const chosen = resolveSelection(frame, selected);
-  const hunted = useMemo(() => huntIn(scenario), [scenario]);
+  const hunted = useMemo(() => findActiveHunt(scenario), [scenario]);
   const [hasMore, setMore] = useState(false);
   // Renders everything except the timeline in a second pass. A single pass would block input on a phone for
   // too long.
@@ -51,7 +51,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
   useEffect(() => {
     if (focused) element.current?.focus({ preventScroll: true });
   }, [focused, element]);
-  const onKeyDown = useLabKeys({ controller, view, chosen, violations, page });
+  const onKeyDown = useLabShortcuts({ controller, view, chosen, violations, page });
   return (
     // The section takes the focus when something in it is clicked, so that its keys work.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
@@ -70,7 +70,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <LabTimeline {...{ controller, view, other }} />
           {isSecondPass && <ClusterView {...{ controller, view }} />}
         </div>
-        {isSecondPass && <Invariants {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />}
+        {isSecondPass && <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />}
       </Panel>
       {isSecondPass && (
         <>
@@ -83,7 +83,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
               cuts={frame.cuts}
               forks={wouldFork(lab)}
               system={scenario}
-              client={freeClient('c', waitingClients(frame))}
+              client={nextIdleClientName('c', waitingClients(frame))}
               onUndo={controller.canUndo ? controller.undo : undefined}
             />
             {hunted && <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />}
@@ -96,7 +96,11 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
               Event log, script, {hunted ? '' : 'cluster settings, '}your own server and keyboard shortcuts
             </p>
             {hasMore && !hunted && (
-              <SetupPanel scenario={scenario} retry={controller.retry} own={controller.own !== null} />
+              <ClusterSettingsPanel
+                scenario={scenario}
+                retry={controller.retry}
+                own={controller.own !== null}
+              />
             )}
             {hasMore && <InspectorTabs {...{ controller, view, indexedTrace, page }} />}
           </div>

@@ -1,9 +1,9 @@
 import presets from '@generated/lockstep-lab/default/presets.json';
-import { openAt } from '../../features/cluster-lab/lab-state.ts';
+import { createLabStateAt } from '../../features/cluster-lab/lab-state.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
 import { Lab } from './Lab.tsx';
 
 export function PresetLab({ preset }: { readonly preset: string }) {
   const { text, at } = presets.find(({ id }) => id === preset) ?? presets[0]!;
-  return <Lab opening={() => openAt(readScenario(text), at)} />;
+  return <Lab opening={() => createLabStateAt(readScenario(text), at)} />;
 }

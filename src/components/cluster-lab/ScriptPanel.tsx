@@ -2,12 +2,12 @@ import { useEffect, useId, useState } from 'react';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { printScenario, ScenarioError } from '../../sim/index.ts';
 import { writeLabHash } from '../../features/cluster-lab/link.ts';
-import { linkOf } from '../../features/cluster-lab/from-link.ts';
+import { labStateToLink } from '../../features/cluster-lab/link-state-conversion.ts';
 import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 import { ScenarioErrors } from '../lessons/ScenarioFigure/ScenarioPanel.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
+import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
 import { TextArea } from '../ui/Field.tsx';
 import styles from './Lab.module.css';
 
@@ -38,7 +38,8 @@ export function ScriptPanel({
       setProblems(messagesOf(error));
     }
   }
-  const link = async () => labUrl + (await writeLabHash(linkOf(controller.lab, controller.own !== null)));
+  const link = async () =>
+    labUrl + (await writeLabHash(labStateToLink(controller.lab, controller.own !== null)));
   return (
     <div className={styles.script}>
       <label htmlFor={id}>
@@ -66,7 +67,7 @@ export function ScriptPanel({
         </Button>
       </ButtonRow>
       {problems.length > 0 && <ScenarioErrors sentences={problems} />}
-      <CopiedLink copied={copied} label="Link to this moment" className={styles.aside} />
+      <CopyLinkStatus copied={copied} label="Link to this moment" className={styles.aside} />
       {page && <p className={styles.aside}>This page’s URL also links to the current point in the run.</p>}
     </div>
   );

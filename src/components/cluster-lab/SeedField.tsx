@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { SeedInput } from '../figures/inspector/SeedInput.tsx';
 import { Button } from '../ui/Button.tsx';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 
 /** A labeled field for the seed. Changing it reruns the same script. */
 export function SeedField({ seed, retry }: { seed: number } & Pick<LabController, 'retry'>) {

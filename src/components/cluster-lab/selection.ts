@@ -1,7 +1,11 @@
-import { leaderOf, nodeOf, type ClusterFrame } from '../../figures/cluster/frame.ts';
+import { leaderOf, findNode, type ClusterFrame } from '../../figures/cluster/frame.ts';
 import { formatFlight, formatRole } from '../../figures/cluster/format.ts';
 import type { Flight } from '../../figures/cluster-state.ts';
-import { electionTimer, freeClient, type SelectedServer } from '../../features/cluster-lab/actions.ts';
+import {
+  findElectionTimerName,
+  nextIdleClientName,
+  type SelectedServer,
+} from '../../features/cluster-lab/actions.ts';
 import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
 
 export type ResolvedSelection =
@@ -24,7 +28,7 @@ export function resolveSelection(
       ? { kind: 'message', message: found.flight, words: formatFlight(found.flight, found.fate) }
       : null;
   }
-  const node = nodeOf(frame, selected.name);
+  const node = findNode(frame, selected.name);
   if (!node) return null;
   const nodes = frame.nodes.map(({ name }) => name);
   const leader = leaderOf(frame.nodes);
@@ -40,8 +44,8 @@ export function resolveSelection(
       others.every((other) => cut.has(`${node.name} ${other}`) && cut.has(`${other} ${node.name}`)),
     isMember: members && members.includes(node.name),
     leader: leader?.name ?? null,
-    administrator: freeClient('admin', waitingClients(frame)),
-    timer: electionTimer(node.timers.map((timer) => timer.name)),
+    administrator: nextIdleClientName('admin', waitingClients(frame)),
+    timer: findElectionTimerName(node.timers.map((timer) => timer.name)),
   };
   const term = node.server && node.status !== 'down' ? ` in term ${node.server.currentTerm}` : '';
   return { kind: 'server', server, words: `${formatRole(node)}${term}` };

@@ -1,11 +1,11 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
-import { frameAt } from '../../figures/cluster/frame.ts';
+import { clusterFrameAt } from '../../figures/cluster/frame.ts';
 import { playheadAfter } from '../../figures/playhead.ts';
 import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { describeIntervention, type Intervention } from '../../sim/index.ts';
 import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
-import type { LabController } from './useLab.ts';
+import type { LabController } from './useLabController.ts';
 
 /** The reader’s position in a run, their selection, and their last action. */
 export function useLabView(
@@ -18,7 +18,7 @@ export function useLabView(
   const element = useRef<HTMLDivElement>(null);
   const [selected, select] = useState<InspectorSelection | null>(null);
   const [done, setDone] = useState('');
-  const frame = useMemo(() => frameAt(indexedTrace, moment), [indexedTrace, moment]);
+  const frame = useMemo(() => clusterFrameAt(indexedTrace, moment), [indexedTrace, moment]);
   const model = useMemo(
     () => buildTimelineModel(indexedTrace, { behind: other ? buildTimelineModel(other) : undefined }),
     [indexedTrace, other],

@@ -13,12 +13,12 @@ import { isComposing } from './code/editablePlaceholder.ts';
 import type { FoldFinder } from './foldPlaceholder.ts';
 import { folding } from './folding.ts';
 import { lineExtensions, highlightLineToEdit } from './lineExtensions.ts';
-import { createOpenFiles } from './openFiles.ts';
+import { createFileSwitcher } from './fileSwitcher.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
 import { takeOverPlaceholder } from './takeOverPlaceholder.ts';
 import type { CheckProblems, EditorLocation, TypecheckResult } from './languageContext.ts';
-import { typesOnDemand } from './typesOnDemand.ts';
-import { changedOtherFiles } from './otherFiles.ts';
+import { lazyLanguageSupport } from './lazyLanguageSupport.ts';
+import { otherFilesChangedEffect } from './otherFilesChanged.ts';
 
 export interface EditorProps {
   /**
@@ -53,7 +53,7 @@ export interface EditorProps {
       }
     | undefined;
   /** Called with each result of the type checker. */
-  readonly onTypes?: (now: TypecheckResult) => void;
+  readonly onTypes?: (latestProps: TypecheckResult) => void;
   /** Called when go-to-definition leads to another file, which the parent should show. */
   readonly onOpen?: (place: EditorLocation) => void;
   /** The editable static code that is shown until the editor is ready. */
@@ -72,8 +72,8 @@ export interface EditorProps {
 export function Editor(props: EditorProps) {
   const { files, active } = props;
   // Sandpack treats a new setup object as a new project and discards the user's edits, so the setup must
-  // never change. It also creates a new editor for each file, so we give it only one, and openFiles.ts swaps
-  // the others into that editor.
+  // never change. It also creates a new editor for each file, so we give it only one, and fileSwitcher.ts
+  // swaps the others into that editor.
   const [initialSetup] = useState(() => ({
     files: { [active]: files[active]! },
     customSetup: { entry: active, environment: 'parcel' as const },
@@ -90,50 +90,52 @@ function SandpackEditor(props: EditorProps) {
   const { files, version, active, goTo, placeholder, onReady } = props;
   const editor = useRef<CodeEditorRef>(null);
   // Must come before the effects that read it.
-  const now = useRef(props);
-  useEffect(() => void (now.current = props));
+  const latestProps = useRef(props);
+  useEffect(() => void (latestProps.current = props));
 
-  const [open] = useState(() => createOpenFiles((path, text) => now.current.onChange(path, text)));
+  const [fileSwitcher] = useState(() =>
+    createFileSwitcher((path, text) => latestProps.current.onChange(path, text)),
+  );
   const [extensions] = useState(() => [
-    open.extension,
+    fileSwitcher.extension,
     lineExtensions,
     props.folds ? folding(props.folds) : [],
     props.findLineToEdit ? highlightLineToEdit(props.findLineToEdit) : [],
-    typesOnDemand({
+    lazyLanguageSupport({
       get path() {
-        return now.current.active;
+        return latestProps.current.active;
       },
-      files: () => ({ ...now.current.hiddenFiles?.(), ...now.current.files }),
-      found: () => now.current.checkProblems,
-      onTypes: (types) => now.current.onTypes?.(types),
-      onOpen: (place) => now.current.onOpen?.(place),
+      files: () => ({ ...latestProps.current.hiddenFiles?.(), ...latestProps.current.files }),
+      found: () => latestProps.current.checkProblems,
+      onTypes: (types) => latestProps.current.onTypes?.(types),
+      onOpen: (place) => latestProps.current.onOpen?.(place),
     }),
     ...accessibilityExtensions(
-      () => now.current.active.slice(1),
-      () => now.current.onRun(),
+      () => latestProps.current.active.slice(1),
+      () => latestProps.current.onRun(),
     ),
   ]);
 
   useEffect(() => {
     const view = editor.current?.getCodemirror();
-    if (view) open.attach(view, now.current.active);
-  }, [open]);
+    if (view) fileSwitcher.attach(view, latestProps.current.active);
+  }, [fileSwitcher]);
 
   useEffect(() => {
-    open.show(active, now.current.files[active]!);
-  }, [open, active]);
+    fileSwitcher.show(active, latestProps.current.files[active]!);
+  }, [fileSwitcher, active]);
 
   const [initialVersion] = useState(version);
   useEffect(() => {
     if (version === initialVersion) return;
-    for (const [path, text] of Object.entries(files)) open.replace(path, text);
-    editor.current?.getCodemirror()?.dispatch({ effects: changedOtherFiles.of(null) });
+    for (const [path, text] of Object.entries(files)) fileSwitcher.replace(path, text);
+    editor.current?.getCodemirror()?.dispatch({ effects: otherFilesChangedEffect.of(null) });
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the files of this version, without what was typed since
   }, [version]);
 
   const { checkProblems } = props;
   useEffect(() => {
-    editor.current?.getCodemirror()?.dispatch({ effects: changedOtherFiles.of(null) });
+    editor.current?.getCodemirror()?.dispatch({ effects: otherFilesChangedEffect.of(null) });
   }, [checkProblems]);
 
   const lastGoTo = useRef<EditorProps['goTo']>(undefined);

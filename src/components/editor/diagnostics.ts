@@ -23,7 +23,7 @@ import {
 import { afterComposition } from './imeComposition.ts';
 import { announce } from './announce.ts';
 import type { LanguageContext } from './languageContext.ts';
-import { otherFilesChanged } from './otherFiles.ts';
+import { didOtherFilesChange } from './otherFilesChanged.ts';
 
 /** The delay after the last keystroke before linting, so that a half-typed word isn't flagged. */
 const lintDelayMs = 100;
@@ -45,7 +45,7 @@ export interface DiagnosticSource {
  * Underlines the problems that `find` returns, binds F8 to move between them, and announces them to screen
  * readers.
  */
-export function diagnostics({ noun, find, whyNone }: DiagnosticSource): Extension {
+export function diagnosticsExtension({ noun, find, whyNone }: DiagnosticSource): Extension {
   /**
    * Waits for any IME composition to end, because the first underline reconfigures the editor, and each one
    * redraws its line.
@@ -68,7 +68,7 @@ export function diagnostics({ noun, find, whyNone }: DiagnosticSource): Extensio
     };
 
   return [
-    linter(findWhenComposed, { delay: lintDelayMs, needsRefresh: otherFilesChanged }),
+    linter(findWhenComposed, { delay: lintDelayMs, needsRefresh: didOtherFilesChange }),
     markedLines,
     blamedLines,
     announceProblemCount(noun),
@@ -92,12 +92,12 @@ interface CheckDiagnostic extends Diagnostic {
 }
 
 /** The diagnostics from the last check, or none if the text has changed since. */
-export function checkDiagnostics({ found }: LanguageContext, doc: Text): CheckDiagnostic[] {
+export function failedTestDiagnostics({ found }: LanguageContext, doc: Text): CheckDiagnostic[] {
   const { text, places = [] } = found?.() ?? {};
   return text !== doc.toString()
     ? []
     : places.map(({ line, message, note }) => ({
-        ...wholeLine(doc, line),
+        ...lineRange(doc, line),
         note,
         severity: 'warning',
         message,
@@ -106,7 +106,7 @@ export function checkDiagnostics({ found }: LanguageContext, doc: Text): CheckDi
 }
 
 /** The range of a 1-based line, without its indentation. */
-export function wholeLine(doc: Text, line: number): Pick<Diagnostic, 'from' | 'to'> {
+export function lineRange(doc: Text, line: number): Pick<Diagnostic, 'from' | 'to'> {
   const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
   return { from: from + text.search(/\S|$/), to };
 }

@@ -1,13 +1,17 @@
 import type { Extension } from '@codemirror/state';
 import { tooltips } from '@codemirror/view';
 import { liveRegion } from './announce.ts';
-import { typesTheme } from './typesTheme.ts';
+import { languageSupportTheme } from './languageSupportTheme.ts';
 
 /** Pixels between a popup and the edge of the window. */
 const edgeMarginPx = 12;
 
 /** The shared setup for diagnostics and completions: their theme, their placement and the live region. */
-export const popups: Extension = [typesTheme, tooltips({ tooltipSpace: belowTheNavbar }), liveRegion];
+export const popupExtensions: Extension = [
+  languageSupportTheme,
+  tooltips({ tooltipSpace: belowTheNavbar }),
+  liveRegion,
+];
 
 /** Where popups may appear: below the bar at the top of the page, and away from the edges of a phone. */
 function belowTheNavbar() {

@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import { language } from '../../grading/typecheck/client.ts';
 import { autocomplete } from './autocomplete.ts';
 import { currentFiles, type LanguageContext } from './languageContext.ts';
-import { renderTypeInfo } from './typeTips.ts';
+import { renderTypeInfo } from './typeTooltips.ts';
 
 /** Completion from the type checker. */
 export function typeCompletion(context: LanguageContext): Extension {

@@ -1,6 +1,6 @@
 import type { ChangedFunction, AlternativeSolution } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
-import { WithCode } from '../ui/WithCode.tsx';
+import { TextWithCode } from '../ui/TextWithCode.tsx';
 import styles from './AlternativeSolutions.module.css';
 
 interface AlternativeSolutionsProps {
@@ -19,7 +19,7 @@ export function AlternativeSolutions({ others }: AlternativeSolutionsProps) {
         {others.map(({ does, because, functions }) => (
           <li key={does}>
             <p>
-              <strong>It {does}.</strong> This is correct because <WithCode text={because} />
+              <strong>It {does}.</strong> This is correct because <TextWithCode text={because} />
             </p>
             {functions.map((each) => (
               <StaticCode

@@ -1,4 +1,4 @@
-import type { CallValue, DrawnCall, DrawnOutcome } from '../../figures/failed-call.ts';
+import type { CallValue, DrawnCall, DrawnOutcome } from '../../figures/failed-call-figure.ts';
 import styles from './CallComparison.module.css';
 
 /**

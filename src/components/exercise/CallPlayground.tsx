@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { run } from '../../grading/sandbox/client.ts';
-import type { DrawnCall } from '../../figures/failed-call.ts';
+import type { DrawnCall } from '../../figures/failed-call-figure.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
-import { currentSolutions, startWhenReady } from '../../features/exercise/current-solutions.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 import { evaluateCall } from '../../features/exercise/evaluate-call.ts';
 import { Field } from '../ui/Field.tsx';
 import { CallComparison } from './CallComparison.tsx';
@@ -20,7 +20,7 @@ export function CallPlayground({ exercise: { id, example = '' }, text }: CallPla
   const [call, setCall] = useState(example);
   const [result, setResult] = useState<DrawnCall | string>();
   useEffect(() => {
-    const all = Promise.all([currentSolutions(id, [], text), loadExercise(id)]);
+    const all = Promise.all([solutionsForSimulation(id, [], text), loadExercise(id)]);
     return startWhenReady(all, ([solutions, { reference = '' }]) =>
       evaluateCall(id, solutions, reference, call, run, setResult),
     );

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { writeRunHash, type SharedSolutionRun } from '../../features/exercise/run-link.ts';
 import { Button } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
+import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
 
 /** A button that copies a link to a failing run, with the code that failed. */
 export function CopyRunLink({ run }: { readonly run: SharedSolutionRun }) {
@@ -17,7 +17,7 @@ export function CopyRunLink({ run }: { readonly run: SharedSolutionRun }) {
         Copy link
       </Button>
       {/* Not `role="status"`: the verdict is the page's only status. */}
-      <div aria-live="polite">{copied && <CopiedLink copied={copied} label="Link to this run" />}</div>
+      <div aria-live="polite">{copied && <CopyLinkStatus copied={copied} label="Link to this run" />}</div>
     </div>
   );
 }

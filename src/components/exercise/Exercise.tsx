@@ -3,11 +3,11 @@ import Link from '@docusaurus/Link';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
 import { learnerFile, isScenario } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { anchorOf, exercisePath } from '../../features/course/catalogue.ts';
-import type { ExerciseCardSource } from '../../features/exercise/page-data.ts';
+import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
+import type { ExerciseCardSource } from '../../features/exercise/page-data-types.ts';
 import { ExerciseStatus } from '../progress/ChapterProgressBar.tsx';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
-import { WithCode } from '../ui/WithCode.tsx';
+import { TextWithCode } from '../ui/TextWithCode.tsx';
 import styles from './Exercise.module.css';
 
 /**
@@ -20,7 +20,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
     .flatMap((chapter) => chapter.exercises)
     .find((each) => each.id === id);
   const isHunt = isScenario(id);
-  const anchor = anchorOf(id);
+  const anchor = exerciseAnchor(id);
   useBrokenLinks().collectAnchor(anchor);
   return (
     <section id={anchor} className={styles.exercise} aria-label={`Exercise: ${title}`} data-exercise>
@@ -32,7 +32,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
         {exercise && <ExerciseStatus exercise={exercise} />}
       </header>
       <p className={styles.goal}>
-        <WithCode text={summary} />
+        <TextWithCode text={summary} />
       </p>
       <p className={styles.way}>
         <Link className={styles.write} to={exercisePath(id)}>

@@ -1,8 +1,8 @@
 import { HtmlClassNameProvider, PageMetadata } from '@docusaurus/theme-common';
 import LayoutProvider from '@theme/Layout/Provider';
 import * as client from '../../grading/sandbox/client.ts';
-import { visibleCodeElements } from '../../grading/sandbox/in-view.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { visibleCodeElements } from '../../grading/sandbox/visible-code-elements.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 import { ExerciseWorkspace } from './ExerciseWorkspace.tsx';
 
 /** Hydration takes about 100 ms, so start loading the sandbox now. */

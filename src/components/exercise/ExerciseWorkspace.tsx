@@ -15,9 +15,9 @@ import useBaseUrl from '@docusaurus/useBaseUrl';
 import * as client from '../../grading/sandbox/client.ts';
 import { isScenario } from '../../grading/verdict/solution-paths.ts';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
-import { verdictSentence } from '../../grading/verdict/messages.ts';
+import { verdictSentence } from '../../grading/verdict/format-verdict.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 import {
   initialWorkspaceState,
   selectResultKind,
@@ -25,16 +25,20 @@ import {
   workspaceReducer,
   type WorkspaceColumn,
 } from '../../features/exercise/workspace-state.ts';
-import { anchorOf } from '../../features/course/catalogue.ts';
-import { callOf, lineOf, linesAbove } from '../../features/course/blanks.ts';
+import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
+import {
+  unfinishedCallOf,
+  findFunctionLine,
+  countLinesBeforeFirstBlank,
+} from '../../features/course/stub-blanks.ts';
 import { CodeArea } from '../editor/code/CodeArea.tsx';
-import { countTaskLines } from '../editor/code/scenarioTokens.ts';
+import { countLeadingCommentLines } from '../editor/code/scenarioTokens.ts';
 import { useShouldLoadEditor } from '../editor/code/useShouldLoadEditor.ts';
-import { SavedNotices, SavedVersions } from '../progress/History/CodeHistory.tsx';
+import { LazyDraftNotices, LazyHistoryPanel } from '../progress/History/CodeHistory.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
-import { PausedRuns, resumeRuns, usePausedRuns } from '../ui/PausedRuns.tsx';
-import { ShortcutsItem } from '../ui/Shortcuts/ShortcutsItem.tsx';
+import { AutoRunPausedNotice, resumeAutoRun, useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
+import { ShortcutsNavbarItem } from '../ui/Shortcuts/ShortcutsNavbarItem.tsx';
 import { WorkspaceToolbar } from './WorkspaceToolbar.tsx';
 import { HuntSolution } from './HuntSolution.tsx';
 import { LessonFrame } from './LessonFrame.tsx';
@@ -42,12 +46,12 @@ import { TaskPanel } from './TaskPanel.tsx';
 import { ReferenceSolution } from './ReferenceSolution.tsx';
 import { Splitter } from './Splitter.tsx';
 import { FeedbackPanel } from './FeedbackPanel.tsx';
-import { useSolution } from './useSolution.ts';
-import { useCheck, type SolutionCheck } from './useCheck.ts';
-import { columns, useColumns } from './useColumns.ts';
+import { useEditableSolution } from './useEditableSolution.ts';
+import { useSolutionCheck, type SolutionCheck } from './useSolutionCheck.ts';
+import { workspaceTabs, useWorkspaceShortcuts } from './useWorkspaceShortcuts.ts';
 import { useExerciseFiles } from './useExerciseFiles.ts';
-import { useHelp } from './useHelp.ts';
-import { useHuntLab } from './useHuntLab.ts';
+import { useHintsAndSolution } from './useHintsAndSolution.ts';
+import { useOpenHuntInLab } from './useOpenHuntInLab.ts';
 import { useImportableFiles } from './useImportableFiles.ts';
 import { useLiveVerdict } from './useLiveVerdict.ts';
 import { useFeedback } from './useFeedback.ts';
@@ -66,8 +70,10 @@ const CallPlayground = lazyComponent(() =>
   ),
 );
 
-const HuntRun = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-systems" */ './HuntRun.tsx').then(({ HuntRun }) => HuntRun),
+const HuntTimeline = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-systems" */ './HuntTimeline.tsx').then(
+    ({ HuntTimeline }) => HuntTimeline,
+  ),
 );
 
 /** A production build has no files to sync with, so the bundler leaves this code out. */
@@ -86,7 +92,7 @@ const FileSyncStatus =
  */
 export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const { id, title, blanks, lesson, place, next, parts } = exercise;
-  const lessonLink = `${lesson.to}#${anchorOf(id)}`;
+  const lessonLink = `${lesson.to}#${exerciseAnchor(id)}`;
   const isHunt = isScenario(id);
   const [isHydrated, setIsHydrated] = useState(false);
   useLayoutEffect(() => {
@@ -103,12 +109,12 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
     [],
   );
 
-  const solution = useSolution(exercise, isHydrated);
+  const solution = useEditableSolution(exercise, isHydrated);
   const { file, saved, code, text, isTyping } = solution;
   const { files, load } = useExerciseFiles(id, setNotice);
-  const isPaused = usePausedRuns();
+  const isPaused = useIsAutoRunPaused();
   const canRun = isHydrated && !isPaused;
-  const checker = useCheck(exercise, solution, canRun, load, setNotice);
+  const checker = useSolutionCheck(exercise, solution, canRun, load, setNotice);
   const { verdict, isChecking, isVerdictCurrent, last } = checker;
   const isSolved = verdict?.outcome === 'solved';
   const runsLive = canRun && !isHunt && text !== exercise.stub;
@@ -129,7 +135,9 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const { verdict: currentVerdict, tests, failed, isStale } = results;
   // A solved exercise shows its alternative solutions, also after a reload.
   useEffect(() => void (isHydrated && isSolved && load()), [isHydrated, isSolved, load]);
-  const help = useHelp(verdict, tests, files, load, setNotice, () => dispatch({ type: 'solutionLoaded' }));
+  const help = useHintsAndSolution(verdict, tests, files, load, setNotice, () =>
+    dispatch({ type: 'solutionLoaded' }),
+  );
   useEffect(() => dispatch({ type: 'verdictChanged' }), [currentVerdict]);
   const feedback = useFeedback({
     exercise,
@@ -148,7 +156,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
     dispatch({ type: 'hintRequested', feedback });
     void help.hint(feedback.test);
   };
-  const layout = useColumns(show, {
+  const layout = useWorkspaceShortcuts(show, {
     onHistory: () => toggleHistory(),
     onHint: hint,
     onFailure: stepFailure,
@@ -172,15 +180,15 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const { check } = checker;
   const startCheck = useCallback(() => {
     dispatch({ type: 'checkStarted' });
-    resumeRuns();
+    resumeAutoRun();
     void check();
   }, [check]);
-  const openLab = useHuntLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
+  const openLab = useOpenHuntInLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
 
   const editing = useShouldLoadEditor(isHydrated && saved.draft !== undefined, isChecking);
   const folds = useCallback(
     (text: string) => {
-      const to = isHunt ? countTaskLines(text) : linesAbove(text, blanks);
+      const to = isHunt ? countLeadingCommentLines(text) : countLinesBeforeFirstBlank(text, blanks);
       return to > 0 ? { from: 1, to } : undefined;
     },
     [isHunt, blanks],
@@ -214,7 +222,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
         </Link>
         <h1>{title}</h1>
         <nav className={styles.tabs} aria-label="Exercise views">
-          {columns.map(({ id, name }) => (
+          {workspaceTabs.map(({ id, name }) => (
             <button
               key={id}
               type="button"
@@ -232,7 +240,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
             Exercise {place[0]} of {place[1]} in this lesson
           </span>
         )}
-        <ShortcutsItem />
+        <ShortcutsNavbarItem />
       </header>
       <main
         ref={layout.area}
@@ -246,13 +254,13 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
             url={lessonUrl}
             {...(hasContinuedReading
               ? { anchor: exercise.readOn!.anchor, alignsTop: true }
-              : { anchor: anchorOf(id) })}
+              : { anchor: exerciseAnchor(id) })}
           />
         )}
         <section className={styles.results} aria-label="Results" hidden={leftColumn === 'lesson'}>
           <div className={styles.side} ref={layout.left} data-scrolls-apart>
-            {isPaused && <PausedRuns />}
-            {panel === 'history' && <SavedVersions of="exercise" saved={saved} onClose={close} />}
+            {isPaused && <AutoRunPausedNotice />}
+            {panel === 'history' && <LazyHistoryPanel of="exercise" saved={saved} onClose={close} />}
             {panel === 'solution' &&
               files &&
               (files.bug ? (
@@ -289,7 +297,9 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
               onHint={hint}
               onNext={stepFailure}
               onStop={isChecking ? checker.stop : undefined}
-              onGoToBlank={(blank) => goToLine(lineOf(code(), blank.name) ?? 1, callOf(blank))}
+              onGoToBlank={(blank) =>
+                goToLine(findFunctionLine(code(), blank.name) ?? 1, unfinishedCallOf(blank))
+              }
             >
               {canRun && exercise.example !== undefined && !showsRun && (
                 <Suspense fallback={null}>
@@ -299,7 +309,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
               {canRun && showsRun && (
                 <Suspense fallback={null}>
                   {isHunt ? (
-                    <HuntRun text={text} onFeedback={onRunFeedback} />
+                    <HuntTimeline text={text} onFeedback={onRunFeedback} />
                   ) : (
                     <SolutionSimulation
                       {...{ exercise, text, tests, faultScenario }}
@@ -331,7 +341,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
               goTo={goTo}
             />
           </div>
-          <SavedNotices of="exercise" saved={saved} />
+          <LazyDraftNotices of="exercise" saved={saved} />
         </div>
         <WorkspaceToolbar
           solution={solution}

@@ -1,22 +1,22 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
-import { drawFailure } from '../../figures/failed-call.ts';
+import { buildFailureFigure } from '../../figures/failed-call-figure.ts';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
-import { extractLink } from '../../grading/verdict/messages.ts';
+import { extractLink } from '../../grading/verdict/format-verdict.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
-import type { StubBlank } from '../../features/course/blanks.ts';
+import type { StubBlank } from '../../features/course/stub-blanks.ts';
 import { Button } from '../ui/Button.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
-import { WithCode } from '../ui/WithCode.tsx';
+import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { CallComparison } from './CallComparison.tsx';
-import { useRoomForFigure } from './useRoomForFigure.ts';
+import { useFitPaneToFigure } from './useFitPaneToFigure.ts';
 import styles from './FeedbackPanel.module.css';
 
 /** Lazy, because replaying a cluster needs the cluster lab's code. */
-const ClusterRun = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-cluster-run" */ './ClusterRun.tsx').then(
-    ({ ClusterRun }) => ClusterRun,
+const FailedClusterReplay = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-cluster-run" */ './FailedClusterReplay.tsx').then(
+    ({ FailedClusterReplay }) => FailedClusterReplay,
   ),
 );
 
@@ -60,7 +60,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
     children,
   } = props;
   const { status, title, detail, failure, blank } = feedback;
-  const content = useRoomForFigure();
+  const content = useFitPaneToFigure();
   return (
     <section
       id={props.id}
@@ -75,17 +75,17 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
         <h2 data-headline>
           {blank ? (
             <Button look="link" onClick={() => onGoToBlank(blank)}>
-              <WithCode text={title} />
+              <TextWithCode text={title} />
             </Button>
           ) : (
-            <WithCode text={title} />
+            <TextWithCode text={title} />
           )}
         </h2>
         {hint === undefined ? (
-          <p>{(suiteNotice ?? detail) !== undefined && <WithCode text={suiteNotice ?? detail!} />}</p>
+          <p>{(suiteNotice ?? detail) !== undefined && <TextWithCode text={suiteNotice ?? detail!} />}</p>
         ) : (
           <p>
-            <strong>Hint.</strong> <WithCode text={hint} />
+            <strong>Hint.</strong> <TextWithCode text={hint} />
           </p>
         )}
       </header>
@@ -126,19 +126,19 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
 function FailureDetails({ failure }: { readonly failure: Failure }) {
   const { kind, frame } = failure;
   const { link } = extractLink(failure);
-  const drawn = drawFailure(failure);
+  const drawn = buildFailureFigure(failure);
   if (kind === 'does-not-compile') return frame !== undefined && <pre className={styles.frame}>{frame}</pre>;
   return (
     <>
       {link?.to.startsWith('/lab/') ? (
         <Suspense fallback={null}>
-          <ClusterRun to={link.to} />
+          <FailedClusterReplay to={link.to} />
         </Suspense>
       ) : (
         drawn && <CallComparison drawn={drawn} />
       )}
       <p className={styles.whole}>
-        <WithCode text={explainFailure(failure)} /> {link && <Link to={link.to}>{link.label}</Link>}
+        <TextWithCode text={explainFailure(failure)} /> {link && <Link to={link.to}>{link.label}</Link>}
       </p>
     </>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { learnerFile } from '../../grading/verdict/solution-paths.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { findDevServer } from '../../features/progress/dev-server.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { findDevServer } from '../../features/progress/dev-server-info.ts';
 import { runFileSyncSession } from '../../features/progress/file-sync-session.ts';
 import type { FileSyncState } from '../../features/progress/file-sync.ts';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { lineOf } from '../../features/course/blanks.ts';
+import { findFunctionLine } from '../../features/course/stub-blanks.ts';
 import type { SolutionFunction } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
@@ -32,7 +32,7 @@ export function ReferenceSolution({ functions, code, onGoTo, onClose }: Referenc
           <h3>
             <Button
               look="link"
-              onClick={() => onGoTo(lineOf(code(), each.name) ?? 1)}
+              onClick={() => onGoTo(findFunctionLine(code(), each.name) ?? 1)}
               title="Go to this function in your code"
             >
               {each.name}

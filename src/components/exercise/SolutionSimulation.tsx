@@ -4,7 +4,7 @@ import { modelCheckSpecs, scenarioOf, systems, defaultScenarioOf } from '../../s
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
 import type { Feedback } from '../../features/exercise/feedback.ts';
 import { modelCheckFeedback, simulationFeedback } from '../../features/exercise/simulation-feedback.ts';
-import { currentSolutions, startWhenReady } from '../../features/exercise/current-solutions.ts';
+import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
 import {
   simulateSolution,
   searchForCounterexample,
@@ -12,11 +12,11 @@ import {
   type ShownSimulation,
   type ModelCheckCoverage,
 } from '../../features/exercise/simulate.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
-import { SharedCode } from './SharedCode.tsx';
+import { SharedCodePreview } from './SharedCodePreview.tsx';
 import { useSharedRun } from './useSharedRun.ts';
 
 interface SolutionSimulationProps {
@@ -57,7 +57,8 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
     setRequest({ kind: 'shared', scenario }),
   );
   const solutions = useMemo(
-    () => (sharedSolutions ? Promise.resolve(sharedSolutions) : currentSolutions(id, system?.also, text)),
+    () =>
+      sharedSolutions ? Promise.resolve(sharedSolutions) : solutionsForSimulation(id, system?.also, text),
     [sharedSolutions, id, system, text],
   );
 
@@ -150,7 +151,7 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
           <>
             {linkError !== undefined && <p role="alert">{linkError}</p>}
             {sharedSolutions && (
-              <SharedCode
+              <SharedCodePreview
                 {...{ exercise: id, stub }}
                 code={sharedSolutions[id]!}
                 onAdopt={() => {

@@ -2,28 +2,30 @@ import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
 import { formatFallback } from '../../grading/verdict/reference-fallback.ts';
 import type { ReferenceFallback, TestVerdict } from '../../grading/verdict/verdict.ts';
-import { bankExercise } from '../../features/exercise/bank-run.ts';
+import { bankExercise } from '../../features/exercise/run-capstone-bank.ts';
 import type { ExerciseFiles } from '../../features/exercise/load-exercise.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { exercisePath } from '../../features/course/catalogue.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { ExportReminder } from '../progress/History/ExportReminder.tsx';
 import { Button } from '../ui/Button.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { AlternativeSolutions } from './AlternativeSolutions.tsx';
 import { TaskRequirements } from './TaskRequirements.tsx';
-import type { EditableSolution } from './useSolution.ts';
-import type { SolutionCheck } from './useCheck.ts';
-import type { ExerciseHelp } from './useHelp.ts';
+import type { EditableSolution } from './useEditableSolution.ts';
+import type { SolutionCheck } from './useSolutionCheck.ts';
+import type { ExerciseHelp } from './useHintsAndSolution.ts';
 import { BugLineQuiz } from './BugLineQuiz.tsx';
 import styles from './TaskPanel.module.css';
 
-const ExtraFaults = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-stage" */ './ExtraFaults.tsx').then(({ ExtraFaults }) => ExtraFaults),
+const ExtraFaultsPicker = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-stage" */ './ExtraFaultsPicker.tsx').then(
+    ({ ExtraFaultsPicker }) => ExtraFaultsPicker,
+  ),
 );
 
-const ShorterScenario = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-systems" */ './ShorterScenario.tsx').then(
-    ({ ShorterScenario }) => ShorterScenario,
+const ShorterScenarioNotice = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-systems" */ './ShorterScenarioNotice.tsx').then(
+    ({ ShorterScenarioNotice }) => ShorterScenarioNotice,
   ),
 );
 
@@ -89,11 +91,11 @@ export function TaskPanel(props: TaskPanelProps) {
             </Button>
             {exercise.id === bankExercise && <Link to="/your-run/">See your bank under fault injection</Link>}
           </p>
-          {exercise.hasSystem && <ExtraFaults exercise={exercise.id} onChange={onFaultScenario} />}
+          {exercise.hasSystem && <ExtraFaultsPicker exercise={exercise.id} onChange={onFaultScenario} />}
           {files && <AlternativeSolutions others={files.others} />}
           {files?.bug && (
             <>
-              <ShorterScenario exercise={exercise.id} text={last.checked ?? solution.text} />
+              <ShorterScenarioNotice exercise={exercise.id} text={last.checked ?? solution.text} />
               <BugLineQuiz solution={files.solution} bug={files.bug} code={solution.code} onGoTo={onGoTo} />
             </>
           )}

@@ -1,8 +1,8 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
-import { testStateLabels } from '../../grading/verdict/messages.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
-import { splitTask } from '../../features/course/task.ts';
+import { testStateLabels } from '../../grading/verdict/format-verdict.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { splitTask } from '../../features/course/task-requirements.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';
 import styles from './TaskRequirements.module.css';

@@ -1,11 +1,11 @@
 import { Suspense, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
-import type { PageLink } from '../../features/exercise/page-data.ts';
-import { Controls as WithScripts } from '../editor/code/Controls.tsx';
+import type { PageLink } from '../../features/exercise/page-data-types.ts';
+import { EditorToolbar as WithScripts } from '../editor/code/EditorToolbar.tsx';
 import { saveAsFile } from '../ui/saveAsFile.ts';
 import { Button } from '../ui/Button.tsx';
 import { OverflowMenu } from '../ui/OverflowMenu.tsx';
-import type { EditableSolution } from './useSolution.ts';
+import type { EditableSolution } from './useEditableSolution.ts';
 import styles from './ExerciseWorkspace.module.css';
 
 interface WorkspaceToolbarProps {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../systems/raft/key-value.ts';
 import { parseScenario } from '../../sim/index.ts';
-import { scenarioCommands } from './scenario-command-help.ts';
+import { scenarioCommandHelp } from './scenario-command-help.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4'];
 const parse = (line: string) => parseScenario(line, { nodes, readCommand });
 
 describe('the documented scenario commands parse', () => {
-  it.each(scenarioCommands)('%s', (line, meaning) => {
+  it.each(scenarioCommandHelp)('%s', (line, meaning) => {
     expect(() => parse(line)).not.toThrow();
     for (const [, code] of meaning.matchAll(/`([^`]+)`/g)) {
       // Inline code is a whole command, the ending of this one, or a client's request.

@@ -1,5 +1,5 @@
 /** An example of each scenario command, with its description. Backticks mark code. */
-export const scenarioCommands: readonly (readonly [line: string, meaning: string])[] = [
+export const scenarioCommandHelp: readonly (readonly [line: string, meaning: string])[] = [
   [
     'at 120ms crash n1',
     'Crashes the server, which loses everything that isn’t on disk. A command without a time runs at the same time as the previous one.',

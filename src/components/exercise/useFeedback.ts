@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
 import { failureFeedback, nextStepFeedback, type Feedback } from '../../features/exercise/feedback.ts';
-import { callOf } from '../../features/course/blanks.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { unfinishedCallOf } from '../../features/course/stub-blanks.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 
 /** How long typing must pause before a new test failure, or an error in the whole file, is shown. */
 const delayMs = { test: 900, file: 3_000 } as const;
@@ -46,7 +46,7 @@ export function useFeedback(inputs: FeedbackInputs): Feedback {
     if (failed) return failed;
     if (isChecked && verdict?.outcome === 'solved')
       return { status: 'holds', title: 'Solved.', detail: `All ${verdict.total} tests pass.` };
-    const remaining = exercise.blanks.filter((blank) => text.includes(callOf(blank)));
+    const remaining = exercise.blanks.filter((blank) => text.includes(unfinishedCallOf(blank)));
     return nextStepFeedback(remaining, exercise.blanks, tests, !hasTyped);
   })();
   const [feedback, setFeedback] = useState(next);

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import { dependencyFiles, type DependencySources } from '../../grading/verdict/dependencies.ts';
+import { dependencyFiles, type DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';

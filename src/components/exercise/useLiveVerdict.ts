@@ -3,7 +3,7 @@ import * as client from '../../grading/sandbox/client.ts';
 import type { GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 import { createBrowserGrader } from '../../features/exercise/grade-with-types.ts';
 import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
 import type { LiveVerdict } from '../../features/exercise/workspace-state.ts';

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { hashOfText, type StoredVerdict } from '../../features/progress/stored-verdict.ts';
 import { createLineMapper } from '../../features/course/line-mapper.ts';
-import { onStored } from '../../features/progress/on-stored.ts';
-import { isVersion } from '../../features/progress/progress-file.ts';
-import { pageStore, progressReader } from '../../features/progress/read-progress.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data.ts';
+import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
+import { isCodeVersion } from '../../features/progress/progress-file.ts';
+import { sharedVersionedStore, progressReader } from '../../features/progress/read-progress.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
 
 /**
  * The saved verdict, and whether the code or the suite has changed since.
@@ -21,8 +21,8 @@ export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: strin
 
   const checked = useMemo(() => {
     if (graded?.text === undefined) return undefined;
-    const texts = pageStore()
-      .read(`exercise:${id}`, isVersion)
+    const texts = sharedVersionedStore()
+      .read(`exercise:${id}`, isCodeVersion)
       .map(({ value }) => value.files[file]);
     return [stub, ...texts].find((text) => text !== undefined && hashOfText(text) === graded.text);
   }, [graded, id, stub, file]);
@@ -44,7 +44,7 @@ export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: strin
     checked,
     isOfEarlierSuite: graded !== undefined && graded.suite !== suite,
     isOfEarlierText: useSyncExternalStore(
-      onStored,
+      subscribeToProgress,
       () => graded?.text !== undefined && hashOfText(code()) !== graded.text,
       () => false,
     ),

@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useRef, useState, type ComponentType } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { gameCodeIn } from '../lessons/Puzzle/game-link.ts';
+import { encodedGameInHash } from '../lessons/Puzzle/game-link.ts';
 import { Notice } from '../ui/Notice.tsx';
-import { useNextFocus } from '../ui/useNextFocus.ts';
+import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
 import type { PaymentGameProps } from './PaymentGame.tsx';
 import { ReplicatedHeadline } from './ReplicatedHeadline.tsx';
 import styles from './InteractiveIntro.module.css';
@@ -23,13 +23,13 @@ const LoadError = () => (
 export function InteractiveIntro() {
   const container = useRef<HTMLElement>(null);
   const { hash, pathname } = useLocation();
-  const isLinked = gameCodeIn(hash) !== undefined;
+  const isLinked = encodedGameInHash(hash) !== undefined;
   const [Bank, setBank] = useState<ComponentType<PaymentGameProps>>();
   const begin = useCallback(() => void load().then((loaded) => setBank(() => loaded)), []);
   useEffect(() => {
     if (isLinked) begin();
   }, [isLinked, begin]);
-  useNextFocus(container);
+  useFocusRecovery(container);
   return (
     <section ref={container} className={styles.first} aria-label="Interactive introduction">
       {Bank ? (

@@ -1,13 +1,13 @@
 import { useMemo, useRef, useState } from 'react';
-import type { DuplicateCheck, PaymentMessage } from '../../puzzles/payment.ts';
+import type { DuplicateCheck, PaymentMessage } from '../../puzzles/payment-model.ts';
 import { puzzleWithCondition, puzzleWithCrash, paymentPuzzle } from '../../puzzles/payment-puzzle.ts';
 import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { ShareablePuzzle } from '../lessons/Puzzle/ShareablePuzzle.tsx';
 import { PuzzleView } from '../lessons/Puzzle/PuzzleView.tsx';
 import { Button } from '../ui/Button.tsx';
 import { useScrollReset } from '../ui/useScrollReset.ts';
-import { NextLessonLink } from './NextLessonLink.tsx';
-import { FixEditor } from './FixEditor.tsx';
+import { IdempotencyLessonLink } from './IdempotencyLessonLink.tsx';
+import { DedupConditionEditor } from './DedupConditionEditor.tsx';
 import styles from './InteractiveIntro.module.css';
 
 type Moves = readonly ModelAction<PaymentMessage>[];
@@ -85,7 +85,7 @@ function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
       );
     case 'line':
       return (
-        <FixEditor
+        <DedupConditionEditor
           {...{ line, counterexample }}
           onLine={setLine}
           onWatch={(condition, moves) => setPart({ is: 'watch', condition, moves })}
@@ -105,7 +105,12 @@ function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
       );
     case 'plug':
       return (
-        <PuzzleView key="plug" puzzle={readerPuzzle!} heading="h1" renderEnd={() => <NextLessonLink />} />
+        <PuzzleView
+          key="plug"
+          puzzle={readerPuzzle!}
+          heading="h1"
+          renderEnd={() => <IdempotencyLessonLink />}
+        />
       );
   }
 }

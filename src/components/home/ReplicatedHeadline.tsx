@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { vote } from '../../systems/voting/index.ts';
-import { corePath } from '../../features/course/core-page.ts';
+import { coreModulePath } from '../../features/course/core-module-constants.ts';
 import { Button } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import styles from './InteractiveIntro.module.css';
@@ -75,7 +75,7 @@ export function ReplicatedHeadline({ onBegin, onInteract }: ReplicatedHeadlinePr
         ))}
       </div>
       <p className={styles.begin}>
-        <ButtonLink look="primary" to={corePath}>
+        <ButtonLink look="primary" to={coreModulePath}>
           Start the course
         </ButtonLink>
         <Button data-next onClick={onBegin}>

@@ -1,6 +1,6 @@
 import Link from '@docusaurus/Link';
 import hours from '@generated/lockstep-exercises/default/hours.json';
-import type { CourseHours } from '../../features/course/catalogue.ts';
+import type { CourseHours } from '../../features/course/catalogue-types-and-paths.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { ChapterProgressBar } from '../progress/ChapterProgressBar.tsx';
 import styles from './Syllabus.module.css';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { incidents } from '../../systems/incident/index.ts';
-import { countFailedPayments, rounds } from '../../systems/incident/sample.ts';
+import { countFailedPayments, roundCount } from '../../systems/incident/incident-sample.ts';
 import {
-  decisions,
+  allDecisions,
   actionOf,
   roleNames,
   describeDecisions,
@@ -10,7 +10,7 @@ import {
   type Incident,
 } from '../../systems/incident/incident.ts';
 import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
-import { hashOf } from '../../features/incident-night/url-state.ts';
+import { drillHash } from '../../features/incident-night/url-state.ts';
 import { DecisionList } from './DecisionButtons.tsx';
 import type { DrillViewProps } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
@@ -57,7 +57,7 @@ export function Debrief({
       <h2>What if your first decision had been different?</h2>
       <p className={styles.soft} role="status">
         Failed payments for each possible first decision, with no further action after it. Simulated{' '}
-        {alternatives.flatMap(({ same }) => same).length} of {decisions.length} decisions.
+        {alternatives.flatMap(({ same }) => same).length} of {allDecisions.length} decisions.
       </p>
       <ol className={styles.others}>
         {alternatives.map(({ lost, same }) => (
@@ -83,11 +83,11 @@ export function Debrief({
           ))}
       </ul>
       <p>
-        <a href={hashOf({ ...position, decided: [] })}>Repeat this drill</a>
+        <a href={drillHash({ ...position, decided: [] })}>Repeat this drill</a>
         {next && (
           <>
             {' or '}
-            <a href={hashOf({ night: next, decided: [], seat: 'screen' })}>
+            <a href={drillHash({ night: next, decided: [], seat: 'screen' })}>
               start the next one: {next.title}
             </a>
           </>
@@ -116,8 +116,10 @@ function useAlternativeOutcomes(
     let isCanceled = false;
     const decisionsByLosses = new Map<number, readonly IncidentDecision[]>();
     void (async () => {
-      for (const decision of decisions) {
-        const lost = countFailedPayments((await simulator.simulate(incident, [decision], rounds)).seconds);
+      for (const decision of allDecisions) {
+        const lost = countFailedPayments(
+          (await simulator.simulate(incident, [decision], roundCount)).seconds,
+        );
         if (isCanceled) return;
         decisionsByLosses.set(lost, [...(decisionsByLosses.get(lost) ?? []), decision]);
         setAlternatives(

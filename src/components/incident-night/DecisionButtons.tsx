@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import {
   incidentActions,
-  needsServer,
+  needsTargetServer,
   servers,
   describeDecisions,
   type IncidentDecision,
@@ -31,7 +31,7 @@ export function DecisionButtons({
       <h2>{question}</h2>
       <ul>
         {(Object.keys(incidentActions) as IncidentAction[]).map((action) =>
-          needsServer(action) ? (
+          needsTargetServer(action) ? (
             <li key={action}>
               <Button
                 aria-expanded={open === action}

@@ -1,5 +1,5 @@
 import { incidents } from '../../systems/incident/index.ts';
-import { hashOf } from '../../features/incident-night/url-state.ts';
+import { drillHash } from '../../features/incident-night/url-state.ts';
 import type { DrillContext } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
 
@@ -14,7 +14,7 @@ export const DrillPicker = ({ standaloneUrl: file }: DrillContext) => (
     <ol className={styles.nights}>
       {incidents.map((incident) => (
         <li key={incident.id}>
-          <a href={hashOf({ night: incident, decided: [], seat: 'screen' })}>
+          <a href={drillHash({ night: incident, decided: [], seat: 'screen' })}>
             <b>{incident.title}</b>
             <span>
               {incident.clock}. {incident.call}

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { roundSeconds, type IncidentRun } from '../../systems/incident/sample.ts';
+import { roundSeconds, type IncidentRun } from '../../systems/incident/incident-sample.ts';
 import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import {
-  hashOf,
+  drillHash,
   maxDecisions,
   readDrillHash,
   type DrillPosition,
@@ -10,8 +10,8 @@ import {
 import { Notice } from '../ui/Notice.tsx';
 import { Debrief } from './Debrief.tsx';
 import styles from './IncidentNight.module.css';
-import { RoleView, RolePicker } from './RoleView.tsx';
-import { SharedScreen } from './SharedScreen.tsx';
+import { ParticipantScreen, RolePicker } from './ParticipantScreen.tsx';
+import { CommanderScreen } from './CommanderScreen.tsx';
 import type { DrillContext, DrillViewProps } from './drillContext.ts';
 import { DrillPicker } from './DrillPicker.tsx';
 
@@ -56,8 +56,8 @@ export function IncidentNight(context: DrillContext) {
 
 function DrillView(props: DrillViewProps) {
   const { seat, decided } = props.position;
-  if (seat !== 'screen') return <RoleView {...props} />;
-  return decided.length < maxDecisions ? <SharedScreen {...props} /> : <Debrief {...props} />;
+  if (seat !== 'screen') return <ParticipantScreen {...props} />;
+  return decided.length < maxDecisions ? <CommanderScreen {...props} /> : <Debrief {...props} />;
 }
 
 /** Reads the drill's state from the URL hash. Making a decision only changes the hash. */
@@ -87,7 +87,7 @@ function subscribeToHash(listener: () => void) {
  */
 function useIncidentRun(simulator: IncidentSimulator, position: DrillPosition | undefined) {
   const [result, setResult] = useState<{ readonly key: string; readonly run: IncidentRun | undefined }>();
-  const key = position && hashOf({ ...position, seat: 'screen' });
+  const key = position && drillHash({ ...position, seat: 'screen' });
   useEffect(() => {
     if (!position || !key) return;
     let isCanceled = false;

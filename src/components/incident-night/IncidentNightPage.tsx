@@ -1,7 +1,7 @@
 import Head from '@docusaurus/Head';
 import { useBaseUrlUtils } from '@docusaurus/useBaseUrl';
 import lessons from '@generated/lockstep-exercises/default/lessons.json';
-import type { LessonSummary } from '../../features/course/catalogue.ts';
+import type { LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import { forwardLoadErrors } from '../../grading/typecheck/worker-load-error.ts';
 import { createIncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import { IncidentNight } from './IncidentNight.tsx';

@@ -2,11 +2,11 @@ import {
   countPayments,
   countFailedPayments,
   roundSeconds,
-  rounds,
+  roundCount,
   type IncidentSample,
-} from '../../systems/incident/sample.ts';
+} from '../../systems/incident/incident-sample.ts';
 import type { IncidentDecision, Incident } from '../../systems/incident/incident.ts';
-import { clockAt } from '../../systems/incident/views.ts';
+import { formatTimeOfDay } from '../../systems/incident/role-dashboards.ts';
 import styles from './IncidentNight.module.css';
 
 interface PaymentsChartProps {
@@ -26,11 +26,11 @@ export function PaymentsChart({ incident, seconds, decided }: PaymentsChartProps
   const summary =
     lost === 0
       ? `None of the ${total} payments failed.`
-      : `${lost} of ${total} payments failed, starting at ${clockAt(incident, first)}.`;
+      : `${lost} of ${total} payments failed, starting at ${formatTimeOfDay(incident, first)}.`;
   return (
     <figure className={styles.payments}>
       <div role="img" aria-label={summary}>
-        {Array.from({ length: roundSeconds * rounds }, (_, index) => {
+        {Array.from({ length: roundSeconds * roundCount }, (_, index) => {
           const second = seconds[index];
           return (
             <i

@@ -1,6 +1,6 @@
-import type { IncidentSample } from '../../systems/incident/sample.ts';
+import type { IncidentSample } from '../../systems/incident/incident-sample.ts';
 import type { IncidentDecision, Incident, IncidentRole } from '../../systems/incident/incident.ts';
-import { dashboardOf } from '../../systems/incident/views.ts';
+import { buildRoleDashboard } from '../../systems/incident/role-dashboards.ts';
 import styles from './IncidentNight.module.css';
 
 interface RoleDashboardProps {
@@ -12,7 +12,7 @@ interface RoleDashboardProps {
 
 /** The part of the cluster's state that one role can see. */
 export function RoleDashboard({ role, incident, seconds, decided }: RoleDashboardProps) {
-  const { facts, columns, rows, note } = dashboardOf(role, incident, seconds, decided);
+  const { facts, columns, rows, note } = buildRoleDashboard(role, incident, seconds, decided);
   return (
     <div className={styles.seen}>
       {facts.map(([value, label]) => (

@@ -1,7 +1,7 @@
-import type { IncidentRun } from '../../systems/incident/sample.ts';
-import type { LessonSummary } from '../../features/course/catalogue.ts';
+import type { IncidentRun } from '../../systems/incident/incident-sample.ts';
+import type { LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
-import { hashOf, type DrillPosition } from '../../features/incident-night/url-state.ts';
+import { drillHash, type DrillPosition } from '../../features/incident-night/url-state.ts';
 
 /** What the drill needs from its host, which is either the site or the standalone HTML file. */
 export interface DrillContext {
@@ -22,4 +22,4 @@ export interface DrillViewProps {
 }
 
 /** Navigates to a position by changing the URL hash. */
-export const goToPosition = (position: DrillPosition): void => void (location.hash = hashOf(position));
+export const goToPosition = (position: DrillPosition): void => void (location.hash = drillHash(position));

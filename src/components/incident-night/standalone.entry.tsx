@@ -1,5 +1,5 @@
 import { createRoot } from 'react-dom/client';
-import type { LessonSummary } from '../../features/course/catalogue.ts';
+import type { LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import { createIncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import '../../css/colors.css';
 import { IncidentNight } from './IncidentNight.tsx';

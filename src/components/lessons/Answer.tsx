@@ -1,15 +1,15 @@
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { useLocation } from '@docusaurus/router';
-import { isVoting, questionNamesIn } from '../../features/team/vote-link.ts';
-import { lessonOf, progressReader } from '../../features/progress/read-progress.ts';
+import { isVotingHash, questionNamesIn } from '../../features/team/vote-link.ts';
+import { lessonKeyFromPath, progressReader } from '../../features/progress/read-progress.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './Answer.module.css';
 
 /** Whether the reader may see the answer to a prediction in this lesson. */
 export function useAnswerVisibility(prediction: string | undefined) {
   const { pathname, hash } = useLocation();
-  const lesson = lessonOf(pathname);
+  const lesson = lessonKeyFromPath(pathname);
   const chosen = useSyncExternalStore(
     subscribe,
     () => prediction !== undefined && progressReader().readPrediction(lesson, prediction) !== undefined,
@@ -21,7 +21,7 @@ export function useAnswerVisibility(prediction: string | undefined) {
   // A reader who opens a link to a run wants to see it. A team sees only the answer on which it has voted.
   const [linkedQuestion] = questionNamesIn(hash);
   const isLinked =
-    linkedQuestion === undefined ? hash.includes('=') : linkedQuestion === name && !isVoting(hash);
+    linkedQuestion === undefined ? hash.includes('=') : linkedQuestion === name && !isVotingHash(hash);
   useEffect(() => {
     if (isLinked) open();
   }, [isLinked, open]);

@@ -14,7 +14,7 @@ interface FigureProps {
 export function Figure({ title, alt, svg, undrawn, children }: FigureProps) {
   const live = useLiveDrawing(undrawn);
   const drawing = svg ?? live;
-  const scrollable = useScrollable<HTMLDivElement>();
+  const scrollable = useFocusableWhenOverflowing<HTMLDivElement>();
   return (
     <figure className={styles.figure}>
       {drawing !== undefined ? (
@@ -36,10 +36,12 @@ export function Figure({ title, alt, svg, undrawn, children }: FigureProps) {
 }
 
 /**
- * A wide drawing or table scrolls sideways on a phone, and must then be reachable by keyboard. Elsewhere, that would be
- * a useless stop for the Tab key.
+ * Makes an element focusable only while it overflows horizontally, so that the keyboard can scroll it without
+ * adding a useless tab stop.
+ *
+ * @returns a ref for the element
  */
-export function useScrollable<Wide extends HTMLElement>() {
+export function useFocusableWhenOverflowing<Wide extends HTMLElement>() {
   const element = useRef<Wide>(null);
   useEffect(() => {
     const { current } = element;

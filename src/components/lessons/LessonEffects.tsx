@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useLocation } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { anchorOf } from '../../features/course/catalogue.ts';
-import { lastLesson } from '../../features/course/last-lesson.ts';
+import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
+import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { useCourseOrder } from './Core/useCourseOrder.ts';
 import { SharedCodeLoader } from './LiveExample/SharedCodeLoader.tsx';
@@ -21,7 +21,7 @@ export function LessonEffects() {
   useEffect(() => {
     if (!lesson) return;
     const path = lesson.href.slice(siteConfig.baseUrl.length - 1);
-    lastLesson().save({ title: lesson.title, path, openedAt: Date.now() });
+    lastLessonStore().save({ title: lesson.title, path, openedAt: Date.now() });
   }, [lesson, siteConfig.baseUrl]);
 
   useEffect(() => registerLessons(lessons), [lessons]);
@@ -44,7 +44,7 @@ function useMarkedContents(map: readonly ChapterOverview[]): void {
   useEffect(() => {
     const headings = [...document.querySelectorAll('.markdown > h2[id]')];
     for (const { id, lesson, status } of map.flatMap(({ exercises }) => exercises)) {
-      const exercise = pathname.endsWith(lesson) && document.getElementById(anchorOf(id));
+      const exercise = pathname.endsWith(lesson) && document.getElementById(exerciseAnchor(id));
       if (!exercise) continue;
       const heading = headings.findLast(
         (heading) => heading.compareDocumentPosition(exercise) & Node.DOCUMENT_POSITION_FOLLOWING,

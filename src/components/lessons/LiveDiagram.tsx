@@ -2,7 +2,7 @@ import Link from '@docusaurus/Link';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { Diagram } from '../../figures/diagram/diagram.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
-import type { SiteServices } from '../figures/LiveDiagram/useSolution.ts';
+import type { SiteServices } from '../figures/LiveDiagram/useSolutionRun.ts';
 import { useLazyLoad } from '../ui/useLazyLoad.ts';
 import { StaticFigure } from './ScenarioFigure/StaticFigure.tsx';
 

@@ -1,5 +1,5 @@
 import clsx from 'clsx';
-import type { OutcomeDescription } from '../../demos/describe.ts';
+import type { OutcomeDescription } from '../../demos/describe-run.ts';
 import styles from './OutcomeCaption.module.css';
 
 /** The outcome, its cause and the next step, shown above a figure. */

@@ -9,7 +9,7 @@ import {
   type ReactNode,
 } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { lessonOf } from '../../features/progress/read-progress.ts';
+import { lessonKeyFromPath } from '../../features/progress/read-progress.ts';
 import { TeamVote } from './Vote/TeamVote.tsx';
 import { preloadProgress, usePrediction } from './usePrediction.tsx';
 import styles from './lesson.module.css';
@@ -39,7 +39,7 @@ const ChoiceContext = createContext<{
 export function Predict({ id, question, children }: { id: string; question: string; children: ReactNode }) {
   const group = useId();
   const { pathname, hash } = useLocation();
-  const { chosen, choose, storageWarning, isTeam } = usePrediction(lessonOf(pathname), id, hash);
+  const { chosen, choose, storageWarning, isTeam } = usePrediction(lessonKeyFromPath(pathname), id, hash);
   const choices = Children.toArray(children).filter((child) => isValidElement<ChoiceProps>(child));
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- it only loads what the answer needs

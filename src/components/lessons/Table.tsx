@@ -1,8 +1,8 @@
 import type { ComponentProps } from 'react';
-import { useScrollable } from './Figure.tsx';
+import { useFocusableWhenOverflowing } from './Figure.tsx';
 import styles from './lesson.module.css';
 
 /** A Markdown table. It scrolls horizontally if it's wider than the page. */
 export const Table = (props: ComponentProps<'table'>) => (
-  <table {...props} ref={useScrollable<HTMLTableElement>()} className={styles.table} />
+  <table {...props} ref={useFocusableWhenOverflowing<HTMLTableElement>()} className={styles.table} />
 );

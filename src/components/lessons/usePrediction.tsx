@@ -1,24 +1,24 @@
 import { Suspense, useEffect, useState } from 'react';
-import type { SaveStatus } from '../../features/progress/history.ts';
-import { loadProgress } from '../../features/progress/load-progress.ts';
+import type { SaveStatus } from '../../features/progress/history-eviction.ts';
+import { loadProgressStore } from '../../features/progress/load-progress-store.ts';
 import { progressReader } from '../../features/progress/read-progress.ts';
 import { questionNamesIn } from '../../features/team/vote-link.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useStorageWarningOwner } from '../progress/History/useStorageWarningOwner.ts';
 
 const StorageWarning = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-history" */ '../progress/History/Notices.tsx').then(
+  import(/* webpackChunkName: "lockstep-history" */ '../progress/History/DraftNotices.tsx').then(
     ({ StorageWarning }) => StorageWarning,
   ),
 );
 
 /** Preloads the module that saves progress, so that it's ready when the reader answers. */
-export const preloadProgress = () => void loadProgress().catch(() => undefined);
+export const preloadProgress = () => void loadProgressStore().catch(() => undefined);
 
 /**
  * The learner's answer to a prediction in this lesson, which is stored with their progress.
  *
- * @param lesson from `lessonOf`
+ * @param lesson from `lessonKeyFromPath`
  * @param id undefined if there is no question
  * @param hash the URL's hash, which can start a team vote
  * @returns the ID of the `chosen` answer; `choose`; `storageWarning`, an element to render in case saving
@@ -44,7 +44,7 @@ export function usePrediction(lesson: string, id: string | undefined, hash = '')
     if (id === undefined || (isTeamQuestion && !isTeam)) return;
     setChosen(answer);
     if (isTeam) return;
-    void loadProgress()
+    void loadProgressStore()
       .then((progress) => setSaved(progress.savePrediction(lesson, id, answer)))
       .catch(() => undefined);
   }

@@ -1,5 +1,5 @@
 import Link from '@docusaurus/Link';
-import { exercisePath } from '../../features/course/catalogue.ts';
+import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import {
   countSolved,
   describeStatus,

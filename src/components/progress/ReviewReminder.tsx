@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { countSolved, type ChapterOverview } from '../../features/course/progress-overview.ts';
-import { pageStore } from '../../features/progress/read-progress.ts';
-import { readReviews } from '../../features/progress/reviews.ts';
+import { sharedVersionedStore } from '../../features/progress/read-progress.ts';
+import { readReviews } from '../../features/progress/review-attempts.ts';
 
 /** A link to `/review/`, with the number of cards that are due. Hidden until there is something to review. */
 export function ReviewReminder({ map }: { readonly map: readonly ChapterOverview[] }) {
   const [dueCount, setDueCount] = useState(0);
   useEffect(() => {
-    const reviews = readReviews(pageStore());
+    const reviews = readReviews(sharedVersionedStore());
     if (Object.keys(reviews).length === 0) return;
     // Load the scheduler only for learners who have reviewed a card.
     import(/* webpackChunkName: "lockstep-schedule" */ '../../features/review/schedule.ts').then(

@@ -1,9 +1,9 @@
 import { useMemo, useState, useSyncExternalStore } from 'react';
 import { recallByTopic } from '../../features/review/schedule.ts';
-import { exercisePath } from '../../features/course/catalogue.ts';
+import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import type { ExerciseOverview } from '../../features/course/progress-overview.ts';
-import { pageStore } from '../../features/progress/read-progress.ts';
-import { readReviews } from '../../features/progress/reviews.ts';
+import { sharedVersionedStore } from '../../features/progress/read-progress.ts';
+import { readReviews } from '../../features/progress/review-attempts.ts';
 import Link from '@docusaurus/Link';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import styles from './ReviewResults.module.css';
@@ -12,7 +12,9 @@ import styles from './ReviewResults.module.css';
  * Lists the topics that the learner remembers and those that need practice, based on their review results.
  */
 export function ReviewResults({ exercises }: { readonly exercises: readonly ExerciseOverview[] }) {
-  const text = useSyncExternalStore(pageStore().subscribe, () => JSON.stringify(readReviews(pageStore())));
+  const text = useSyncExternalStore(sharedVersionedStore().subscribe, () =>
+    JSON.stringify(readReviews(sharedVersionedStore())),
+  );
   const [now] = useState(() => Date.now());
   const topics = useMemo(() => recallByTopic(JSON.parse(text), now), [text, now]);
   const exercisesWhere = (isRemembered: boolean) =>

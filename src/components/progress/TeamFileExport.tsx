@@ -1,9 +1,14 @@
 import { useEffect, useId, useState } from 'react';
 import Link from '@docusaurus/Link';
-import { loadProgress } from '../../features/progress/load-progress.ts';
-import type { ProgressStore } from '../../features/progress/progress.ts';
+import { loadProgressStore } from '../../features/progress/load-progress-store.ts';
+import type { ProgressStore } from '../../features/progress/progress-store.ts';
 import type { ProgressFile } from '../../features/progress/progress-file.ts';
-import { fileNameOf, maxNameLength, memberOf, teamFile } from '../../features/team/member.ts';
+import {
+  teamFileName,
+  maxNameLength,
+  teamMemberFromProgress,
+  toTeamFile,
+} from '../../features/team/member.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import { Panel } from '../ui/Panel.tsx';
@@ -20,7 +25,7 @@ export function TeamFileExport() {
   const [message, setMessage] = useState('');
   const field = useId();
   const open = () =>
-    loadProgress().then(
+    loadProgressStore().then(
       (store) => setStore(store),
       () => setMessage('Part of this page didn’t load. Check your connection and reload the page.'),
     );
@@ -31,7 +36,8 @@ export function TeamFileExport() {
     return store.subscribe(read);
   }, [store]);
   const file =
-    progress && teamFile(memberOf(name.trim() || 'somebody', progress), new Date(progress.exportedAt));
+    progress &&
+    toTeamFile(teamMemberFromProgress(name.trim() || 'somebody', progress), new Date(progress.exportedAt));
   const text = file && `${JSON.stringify(file, null, 2)}\n`;
   return (
     <Panel id="team" className={styles.keeping} aria-labelledby="for-team">
@@ -57,7 +63,7 @@ export function TeamFileExport() {
               disabled={name.trim() === ''}
               onClick={() =>
                 setMessage(
-                  `Saved as ${saveAsFile({ name: fileNameOf(file), content: text!, type: 'application/json' })}. Send it to whoever is planning the session.`,
+                  `Saved as ${saveAsFile({ name: teamFileName(file), content: text!, type: 'application/json' })}. Send it to whoever is planning the session.`,
                 )
               }
             >

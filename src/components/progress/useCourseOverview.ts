@@ -3,11 +3,11 @@ import { useDocsData } from '@docusaurus/plugin-content-docs/client';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { usePluginData } from '@docusaurus/useGlobalData';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { ChapterSummary } from '../../features/course/catalogue.ts';
-import { lastLesson } from '../../features/course/last-lesson.ts';
+import type { ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
+import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import {
-  buildOverview,
-  nextStep,
+  buildProgressOverview,
+  suggestNextStep,
   type ChapterOverview,
   type NextStep,
 } from '../../features/course/progress-overview.ts';
@@ -21,7 +21,7 @@ import { progressReader, type ExerciseProgress } from '../../features/progress/r
 export function useCourseOverview(): readonly ChapterOverview[] {
   const { chapters } = usePluginData('lockstep-exercises') as { chapters: ChapterSummary[] };
   const entries = useSyncExternalStore(subscribe, read, readOnServer);
-  return useMemo(() => buildOverview(chapters, entries), [chapters, entries]);
+  return useMemo(() => buildProgressOverview(chapters, entries), [chapters, entries]);
 }
 
 /** The title of an exercise, or its id if no lesson contains it. */
@@ -40,10 +40,10 @@ export function useNextStep(chapters: readonly ChapterOverview[], within = '/'):
   const { versions } = useDocsData(undefined);
   const isLoaded = useSyncExternalStore(subscribe, read, readOnServer) !== noProgress;
   return useMemo(() => {
-    const stored = isLoaded ? lastLesson().read() : undefined;
+    const stored = isLoaded ? lastLessonStore().read() : undefined;
     const opened = stored && { ...stored, path: `/${currentLessonName(stored.path.slice(1, -1))}/` };
     const exists = versions[0]!.docs.some(({ path }) => path === siteConfig.baseUrl + opened?.path.slice(1));
-    return nextStep(chapters, exists && opened?.path.startsWith(within) ? opened : undefined);
+    return suggestNextStep(chapters, exists && opened?.path.startsWith(within) ? opened : undefined);
   }, [isLoaded, chapters, versions, siteConfig.baseUrl, within]);
 }
 

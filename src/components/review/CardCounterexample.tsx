@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
 import { modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
-import { exerciseOf, bugIdOf } from '../../features/review/card.ts';
+import { exerciseIdOfCard, bugIdOf } from '../../features/review/card.ts';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import {
   simulateSolution,
@@ -27,7 +27,7 @@ export function CardCounterexample({ card, isFix }: CardCounterexampleProps) {
   useEffect(() => {
     const text = buggySolutions[bugIdOf(card)];
     if (text === undefined) return;
-    const exercise = exerciseOf(card);
+    const exercise = exerciseIdOfCard(card);
     const system = systems.find((system) => system.exercise === exercise);
     const hasModelCheck = modelCheckSpecs.some((spec) => spec.exercise === exercise);
     let stopSimulation = () => {};

@@ -1,11 +1,11 @@
 import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { shortcutKey } from '../../features/course/shortcut-key.ts';
+import { shortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import type { ReviewDeck } from '../../features/review/card.ts';
 import { areSingleKeysEnabled } from '../ui/Shortcuts/useShortcuts.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
+import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
 import styles from './Review.module.css';
 
 export interface CardResult {
@@ -66,7 +66,7 @@ function ShareCard({ hash }: { readonly hash: string }) {
   return (
     <>
       <Button onClick={copy}>Copy link to this card</Button>
-      <CopiedLink copied={copied} label="Link to this card" className={styles.copied!} />
+      <CopyLinkStatus copied={copied} label="Link to this card" className={styles.copied!} />
     </>
   );
 }

@@ -1,15 +1,21 @@
 import { Suspense } from 'react';
 import BrowserOnly from '@docusaurus/BrowserOnly';
-import { lastLesson } from '../../features/course/last-lesson.ts';
+import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import type { ExerciseOverview } from '../../features/course/progress-overview.ts';
-import { lessonOf, pageStore, predictionName } from '../../features/progress/read-progress.ts';
+import {
+  lessonKeyFromPath,
+  sharedVersionedStore,
+  predictionKey,
+} from '../../features/progress/read-progress.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
 import styles from './Review.module.css';
 
 /** The cards and the schedule load here, and on no other page. */
-const Reviews = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-review" */ './Reviews.tsx').then(({ Reviews }) => Reviews),
+const ReviewSession = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-review" */ './ReviewSession.tsx').then(
+    ({ ReviewSession }) => ReviewSession,
+  ),
 );
 
 export function ReviewPage() {
@@ -24,7 +30,7 @@ export function ReviewPage() {
       <BrowserOnly>
         {() => (
           <Suspense fallback={null}>
-            <Reviews
+            <ReviewSession
               solved={idsOf(exercises.filter(({ status }) => status.kind === 'solved'))}
               visited={idsOf(exercises.filter(isVisited))}
             />
@@ -41,5 +47,5 @@ export function ReviewPage() {
  */
 const isVisited = ({ lesson, touchedAt }: ExerciseOverview): boolean =>
   touchedAt !== undefined ||
-  lastLesson().read()?.path === lesson ||
-  pageStore().names(predictionName(lessonOf(lesson), '')).length > 0;
+  lastLessonStore().read()?.path === lesson ||
+  sharedVersionedStore().names(predictionKey(lessonKeyFromPath(lesson), '')).length > 0;

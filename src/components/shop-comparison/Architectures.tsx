@@ -4,7 +4,7 @@ import { useLocation } from '@docusaurus/router';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import lesson from '../lessons/lesson.module.css';
 import { shopHashPrefix } from '../../features/shop-comparison/link-prefix.ts';
-import { useNearView } from '../ui/useNearView.ts';
+import { useNearViewport } from '../ui/useNearViewport.ts';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './Architectures.module.css';
 
@@ -24,7 +24,7 @@ export function Architectures() {
   const figure = useRef<HTMLElement>(null);
   const { hash } = useLocation();
   const [link, setLink] = useState('');
-  const near = useNearView(figure, '500px') || link !== '';
+  const near = useNearViewport(figure, '500px') || link !== '';
   // Ignore links to other parts of the page.
   useEffect(() => {
     if (!hash.startsWith(shopHashPrefix)) return;

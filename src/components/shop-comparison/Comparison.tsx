@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useId, useState } from 'react';
-import { architectures, type ArchitectureName } from '../../systems/shop/architecture.ts';
+import { architectureNames, type ArchitectureName } from '../../systems/shop/architecture.ts';
 import type { ShopRun } from '../../systems/shop/run.ts';
 import type { Time } from '../../sim/index.ts';
 import type { MeasuredRun } from '../../features/shop-comparison/comparison.ts';
@@ -7,27 +7,27 @@ import { shopHash } from '../../features/shop-comparison/link.ts';
 import { shopMetrics } from '../../features/shop-comparison/metrics.ts';
 import {
   faultChoices,
-  firstFault,
+  initialFault,
   toggleFault,
   type FaultId,
   type ShopSettings,
-} from '../../features/shop-comparison/comparison-state.ts';
+} from '../../features/shop-comparison/settings.ts';
 import { Announcer } from '../figures/inspector/Announcer.tsx';
 import { Notice } from '../ui/Notice.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { TabList } from '../ui/Tabs.tsx';
 import {
   architectureDescriptions,
-  titleInSentence,
+  midSentenceTitle,
   architectureTitles,
 } from './architecture-descriptions.ts';
 import { FaultSwitch } from './FaultSwitch.tsx';
 import { FaultsPanel } from './FaultsPanel.tsx';
 import { CollapsibleSection } from './CollapsibleSection.tsx';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
-import { OutcomeTable } from './OutcomeTable.tsx';
-import { Replay } from './Replay.tsx';
-import { useShopPanels } from './panels.tsx';
+import { MetricsTable } from './MetricsTable.tsx';
+import { LogReplayPanel } from './LogReplayPanel.tsx';
+import { useShopInspectorPanels } from './useShopInspectorPanels.tsx';
 import { useComparison } from './useComparison.ts';
 import { ShippingDelayChart } from './ShippingDelayChart.tsx';
 import styles from './Comparison.module.css';
@@ -64,20 +64,20 @@ export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
       {notice !== undefined && <Notice role="status">{notice}</Notice>}
       <div className={styles.comparison} data-ready={isFresh || undefined}>
         <Panel className={styles.settings} aria-label="Time to ship">
-          <FaultSwitch fault={firstFault} {...{ faults, onToggle }} />
+          <FaultSwitch fault={initialFault} {...{ faults, onToggle }} />
           <ShippingDelayChart {...{ runs, architecture, onChoose }} />
         </Panel>
         <CollapsibleSection
-          title={`Step through the run (${titleInSentence(architecture)})`}
+          title={`Step through the run (${midSentenceTitle(architecture)})`}
           isOpen={isLinked}
         >
           <Panel aria-label="A run of the workload">
             <TabList
               id={id}
               label="Architecture"
-              names={architectures.map((name) => architectureTitles[name])}
-              open={architectures.indexOf(architecture)}
-              onOpen={(tab) => onChoose(architectures[tab]!)}
+              names={architectureNames.map((name) => architectureTitles[name])}
+              open={architectureNames.indexOf(architecture)}
+              onOpen={(tab) => onChoose(architectureNames[tab]!)}
             />
             <div id={id} role="tabpanel" aria-labelledby={`${id}${architectureTitles[architecture]}`}>
               <p className={styles.about}>{architectureDescriptions[architecture]}</p>
@@ -87,8 +87,8 @@ export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
             </div>
           </Panel>
         </CollapsibleSection>
-        <CollapsibleSection title={`Replay the log (${titleInSentence(architecture)})`} isOpen={isLinked}>
-          {shown && <Replay run={shown.run} at={setting.at} />}
+        <CollapsibleSection title={`Replay the log (${midSentenceTitle(architecture)})`} isOpen={isLinked}>
+          {shown && <LogReplayPanel run={shown.run} at={setting.at} />}
         </CollapsibleSection>
         <CollapsibleSection title="More faults" isOpen={isLinked}>
           <FaultsPanel
@@ -97,7 +97,7 @@ export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
           />
         </CollapsibleSection>
         <CollapsibleSection title="All measurements" isOpen={isLinked}>
-          <OutcomeTable {...{ runs, architecture, onChoose }} isStale={!isFresh} />
+          <MetricsTable {...{ runs, architecture, onChoose }} isStale={!isFresh} />
         </CollapsibleSection>
         <Announcer sentence={touched && isFresh && shown ? announcement(setting, shown) : ''} />
       </div>
@@ -112,7 +112,7 @@ interface WorkloadRunProps {
 }
 
 function WorkloadRun({ run: { architecture, trace }, at, onTime }: WorkloadRunProps) {
-  const panels = useShopPanels(architecture, trace);
+  const panels = useShopInspectorPanels(architecture, trace);
   return (
     <Timeline
       {...{ trace, at, hidden, panels, onTime }}

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { readShopHash } from '../../features/shop-comparison/link.ts';
 import {
-  firstFault,
-  defaultSetting,
+  initialFault,
+  defaultShopSettings,
   toggleFault,
   type ShopSettings,
-} from '../../features/shop-comparison/comparison-state.ts';
+} from '../../features/shop-comparison/settings.ts';
 import { Comparison } from './Comparison.tsx';
 
 /**
@@ -24,10 +24,10 @@ export function ComparisonFromLink({ hash }: { readonly hash: string }) {
 }
 
 function read(hash: string): { readonly setting: ShopSettings; readonly notice?: string } {
-  if (hash === '') return { setting: toggleFault(defaultSetting, firstFault) };
+  if (hash === '') return { setting: toggleFault(defaultShopSettings, initialFault) };
   try {
     return { setting: readShopHash(hash) };
   } catch (error) {
-    return { setting: defaultSetting, notice: (error as Error).message };
+    return { setting: defaultShopSettings, notice: (error as Error).message };
   }
 }

@@ -1,4 +1,4 @@
-import { faultChoices, type FaultId } from '../../features/shop-comparison/comparison-state.ts';
+import { faultChoices, type FaultId } from '../../features/shop-comparison/settings.ts';
 import { Checkbox } from '../ui/Checkbox.tsx';
 
 interface FaultSwitchProps {

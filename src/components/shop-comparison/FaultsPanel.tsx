@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { faultIds, firstFault, type FaultId } from '../../features/shop-comparison/comparison-state.ts';
+import { faultIds, initialFault, type FaultId } from '../../features/shop-comparison/settings.ts';
 import { Button } from '../ui/Button.tsx';
 import { SeedInput } from '../figures/inspector/SeedInput.tsx';
 import { Panel } from '../ui/Panel.tsx';
@@ -22,7 +22,7 @@ export function FaultsPanel({ faults, seed, onToggle, onSeed }: FaultsPanelProps
         <legend>Faults to inject into all five architectures</legend>
         <div className={styles.faults}>
           {faultIds
-            .filter((fault) => fault !== firstFault)
+            .filter((fault) => fault !== initialFault)
             .map((fault) => (
               <FaultSwitch key={fault} {...{ fault, faults, onToggle }} />
             ))}

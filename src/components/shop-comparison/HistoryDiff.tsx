@@ -1,11 +1,11 @@
 /* oxlint-disable jsx-a11y/no-redundant-roles, jsx-a11y/no-interactive-element-to-noninteractive-role -- on phones, CSS changes the display of these elements, and some browsers then drop their table semantics */
-import type { SideBySide } from '../../systems/shop/replay/deploy-fix.ts';
+import type { BeforeAfterLine } from '../../systems/shop/replay/deploy-fix.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
-import styles from './Replay.module.css';
+import styles from './LogReplayPanel.module.css';
 
 interface HistoryDiffProps {
   readonly label: string;
-  readonly rows: readonly SideBySide[];
+  readonly rows: readonly BeforeAfterLine[];
   readonly headings: readonly [before: string, after: string];
 }
 

@@ -1,4 +1,4 @@
-import { architectures, type ArchitectureName } from '../../systems/shop/architecture.ts';
+import { architectureNames, type ArchitectureName } from '../../systems/shop/architecture.ts';
 import type { RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
 import { longestWaitLabel, shopMetrics } from '../../features/shop-comparison/metrics.ts';
 import { architectureTitles } from './architecture-descriptions.ts';
@@ -22,7 +22,7 @@ export const ShippingDelayChart = ({ runs, architecture, onChoose }: ShippingDel
   <>
     <p className={styles.title}>{longestWaitLabel}</p>
     <ul className={styles.waits}>
-      {architectures.map((name) => {
+      {architectureNames.map((name) => {
         const text = runs.get(name)?.answers[row]?.text ?? '…';
         // “forever” fills the bar.
         const share = text === '…' ? 0 : Math.min(1, (Number.parseInt(text, 10) || fullBarMs) / fullBarMs);

@@ -1,4 +1,4 @@
-import { createPageScheduler } from '../../features/cluster-lab/engine.ts';
+import { createPageScheduler } from '../../features/cluster-lab/simulation-engine.ts';
 import { forwardLoadErrors } from '../../grading/typecheck/worker-load-error.ts';
 import { architectureNamed, allShops } from '../../systems/shop/shops.ts';
 import {
@@ -6,8 +6,11 @@ import {
   type MeasuredRun,
   type ComparisonInputs,
 } from '../../features/shop-comparison/comparison.ts';
-import type { ComparisonRequest, ComparisonResponse } from '../../features/shop-comparison/protocol.ts';
-import type { ShopSettings } from '../../features/shop-comparison/comparison-state.ts';
+import type {
+  ComparisonRequest,
+  ComparisonResponse,
+} from '../../features/shop-comparison/worker-protocol.ts';
+import type { ShopSettings } from '../../features/shop-comparison/settings.ts';
 
 type ResultListener = (compared: MeasuredRun) => void;
 

@@ -1,19 +1,19 @@
 import { useEffect, useRef, useState } from 'react';
 import { allShops } from '../../systems/shop/shops.ts';
 import type { MeasuredRun, RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
-import type { ShopSettings } from '../../features/shop-comparison/comparison-state.ts';
+import type { ShopSettings } from '../../features/shop-comparison/settings.ts';
 import { createComparisonRunner, type ComparisonRunner } from './comparison-runner.ts';
 
 interface Results {
   /** The finished runs of the current setting. */
   readonly fresh: RunsByArchitecture;
-  /** The same runs, and for the other architectures those of an earlier setting. */
+  /** The latest run of each architecture, which can be from earlier settings. */
   readonly all: RunsByArchitecture;
 }
 
 const noResults: Results = { fresh: new Map(), all: new Map() };
 
-/** The runs of a setting. The runs of the previous setting stay until the new ones are finished. */
+/** Runs every architecture with these settings. Previous results stay until new ones replace them. */
 export function useComparison({ architecture, faults, seed }: ShopSettings) {
   const [results, setResults] = useState(noResults);
   const runner = useRef<ComparisonRunner>(undefined);

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { hashOf } from '../../features/team/ten-questions.ts';
+import { quizHash } from '../../features/team/pre-post-quiz.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { CopiedLink, copyLink, type CopyLinkResult } from '../ui/CopiedLink.tsx';
+import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
 import styles from './Team.module.css';
 
 /** Links to a ten-question quiz, and to a second version with different numbers for some weeks later. */
@@ -11,18 +11,18 @@ export function QuizLinks() {
   const page = useBaseUrl('/review/');
   const [copied, setCopied] = useState<CopyLinkResult>();
   const copy = (time: 'before' | 'after') =>
-    void copyLink(() => Promise.resolve(page + hashOf(time)), 'the same quiz').then(setCopied);
+    void copyLink(() => Promise.resolve(page + quizHash(time)), 'the same quiz').then(setCopied);
   return (
     <section id="before-and-after" className={styles.section}>
       <h2>Before-and-after quiz</h2>
       <p>
         Measure what your team has learned with a ten-question quiz that takes about ten minutes. Everyone
         takes{' '}
-        <Link to={`/review/${hashOf('before')}`} data-noBrokenLinkCheck>
+        <Link to={`/review/${quizHash('before')}`} data-noBrokenLinkCheck>
           the first quiz
         </Link>{' '}
         before you start, and{' '}
-        <Link to={`/review/${hashOf('after')}`} data-noBrokenLinkCheck>
+        <Link to={`/review/${quizHash('after')}`} data-noBrokenLinkCheck>
           the second quiz
         </Link>{' '}
         eight weeks later. It asks the same kinds of questions with different numbers. Team files include both
@@ -32,7 +32,7 @@ export function QuizLinks() {
         <Button onClick={() => copy('before')}>Copy link to the first quiz</Button>
         <Button onClick={() => copy('after')}>Copy link to the second quiz</Button>
       </ButtonRow>
-      <CopiedLink copied={copied} label="Link to the quiz" />
+      <CopyLinkStatus copied={copied} label="Link to the quiz" />
     </section>
   );
 }

@@ -2,15 +2,19 @@ import { useState } from 'react';
 import Link from '@docusaurus/Link';
 import { usePluginData } from '@docusaurus/useGlobalData';
 import data from '@generated/lockstep-team/default/course.lazy.json';
-import { exercisePath, type ChapterSummary, type LessonSummary } from '../../features/course/catalogue.ts';
+import {
+  exercisePath,
+  type ChapterSummary,
+  type LessonSummary,
+} from '../../features/course/catalogue-types-and-paths.ts';
 import {
   planMeeting,
-  type CourseData,
-  type CourseQuestion,
+  type MeetingCourseData,
+  type PredictionQuestion,
   type AnswerDistribution,
 } from '../../features/team/meeting-plan.ts';
 import type { TeamMember } from '../../features/team/member.ts';
-import { countRight } from '../../features/team/ten-questions.ts';
+import { scoreQuizRound } from '../../features/team/pre-post-quiz.ts';
 import { voteUrlOf, lessonPathOf } from '../../features/team/vote-link.ts';
 import { Select } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
@@ -22,7 +26,7 @@ interface SessionAgendaProps {
   readonly lessons: readonly LessonSummary[];
 }
 
-const course = data as CourseData;
+const course = data as MeetingCourseData;
 
 /**
  * The agenda for a study session: based on the team's files, or on a lesson's questions if there are none.
@@ -73,7 +77,7 @@ function TeamAgenda({ members, lessons }: SessionAgendaProps) {
       path ===
       (stop ? exercises.get(stop.exercise)?.lesson : shown[0] && lessonPathOf(shown[0].question.name)),
   );
-  const toggle = ({ name }: CourseQuestion, isOn: boolean) =>
+  const toggle = ({ name }: PredictionQuestion, isOn: boolean) =>
     setSelection(isOn ? [...chosen, name] : chosen.filter((each) => each !== name));
   return (
     <>
@@ -181,7 +185,7 @@ const AnswerCounts = ({ question, counts }: AnswerDistribution) => (
 function QuizResults({ members }: Pick<SessionAgendaProps, 'members'>) {
   const sums = (['before', 'after'] as const).map((time) =>
     members
-      .map(({ answers }) => countRight(answers, time))
+      .map(({ answers }) => scoreQuizRound(answers, time))
       .reduce((all, each) => ({ right: all.right + each.right, of: all.of + each.of }), { right: 0, of: 0 }),
   );
   if (sums.every((sum) => sum.of === 0)) return null;

@@ -1,12 +1,12 @@
 import { Suspense, useState } from 'react';
 import BrowserOnly from '@docusaurus/BrowserOnly';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
-import type { LessonSummary } from '../../features/course/catalogue.ts';
+import type { LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import { addMember, type TeamMember } from '../../features/team/member.ts';
 import { readMemberFile } from '../../features/team/read-member.ts';
 import { readVoteResults, describeVoteResult } from '../../features/team/vote-storage.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { FileButton, useFileDrop } from '../ui/FileButton.tsx';
+import { FilePickerButton, useFileDrop } from '../ui/FilePickerButton.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import styles from './Team.module.css';
 
@@ -45,9 +45,9 @@ export function SessionPlanner({ lessons }: { readonly lessons: readonly LessonS
           : `${members.length} ${members.length === 1 ? 'person' : 'people'}: ${members.map(({ name }) => name).join(', ')}.`}
       </p>
       <ButtonRow>
-        <FileButton onFiles={add} label="Team files" multiple>
+        <FilePickerButton onFiles={add} label="Team files" multiple>
           {members.length === 0 ? 'Choose files' : 'Add files'}
-        </FileButton>
+        </FilePickerButton>
         <span className={styles.soft}>or drop them here</span>
         {members.length > 0 && <Button onClick={() => updateMembers([])}>Remove all files</Button>}
       </ButtonRow>

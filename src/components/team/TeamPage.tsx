@@ -1,13 +1,13 @@
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import data from '@generated/lockstep-exercises/default/lessons.json';
-import type { CourseHours, LessonSummary } from '../../features/course/catalogue.ts';
-import { corePath } from '../../features/course/core-page.ts';
-import { paymentsPath } from '../../features/team/learning-path.ts';
+import type { CourseHours, LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
+import { coreModulePath } from '../../features/course/core-module-constants.ts';
+import { paymentsLearningPath } from '../../features/team/learning-path.ts';
 import { ButtonRow } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { QuizLinks } from './QuizLinks.tsx';
 import { SessionPlanner } from './SessionPlanner.tsx';
-import { LearningPath } from './LearningPath.tsx';
+import { LearningPathEditor } from './LearningPathEditor.tsx';
 import styles from './Team.module.css';
 
 const lessons = data as readonly LessonSummary[];
@@ -24,7 +24,7 @@ export const TeamPage = () => (
       a week. An incident drill makes a good first meeting, because it needs no preparation.
     </p>
     <ButtonRow className={styles.begin}>
-      <ButtonLink look="primary" to={corePath}>
+      <ButtonLink look="primary" to={coreModulePath}>
         New hires: start the core module
       </ButtonLink>
       <ButtonLink to="/incident-night/">Run an incident drill</ButtonLink>
@@ -34,8 +34,8 @@ export const TeamPage = () => (
       <dt>How long does it take?</dt>
       <dd>
         The core module takes about {(hours as CourseHours).core} hours. The path for payments teams, below,
-        takes {hoursOf(lessons.filter(({ path }) => paymentsPath.includes(path.slice(1, -1))))} hours of
-        reading and exercises. The whole course takes {(hours as CourseHours).course} hours.
+        takes {hoursOf(lessons.filter(({ path }) => paymentsLearningPath.includes(path.slice(1, -1))))} hours
+        of reading and exercises. The whole course takes {(hours as CourseHours).course} hours.
       </dd>
       <dt>Who is it for?</dt>
       <dd>
@@ -55,7 +55,7 @@ export const TeamPage = () => (
       </dd>
     </dl>
     <SessionPlanner lessons={lessons} />
-    <LearningPath lessons={lessons} />
+    <LearningPathEditor lessons={lessons} />
     <QuizLinks />
   </main>
 );

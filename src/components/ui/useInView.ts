@@ -1,14 +1,14 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
 
 /**
- * Whether any part of the element is currently in the viewport. Unlike `useNearView`, it can become false
+ * Whether any part of the element is currently in the viewport. Unlike `useNearViewport`, it can become false
  * again.
  */
 export const useInView = (element: RefObject<Element | null>): boolean =>
   useIntersection(element, true, ({ isIntersecting }) => isIntersecting);
 
 /** Whether the element is entirely below the viewport. */
-export const useIsBelow = (element: RefObject<Element | null>): boolean =>
+export const useIsBelowViewport = (element: RefObject<Element | null>): boolean =>
   useIntersection(
     element,
     false,

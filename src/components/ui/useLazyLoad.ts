@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useState, type RefObject } from 'react';
 import { replayEarlyPress } from '../../features/bootstrap/replay-early-press.ts';
-import { useNearView } from './useNearView.ts';
+import { useNearViewport } from './useNearViewport.ts';
 
 /**
  * Calls `load` when the element comes near the viewport, and then replays any press on its static
@@ -15,7 +15,7 @@ export function useLazyLoad<Loaded extends object>(
   load: () => Promise<Loaded>,
   isEager = false,
 ): Loaded | undefined {
-  const isNear = useNearView(element, '500px') || isEager;
+  const isNear = useNearViewport(element, '500px') || isEager;
   const [parts, setParts] = useState<Loaded>();
   useEffect(() => {
     if (!isNear) return;

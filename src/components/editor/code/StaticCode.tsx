@@ -191,5 +191,5 @@ const MAX_LINES = 30;
  * The height of an editor for so many lines, in pixels. It is fixed from the first paint, so that nothing moves when the
  * editor loads.
  */
-export const codeHeight = (lines: number) =>
+export const editorHeightPx = (lines: number) =>
   Math.min(MAX_LINES, Math.max(6, lines)) * LINE_HEIGHT + 2 * PADDING;

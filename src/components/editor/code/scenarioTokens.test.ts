@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countCommands, countTaskLines, tokenizeScenarioLine } from './scenarioTokens.ts';
+import { countCommands, countLeadingCommentLines, tokenizeScenarioLine } from './scenarioTokens.ts';
 
 const tokensOf = (line: string) =>
   tokenizeScenarioLine(line)
@@ -38,6 +38,6 @@ until 1s
 
 it('counts the commands of a scenario, and the lines of its task', () => {
   expect(countCommands(solution)).toBe(2);
-  expect(countTaskLines(solution)).toBe(3);
-  expect(countTaskLines('# One line.\ncrash n1'), 'folding it would save nothing').toBe(0);
+  expect(countLeadingCommentLines(solution)).toBe(3);
+  expect(countLeadingCommentLines('# One line.\ncrash n1'), 'folding it would save nothing').toBe(0);
 });

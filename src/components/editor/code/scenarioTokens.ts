@@ -42,7 +42,7 @@ export const countCommands = (text: string): number =>
  * Counts the leading comment lines, which describe the task. Returns 0 if there are too few to be worth
  * folding.
  */
-export function countTaskLines(text: string): number {
+export function countLeadingCommentLines(text: string): number {
   const first = text.split('\n').findIndex((line) => !line.startsWith('#'));
   return first > 2 ? first : 0;
 }

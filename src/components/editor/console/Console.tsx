@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import clsx from 'clsx';
 import type { TypeErrorSummary } from '../../../grading/verdict/type-problems.ts';
-import { failureKindLabels } from '../../../grading/verdict/messages.ts';
+import { failureKindLabels } from '../../../grading/verdict/format-verdict.ts';
 import type { ConsoleEntry, RunEnd } from '../../../grading/sandbox/runner-types.ts';
 import type { ConsoleState } from '../../../features/bootstrap/console-rows.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -13,11 +13,11 @@ export interface ConsoleProps {
   readonly running: boolean;
   /** True while the rows show the lesson's expected output, before the first run. */
   readonly expected: boolean;
-  readonly types?: TypesStatus;
+  readonly types?: TypecheckStatus;
 }
 
 /** The problems that the type checker found, or why it found none. */
-export type TypesStatus =
+export type TypecheckStatus =
   | (TypeErrorSummary & { readonly path: string; readonly line: number })
   | { readonly trouble: string };
 
@@ -113,7 +113,7 @@ function TypeErrorStatus({
   runs,
   onGoTo,
 }: {
-  types: TypesStatus;
+  types: TypecheckStatus;
   runs: boolean;
   onGoTo: ConsoleProps['onGoTo'];
 }) {

@@ -1,5 +1,5 @@
 import type { MemberRecord, MemberStatusInterval } from '../../../systems/bank/index.ts';
-import styles from './BankRun.module.css';
+import styles from './BankReportPage.module.css';
 
 interface MemberTimelinesProps {
   readonly members: readonly MemberRecord[];

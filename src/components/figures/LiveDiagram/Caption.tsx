@@ -1,6 +1,6 @@
 import type { DiagramGoal, DiagramPrediction } from '../../../figures/diagram/diagram.ts';
 import type { DiagramStep } from '../../../figures/diagram/steps.ts';
-import { WithCode } from '../../ui/WithCode.tsx';
+import { TextWithCode } from '../../ui/TextWithCode.tsx';
 import styles from './DiagramView.module.css';
 
 interface CaptionProps {
@@ -11,14 +11,21 @@ interface CaptionProps {
   readonly choice: number | undefined;
 }
 
-export function Caption({ step: { caption, outcome, isGoalMet }, goal, asked, choice }: CaptionProps) {
-  const isRight = choice === asked?.answer;
+export function Caption({
+  step: { caption, outcome, isGoalMet },
+  goal,
+  asked: prediction,
+  choice,
+}: CaptionProps) {
+  const isRight = choice === prediction?.answer;
   return (
     <>
       <p>
-        {asked && choice !== undefined && (
+        {prediction && choice !== undefined && (
           <Lead kind={isRight ? 'ok' : 'failed'}>
-            {isRight ? '✓ Correct.' : `✗ Not quite. The answer is “${asked.options[asked.answer]}”.`}
+            {isRight
+              ? '✓ Correct.'
+              : `✗ Not quite. The answer is “${prediction.options[prediction.answer]}”.`}
           </Lead>
         )}
         {outcome && <Lead kind={outcome.kind}>Outcome:</Lead>}
@@ -51,10 +58,10 @@ const Lead = ({ kind, children }: { readonly kind: string; readonly children: st
 const Formatted = ({ text }: { readonly text: string }) =>
   text.split('**').map((part, index) =>
     index % 2 === 0 ? (
-      <WithCode key={index} text={part} />
+      <TextWithCode key={index} text={part} />
     ) : (
       <strong key={index}>
-        <WithCode text={part} />
+        <TextWithCode text={part} />
       </strong>
     ),
   );

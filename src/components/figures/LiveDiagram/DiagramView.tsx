@@ -1,15 +1,19 @@
 import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { Diagram } from '../../../figures/diagram/diagram.ts';
 import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
-import { actionsIn, type DiagramAction, type InjectedFault } from '../../../figures/diagram/run.ts';
-import { stepsOf, withAction } from '../../../figures/diagram/steps.ts';
+import {
+  availableActions,
+  type DiagramAction,
+  type InjectedFault,
+} from '../../../figures/diagram/fault-injection.ts';
+import { buildDiagramSteps, faultsAfterAction } from '../../../figures/diagram/steps.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useNextFocus } from '../../ui/useNextFocus.ts';
+import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { Caption } from './Caption.tsx';
 import { FrameView } from './FrameView.tsx';
 import { Legend } from './Legend.tsx';
 import { SolutionBar } from './SolutionBar.tsx';
-import { useSolution, type SiteServices } from './useSolution.ts';
+import { useSolutionRun, type SiteServices } from './useSolutionRun.ts';
 import styles from './DiagramView.module.css';
 
 /** One diagram, or two side by side. */
@@ -51,13 +55,13 @@ function DiagramView({
   const { caseIndex, faults, previous, choice } = position;
   const current = diagram.cases[caseIndex]!;
   const restart = () => setPosition(startOf(caseIndex));
-  const solution = useSolution(diagram, current, faults, site, restart);
+  const solution = useSolutionRun(diagram, current, faults, site, restart);
   const { isOn, run } = solution;
   const ready = useMemo(
-    () => (isOn ? run?.steps : stepsOf(diagram, current, faults)),
+    () => (isOn ? run?.steps : buildDiagramSteps(diagram, current, faults)),
     [isOn, run, diagram, current, faults],
   );
-  // The last frame stays while the sandbox runs.
+  // Keep showing the previous frame while the sandbox runs.
   const shown = useRef({ steps: ready!, index: 0 });
   if (ready) shown.current = { steps: ready, index: Math.min(position.index, ready.length - 1) };
   const { steps, index } = shown.current;
@@ -65,7 +69,7 @@ function DiagramView({
   const isLast = index === steps.length - 1;
   const figure = useRef<HTMLElement>(null);
   const questionId = useId();
-  useNextFocus(figure);
+  useFocusRecovery(figure);
 
   function move(by: 1 | -1, choice?: number) {
     if (ready && steps[index + by])
@@ -81,7 +85,7 @@ function DiagramView({
     if (!ready) return;
     // The outcome isn't part of the run, so the new fault takes its place.
     const next = step.outcome ? index : index + 1;
-    setPosition({ caseIndex, faults: withAction(step, action), index: next, previous: step.frame });
+    setPosition({ caseIndex, faults: faultsAfterAction(step, action), index: next, previous: step.frame });
   }
   function onKeyDown(event: KeyboardEvent) {
     const by = ({ ArrowRight: 1, ArrowLeft: -1 } as const)[event.key];
@@ -99,12 +103,12 @@ function DiagramView({
       <div className={styles.header}>
         <strong className={styles.title}>{diagram.title}</strong>
         <div className={styles.cases} role="group" aria-label="Scenario">
-          {diagram.cases.map(({ name }, nth) => (
+          {diagram.cases.map(({ name }, optionIndex) => (
             <button
               key={name}
               type="button"
-              aria-pressed={nth === caseIndex}
-              onClick={() => setPosition(startOf(nth))}
+              aria-pressed={optionIndex === caseIndex}
+              onClick={() => setPosition(startOf(optionIndex))}
             >
               {name}
             </button>
@@ -115,7 +119,7 @@ function DiagramView({
         <FrameView
           frame={step.frame}
           previous={ready && previous}
-          actions={step.actsAt > (run?.haltedAt ?? Infinity) ? [] : actionsIn(step.frame)}
+          actions={step.actsAt > (run?.haltedAt ?? Infinity) ? [] : availableActions(step.frame)}
           onAction={act}
         />
       </div>
@@ -152,8 +156,8 @@ function DiagramView({
         </div>
         {step.predict && (
           <div className={styles.options} role="group" aria-labelledby={questionId}>
-            {step.predict.options.map((option, nth) => (
-              <Button key={option} onClick={() => move(1, nth)}>
+            {step.predict.options.map((option, optionIndex) => (
+              <Button key={option} onClick={() => move(1, optionIndex)}>
                 {option}
               </Button>
             ))}

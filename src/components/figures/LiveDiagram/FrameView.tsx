@@ -11,14 +11,14 @@ import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import { pointAlong, centerOf } from '../../../figures/diagram/geometry.ts';
 import {
   fontSizes,
-  layOut,
+  layOutFrame,
   cylinderCapHeight,
   type DrawnBox,
   type DrawnLink,
   type DrawnMessage,
   type DrawnText,
 } from '../../../figures/diagram/layout.ts';
-import type { DiagramAction } from '../../../figures/diagram/run.ts';
+import type { DiagramAction } from '../../../figures/diagram/fault-injection.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { PowerIcon, StorageIcon, TimerRing } from './icons.tsx';
 import styles from './FrameView.module.css';
@@ -30,7 +30,7 @@ interface FrameViewProps {
   /** Each action gets a button on its box or message. */
   readonly actions?: readonly DiagramAction[];
   readonly onAction?: (action: DiagramAction) => void;
-  /** Additional content for each layout, positioned relative to its drawing. */
+  /** The previous frame. Messages are animated from their positions in it, and changes are highlighted. */
   readonly overlay?: (layout: DiagramLayout) => ReactNode;
 }
 
@@ -56,10 +56,10 @@ function FrameDrawing({
   overlay,
 }: FrameViewProps & { readonly layout: DiagramLayout }) {
   const { width, height, boxes, groups, links, messages } = useMemo(
-    () => layOut(frame, layout),
+    () => layOutFrame(frame, layout),
     [frame, layout],
   );
-  const before = useMemo(() => previous && layOut(previous, layout), [previous, layout]);
+  const before = useMemo(() => previous && layOutFrame(previous, layout), [previous, layout]);
   const isIn = (all: readonly DrawnMessage[], { message }: DrawnMessage) =>
     all.some((each) => each.message.id === message.id);
   const arrived = before?.messages.filter((each) => !isIn(messages, each)) ?? [];
@@ -213,8 +213,8 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
               <SvgText {...label} />
             </>
           )}
-          {notes.map((note, nth) => (
-            <SvgText key={nth} {...note} />
+          {notes.map((note, textIndex) => (
+            <SvgText key={textIndex} {...note} />
           ))}
           {items.map(({ key, row, rect: place, texts }) => (
             <g
@@ -228,8 +228,8 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
               }
             >
               <rect {...rectOf(place)} rx={3} />
-              {texts.map((text, nth) => (
-                <SvgText key={nth} {...text} />
+              {texts.map((text, textIndex) => (
+                <SvgText key={textIndex} {...text} />
               ))}
             </g>
           ))}

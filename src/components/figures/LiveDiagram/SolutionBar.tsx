@@ -1,13 +1,13 @@
 import type { SolutionSlot } from '../../../figures/diagram/diagram.ts';
-import { exercisePath } from '../../../features/course/catalogue.ts';
+import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { Button } from '../../ui/Button.tsx';
-import { WithCode } from '../../ui/WithCode.tsx';
-import type { SiteServices, SolutionState } from './useSolution.ts';
+import { TextWithCode } from '../../ui/TextWithCode.tsx';
+import type { SiteServices, SolutionRunState } from './useSolutionRun.ts';
 import styles from './DiagramView.module.css';
 
 interface SolutionBarProps {
   readonly slot: SolutionSlot;
-  readonly solution: SolutionState;
+  readonly solution: SolutionRunState;
   readonly Link: SiteServices['Link'] | undefined;
 }
 
@@ -21,7 +21,7 @@ export function SolutionBar({ slot: { exercise }, solution, Link }: SolutionBarP
         {isOn ? 'Run with the course’s solution' : 'Run with my solution'}
       </Button>
       <p aria-live="polite" data-solution data-problem={(isAvailable && problem !== undefined) || undefined}>
-        <WithCode text={message} />{' '}
+        <TextWithCode text={message} />{' '}
         {Link && isAvailable && (isOn || problem !== undefined) && (
           <Link to={exercisePath(exercise)}>Open the exercise</Link>
         )}
@@ -30,7 +30,7 @@ export function SolutionBar({ slot: { exercise }, solution, Link }: SolutionBarP
   );
 }
 
-function messageOf({ isAvailable, isOn, run, problem }: SolutionState, exercise: string): string {
+function messageOf({ isAvailable, isOn, run, problem }: SolutionRunState, exercise: string): string {
   if (!isAvailable) return 'This scenario changes the algorithm, so it can’t use your solution.';
   if (isOn) return run ? 'The boxes marked “your code” run your solution.' : 'Running your solution…';
   return problem ?? `Uses the code that you saved in the exercise \`${exercise}\`.`;

@@ -7,11 +7,11 @@ import { BalanceTable } from './BalanceTable.tsx';
 import {
   changeSettings,
   faultKinds,
-  isOver,
+  isLogDelivered,
   initialState,
   deliverNext,
-  toggleKind,
-  viewOf,
+  toggleFaultKind,
+  buildVotingView,
   type FaultKind,
   type VotingState,
 } from './model.ts';
@@ -25,10 +25,10 @@ export function ReplicaVoting() {
   const play = useStepper({
     step: () => setVoting(deliverNext),
     restart: () => setVoting((voting) => ({ ...voting, delivered: 0 })),
-    isOver: isOver(voting),
+    isOver: isLogDelivered(voting),
     stepMs,
   });
-  const { lanes, truth, sentence, truthSentence } = viewOf(voting);
+  const { lanes, truth, sentence, truthSentence } = buildVotingView(voting);
 
   return (
     <Panel className={stage.stage} aria-label="Replicas and a voter">
@@ -78,7 +78,7 @@ function Controls({ voting: { settings }, setVoting }: ControlsProps) {
             <Checkbox
               key={kind}
               checked={kinds.includes(kind)}
-              onChange={() => setVoting((voting) => toggleKind(voting, kind))}
+              onChange={() => setVoting((voting) => toggleFaultKind(voting, kind))}
             >
               {kindNames[kind]}
             </Checkbox>

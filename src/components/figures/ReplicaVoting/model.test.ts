@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import {
   changeSettings,
   faultKinds,
-  isOver,
+  isLogDelivered,
   log,
   initialState,
   deliverNext,
-  toggleKind,
-  viewOf,
+  toggleFaultKind,
+  buildVotingView,
   type VotingState,
   type VotingSettings,
 } from './model.ts';
@@ -16,12 +16,12 @@ const voting = (settings: Partial<VotingSettings>, delivered = log.length): Voti
   settings: { replicas: 3, faulty: 0, kinds: [], commonBug: false, ...settings },
   delivered,
 });
-const opinions = (voting: VotingState) => viewOf(voting).lanes.map(({ opinion }) => opinion);
+const opinions = (voting: VotingState) => buildVotingView(voting).lanes.map(({ opinion }) => opinion);
 
 describe('the initial state', () => {
   it('shows a suspect before the learner changes anything', () => {
     expect(opinions(initialState)).toEqual(['agrees', 'agrees', 'suspect']);
-    expect(viewOf(initialState).sentence).toBe(
+    expect(buildVotingView(initialState).sentence).toBe(
       'Agreed. After entry 5, 2 of 3 replicas report 95. Replica 3 is suspected to be faulty.',
     );
   });
@@ -37,23 +37,23 @@ describe('the voter', () => {
   it('cannot tell which of two is wrong', () => {
     const two = voting({ replicas: 2, faulty: 1, kinds: ['wrong-value'] });
     expect(opinions(two)).toEqual(['undecided', 'undecided']);
-    expect(viewOf(two).sentence).toContain('the voter can’t tell which is wrong');
+    expect(buildVotingView(two).sentence).toContain('the voter can’t tell which is wrong');
   });
 
   it('distinguishes a late replica from a wrong one', () => {
     const late = voting({ faulty: 1, kinds: ['lagging'] });
     expect(opinions(late)).toEqual(['agrees', 'agrees', 'lagging']);
-    expect(viewOf(late).lanes[2]!.cells.every((cell) => !cell?.wrong)).toBe(true);
-    expect(viewOf(late).sentence).toContain('Replica 3 is lagging.');
+    expect(buildVotingView(late).lanes[2]!.cells.every((cell) => !cell?.wrong)).toBe(true);
+    expect(buildVotingView(late).sentence).toContain('Replica 3 is lagging.');
   });
 
   it('waits while too few replicas have reached the entry', () => {
-    const waiting = viewOf(voting({ faulty: 2, kinds: ['lagging'] })).sentence;
+    const waiting = buildVotingView(voting({ faulty: 2, kinds: ['lagging'] })).sentence;
     expect(waiting).toContain('Only one replica has reached entry 8, and a majority is 2.');
   });
 
   it('accepts a bug that all replicas share, and the figure says so', () => {
-    const bug = viewOf(voting({ commonBug: true }));
+    const bug = buildVotingView(voting({ commonBug: true }));
     expect(bug.lanes.map(({ opinion }) => opinion)).toEqual(['agrees', 'agrees', 'agrees']);
     expect(bug.truthSentence).toBe('The correct balance is 175. The voter is wrong, and can’t detect it.');
   });
@@ -63,7 +63,7 @@ describe('the voter', () => {
     (replicas) => {
       for (let faulty = 0; 2 * faulty < replicas; faulty++) {
         for (const kinds of [['wrong-value'], ['skipped-input'], ['wrong-value', 'skipped-input']] as const) {
-          const { lanes, truthSentence } = viewOf(voting({ replicas, faulty, kinds }));
+          const { lanes, truthSentence } = buildVotingView(voting({ replicas, faulty, kinds }));
           const suspects = lanes.filter(({ opinion }) => opinion === 'suspect').map(({ replica }) => replica);
           expect(suspects).toEqual(
             Array.from({ length: faulty }, (_, index) => replicas - faulty + 1 + index),
@@ -77,7 +77,7 @@ describe('the voter', () => {
   it('never sees independent faults agree, however many there are', () => {
     for (let replicas = 2; replicas <= 7; replicas++) {
       for (const kind of ['wrong-value', 'skipped-input'] as const) {
-        const { lanes } = viewOf(voting({ replicas, faulty: replicas, kinds: [kind] }));
+        const { lanes } = buildVotingView(voting({ replicas, faulty: replicas, kinds: [kind] }));
         expect(new Set(lanes.map(({ cells }) => cells.at(-1)!.balance)).size).toBe(replicas);
       }
     }
@@ -87,18 +87,18 @@ describe('the voter', () => {
 describe('the figure', () => {
   it('stops at the end of the log', () => {
     const end = log.reduce(deliverNext, voting({}, 0));
-    expect(isOver(end)).toBe(true);
+    expect(isLogDelivered(end)).toBe(true);
     expect(deliverNext(end)).toBe(end);
   });
 
   it('switches every kind of fault on and off', () => {
-    const all = faultKinds.reduce(toggleKind, voting({ faulty: 1 }));
+    const all = faultKinds.reduce(toggleFaultKind, voting({ faulty: 1 }));
     expect(all.settings.kinds).toEqual([...faultKinds]);
-    expect(toggleKind(all, 'skipped-input').settings.kinds).toEqual(['wrong-value', 'lagging']);
+    expect(toggleFaultKind(all, 'skipped-input').settings.kinds).toEqual(['wrong-value', 'lagging']);
   });
 
   it('gives a single faulty replica every kind of fault that is on', () => {
-    const { cells } = viewOf(voting({ faulty: 1, kinds: [...faultKinds] })).lanes[2]!;
+    const { cells } = buildVotingView(voting({ faulty: 1, kinds: [...faultKinds] })).lanes[2]!;
     expect(cells.map((cell) => cell?.injectedFault)).toContain('wrong-value');
     expect(cells.filter((cell) => cell === undefined)).toHaveLength(2);
   });

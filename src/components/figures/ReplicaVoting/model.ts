@@ -65,10 +65,10 @@ const account: StateMachine<Cents, Command, undefined> = {
 
 export const log: readonly Command[] = [100_00, 40_00, -25_00, 60_00, -80_00, 35_00, -10_00, 55_00];
 
-export const isOver = ({ delivered }: VotingState): boolean => delivered === log.length;
+export const isLogDelivered = ({ delivered }: VotingState): boolean => delivered === log.length;
 
 export const deliverNext = (voting: VotingState): VotingState =>
-  isOver(voting) ? voting : { ...voting, delivered: voting.delivered + 1 };
+  isLogDelivered(voting) ? voting : { ...voting, delivered: voting.delivered + 1 };
 
 /** Limits the number of faulty replicas to the number of replicas. */
 export function changeSettings(voting: VotingState, changes: Partial<VotingSettings>): VotingState {
@@ -76,13 +76,13 @@ export function changeSettings(voting: VotingState, changes: Partial<VotingSetti
   return { ...voting, settings: { ...settings, faulty: Math.min(settings.faulty, settings.replicas) } };
 }
 
-export function toggleKind(voting: VotingState, kind: FaultKind): VotingState {
+export function toggleFaultKind(voting: VotingState, kind: FaultKind): VotingState {
   const { kinds } = voting.settings;
   const toggled = faultKinds.filter((each) => (each === kind) !== kinds.includes(each));
   return changeSettings(voting, { kinds: toggled });
 }
 
-export function viewOf({ settings, delivered }: VotingState): VotingView {
+export function buildVotingView({ settings, delivered }: VotingState): VotingView {
   const faults = faultsOf(settings);
   const group: Group = { machine: account, log, replicas: settings.replicas, faults };
   const truth = histories({ ...group, replicas: 1, faults: [] }, delivered)[0]!;
@@ -173,9 +173,9 @@ function injectedFault(
   replica: number,
   entry: number,
 ): BalanceCell['injectedFault'] {
-  const own = faults.find(
+  const replicaFault = faults.find(
     (each) => each.kind !== 'lagging' && each.replica === replica && each.position === entry,
   );
-  if (own && own.kind !== 'lagging') return own.kind;
+  if (replicaFault && replicaFault.kind !== 'lagging') return replicaFault.kind;
   return faults.some((each) => each.replica === 'all') && entry === bugPosition ? 'common-bug' : undefined;
 }

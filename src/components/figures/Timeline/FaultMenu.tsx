@@ -1,7 +1,7 @@
 import type { SelectedServer } from '../../../features/cluster-lab/actions.ts';
 import {
-  electionTimer,
-  machineActions,
+  findElectionTimerName,
+  serverFaultActions,
   messageActions,
   type LabAction,
 } from '../../../features/cluster-lab/actions.ts';
@@ -75,12 +75,12 @@ function nodeMenu(
     isMember: null,
     leader: null,
     administrator: 'admin',
-    timer: electionTimer(timers.map(({ name }) => name)),
+    timer: findElectionTimerName(timers.map(({ name }) => name)),
   };
   const hasElections = summarizeNode(state).role !== undefined;
   return {
     title: node,
-    actions: machineActions(chosen).filter(({ key }) => hasElections || key !== 't'),
+    actions: serverFaultActions(chosen).filter(({ key }) => hasElections || key !== 't'),
   };
 }
 

@@ -3,8 +3,8 @@ import { pointOn, rowsArea, type LineSegment as Way } from '../../../figures/tim
 import { hueOf } from '../../../figures/timeline/colors.ts';
 import { axisPosition, type TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineMessage, TimelineModel } from '../../../figures/timeline/segments.ts';
-import { linePath } from '../../../figures/timeline/shapes.ts';
-import { useTime, type ReadableStore } from '../inspector/animated-store.ts';
+import { linePath } from '../../../figures/timeline/svg-paths.ts';
+import { usePlayheadTime, type ReadableStore } from '../inspector/animated-store.ts';
 import rows from './rows.module.css';
 import styles from './Playhead.module.css';
 
@@ -20,7 +20,7 @@ interface PlayheadProps {
  * The playhead's line, and the distance that messages in flight have covered. It's drawn below the labels.
  */
 export function PlayheadLine({ model, layout, clock, isMoved }: PlayheadProps) {
-  useTime(clock);
+  usePlayheadTime(clock);
   const position = axisPosition(layout, model, clock.now());
   const { isVertical, breadth } = layout;
   const { y, height } = rowsArea(layout);
@@ -53,7 +53,7 @@ interface PlayheadOverlayProps extends PlayheadProps {
  * playhead.
  */
 export function PlayheadOverlay({ model, layout, clock, isMoved, isHidden }: PlayheadOverlayProps) {
-  useTime(clock);
+  usePlayheadTime(clock);
   const now = clock.now();
   const position = axisPosition(layout, model, now);
   const { isVertical, length, breadth } = layout;

@@ -165,12 +165,12 @@ const Name = ({ name, space, ...rest }: NameProps) => (
 /** A node that hasn't started yet isn't shown as down. */
 const isNew = ({ status, state }: NodeState): boolean => status === 'down' && state === null;
 
-function formatStatus(node: NodeState, { says, role, leader }: DigestedSummary): string {
+function formatStatus(node: NodeState, { says: statusText, role, leader }: DigestedSummary): string {
   const { status, isUnsynced, isSyncing } = node;
   if (isNew(node)) return '–';
   if (status !== 'up') return status === 'down' ? 'down' : 'paused';
   const follows = leader === undefined ? 'follower' : `follower of ${leader}`;
-  const activity = says ?? (role === 'follows' ? follows : '');
+  const activity = statusText ?? (role === 'follows' ? follows : '');
   // A power failure would lose its latest writes.
   return [activity, isSyncing ? 'syncing' : isUnsynced && 'unsynced'].filter(Boolean).join(', ');
 }
@@ -250,7 +250,7 @@ function columnsOf(summaries: readonly DigestedSummary[]): readonly number[] {
 
 /** For a screen reader: a node's role, term and log, and which entries it could still lose. */
 function describeHeader(name: NodeId, node: NodeState, summary: DigestedSummary): string {
-  const says = formatStatus(node, summary);
+  const statusText = formatStatus(node, summary);
   const words = (isUnsure: boolean) =>
     summary.rows.flatMap(({ cells }) =>
       cells.flatMap((cell) => (Boolean(cell.isUnsure) === isUnsure ? [cell.words] : [])),
@@ -260,7 +260,7 @@ function describeHeader(name: NodeId, node: NodeState, summary: DigestedSummary)
     ...(durable.length > 0 ? [`log: ${formatList(durable.slice(-maxCells))}`] : []),
     ...(pending.length > 0 ? [`not yet committed or durable: ${formatList(pending.slice(-maxCells))}`] : []),
   ];
-  return [[name, says].filter(Boolean).join(' '), ...heights].join(', ');
+  return [[name, statusText].filter(Boolean).join(' '), ...heights].join(', ');
 }
 
 interface ClientProps {

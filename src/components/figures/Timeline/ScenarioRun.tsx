@@ -38,7 +38,7 @@ interface Edit {
 }
 
 /**
- * The timeline of a scenario, in which the reader can inject faults. Each fault adds a line to the scenario,
+ * The timeline of a scenario, in which the reader can inject faults. Each fault adds a line to the scenario
  * and can be undone.
  */
 export function ScenarioRun(props: ScenarioRunProps) {

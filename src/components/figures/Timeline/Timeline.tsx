@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import {
-  eventAt,
+  eventToDescribe,
   isAtEndOfRun,
   playheadAfter,
   playheadAt,
@@ -14,17 +14,19 @@ import { describeEvent } from '../../../figures/describe-event.ts';
 import { indexTrace } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId, Time, Trace } from '../../../sim/index.ts';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
-import { createAnimatedStore, useSettled } from '../inspector/animated-store.ts';
+import { createAnimatedStore, useSettledState } from '../inspector/animated-store.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { FaultMenu, type FaultTarget } from './FaultMenu.tsx';
 import { latestRelevantStep, TimelineView } from './TimelineView.tsx';
 import { StepList } from './StepList.tsx';
 import styles from './Timeline.module.css';
 
-const AllEvents = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-events" */ './AllEvents.tsx').then(({ AllEvents }) => AllEvents),
+const AllEventsPanel = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-events" */ './AllEventsPanel.tsx').then(
+    ({ AllEventsPanel }) => AllEventsPanel,
+  ),
 );
-const allEventsPanel = 'Everything';
+const allEventsPanelName = 'Everything';
 
 /** A panel with more about a run. A button opens it below the timeline. */
 export interface TimelinePanel {
@@ -101,7 +103,7 @@ export function Timeline(props: TimelineProps) {
   );
   const indexedTrace = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
   const [panel, setPanel] = useState(panels.find(({ isOpen }) => isOpen)?.name);
-  const showsAll = panel === allEventsPanel;
+  const showsAll = panel === allEventsPanelName;
   const model = useMemo(
     () => buildTimelineModel(indexedTrace, { behind: other, hidden, showsAll }),
     [indexedTrace, other, hidden, showsAll],
@@ -126,7 +128,7 @@ export function Timeline(props: TimelineProps) {
     );
     lastFaultAt.current = 0;
   }
-  const now = useSettled(clock);
+  const now = useSettledState(clock);
   useEffect(() => onTime?.(now.time), [onTime, now.time]);
   const [target, setTarget] = useState<FaultTarget | null>(null);
   const act = (what: readonly Intervention[], at: Time) => {
@@ -161,7 +163,7 @@ export function Timeline(props: TimelineProps) {
       <Panels
         open={panel}
         onOpen={setPanel}
-        event={eventAt(indexedTrace, now.event) ?? 0}
+        event={eventToDescribe(indexedTrace, now.event) ?? 0}
         panels={[
           {
             name: 'What happened',
@@ -174,10 +176,10 @@ export function Timeline(props: TimelineProps) {
             ),
           },
           {
-            name: allEventsPanel,
+            name: allEventsPanelName,
             show: () => (
               <Suspense fallback={<p>Loading events…</p>}>
-                <AllEvents {...{ indexedTrace, clock }} />
+                <AllEventsPanel {...{ indexedTrace, clock }} />
               </Suspense>
             ),
           },

@@ -4,7 +4,7 @@ import type { TimelineDrawing } from '../../../figures/timeline/drawing.ts';
 import { hueOf } from '../../../figures/timeline/colors.ts';
 import type { TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
-import { timelinePaths } from '../../../figures/timeline/shapes.ts';
+import { timelinePaths } from '../../../figures/timeline/svg-paths.ts';
 import styles from './rows.module.css';
 
 interface TimelineShapesProps {

@@ -10,13 +10,17 @@ import {
 } from 'react';
 import type { Playhead } from '../../../figures/playhead.ts';
 import type { DrawnArrow } from '../../../figures/timeline/drawing.ts';
-import { faultsIn, playheadAfterKey, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
+import {
+  faultPlayheads,
+  playheadAfterKey,
+  nextFault,
+} from '../../../figures/timeline/keyboard-navigation.ts';
 import { axisPosition, playheadAtPosition, type TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { Point } from '../../../figures/geometry.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
-import { linePath } from '../../../figures/timeline/shapes.ts';
+import { linePath } from '../../../figures/timeline/svg-paths.ts';
 import type { Intervention, Time } from '../../../sim/index.ts';
-import { useSettled, type PlayheadStore } from '../inspector/animated-store.ts';
+import { useSettledState, type PlayheadStore } from '../inspector/animated-store.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import type { FaultTarget } from './FaultMenu.tsx';
 import styles from './Timeline.module.css';
@@ -56,7 +60,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
     layout,
     clock,
     arrows,
-    words,
+    words: stepDescription,
     alt,
     isScrolled,
     go,
@@ -76,7 +80,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
   /** The arrowhead under the pointer, which shows a drag handle. */
   const [hovered, setHovered] = useState<DrawnArrow>();
   const [width, height] = isVertical ? [breadth, length] : [length, breadth];
-  const now = useSettled(clock);
+  const now = useSettledState(clock);
   useScrolling(isScrolled, element, model, layout, clock);
   const tips = onAct ? arrows.filter(({ isOpen, arrow }) => isOpen && !arrow.isLost) : [];
 
@@ -89,7 +93,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const to =
       event.key === 'PageDown'
-        ? nextFault(faultsIn(model), clock.now())
+        ? nextFault(faultPlayheads(model), clock.now())
         : playheadAfterKey(event.key, model, clock.now());
     if (event.key === ' ') onSpace();
     else if (to) go(to);
@@ -126,7 +130,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
       aria-valuemin={0}
       aria-valuemax={indexedTrace.until}
       aria-valuenow={Math.floor(now.time)}
-      aria-valuetext={`${Math.floor(now.time)} ms. ${words}`}
+      aria-valuetext={`${Math.floor(now.time)} ms. ${stepDescription}`}
       onKeyDown={onKeyDown}
       onPointerDown={onPointerDown}
       onPointerMove={(event) => {
@@ -205,7 +209,7 @@ function useScrolling(
   layout: TimelineLayout,
   clock: PlayheadStore,
 ): void {
-  const now = useSettled(clock);
+  const now = useSettledState(clock);
   const reached = useRef<Playhead>(undefined);
   useEffect(() => {
     if (!isOn || reached.current === now) return;

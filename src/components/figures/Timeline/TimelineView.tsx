@@ -2,15 +2,15 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { playheadAfter, type Playhead } from '../../../figures/playhead.ts';
 import { drawWithOverlay, type OverlaidRun } from '../../../figures/timeline/overlay.ts';
 import { clipDrawing } from '../../../figures/timeline/drawing.ts';
-import { faultsIn, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
+import { faultPlayheads, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
 import { axisPosition, initialSegment, computeLayout, segmentAt } from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { describeStep } from '../../../figures/timeline/describe-step.ts';
 import type { Intervention, NodeId, Time } from '../../../sim/index.ts';
 import { partitionPoint } from '../../../lib/data/partition-point.ts';
 import { Announcer } from '../inspector/Announcer.tsx';
-import { useSettled, type PlayheadStore } from '../inspector/animated-store.ts';
-import { useSize } from '../inspector/useSize.ts';
+import { useSettledState, type PlayheadStore } from '../inspector/animated-store.ts';
+import { useElementSize } from '../inspector/useElementSize.ts';
 import { Button } from '../../ui/Button.tsx';
 import type { FaultTarget } from './FaultMenu.tsx';
 import { RowHeaders } from './RowHeaders.tsx';
@@ -71,7 +71,7 @@ export function TimelineView(props: TimelineViewProps) {
     children,
   } = props;
   const { indexedTrace } = model;
-  const now = useSettled(clock);
+  const now = useSettledState(clock);
   const [opening, setOpening] = useState(now);
   // The lab only moves to its initial position once the run has been simulated that far.
   if (isEndless && opening.event === 0 && now.event > 0) setOpening(now);
@@ -79,7 +79,7 @@ export function TimelineView(props: TimelineViewProps) {
   // The focused segment is fixed during a drag, so that the layout doesn't shift under the pointer.
   const [held, setHeld] = useState<{ readonly moment: Playhead; readonly segment: number }>();
   const container = useRef<HTMLDivElement>(null);
-  const width = useSize(container)?.width ?? 758;
+  const width = useElementSize(container)?.width ?? 758;
   const isVertical = model.showsAll || (width < narrowWidth && !isCompact);
   const headerSize = isVertical ? 0 : isCompact ? Math.min(190, width * 0.36) : rowHeaderWidth(width);
   // A vertical timeline expands all segments.
@@ -106,7 +106,7 @@ export function TimelineView(props: TimelineViewProps) {
     [pair, page],
   );
   const seek = (to: Playhead) => clock.settle(to);
-  const faults = useMemo(() => (model.showsAll ? faultsIn(model) : []), [model]);
+  const faults = useMemo(() => (model.showsAll ? faultPlayheads(model) : []), [model]);
   const wasPaused = useRef(isPaused);
   useEffect(() => {
     // Once the reader has made a prediction, reveal the next step. On a narrow page, scrolling reveals it.
@@ -120,7 +120,7 @@ export function TimelineView(props: TimelineViewProps) {
   const { isPlaying, toggle } = useTimelinePlayback({ model, layout, clock, element: container, isEndless });
   // On a narrow page the reader scrolls in order to read, so don't dim what comes after the playhead.
   const showsPlayhead = isPaused || isPlaying || (isMoved && !isVertical);
-  const words = useMemo(() => describeStep(model, latestRelevantStep(model, now)), [model, now]);
+  const stepDescription = useMemo(() => describeStep(model, latestRelevantStep(model, now)), [model, now]);
 
   return (
     <div data-down={isVertical || undefined} data-low={isCompact || undefined} className={styles.whole}>
@@ -139,7 +139,7 @@ export function TimelineView(props: TimelineViewProps) {
         <TimelineSlider
           // The view with all messages has its own scroll container. Remounting scrolls it to the playhead.
           key={String(model.showsAll)}
-          {...{ model, layout, clock, words, alt, go: seek, onAct, onSelect }}
+          {...{ model, layout, clock, words: stepDescription, alt, go: seek, onAct, onSelect }}
           arrows={pair.drawing.arrows}
           isScrolled={isVertical && !isPaused}
           onDrag={(to) => {
@@ -164,10 +164,10 @@ export function TimelineView(props: TimelineViewProps) {
             Next fault
           </Button>
         )}
-        <p key={words}>{words}</p>
+        <p key={stepDescription}>{stepDescription}</p>
         {children}
       </div>
-      {!isQuiet && <Announcer sentence={isPlaying ? '' : words} />}
+      {!isQuiet && <Announcer sentence={isPlaying ? '' : stepDescription} />}
     </div>
   );
 }

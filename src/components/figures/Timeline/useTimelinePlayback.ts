@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { startOfRun, isAtEndOfRun, playheadAfter } from '../../../figures/playhead.ts';
-import { createPlayer, type TimelineLayout } from '../../../figures/timeline/layout.ts';
+import { createPlayheadAnimator, type TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import type { PlayheadStore } from '../inspector/animated-store.ts';
-import { useSettled } from '../inspector/animated-store.ts';
+import { useSettledState } from '../inspector/animated-store.ts';
 import { useReducedMotion } from '../inspector/useReducedMotion.ts';
 import { useAnimationFrames } from '../../ui/useAnimationFrames.ts';
 import { useInView } from '../../ui/useInView.ts';
@@ -30,7 +30,7 @@ export function useTimelinePlayback({ model, layout, clock, element, isEndless }
   const [wanted, setWanted] = useState(false);
   const isMotionReduced = useReducedMotion();
   const inView = useInView(element);
-  const over = isAtEndOfRun(model.indexedTrace, useSettled(clock));
+  const over = isAtEndOfRun(model.indexedTrace, useSettledState(clock));
   const isPlaying = wanted && (isEndless || !over);
   const latestModel = useRef(model);
   latestModel.current = model;
@@ -48,7 +48,7 @@ export function useTimelinePlayback({ model, layout, clock, element, isEndless }
     return () => clearInterval(timer);
   }, [isRunning, isMotionReduced, clock]);
 
-  const [advance] = useState(() => createPlayer(speed));
+  const [advance] = useState(() => createPlayheadAnimator(speed));
   const frameCount = useRef(0);
   useAnimationFrames(isRunning && !isMotionReduced, (elapsedMs) => {
     const to = advance(model, layout, clock.now(), elapsedMs);

@@ -5,19 +5,19 @@ import {
   prettyPrint,
   maxChanges,
   truncate,
-  unchangedFields,
+  countUnchangedFields,
   type ValueChange,
 } from '../../../lib/data/diff.ts';
-import { frameAt, nodeOf, type NodeFrame } from '../../../figures/cluster/frame.ts';
+import { clusterFrameAt, findNode, type NodeFrame } from '../../../figures/cluster/frame.ts';
 import { formatRole } from '../../../figures/cluster/format.ts';
 import type { Flight } from '../../../figures/cluster-state.ts';
 import { formatMessageSummary, summarizeMessage } from '../../../figures/message-summary.ts';
-import { eventAt, type Playhead } from '../../../figures/playhead.ts';
+import { eventToDescribe, type Playhead } from '../../../figures/playhead.ts';
 import { describeEvent } from '../../../figures/describe-event.ts';
-import type { ServerFrame } from '../../../figures/raft-state.ts';
+import type { RaftServerState } from '../../../figures/raft-state.ts';
 import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { formatEntry } from '../../../systems/raft/server-view.ts';
-import { describe } from '../../../lib/text/describe-value.ts';
+import { describeValue } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './SelectionDetails.module.css';
@@ -43,13 +43,15 @@ export function SelectionDetails({ indexedTrace, playhead, selected, onEvent }: 
   const { event, time } = playhead;
   const node = useMemo(
     () =>
-      selected?.kind === 'node' ? nodeOf(frameAt(indexedTrace, { event, time }), selected.name) : undefined,
+      selected?.kind === 'node'
+        ? findNode(clusterFrameAt(indexedTrace, { event, time }), selected.name)
+        : undefined,
     [indexedTrace, event, time, selected],
   );
   if (node) return <NodeDetails node={node} />;
   const flight = selected?.kind === 'message' ? indexedTrace.index.flights[selected.number] : undefined;
   if (flight) return <MessageDetails flight={flight} />;
-  const shown = selected?.kind === 'event' ? selected.event : eventAt(indexedTrace, event);
+  const shown = selected?.kind === 'event' ? selected.event : eventToDescribe(indexedTrace, event);
   if (shown === null)
     return (
       <p className={styles.aside} data-nothing>
@@ -77,7 +79,7 @@ const EventDetails = memo(function EventDetails({
   const { trace, steps, index } = indexedTrace;
   const event = trace.events[selected]!;
   const { start, end } = steps[stepOf(steps, selected)] ?? { start: selected, end: selected + 1 };
-  const others = Array.from({ length: end - start }, (_, nth) => start + nth).filter(
+  const others = Array.from({ length: end - start }, (_, offset) => start + offset).filter(
     (each) => each !== selected,
   );
   const message = 'id' in event ? index.ofMessage.get(event.id)?.[0]?.message : dataOf(event);
@@ -131,7 +133,7 @@ function StateChange({ trace, selected, event }: { trace: Trace; selected: numbe
     <section>
       <p className={styles.name}>{titleOf(node, before, after, changes.length)}</p>
       {before !== null && after !== null && changes.length > 0 && (
-        <Changes changes={changes} unchanged={unchangedFields(before, after)} />
+        <Changes changes={changes} unchanged={countUnchangedFields(before, after)} />
       )}
       {after !== null &&
         (before === null ? (
@@ -225,8 +227,8 @@ function MessageDetails({ flight }: { readonly flight: Flight }) {
 
 const fieldsOf = (message: unknown): readonly (readonly [string, string])[] =>
   typeof message === 'object' && message !== null
-    ? Object.entries(message).map(([key, value]) => [key, describe(value, 240)] as const)
-    : [['says', describe(message, 240)]];
+    ? Object.entries(message).map(([key, value]) => [key, describeValue(value, 240)] as const)
+    : [['says', describeValue(message, 240)]];
 
 function NodeDetails({ node }: { readonly node: NodeFrame }) {
   const { name, server, state, timers, status } = node;
@@ -249,7 +251,9 @@ function NodeDetails({ node }: { readonly node: NodeFrame }) {
               ...timers.map(
                 ({ name, setAt, due }) => [`${name} timer`, `set at ${setAt} ms, due at ${due} ms`] as const,
               ),
-              ...(server.machine === undefined ? [] : [['machine', describe(server.machine, 240)] as const]),
+              ...(server.machine === undefined
+                ? []
+                : [['machine', describeValue(server.machine, 240)] as const]),
             ]}
           />
           <Log server={server} />
@@ -261,7 +265,7 @@ function NodeDetails({ node }: { readonly node: NodeFrame }) {
   );
 }
 
-function roleFacts({ role, leader, votes, nextIndex, matchIndex }: ServerFrame) {
+function roleFacts({ role, leader, votes, nextIndex, matchIndex }: RaftServerState) {
   const facts: (readonly [string, string])[] = [];
   if (role === 'follower') facts.push(['leader', leader ?? 'unknown']);
   if (votes.length > 0) facts.push(['votes', votes.join(' ')]);
@@ -288,7 +292,7 @@ function Facts({ facts }: { readonly facts: readonly (readonly [string, ReactNod
 }
 
 /** The newest log entries, newest first. */
-function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: ServerFrame }) {
+function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: RaftServerState }) {
   const { after, entries } = log;
   const from = Math.max(0, entries.length - shown);
   const how = (index: number) =>

@@ -50,11 +50,11 @@ export function createAnimatedStore<State>(initial: State): AnimatedStore<State>
   };
 }
 
-export const useSettled = <State>({ settled, subscribe }: AnimatedStore<State>): State =>
+export const useSettledState = <State>({ settled, subscribe }: AnimatedStore<State>): State =>
   useSyncExternalStore(subscribe, settled, settled);
 
 /** The playhead's time. During playback it changes on every frame, so use it only in small components. */
-export const useTime = ({ now, subscribe }: ReadableStore<Playhead>): Time =>
+export const usePlayheadTime = ({ now, subscribe }: ReadableStore<Playhead>): Time =>
   useSyncExternalStore(
     subscribe,
     () => now().time,

@@ -2,28 +2,28 @@ import { useMemo, useSyncExternalStore } from 'react';
 import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import { useLocation } from '@docusaurus/router';
 import { coreLessons } from '../../../features/course/core-module.ts';
-import { coreSetting } from '../../../features/course/core-page.ts';
+import { coreModuleSettingName } from '../../../features/course/core-module-constants.ts';
 import { lessonsOf, findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
-import { pageStore, progressReader } from '../../../features/progress/read-progress.ts';
+import { sharedVersionedStore, progressReader } from '../../../features/progress/read-progress.ts';
 
 const subscribe = (listener: () => void) => progressReader().subscribe(listener);
 
 /** Remembers in this browser whether Previous and Next follow the core module instead of the whole course. */
-export function followCoreModule(isOn: boolean): void {
-  progressReader().saveSetting(coreSetting, isOn);
-  pageStore().notify();
+export function setFollowsCoreModule(isOn: boolean): void {
+  progressReader().saveSetting(coreModuleSettingName, isOn);
+  sharedVersionedStore().notify();
 }
 
 /**
- * The lesson that the page shows, and its neighbors. `lessons` are those of the core module while the reader follows it
- * and this lesson is one of them, and otherwise all.
+ * The current lesson, with the previous and next ones. `lessons` is the core module's list if the reader is
+ * following that module and it includes this lesson. Otherwise, it's the whole course.
  */
 export function useCourseOrder() {
   const sidebar = useDocsSidebar();
   const { pathname } = useLocation();
   const followsCore = useSyncExternalStore(
     subscribe,
-    () => progressReader().readSetting(coreSetting) === true,
+    () => progressReader().readSetting(coreModuleSettingName) === true,
     () => false,
   );
   return useMemo(() => {

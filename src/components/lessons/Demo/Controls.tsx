@@ -1,6 +1,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
-import type { Precomputed, DraggableFault } from '../../../demos/demo.ts';
-import { diffOf } from '../../../demos/describe.ts';
+import type { PrecomputedDemoData, DraggableFault } from '../../../demos/demo.ts';
+import { fixAsDiff } from '../../../demos/describe-run.ts';
 import type { LanesLayout } from '../../../figures/lanes/layout.ts';
 import { textWidth } from '../../../figures/timeline/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';
@@ -17,7 +17,10 @@ interface OptionButtonsProps {
   readonly onPoint?: (lane: string | undefined) => void;
 }
 
-/** A question with its options. They're buttons, because the arrow keys would select a radio button before the reader had heard the others. */
+/**
+ * A question with its options. They're buttons rather than radio buttons, because arrow keys would select an
+ * option before a screen reader had announced the rest.
+ */
 export const OptionButtons = ({
   label,
   question,
@@ -63,7 +66,7 @@ interface FaultSliderProps {
 export function FaultSlider({ fault, lane, places, at, timeOf, isPulsing, onMove }: FaultSliderProps) {
   const { from, to, step, label } = fault;
   const { along, width } = places;
-  /** How far from the handle's center the pointer took hold of it, in pixels. */
+  /** The distance from the handle's center to where the drag started, in pixels. */
   const grabOffset = useRef(0);
   const moveTo = (target: Time) => {
     const next = Math.min(to, Math.max(from, from + Math.round((target - from) / step) * step));
@@ -126,7 +129,7 @@ function timeAfterKey(
 }
 
 interface DemoCodeProps {
-  readonly precomputed: Precomputed;
+  readonly precomputed: PrecomputedDemoData;
   readonly isFixed: boolean;
   /** Applies or removes the fix. Without it, there is no button. */
   readonly onToggleFix?: () => void;
@@ -142,7 +145,7 @@ export const DemoCode = ({ precomputed, isFixed, onToggleFix }: DemoCodeProps) =
     )}
     <p className={styles.codeLabel}>{isFixed ? 'Code with the fix' : 'Code without the fix'}</p>
     <pre className={styles.code}>
-      {diffOf(precomputed).map(({ text, change }, index) => {
+      {fixAsDiff(precomputed).map(({ text, change }, index) => {
         if (!isFixed) return change !== 'ins' && <code key={index}>{text}</code>;
         const Line = change ?? 'code';
         return <Line key={index}>{text}</Line>;

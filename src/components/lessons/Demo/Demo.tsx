@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { Demo as AnyDemo } from '../../../demos/demo.ts';
-import { lessonOf } from '../../../features/progress/read-progress.ts';
+import { lessonKeyFromPath } from '../../../features/progress/read-progress.ts';
 import { questionNamesIn } from '../../../features/team/vote-link.ts';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
@@ -12,7 +12,7 @@ const load = (name: string) => () =>
   Promise.all([
     import(/* webpackChunkName: "lockstep-demo" */ './DemoView.tsx'),
     import(
-      /* webpackChunkName: "lockstep-demo-[request]", webpackExclude: /(\b(demo|index|seeds|describe)|\.test)\.ts$/ */
+      /* webpackChunkName: "lockstep-demo-[request]", webpackExclude: /(\b(demo|index|failing-seeds|describe-run)|\.test)\.ts$/ */
       `../../../demos/${name}.ts`
     ) as Promise<{ readonly default: AnyDemo }>,
   ]).then(([{ DemoView }, { default: demo }]) => ({ DemoView, demo }));
@@ -25,7 +25,7 @@ export function Demo({ name }: { readonly name: string }) {
   const { pathname, hash } = useLocation();
   const container = useRef<HTMLDivElement>(null);
   const [loadDemo] = useState(() => load(name));
-  const lesson = lessonOf(pathname);
+  const lesson = lessonKeyFromPath(pathname);
   // Load immediately if a team vote links to this lesson, so that its question scrolls into view.
   const loaded = useLazyLoad(container, loadDemo, questionNamesIn(hash)[0]?.startsWith(`${lesson}#`));
   return (

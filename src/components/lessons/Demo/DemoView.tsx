@@ -1,8 +1,8 @@
 import { Fragment, useMemo, useRef, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
 import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
-import { failingSeedsAt } from '../../../demos/seeds.ts';
-import { asSentence, describeRun } from '../../../demos/describe.ts';
+import { failingSeedsAt } from '../../../demos/failing-seeds.ts';
+import { withFinalPeriod, describeRun } from '../../../demos/describe-run.ts';
 import {
   logsAt,
   splitBranches,
@@ -11,14 +11,14 @@ import {
   truncateLanes,
   type Lanes,
 } from '../../../figures/lanes/lanes.ts';
-import { layOutLanes, zoomedTo } from '../../../figures/lanes/layout.ts';
+import { layOutLanes, visibleTimeRange } from '../../../figures/lanes/layout.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Announcer } from '../../figures/inspector/Announcer.tsx';
-import { useSize } from '../../figures/inspector/useSize.ts';
+import { useElementSize } from '../../figures/inspector/useElementSize.ts';
 import { Button } from '../../ui/Button.tsx';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { LogGrid } from '../LogGrid/LogGrid.tsx';
-import { RunGrid } from '../Puzzle/RunGrid.tsx';
+import { PassFailGrid } from '../Puzzle/PassFailGrid.tsx';
 import { TeamVote } from '../Vote/TeamVote.tsx';
 import { preloadProgress, usePrediction } from '../usePrediction.tsx';
 import { DemoCode, FaultSlider, OptionButtons } from './Controls.tsx';
@@ -42,8 +42,9 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
   const { prediction, choice, fault, precomputed, time } = demo;
   const frame = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLParagraphElement>(null);
-  const width = useSize(frame)?.width ?? assumedWidth;
-  // The first action chosen is stored too, under the ID 'fork', because it uncovers the lesson's <Answer> (src/plugins/remark-answers.ts).
+  const width = useElementSize(frame)?.width ?? assumedWidth;
+  // The first chosen action is also stored, under the ID 'fork', because choosing it reveals the lesson's
+  // <Answer> (src/plugins/remark-answers.ts).
   const { chosen, choose, storageWarning, isTeam } = usePrediction(
     lesson,
     prediction?.id ?? (choice && 'fork'),
@@ -62,7 +63,7 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
     : isMoved
       ? undefined
       : choice;
-  /** Once the reader has tried the fix, the lanes also show the run with the opposite choice. */
+  /** Once the reader has tried the fix, the lanes compare the runs with and without it. */
   const [isCompared, setCompared] = useState(false);
   const { now, isPlaying, play, stop } = usePlayback(time);
   const isOver = !openQuestion && !isPlaying;
@@ -147,11 +148,11 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
               {prediction.question} {isMoved && '(This was about the first run.)'}
             </small>{' '}
             {answer && !isTeam && <b>{answer === correct ? '✓ Correct.' : '✗ Not quite.'}</b>} The answer is:{' '}
-            <em>{asSentence(correct.answer)}</em>{' '}
+            <em>{withFinalPeriod(correct.answer)}</em>{' '}
             {answer && answer !== correct && (
               <>
                 <br />
-                You chose: <em>{asSentence(answer.answer)}</em>{' '}
+                You chose: <em>{withFinalPeriod(answer.answer)}</em>{' '}
               </>
             )}
             {(answer ?? correct).reason}
@@ -194,7 +195,7 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
                       ? 'All 100 other runs pass'
                       : `${failureCount} of 100 other runs ${failureCount === 1 ? 'fails' : 'fail'}`}
                   </p>
-                  <RunGrid
+                  <PassFailGrid
                     failures={failingSeeds}
                     label={`${failureCount} of 100 other runs fail`}
                     maxHeight={96}
@@ -259,7 +260,7 @@ function Timeline(props: TimelineProps) {
   return (
     <>
       {splitBranches(picture).map((part, index) => {
-        const places = layOutLanes(part, zoomedTo(time, now), width);
+        const places = layOutLanes(part, visibleTimeRange(time, now), width);
         const scenario = branches?.both[index];
         return (
           <Fragment key={index}>
@@ -322,7 +323,7 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
     <div className={styles.paper}>
       {correct && (
         <p>
-          <b>{prediction!.question}</b> {asSentence(correct.answer)} {correct.reason}
+          <b>{prediction!.question}</b> {withFinalPeriod(correct.answer)} {correct.reason}
         </p>
       )}
       <StaticDemo {...{ demo }} width={Math.min(width, printWidth)} other={fixed?.draw()} />

@@ -1,5 +1,5 @@
 import type { DemoLegend, DraggableFault } from '../../../demos/demo.ts';
-import { placeLabels, axisTicks, type LaneLabel } from '../../../figures/lanes/labels.ts';
+import { placeLabels, axisTicks, type LaneLabel } from '../../../figures/lanes/label-placement.ts';
 import {
   differingBands,
   truncateLanes,

@@ -1,15 +1,18 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { labRunHashPrefix } from '../../../labs/run-link.ts';
+import { labRunHashPrefix } from '../../../labs/run-link-prefix.ts';
 import type { LabReport } from '../../../labs/report.ts';
-import { findDevServer } from '../../../features/progress/dev-server.ts';
-import type { LabRun, LabReportClient as RunsOnDisk } from '../../../features/progress/file-sync-client.ts';
+import { findDevServer } from '../../../features/progress/dev-server-info.ts';
+import type {
+  LabReportSummary,
+  LabReportClient as RunsOnDisk,
+} from '../../../features/progress/file-sync-client.ts';
 import lesson from '../lesson.module.css';
 import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { columnOf, columnOfReference, measures, engineTitle } from './columns.ts';
+import { toResultColumn, toReferenceColumn, resultRowLabels, engineTitle } from './result-columns.ts';
 import { referenceResults } from './reference-results.ts';
 import styles from './LabRuns.module.css';
 
@@ -23,7 +26,7 @@ export function LabRuns() {
   const timeline = useRef<HTMLElement>(null);
   const { hash } = useLocation();
   const isOwn = runs.length > 0;
-  const columns = isOwn ? runs.map(columnOf) : referenceResults.map(columnOfReference);
+  const columns = isOwn ? runs.map(toResultColumn) : referenceResults.map(toReferenceColumn);
 
   const show = useCallback(
     (engine: string) => open(engine).then(setShown, ({ message }: Error) => setShown({ problem: message })),
@@ -53,7 +56,7 @@ export function LabRuns() {
           </tr>
         </thead>
         <tbody>
-          {measures.map((measure, row) => (
+          {resultRowLabels.map((measure, row) => (
             <tr key={measure}>
               <th scope="row">{measure}</th>
               {columns.map(({ engine, values }) => (
@@ -114,7 +117,7 @@ const load =
 
 /** The learner's lab runs, fetched from the dev server if there is one. */
 function useLabRuns() {
-  const [runs, setRuns] = useState<readonly LabRun[]>([]);
+  const [runs, setRuns] = useState<readonly LabReportSummary[]>([]);
   const source = useRef<Promise<RunsOnDisk>>(undefined);
 
   useEffect(() => {

@@ -1,4 +1,4 @@
-import type { LabReferenceResult } from './columns.ts';
+import type { LabReferenceResult } from './result-columns.ts';
 
 /**
  * Ten runs in a row on each engine, on two cores that other programs used, too. In each run, the leader was killed after

@@ -8,18 +8,22 @@ import type { Trace } from '../../../sim/trace/trace.ts';
 import {
   reduceConsole,
   emptyConsole,
-  expectedRows,
+  expectedOutputRows,
   type ConsoleState,
 } from '../../../features/bootstrap/console-rows.ts';
-import { lineToChange } from '../../../features/course/example-task.ts';
-import { storedEntryName } from '../../../features/progress/renamed-files.ts';
-import { lessonOf, progressReader, type HistorySubject } from '../../../features/progress/read-progress.ts';
+import { createTaskLineFinder } from '../../../features/course/find-task-line.ts';
+import { storedEntryName } from '../../../features/progress/renamed-example-files.ts';
+import {
+  lessonKeyFromPath,
+  progressReader,
+  type HistorySubject,
+} from '../../../features/progress/read-progress.ts';
 import { foldedRange } from '../../../features/course/example-folding.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
-import type { LiveExampleSource } from '../../../features/exercise/page-data.ts';
+import type { LiveExampleSource } from '../../../features/exercise/page-data-types.ts';
 import { CodeArea } from '../../editor/code/CodeArea.tsx';
-import { Controls } from '../../editor/code/Controls.tsx';
-import { codeHeight } from '../../editor/code/StaticCode.tsx';
+import { EditorToolbar } from '../../editor/code/EditorToolbar.tsx';
+import { editorHeightPx } from '../../editor/code/StaticCode.tsx';
 import { useShouldLoadEditor } from '../../editor/code/useShouldLoadEditor.ts';
 import { Console } from '../../editor/console/Console.tsx';
 import { HistoryButton, CodeHistory, useHistoryToggle } from '../../progress/History/CodeHistory.tsx';
@@ -27,22 +31,24 @@ import { useSavedCode } from '../../progress/History/useSavedCode.ts';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { AnswerCover, useAnswerVisibility } from '../Answer.tsx';
 import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
-import { useNearView } from '../../ui/useNearView.ts';
+import { useNearViewport } from '../../ui/useNearViewport.ts';
 import { useSharedCode } from './useSharedCode.ts';
 import { useTypeErrors } from './useTypeErrors.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { OverflowMenu } from '../../ui/OverflowMenu.tsx';
-import { PausedRuns, resumeRuns, usePausedRuns } from '../../ui/PausedRuns.tsx';
+import { AutoRunPausedNotice, resumeAutoRun, useIsAutoRunPaused } from '../../ui/AutoRunPausedNotice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { TabList } from '../../ui/Tabs.tsx';
 import styles from './LiveExample.module.css';
 
-const Share = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(({ Share }) => Share),
+const ShareCodeAction = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-share" */ './ShareCodeAction.tsx').then(
+    ({ ShareCodeAction }) => ShareCodeAction,
+  ),
 );
 const SharedCodeBanner = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-share" */ './Share.tsx').then(
+  import(/* webpackChunkName: "lockstep-share" */ './ShareCodeAction.tsx').then(
     ({ SharedCodeBanner }) => SharedCodeBanner,
   ),
 );
@@ -62,7 +68,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
     [source],
   );
   const region = useRef<HTMLElement>(null);
-  const near = useNearView(region);
+  const near = useNearViewport(region);
   const saved = useSavedCode(useStorageKey(entry), files, near);
   const { files: ownFiles, draft } = saved;
   const history = useHistoryToggle(saved);
@@ -75,7 +81,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
   const editing = useShouldLoadEditor(near && draft !== undefined, runner.expected);
   const [asTyped, setAsTyped] = useRunAsTyped();
   const panel = useId();
-  const turn = useMemo(() => task && lineToChange(files[`/${task.file}`]!, task), [files, task]);
+  const turn = useMemo(() => task && createTaskLineFinder(files[`/${task.file}`]!, task), [files, task]);
   const answer = useAnswerVisibility(answers);
   const { open: uncover } = answer;
   const shared = useSharedCode(title, files);
@@ -87,7 +93,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
     mayRun,
     release,
   } = shared;
-  const isPaused = usePausedRuns();
+  const isPaused = useIsAutoRunPaused();
   const code = useCallback(() => sharedFiles() ?? ownFiles(), [sharedFiles, ownFiles]);
 
   // When the reader presses Run or Stop, cancel the run that typing has scheduled.
@@ -137,7 +143,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
 
   const runOnce = useCallback(() => {
     release();
-    resumeRuns(); // If runs were paused, `runNow` changes, and the effect above runs the code.
+    resumeAutoRun(); // If runs were paused, `runNow` changes, and the effect above runs the code.
     uncover();
     runNow();
     if (!sharedFiles()) draft?.mark(code(), Date.now(), { what: 'run' });
@@ -200,7 +206,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
           <SharedCodeBanner ran={shared.ran} onKeep={keepShared} onBack={discardShared} />
         </Suspense>
       )}
-      {isPaused && saved.state.edited && <PausedRuns />}
+      {isPaused && saved.state.edited && <AutoRunPausedNotice />}
       {task ? (
         <Task {...task} isDone={runner.state.rows.some(({ text }) => text.startsWith(task.prints))} />
       ) : (
@@ -209,7 +215,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
         </p>
       )}
       <div className={styles.work}>
-        <div id={panel} className={styles.code} style={{ height: codeHeight(lines + 1) }}>
+        <div id={panel} className={styles.code} style={{ height: editorHeightPx(lines + 1) }}>
           <CodeArea
             editing={editing}
             version={saved.edition + shared.edition}
@@ -230,7 +236,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
             }}
           />
         </div>
-        <Controls className={styles.controls}>
+        <EditorToolbar className={styles.controls}>
           <Button look="primary" className={styles.run} onClick={isLong ? stopNow : runOnce} data-does-it>
             {isLong ? 'Stop' : 'Run'}
           </Button>
@@ -248,12 +254,12 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
           </Checkbox>
           <span className={styles.hint}>Ctrl+Enter to run</span>
           <span className={styles.wayOut}>Esc, then Tab to leave</span>
-        </Controls>
+        </EditorToolbar>
       </div>
       {!shared.shown && <CodeHistory of="example" saved={saved} history={history} />}
       {sharing && (
         <Suspense>
-          <Share key={sharing.time} as={sharing.as} title={title} files={sharing.files} />
+          <ShareCodeAction key={sharing.time} as={sharing.as} title={title} files={sharing.files} />
         </Suspense>
       )}
       <div className={styles.result}>
@@ -301,7 +307,10 @@ const errorDelayMs = 300;
 
 /** Runs the code and keeps its output. The previous output stays until the next run prints something. */
 function useRun(expected: readonly string[]) {
-  const [state, setState] = useState<ConsoleState>(() => ({ ...emptyConsole, rows: expectedRows(expected) }));
+  const [state, setState] = useState<ConsoleState>(() => ({
+    ...emptyConsole,
+    rows: expectedOutputRows(expected),
+  }));
   const [running, setRunning] = useState(false);
   const [isExpected, setIsExpected] = useState(true);
   const [trace, setTrace] = useState<Trace>();
@@ -370,7 +379,7 @@ function useIsLongRunning(isActive: boolean): boolean {
  */
 function useStorageKey(entry: string): HistorySubject {
   const { pathname } = useLocation();
-  const lesson = lessonOf(pathname);
+  const lesson = lessonKeyFromPath(pathname);
   return `example:${lesson}#${storedEntryName(lesson, entry.slice(1))}`;
 }
 

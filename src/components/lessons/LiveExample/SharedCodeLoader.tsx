@@ -44,7 +44,7 @@ export function SharedCodeLoader() {
 
 async function open(hash: string) {
   const { readShareHash, applySharedCode: openIn } = await import(
-    /* webpackChunkName: "lockstep-share" */ '../../../features/progress/share.ts'
+    /* webpackChunkName: "lockstep-share" */ '../../../features/progress/share-example-link.ts'
   ).catch(() => {
     throw new Error(
       'The code in this link was not opened: part of this page failed to load. Check your connection and reload.',

@@ -1,11 +1,11 @@
 import { useCallback, useState } from 'react';
 import { summarizeTypeErrors } from '../../../grading/verdict/type-problems.ts';
-import type { TypesStatus } from '../../editor/console/Console.tsx';
+import type { TypecheckStatus } from '../../editor/console/Console.tsx';
 import type { TypecheckResult } from '../../editor/languageContext.ts';
 
 /** A summary of an example's type errors (undefined if there are none), and the listener that updates it. */
-export function useTypeErrors(): [TypesStatus | undefined, (now: TypecheckResult) => void] {
-  const [status, setStatus] = useState<TypesStatus>();
+export function useTypeErrors(): [TypecheckStatus | undefined, (now: TypecheckResult) => void] {
+  const [status, setStatus] = useState<TypecheckStatus>();
   const onResult = useCallback((now: TypecheckResult) => {
     const next = statusOf(now);
     // Most keystrokes change nothing here, so avoid a render.
@@ -14,7 +14,7 @@ export function useTypeErrors(): [TypesStatus | undefined, (now: TypecheckResult
   return [status, onResult];
 }
 
-function statusOf(now: TypecheckResult): TypesStatus | undefined {
+function statusOf(now: TypecheckResult): TypecheckStatus | undefined {
   if ('trouble' in now) return now;
   const several = Object.keys(now.problems).length > 1;
   const all = Object.entries(now.problems).flatMap(([path, problems]) =>

@@ -1,6 +1,6 @@
 import type { LogRow } from '../../../figures/lanes/lanes.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
-import { useScrollable } from '../Figure.tsx';
+import { useFocusableWhenOverflowing } from '../Figure.tsx';
 import styles from './LogGrid.module.css';
 
 interface LogGridProps {
@@ -12,7 +12,7 @@ interface LogGridProps {
 
 /** The logs of several servers: one row per server, one column per index, and the entry's term in each cell. */
 export function LogGrid({ title, caption, rows }: LogGridProps) {
-  const scrollable = useScrollable<HTMLDivElement>();
+  const scrollable = useFocusableWhenOverflowing<HTMLDivElement>();
   const length = Math.max(1, ...rows.flatMap(({ terms, highlight = [] }) => [terms.length, ...highlight]));
   const indexes = Array.from({ length }, (_, position) => position + 1);
   const showsCommits = rows.some(({ committed }) => committed !== undefined);

@@ -4,7 +4,7 @@ import { formatCount, describeMoves } from '../../../puzzles/describe-moves.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
 import { indexPaths } from '../../../sim/model-check/count-paths.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { RunGrid } from './RunGrid.tsx';
+import { PassFailGrid } from './PassFailGrid.tsx';
 import type { PuzzleGame } from './usePuzzle.ts';
 import styles from './Puzzle.module.css';
 
@@ -48,7 +48,7 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
         There are <b className={styles.number}>{formatCount(shown.games)}</b> possible runs {within}. Each
         square is one run.
       </p>
-      <RunGrid
+      <PassFailGrid
         failures={hasRule ? results.on : results.off!}
         label={`All ${formatCount(results.on.length)} runs. ${claim} ${shown.red === 0 ? 'none' : formatCount(shown.red)} of them.`}
         outlined={readerRuns}

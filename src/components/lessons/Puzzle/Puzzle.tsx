@@ -5,7 +5,7 @@ import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Puzzle.module.css';
 
-const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './allPuzzles.ts');
+const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './lazy-chunk.ts');
 
 /**
  * A puzzle from src/puzzles, in which the reader controls the network. The server renders its first frame.

@@ -3,7 +3,7 @@ import type { NodeDisplay, Puzzle } from '../../../puzzles/puzzle.ts';
 import type { ModelAction, Packet, GlobalState } from '../../../sim/model-check/global-state.ts';
 import { Button } from '../../ui/Button.tsx';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
-import { animateSent, animateDeliveryOrLoss } from './message-animations.ts';
+import { animateSentMessages, animateDeliveryOrLoss } from './message-animations.ts';
 import styles from './PuzzleBoard.module.css';
 
 interface PuzzleBoardProps {
@@ -27,7 +27,7 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
   useLayoutEffect(() => {
     const before = previousPackets.current;
     previousPackets.current = packets;
-    animateSent(board.current!, (index) => !before.includes(packets[index]!));
+    animateSentMessages(board.current!, (index) => !before.includes(packets[index]!));
   }, [packets]);
 
   const press = (event: MouseEvent<HTMLButtonElement>, move: ModelAction) => {

@@ -4,10 +4,10 @@ import { encodeGame } from '../../../puzzles/encode-game.ts';
 import { formatCount, describeMoves } from '../../../puzzles/describe-moves.ts';
 import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { CopiedLink, copyLink, type CopyLinkResult } from '../../ui/CopiedLink.tsx';
-import { useNextFocus } from '../../ui/useNextFocus.ts';
+import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLinkStatus.tsx';
+import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { useScrollReset } from '../../ui/useScrollReset.ts';
-import { WithCode } from '../../ui/WithCode.tsx';
+import { TextWithCode } from '../../ui/TextWithCode.tsx';
 import { EmphasizedText } from './EmphasizedText.tsx';
 import { ExhaustiveCheck } from './ExhaustiveCheck.tsx';
 import { PuzzleBoard } from './PuzzleBoard.tsx';
@@ -37,7 +37,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
   const [isProved, setIsProved] = useState(false);
   const container = useRef<HTMLDivElement>(null);
   useReplay(game, replay);
-  useNextFocus(container);
+  useFocusRecovery(container);
   useScrollReset(container, `${game.round} ${isProved}`);
   const Heading = heading;
   const round = puzzle.rounds[game.round]!;
@@ -64,7 +64,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
       </div>
     );
 
-  const { won, at, isEnded, said } = game;
+  const { won, at, isEnded, said: statusText } = game;
   const lead = won?.why ?? (game.round === 0 ? puzzle.story : round.power);
   return (
     <div ref={container} className={styles.puzzle}>
@@ -72,7 +72,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
         <EmphasizedText text={won?.headline ?? puzzle.goal} />
       </Heading>
       <p className={styles.lead}>
-        <WithCode text={(round.power && game.round === 0 && !won ? round.power : lead) ?? ''} />
+        <TextWithCode text={(round.power && game.round === 0 && !won ? round.power : lead) ?? ''} />
       </p>
       {round.rule && !won && (
         <p className={styles.rule}>
@@ -88,7 +88,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
         {won && <MoveList game={game} puzzle={puzzle} />}
       </PuzzleBoard>
       <p className={styles.said} role="status">
-        {won ? '' : isEnded ? <b>{puzzle.ending(at)}</b> : said}
+        {won ? '' : isEnded ? <b>{puzzle.ending(at)}</b> : statusText}
       </p>
       <ButtonRow className={styles.tools}>
         {won && nextButton}
@@ -156,7 +156,7 @@ function Share({ code, linkTo }: { readonly code: string; readonly linkTo: (code
       <Button onClick={() => void copyLink(async () => linkTo(code), 'a replay of your run').then(setCopied)}>
         Copy a link
       </Button>
-      <CopiedLink copied={copied} label="Link to this run" className={styles.copied} />
+      <CopyLinkStatus copied={copied} label="Link to this run" className={styles.copied} />
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { decodeGame } from '../../../puzzles/encode-game.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
-import { gameHashPrefix, gameCodeIn } from './game-link.ts';
+import { gameHashPrefix, encodedGameInHash } from './game-link.ts';
 import { PuzzleView, type PuzzleViewProps } from './PuzzleView.tsx';
 
 interface ShareablePuzzleProps extends Omit<PuzzleViewProps, 'replay' | 'linkTo'> {
@@ -15,6 +15,9 @@ interface ShareablePuzzleProps extends Omit<PuzzleViewProps, 'replay' | 'linkTo'
  */
 export function ShareablePuzzle({ hash, pathname, ...props }: ShareablePuzzleProps) {
   const { rules } = props.puzzle.rounds[0];
-  const replay = useMemo(() => decodeGame(createStateSpace(rules), gameCodeIn(hash) ?? ''), [rules, hash]);
+  const replay = useMemo(
+    () => decodeGame(createStateSpace(rules), encodedGameInHash(hash) ?? ''),
+    [rules, hash],
+  );
   return <PuzzleView {...props} replay={replay} linkTo={(code) => `${pathname}${gameHashPrefix}${code}`} />;
 }

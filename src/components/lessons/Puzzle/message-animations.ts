@@ -13,7 +13,7 @@ const nodeBox = (board: HTMLElement, seat: string | undefined) =>
   board.querySelector<HTMLElement>(`[data-seat="${seat}"]`)?.getBoundingClientRect();
 
 /** Animates new messages out of their senders. */
-export function animateSent(board: HTMLElement, isNew: (index: number) => boolean): void {
+export function animateSentMessages(board: HTMLElement, isNew: (index: number) => boolean): void {
   if (prefersReducedMotion()) return;
   for (const card of board.querySelectorAll<HTMLElement>('[data-packet]')) {
     if (!isNew(Number(card.dataset['packet']))) continue;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { criticalSites, survives, describePlacement, allPlacements } from './placement.ts';
+import { criticalSites, survivesSiteFailure, describePlacement, allPlacements } from './placement.ts';
 
 describe('servers in two data centers', () => {
   it('depend on one of them, or on both if they are split evenly', () => {
@@ -13,7 +13,7 @@ describe('servers in two data centers', () => {
   });
 
   it('stay available while a majority is left', () => {
-    expect(survives({ A: 3, B: 2, C: 0 }, 'B')).toBe(true);
+    expect(survivesSiteFailure({ A: 3, B: 2, C: 0 }, 'B')).toBe(true);
     expect(describePlacement({ A: 3, B: 2, C: 0 }, 'A')).toEqual({
       headline: 'A is down, and payments stop.',
       why: '2 of 5 servers are left, which is not a majority.',

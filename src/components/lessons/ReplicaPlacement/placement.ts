@@ -12,14 +12,14 @@ export const maxServersPerSite = 8;
 export const serverCount = (placement: ServerPlacement): number => placement.A + placement.B + placement.C;
 
 /** Whether the remaining servers can commit an entry, by Raft's majority rule. */
-export const survives = (placement: ServerPlacement, failedSite: SiteName): boolean =>
+export const survivesSiteFailure = (placement: ServerPlacement, failedSite: SiteName): boolean =>
   quorumValue(
     siteNames.flatMap((name) => Array.from({ length: placement[name] }, () => (name === failedSite ? 0 : 1))),
   ) === 1;
 
 /** The sites whose loss stops the cluster. */
 export const criticalSites = (placement: ServerPlacement): readonly SiteName[] =>
-  siteNames.filter((name) => placement[name] > 0 && !survives(placement, name));
+  siteNames.filter((name) => placement[name] > 0 && !survivesSiteFailure(placement, name));
 
 /** Every placement of servers in A and B, row by row. */
 export const allPlacements = (C: number): readonly ServerPlacement[] =>
@@ -49,7 +49,7 @@ export function describePlacement(
     };
   const left = all - placement[failedSite];
   const [other] = criticalSites(placement);
-  return survives(placement, failedSite)
+  return survivesSiteFailure(placement, failedSite)
     ? {
         headline: `${failedSite} is down, and payments continue.`,
         why: `${left} of ${all} servers are left, which is a majority.`,

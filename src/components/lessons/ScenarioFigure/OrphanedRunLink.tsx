@@ -2,8 +2,8 @@ import { Suspense, useEffect, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { Notice } from '../../ui/Notice.tsx';
-import type { SharedFigureRun } from './link.ts';
-import { runHashPrefix } from './link-prefix.ts';
+import type { SharedFigureRun } from './run-link.ts';
+import { runHashPrefix } from './run-link-prefix.ts';
 
 const Figure = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-former-run" */ './ScenarioFigure.tsx').then(
@@ -23,7 +23,7 @@ export function OrphanedRunLink() {
     if (!hash.startsWith(runHashPrefix)) return;
     let isCanceled = false;
     const figures = [...document.querySelectorAll<HTMLElement>('[data-run-figure]')];
-    import(/* webpackChunkName: "lockstep-share" */ './link.ts')
+    import(/* webpackChunkName: "lockstep-share" */ './run-link.ts')
       .then(({ readRunHash }) => readRunHash(hash))
       .then(
         (run) => !figures.some(({ dataset }) => dataset['runFigure'] === run.figure) && run,

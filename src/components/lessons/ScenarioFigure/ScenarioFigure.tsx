@@ -14,7 +14,7 @@ const load = () =>
 
 /** Loads the timeline together with every system that a lesson's scenario can name. */
 async function withSystems(picture: Promise<ComponentType<ScenarioRunProps>>): Promise<RunFigureModules> {
-  const [Picture, { runText, errorMessages: sentencesOf }] = await Promise.all([
+  const [Picture, { runRegisteredScenario: runText, errorMessages: sentencesOf }] = await Promise.all([
     picture,
     import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/registry.ts'),
   ]);

@@ -1,7 +1,7 @@
 import { useEffect, useId, useState } from 'react';
 import { formatCheckResult, type CheckResult } from '../../../sim/check-result.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { CopiedLink, copyLink, type CopyLinkResult } from '../../ui/CopiedLink.tsx';
+import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLinkStatus.tsx';
 import { TextArea } from '../../ui/Field.tsx';
 import styles from './ScenarioFigure.module.css';
 
@@ -60,7 +60,7 @@ export function ScenarioPanel({ figure, text, source, judgement, sentences, onRu
           {formatCheckResult(judgement)}
         </p>
       )}
-      <CopiedLink copied={copied} label="Link to this run" className={styles.said} />
+      <CopyLinkStatus copied={copied} label="Link to this run" className={styles.said} />
     </div>
   );
 }
@@ -76,6 +76,6 @@ export function ScenarioErrors({ sentences }: { readonly sentences: readonly str
 }
 
 const linkTo = async (figure: string, text: string) => {
-  const { runHash } = await import(/* webpackChunkName: "lockstep-share" */ './link.ts');
-  return location.pathname + (await runHash({ figure, text }));
+  const { encodeRunHash } = await import(/* webpackChunkName: "lockstep-share" */ './run-link.ts');
+  return location.pathname + (await encodeRunHash({ figure, text }));
 };

@@ -8,21 +8,21 @@ import type { Scene } from '../../../scenes/scene.ts';
 import { runShop } from '../../../systems/shop/run.ts';
 import { allShops } from '../../../systems/shop/shops.ts';
 import { initialPlayhead } from '../../../figures/playhead.ts';
-import { runText } from '../../../systems/registry.ts';
+import { runRegisteredScenario } from '../../../systems/registry.ts';
 import { describeEvent } from '../../../figures/describe-event.ts';
 import { indexTrace } from '../../../figures/trace-index.ts';
 import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
 import { formatCheckResult } from '../../../sim/check-result.ts';
 import { measureRun } from '../../../features/shop-comparison/comparison.ts';
 import {
-  firstFault,
-  defaultSetting,
-  switchesOf,
-} from '../../../features/shop-comparison/comparison-state.ts';
+  initialFault,
+  defaultShopSettings,
+  toShopFaults,
+} from '../../../features/shop-comparison/settings.ts';
 import { PuzzleView } from '../Puzzle/PuzzleView.tsx';
 import { DemoView } from '../Demo/DemoView.tsx';
 import { SceneView } from '../Scene/SceneView.tsx';
-import { OutcomeTable } from '../../shop-comparison/OutcomeTable.tsx';
+import { MetricsTable } from '../../shop-comparison/MetricsTable.tsx';
 import { ShippingDelayChart } from '../../shop-comparison/ShippingDelayChart.tsx';
 import { Diagrams } from '../../figures/LiveDiagram/DiagramView.tsx';
 import { StaticTimeline } from '../../figures/Timeline/StaticTimeline.tsx';
@@ -90,7 +90,7 @@ const inBothWidths = (draw: (width: number, name: string) => ReactNode) => (
 );
 
 function renderRun({ text, at, find, hidden, isPaused }: StaticRunOptions): string {
-  const { scenario, trace, judgement } = runText(text);
+  const { scenario, trace, judgement } = runRegisteredScenario(text);
   const broken = judgement.kind === 'broken' ? formatCheckResult(judgement) : undefined;
   const frames = indexTrace(trace, undefined, scenario.until ?? 0);
   const now = initialPlayhead(frames, at, find, (event) => describeEvent(frames, event), isPaused);
@@ -105,14 +105,14 @@ function renderRun({ text, at, find, hidden, isPaused }: StaticRunOptions): stri
 /** The comparison's results are computed at build time, so that readers without JavaScript see them too. */
 function renderComparison(): string {
   const runs = new Map(
-    allShops.map((shop) => [shop.name, measureRun(runShop(shop, { faults: switchesOf([firstFault]) }))]),
+    allShops.map((shop) => [shop.name, measureRun(runShop(shop, { faults: toShopFaults([initialFault]) }))]),
   );
   return renderToStaticMarkup(
     <>
-      <ShippingDelayChart runs={runs} architecture={defaultSetting.architecture} />
+      <ShippingDelayChart runs={runs} architecture={defaultShopSettings.architecture} />
       <details>
         <summary>All results</summary>
-        <OutcomeTable runs={runs} architecture={defaultSetting.architecture} isStale={false} />
+        <MetricsTable runs={runs} architecture={defaultShopSettings.architecture} isStale={false} />
       </details>
     </>,
   );

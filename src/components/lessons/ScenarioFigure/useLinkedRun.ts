@@ -1,6 +1,6 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { runHashPrefix } from './link-prefix.ts';
+import { runHashPrefix } from './run-link-prefix.ts';
 
 interface LinkedRun {
   /** The scenario from the link, if the link names this figure. */
@@ -9,7 +9,10 @@ interface LinkedRun {
   readonly sentence?: string;
 }
 
-/** Opens a link that holds a run in the figure that it names, or explains why that is impossible. */
+/**
+ * Loads the shared run from the URL hash if the link is for this figure. If the link is invalid, returns an
+ * error message instead.
+ */
 export function useLinkedRun(title: string, figure: RefObject<HTMLElement | null>) {
   const { hash, pathname } = useLocation();
   const [linked, setLinked] = useState<LinkedRun>({});
@@ -40,11 +43,13 @@ async function open(hash: string, title: string, figure: HTMLElement | null): Pr
   const figures = [...document.querySelectorAll<HTMLElement>('[data-run-figure]')];
   const isFirst = figures[0] === figure;
   try {
-    const { readRunHash } = await import(/* webpackChunkName: "lockstep-share" */ './link.ts').catch(() => {
-      throw new Error(
-        'The run in this link was not opened: part of this page failed to load. Check your connection and reload.',
-      );
-    });
+    const { readRunHash } = await import(/* webpackChunkName: "lockstep-share" */ './run-link.ts').catch(
+      () => {
+        throw new Error(
+          'The run in this link was not opened: part of this page failed to load. Check your connection and reload.',
+        );
+      },
+    );
     const { figure: linkedTitle, text } = await readRunHash(hash);
     if (linkedTitle === title) return { text };
     return undefined;

@@ -3,7 +3,7 @@ import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Scene.module.css';
 
-const load = () => import(/* webpackChunkName: "lockstep-scenes" */ './allScenes.ts');
+const load = () => import(/* webpackChunkName: "lockstep-scenes" */ './lazy-chunk.ts');
 
 interface SceneProps {
   readonly name: string;

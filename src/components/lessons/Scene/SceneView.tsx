@@ -1,6 +1,11 @@
 import { useRef, useState } from 'react';
-import { initialValues, type SceneHandle, type SceneDiagram, type Scene } from '../../../scenes/scene.ts';
-import { useSize } from '../../figures/inspector/useSize.ts';
+import {
+  initialHandleValues,
+  type SceneHandle,
+  type SceneDiagram,
+  type Scene,
+} from '../../../scenes/scene.ts';
+import { useElementSize } from '../../figures/inspector/useElementSize.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { SequenceDiagram, layOutScene } from './SequenceDiagram.tsx';
 import { TimeSliders } from './TimeSliders.tsx';
@@ -15,8 +20,8 @@ interface SceneProps {
 /** A scene's description, goal, controls, sequence diagram and outcome. */
 export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
   const place = useRef<HTMLDivElement>(null);
-  const width = useSize(place)?.width ?? assumedWidth;
-  const [at, setAt] = useState(() => initialValues(scene));
+  const width = useElementSize(place)?.width ?? assumedWidth;
+  const [at, setAt] = useState(() => initialHandleValues(scene));
   const picture = scene.play(at);
   const move = (name: string, value: number) => setAt({ ...at, [name]: value });
   return (

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useHistory, useLocation } from '@docusaurus/router';
 import course from '@generated/lockstep-team/default/course.lazy.json';
-import type { CourseData } from '../../../features/team/meeting-plan.ts';
+import type { MeetingCourseData } from '../../../features/team/meeting-plan.ts';
 import {
   voteUrlOf,
-  afterVote,
-  isVoting,
+  toAnsweredHash,
+  isVotingHash,
   questionNamesIn,
-  nextQuestions,
+  remainingQuestionNames,
 } from '../../../features/team/vote-link.ts';
 import {
   readBallot,
@@ -54,12 +54,12 @@ export default function Vote({ question, answers, onEnd }: VoteProps) {
   const history = useHistory();
   const { pathname, hash } = useLocation();
   const [name] = useState(questionNamesIn(hash)[0]!);
-  const remaining = nextQuestions(hash, (course as CourseData).questions);
+  const remaining = remainingQuestionNames(hash, (course as MeetingCourseData).questions);
   const [ballot, setBallot] = useState((): TeamBallot => {
     const saved = readBallot(name);
     const none = answers.map(() => 0);
     // A new link restarts a vote that has already finished.
-    return saved && (saved.step === 'answer') !== isVoting(hash)
+    return saved && (saved.step === 'answer') !== isVotingHash(hash)
       ? saved
       : { step: 'first vote', first: none, second: none };
   });
@@ -105,7 +105,7 @@ export default function Vote({ question, answers, onEnd }: VoteProps) {
     change({ step: next[step] });
     if (step !== 'second vote') return;
     saveVoteResult(voted);
-    history.replace({ pathname, hash: afterVote(hash) });
+    history.replace({ pathname, hash: toAnsweredHash(hash) });
   }
   return (
     <div ref={container} className={styles.vote}>

@@ -4,8 +4,10 @@ import type { SavedCode } from './useSavedCode.ts';
 import { useStorageWarningOwner } from './useStorageWarningOwner.ts';
 import { Button } from '../../ui/Button.tsx';
 
-const Notices = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-history" */ './Notices.tsx').then(({ Notices }) => Notices),
+const DraftNotices = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-history" */ './DraftNotices.tsx').then(
+    ({ DraftNotices }) => DraftNotices,
+  ),
 );
 const HistoryPanel = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-history" */ './HistoryPanel.tsx').then(
@@ -22,21 +24,21 @@ interface SavedProps {
 export function CodeHistory({ of, saved, history }: SavedProps & { readonly history: HistoryToggle }) {
   return (
     <>
-      <SavedNotices of={of} saved={saved} />
-      {history.open && <SavedVersions of={of} saved={saved} onClose={history.close} />}
+      <LazyDraftNotices of={of} saved={saved} />
+      {history.open && <LazyHistoryPanel of={of} saved={saved} onClose={history.close} />}
     </>
   );
 }
 
 /** Notices about changes that the learner didn't type, and about failures to save. */
-export function SavedNotices({ of, saved: { draft, state } }: SavedProps) {
+export function LazyDraftNotices({ of, saved: { draft, state } }: SavedProps) {
   const showsStorageWarning = useStorageWarningOwner(state.saved);
   return (
     // Not `role="status"`: an exercise's only status is its verdict.
     <div aria-live="polite">
       {draft && (showsStorageWarning || state.notice || state.oldOriginal) && (
         <Suspense>
-          <Notices of={of} draft={draft} state={state} showsStorageWarning={showsStorageWarning} />
+          <DraftNotices of={of} draft={draft} state={state} showsStorageWarning={showsStorageWarning} />
         </Suspense>
       )}
     </div>
@@ -44,7 +46,7 @@ export function SavedNotices({ of, saved: { draft, state } }: SavedProps) {
 }
 
 /** The versions of the text, to compare and restore. */
-export const SavedVersions = ({
+export const LazyHistoryPanel = ({
   of,
   saved: { draft },
   onClose,

@@ -1,9 +1,9 @@
 import { useState, useSyncExternalStore } from 'react';
 import { isExportDue, stopReminding } from '../../../features/progress/export-reminder.ts';
-import { onStored } from '../../../features/progress/on-stored.ts';
-import { loadProgress } from '../../../features/progress/load-progress.ts';
+import { subscribeToProgress } from '../../../features/progress/subscribe-to-progress.ts';
+import { loadProgressStore } from '../../../features/progress/load-progress-store.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { saveProgress } from './saveProgress.ts';
+import { downloadProgress } from './downloadProgress.ts';
 import styles from './History.module.css';
 
 /**
@@ -11,12 +11,12 @@ import styles from './History.module.css';
  * reminder.
  */
 export function ExportReminder() {
-  const isDue = useSyncExternalStore(onStored, isExportDue, () => false);
+  const isDue = useSyncExternalStore(subscribeToProgress, isExportDue, () => false);
   const [isDismissed, setIsDismissed] = useState(false);
   if (!isDue || isDismissed) return null;
 
   async function save() {
-    saveProgress(await loadProgress());
+    downloadProgress(await loadProgressStore());
     setIsDismissed(true);
   }
   function dismiss() {

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import type { Draft } from '../../../features/progress/draft.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
-import type { CodeVersion } from '../../../features/progress/versions.ts';
+import type { CodeVersion } from '../../../features/progress/code-versions.ts';
 import { relativeTime } from '../../../features/course/relative-time.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { Button } from '../../ui/Button.tsx';

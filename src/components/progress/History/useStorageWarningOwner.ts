@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { SaveStatus } from '../../../features/progress/history.ts';
+import type { SaveStatus } from '../../../features/progress/history-eviction.ts';
 
 /** The component that shows the storage warning: the first one whose save failed. */
 let owner: symbol | undefined;

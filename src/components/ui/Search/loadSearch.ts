@@ -1,4 +1,4 @@
-import { createSearch, searchIndex, type SearchResult } from '../../../features/course/search.ts';
+import { createSearch, searchIndexFileName, type SearchResult } from '../../../features/course/search.ts';
 
 type Find = (query: string) => SearchResult;
 
@@ -13,7 +13,7 @@ export function loadSearch(baseUrl: string): Promise<Find> {
   if (loaded) return loaded;
   loaded = (async () => {
     const { add, find } = createSearch();
-    await add(await (await fetch(baseUrl + searchIndex)).json());
+    await add(await (await fetch(baseUrl + searchIndexFileName)).json());
     return find;
   })();
   loaded.catch(() => (loaded = undefined));

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { exerciseShortcuts, keyLabel, shortcuts } from '../../../features/course/shortcuts.ts';
+import { exerciseShortcuts, keyLabel, lessonShortcuts } from '../../../features/course/shortcuts.ts';
 import { registeredShortcutActions } from './registry.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from './useShortcuts.ts';
 import { Button } from '../Button.tsx';
@@ -51,15 +51,15 @@ export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
         </header>
         <h3>In an editor</h3>
         <dl>
-          {editorShortcuts.map(({ keys, joined, words }) => (
-            <Row key={words} keys={keys} joined={joined} words={words} />
+          {editorShortcuts.map(({ keys, joined, words: description }) => (
+            <Row key={description} keys={keys} joined={joined} words={description} />
           ))}
         </dl>
         <h3>Outside an editor</h3>
         <dl data-off={!on || undefined}>
-          {(registeredShortcutActions() ? exerciseShortcuts : shortcuts).map(
-            ({ id, keys, description: words }) => (
-              <Row key={id} keys={keys} joined="then" words={words} />
+          {(registeredShortcutActions() ? exerciseShortcuts : lessonShortcuts).map(
+            ({ id, keys, description }) => (
+              <Row key={id} keys={keys} joined="then" words={description} />
             ),
           )}
         </dl>
@@ -83,11 +83,19 @@ export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-function Row({ keys, joined, words }: { keys: readonly string[]; joined: string; words: string }) {
+function Row({
+  keys,
+  joined,
+  words: description,
+}: {
+  keys: readonly string[];
+  joined: string;
+  words: string;
+}) {
   const { platform } = navigator;
   return (
     <div>
-      <dt>{words}</dt>
+      <dt>{description}</dt>
       <dd>
         {keys.map((key, index) => (
           <span key={key}>

@@ -3,9 +3,13 @@ import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
 import { progressReader } from '../../../features/progress/read-progress.ts';
-import { createShortcutMatcher, exerciseShortcuts, shortcuts } from '../../../features/course/shortcuts.ts';
-import { shortcutKey } from '../../../features/course/shortcut-key.ts';
-import { createTypingGuard } from '../../../features/course/typing-guard.ts';
+import {
+  createShortcutMatcher,
+  exerciseShortcuts,
+  lessonShortcuts,
+} from '../../../features/course/shortcuts.ts';
+import { shortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
+import { createTypingGuard } from '../../../features/course/shortcut-typing-guard.ts';
 import { registeredShortcutActions, registeredLessons, type ShortcutActions } from './registry.ts';
 
 const setting = 'single-key-shortcuts';
@@ -28,14 +32,14 @@ export function useShortcuts(onHelp: () => void): void {
       progress: () => go(`${home}progress/`),
       home: () => go(home),
     };
-    const inLesson = createShortcutMatcher(shortcuts);
+    const inLesson = createShortcutMatcher(lessonShortcuts);
     const inExercise = createShortcutMatcher(exerciseShortcuts);
     const guard = createTypingGuard();
     function onKeyDown(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, timeStamp: at } = event;
       const key = shortcutKey(event);
       const exerciseActions = registeredShortcutActions();
-      const isShortcutKey = (exerciseActions ? exerciseShortcuts : shortcuts).some(({ keys }) =>
+      const isShortcutKey = (exerciseActions ? exerciseShortcuts : lessonShortcuts).some(({ keys }) =>
         keys.includes(key),
       );
       // A key with Ctrl or Cmd, or in a field, is neither a single-key shortcut nor stray text.

@@ -1,0 +1,75 @@
+import type { Trace } from '../../sim/index.ts';
+import { formatList } from '../../lib/text/format-list.ts';
+import type { EngineRun } from '../../features/cluster-lab/simulation-engine.ts';
+import { violationsIn, type InvariantStatus } from '../../features/cluster-lab/invariant-monitor.ts';
+import { Button } from '../ui/Button.tsx';
+import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
+import styles from './Lab.module.css';
+
+interface InvariantStatusListProps {
+  readonly judged: readonly InvariantStatus[];
+  readonly trace: Trace;
+  readonly goTo: (event: number) => void;
+  readonly run: EngineRun | undefined;
+}
+
+const marks: Readonly<Record<InvariantStatus['kind'], { readonly word: string; readonly path: string }>> = {
+  kept: { word: 'holds', path: 'M2 7.5l3.5 3.5L12 3.5' },
+  broken: { word: 'violated', path: 'M3 3l8 8m0-8l-8 8' },
+  unknown: { word: 'unknown', path: 'M4.5 5a2.5 2.5 0 1 1 3.6 2.2Q7 7.8 7 9m0 2.8v.01' },
+};
+
+/** The cluster's invariants, and whether each holds in this run. */
+export function InvariantStatusList({ judged: statuses, trace, goTo, run }: InvariantStatusListProps) {
+  const reasons = new Set(statuses.flatMap((each) => (each.kind === 'unknown' ? [each.sentence] : [])));
+  return (
+    <div className={styles.invariants}>
+      <ul className={styles.kept} aria-label="Invariants">
+        {statuses.map(({ invariant, kind }) => (
+          <li key={invariant} className={kind === 'kept' ? undefined : styles[kind]}>
+            <svg width={14} height={14} aria-hidden>
+              <path d={marks[kind].path} />
+            </svg>
+            {invariant}
+            <VisuallyHidden>, {marks[kind].word}</VisuallyHidden>
+          </li>
+        ))}
+      </ul>
+      <div role="status" className={styles.verdict}>
+        {statuses.every(({ kind }) => kind === 'kept') && (
+          <p>
+            {run?.running === false
+              ? 'All invariants hold. They’re checked after every event.'
+              : 'Invariants are checked after every event.'}
+          </p>
+        )}
+        {violationsIn(statuses).map(({ invariant, sentence, after }) => (
+          <p key={invariant}>
+            <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {sentence}{' '}
+            <Button look="link" onClick={() => goTo(after)}>
+              Go to the violation
+            </Button>
+          </p>
+        ))}
+        {[...reasons].map((why) => (
+          <p key={why}>
+            Couldn’t check{' '}
+            {formatList(
+              statuses
+                .filter((each) => each.kind === 'unknown' && each.sentence === why)
+                .map(({ invariant }) => invariant),
+            )}
+            . {why}
+          </p>
+        ))}
+        {reachedEventLimit(run) && (
+          <p>This run stopped at the lab’s limit of {trace.events.length.toLocaleString('en')} events.</p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Whether the run stopped at the limit on events, rather than at a violation. */
+const reachedEventLimit = (run: EngineRun | undefined): boolean =>
+  run?.recording.halted === true && run.recording.trace.events.at(-1)?.kind !== 'broke';

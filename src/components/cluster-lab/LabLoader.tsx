@@ -1,0 +1,98 @@
+import presets from '@generated/lockstep-lab/default/presets.json';
+import { useEffect, useState } from 'react';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { huntExerciseId, findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
+import {
+  createLabStateAt,
+  shownScenarioOf,
+  type ClusterLabState as State,
+} from '../../features/cluster-lab/lab-state.ts';
+import { readLabHash } from '../../features/cluster-lab/link.ts';
+import { labStateFromLink } from '../../features/cluster-lab/link-state-conversion.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { Lab } from './Lab.tsx';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
+import { Notice } from '../ui/Notice.tsx';
+
+export type LabSource =
+  | { readonly kind: 'preset'; readonly id: string }
+  | { readonly kind: 'link'; readonly hash: string };
+
+export interface LabLoaderProps {
+  readonly source: LabSource;
+  readonly onOpen: (about: OpenedRunInfo) => void;
+}
+
+/** What the page needs in order to introduce a run from a link. */
+export interface OpenedRunInfo {
+  /** Whether the servers run the learner's code. */
+  readonly own: boolean;
+  /** The bug hunt that the cluster belongs to, if any. */
+  readonly hunt?: ExerciseId;
+}
+
+interface Opened {
+  readonly source: LabSource;
+  readonly opening: () => State;
+  readonly own: boolean;
+  /** Why the lab doesn't show the run in the link. */
+  readonly notice?: string;
+}
+
+/** The lab with a preset, or with the run from a link. */
+export function LabLoader({ source, onOpen }: LabLoaderProps) {
+  const [opened, setOpened] = useState<Opened>();
+  const [version, setVersion] = useState(0);
+  useEffect(() => {
+    let isCanceled = false;
+    openSource(source).then((found) => {
+      if (isCanceled) return;
+      setOpened(found);
+      const hunted = findActiveHunt(shownScenarioOf(found.opening()));
+      onOpen({ own: found.own, ...(hunted && { hunt: huntExerciseId(hunted.hunt) }) });
+      setVersion((version) => version + 1);
+    });
+    return () => void (isCanceled = true);
+  }, [source, onOpen]);
+  if (!opened) return null;
+  return (
+    <>
+      {opened.notice !== undefined && <Notice role="status">{opened.notice}</Notice>}
+      <ErrorBoundary resetKey={version} message="This run can’t be shown. Select another scenario above.">
+        <Lab
+          key={version}
+          opening={opened.opening}
+          own={opened.own}
+          page
+          focused={opened.source.kind === 'link'}
+        />
+      </ErrorBoundary>
+    </>
+  );
+}
+
+async function openSource(source: LabSource): Promise<Opened> {
+  if (source.kind === 'preset') return { source, ...preset(source.id) };
+  try {
+    const link = await readLabHash(source.hash);
+    const lab = labStateFromLink(link);
+    const own = link.own === true && savedRaftNode() !== undefined;
+    const notice = link.own === true && !own ? notStored : undefined;
+    return { source, opening: () => lab, own, ...(notice !== undefined && { notice }) };
+  } catch (error) {
+    const { message } = error as Error;
+    const notice = message.startsWith('The run in this link')
+      ? message
+      : `The run in this link was not opened: ${message}`;
+    return { source, ...preset(presets[0]!.id), notice };
+  }
+}
+
+const notStored =
+  'This run was recorded with a learner’s own server code, which isn’t saved in this browser. It uses the course’s server instead.';
+
+function preset(id: string): Pick<Opened, 'opening' | 'own'> {
+  const { text, at } = presets.find((each) => each.id === id)!;
+  return { opening: () => createLabStateAt(readScenario(text), at), own: false };
+}

@@ -1,0 +1,168 @@
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import type { Intervention, Scenario, Time } from '../../sim/index.ts';
+import type { EngineFailure, EngineRun } from '../../features/cluster-lab/simulation-engine.ts';
+import * as labs from '../../features/cluster-lab/lab-state.ts';
+import type { ClusterLabState, BranchName } from '../../features/cluster-lab/lab-state.ts';
+import type { Playhead } from '../../figures/playhead.ts';
+import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
+import {
+  createAnimatedStore,
+  useSettledState,
+  type PlayheadStore,
+  type AnimatedStore,
+} from '../figures/inspector/animated-store.ts';
+import { hasUnfinishedRun } from '../../grading/sandbox/crash-marker.ts';
+import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { useScenarioRuns, type RunsByScenario } from './useScenarioRuns.ts';
+
+/**
+ * In milliseconds of simulated time: a run's length if its scenario gives none, how far the simulation stays
+ * ahead of the playhead, the step in which it grows, and how much “Extend run” adds.
+ */
+const defaultDurationMs = 3_000;
+const lookaheadMs = 400;
+const growthStepMs = 500;
+const extensionMs = 5_000;
+
+/** The lab's state and actions, without any rendering. */
+export function useLabController(opening: () => ClusterLabState, startsWithLearnerCode: boolean) {
+  const [store] = useState(() => createAnimatedStore(opening()));
+  const lab = useSettledState(store);
+  // Code that froze the page last time must not run again just because the URL requests it.
+  const [isPaused, setIsPaused] = useState(
+    () => startsWithLearnerCode && savedRaftNode() !== undefined && hasUnfinishedRun(),
+  );
+  const [learnerCode, setLearnerCode] = useState<SolutionSources | null>(
+    () => (startsWithLearnerCode && !isPaused && savedRaftNode()) || null,
+  );
+  const [requestedUntil, setRequestedUntil] = useState<Time>(
+    () => labs.shownScenarioOf(lab).until ?? defaultDurationMs,
+  );
+  const undoStack = useRef<ClusterLabState[]>([]);
+
+  const { branches, moment, pendingSeek } = lab;
+  const scenarios = useMemo(
+    () => (branches.kind === 'two' ? [branches.first, branches.second] : [branches.first]),
+    [branches],
+  );
+  const until = Math.max(
+    requestedUntil,
+    ...scenarios.map((scenario) => scenario.until ?? 0),
+    Math.ceil((moment.time + lookaheadMs) / growthStepMs) * growthStepMs,
+  );
+  const engineOf = useMemo(() => selectEngineFactory(learnerCode), [learnerCode]);
+  const runs = useScenarioRuns(scenarios, until, engineOf);
+  const { shown, other, problem } = useShownRun(lab, runs);
+
+  useEffect(() => {
+    if (pendingSeek === null || !shown.fresh) return;
+    const { recording, running } = shown.fresh;
+    if (labs.hasReachedSeekTarget(recording, pendingSeek, moment))
+      store.settle(labs.completeSeek(store.now(), recording));
+    else if (!running) setRequestedUntil((requestedUntil) => requestedUntil + extensionMs);
+  }, [store, pendingSeek, moment, shown.fresh]);
+
+  /** Changes the lab in a way that the reader can undo. */
+  const change = useCallback(
+    (to: (lab: ClusterLabState) => ClusterLabState) => {
+      const lab = store.now();
+      undoStack.current = [...undoStack.current.slice(-49), lab];
+      store.settle(to(lab));
+    },
+    [store],
+  );
+  const recording = useRef(shown.run?.recording);
+  recording.current = shown.run?.recording;
+
+  const actions = useMemo(
+    () => ({
+      look: (moment: Playhead) => store.settle(labs.showMoment(store.now(), moment)),
+      act(what: readonly Intervention[]) {
+        const now = recording.current;
+        if (now) change((lab) => labs.applyAction(lab, now, what));
+      },
+      rewrite: (scenario: Scenario) => change((lab) => labs.replaceScenario(lab, scenario)),
+      retry: (to: Partial<Omit<Scenario, 'script'>>) => change((lab) => labs.rerunWith(lab, to)),
+      show: (which: BranchName) => store.settle(labs.showBranch(store.now(), which)),
+      keep: () => change(labs.keepShownBranch),
+      undo() {
+        const before = undoStack.current.pop();
+        if (before) store.settle(before);
+      },
+      runOn: () =>
+        setRequestedUntil(
+          (requestedUntil) => Math.max(requestedUntil, recording.current?.until ?? 0) + extensionMs,
+        ),
+      runAnswer(answers: SolutionSources | null) {
+        setIsPaused(false);
+        setLearnerCode(answers);
+      },
+    }),
+    [store, change],
+  );
+  const clock = useMemo(() => playheadStoreOf(store), [store]);
+  return {
+    lab,
+    clock,
+    own: learnerCode,
+    /** Whether the lab runs the course's code because the last run of the learner's code never finished. */
+    isPaused,
+    scenario: labs.shownScenarioOf(lab),
+    run: shown.run,
+    other,
+    problem,
+    canUndo: undoStack.current.length > 0,
+    ...actions,
+  };
+}
+
+export type LabController = ReturnType<typeof useLabController>;
+
+/**
+ * After a change, the playhead is frozen until the new run is ready, so that the reader keeps their position.
+ */
+function playheadStoreOf({
+  now,
+  settled,
+  animateTo,
+  settle,
+  setSilently,
+  subscribe,
+}: AnimatedStore<ClusterLabState>): PlayheadStore {
+  const canMove = () => now().pendingSeek === null;
+  return {
+    now: () => now().moment,
+    settled: () => settled().moment,
+    animateTo: (to) => canMove() && animateTo(labs.showMoment(now(), to)),
+    settle: (to) => canMove() && settle(to && labs.showMoment(now(), to)),
+    setSilently: (to) => setSilently(labs.showMoment(now(), to)),
+    subscribe,
+  };
+}
+
+/**
+ * After a change, returns the previous run until the new one is ready. Both are the same up to the playhead.
+ */
+function useShownRun(lab: ClusterLabState, runs: RunsByScenario) {
+  const last = useRef<EngineRun>(undefined);
+  const found = runs.get(labs.shownScenarioOf(lab));
+  const fresh = isRun(found) ? found : undefined;
+  const isReady =
+    fresh &&
+    (lab.pendingSeek === null || labs.hasReachedSeekTarget(fresh.recording, lab.pendingSeek, lab.moment));
+  if (isReady) last.current = fresh;
+  const { branches } = lab;
+  const otherRun =
+    branches.kind === 'two'
+      ? runs.get(branches.shown === 'first' ? branches.second : branches.first)
+      : undefined;
+  return {
+    shown: { run: last.current, fresh },
+    other: isRun(otherRun) ? otherRun : undefined,
+    problem: found !== undefined && !isRun(found) ? found.sentence : undefined,
+  };
+}
+
+const isRun = (run: EngineRun | EngineFailure | undefined): run is EngineRun =>
+  run !== undefined && 'recording' in run;

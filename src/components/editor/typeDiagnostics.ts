@@ -1,0 +1,58 @@
+import type { Diagnostic } from '@codemirror/lint';
+import type { Extension, Text } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import type { TypeProblem } from '../../grading/verdict/type-problems.ts';
+import { language } from '../../grading/typecheck/client.ts';
+import { failedTestDiagnostics, diagnosticsExtension } from './diagnostics.ts';
+import { currentFiles, type LanguageContext } from './languageContext.ts';
+
+/** Underlines type errors, moves to them by key, and announces them. */
+export function typeDiagnostics(context: LanguageContext): Extension {
+  const diagnose = language.latestOnly('diagnose');
+  /**
+   * The text that was checked last. While the editor shows another one, a missing underline may mean that it was not
+   * checked yet.
+   */
+  let checkedDoc: Text | undefined;
+  let failure: string | undefined;
+
+  async function find(view: EditorView): Promise<readonly Diagnostic[]> {
+    const { doc } = view.state;
+    try {
+      const found = await diagnose({ files: currentFiles(context, view) });
+      if (!found || view.state.doc !== doc) return []; // the text has changed since
+      checkedDoc = doc;
+      failure = undefined;
+      context.onTypes({ problems: found });
+      return [
+        ...found[context.path]!.map((problem) => diagnosticOf(problem, doc)),
+        ...failedTestDiagnostics(context, doc),
+      ];
+    } catch (error) {
+      failure = (error as Error).message;
+      context.onTypes({ trouble: failure });
+      return failedTestDiagnostics(context, doc);
+    }
+  }
+
+  function whyNone(doc: Text): string | undefined {
+    if (failure !== undefined) return `The types were not checked. ${failure}`;
+    return checkedDoc === doc ? undefined : 'The types are still being checked.';
+  }
+
+  return diagnosticsExtension({ noun: 'type error', find, whyNone });
+}
+
+function diagnosticOf({ severity, message, ...place }: TypeProblem, doc: Text): Diagnostic {
+  const at = (line: number, column: number) => {
+    const { from, to } = doc.line(Math.min(line, doc.lines));
+    return Math.min(from + column - 1, to);
+  };
+  return {
+    from: at(place.line, place.column),
+    to: at(place.endLine, place.endColumn),
+    severity,
+    message,
+    source: `TypeScript ${place.code}`,
+  };
+}

@@ -1,0 +1,62 @@
+import { useEffect, useState } from 'react';
+import { labHashPrefix } from '../../systems/raft/lab-link.ts';
+import type { Time, Trace } from '../../sim/index.ts';
+import { readLabHash } from '../../features/cluster-lab/link.ts';
+import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
+import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { Timeline } from '../figures/Timeline/Timeline.tsx';
+import { useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
+import styles from './FeedbackPanel.module.css';
+
+interface Replay {
+  readonly trace: Trace;
+  /** The simulated time that the link points to. */
+  readonly at: Time;
+}
+
+/** Replays the cluster run of a failed test. `to` is its link to the cluster lab. */
+export function FailedClusterReplay({ to }: { readonly to: string }) {
+  const [replay, setReplay] = useState<Replay | string>();
+  const isPaused = useIsAutoRunPaused();
+  useEffect(() => {
+    if (isPaused) return setReplay('Click Check to rerun this cluster.');
+    setReplay(undefined);
+    return replayLink(to.slice(to.indexOf(labHashPrefix)), setReplay);
+  }, [to, isPaused]);
+  if (replay === undefined || typeof replay === 'string')
+    return <p className={styles.whole}>{replay ?? 'Rerunning this cluster…'}</p>;
+  return <Timeline isQuiet isCompact title="The cluster in this test" {...replay} />;
+}
+
+/**
+ * @param onResult receives the run, or a message that says why there is none
+ * @returns a function that stops the run
+ */
+function replayLink(hash: string, onResult: (replay: Replay | string) => void): () => void {
+  let close = () => {};
+  let isCanceled = false;
+  const begin = async () => {
+    const link = await readLabHash(hash);
+    const solutions = link.own ? savedRaftNode() : null;
+    if (isCanceled) return;
+    if (solutions === undefined)
+      return onResult(
+        'This run needs your Raft server, but this browser has no saved solution for that exercise.',
+      );
+    const scenario = readScenario(link.scenario);
+    // A link without a time shows the end of the run.
+    const { time = scenario.until ?? 0 } = link;
+    const engine = selectEngineFactory(solutions)((run) => {
+      if ('sentence' in run) return onResult(run.sentence);
+      onResult({ trace: run.recording.trace, at: time });
+    });
+    close = engine.close;
+    engine.runUntil(scenario, time);
+  };
+  begin().catch((error: unknown) => onResult((error as Error).message));
+  return () => {
+    isCanceled = true;
+    close();
+  };
+}

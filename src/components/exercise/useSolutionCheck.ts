@@ -1,0 +1,108 @@
+import { useCallback, useEffect, useRef, useState } from 'react';
+import type { Verdict } from '../../grading/verdict/verdict.ts';
+import type { GradeHandle } from '../../grading/sandbox/runner-types.ts';
+import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
+import { hashOfText } from '../../features/progress/stored-verdict.ts';
+import { loadExercise, type ExerciseFiles } from '../../features/exercise/load-exercise.ts';
+import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import type { VersionMark } from '../../features/progress/code-versions.ts';
+import { createBrowserGrader } from '../../features/exercise/grade-with-types.ts';
+import type { EditableSolution } from './useEditableSolution.ts';
+import { loadFailedMessage, type LoadExerciseFiles } from './useExerciseFiles.ts';
+import { useSavedVerdict } from './useSavedVerdict.ts';
+import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
+
+/**
+ * Grades the solution on request, and saves the verdict.
+ *
+ * @param setNotice receives errors in the check itself, such as a failure to load the tests
+ */
+export function useSolutionCheck(
+  exercise: ExerciseSource,
+  { file, saved, code, settle }: EditableSolution,
+  isHydrated: boolean,
+  load: LoadExerciseFiles,
+  setNotice: (notice: string | undefined) => void,
+) {
+  const { id, stub, suite } = exercise;
+  const { open, save } = saved;
+  const handle = useRef<GradeHandle>(undefined);
+  const last = useSavedVerdict(exercise, file, code);
+  const { setGraded, isOfEarlierSuite } = last;
+  const [isChecking, setIsChecking] = useState(false);
+  useEffect(() => () => handle.current?.stop(), [id]);
+
+  const saveResult = useCallback(
+    async (result: Verdict, source: string, startedAt: number) => {
+      setGraded({ verdict: result, at: startedAt, suite, text: hashOfText(source) });
+      const { outcome, passed, total } = result;
+      // Firefox prompts for this permission, so wait until the learner has something to lose.
+      if (outcome === 'solved') navigator.storage?.persist?.().catch(() => {});
+      const mark: VersionMark =
+        outcome === 'solved' ? { what: 'solved' } : { what: 'checked', passed, total };
+      const draft = await open().catch(() => undefined);
+      if (!draft)
+        return setNotice(
+          'The result wasn’t saved because part of this page failed to load. Reload the page and check again.',
+        );
+      draft.saveVerdict(result, { suite, answer: source });
+      draft.mark({ [file]: source }, startedAt, mark);
+    },
+    [file, open, suite, setGraded, setNotice],
+  );
+
+  const grade = useCallback(
+    async (files: ExerciseFiles) => {
+      handle.current?.stop();
+      save(); // Adds the code to the history.
+      const source = code();
+      const startedAt = Date.now();
+      const request = { exercise: id, answer: source, stub };
+      const grading = gradeWithDependencies(
+        request,
+        files,
+        savedDependencies(files.parts),
+        createBrowserGrader(),
+      );
+      handle.current = grading;
+      const result = await grading.verdict.catch(() => undefined);
+      if (handle.current !== grading) return;
+      setIsChecking(false);
+      if (!result) return setNotice(loadFailedMessage);
+      await saveResult(result, source, startedAt);
+      try {
+        const typed = await grading.typed;
+        if (handle.current === grading && typed !== result) await saveResult(typed, source, startedAt);
+      } catch (error) {
+        setNotice(`The tests ran, but the types weren’t checked. ${(error as Error).message}`);
+      }
+    },
+    [id, stub, save, code, saveResult, setNotice],
+  );
+
+  // If the tests have changed since the saved verdict, grade again in the background.
+  useEffect(() => {
+    if (isHydrated && isOfEarlierSuite) loadExercise(id).then(grade, () => undefined);
+  }, [isHydrated, isOfEarlierSuite, id, grade]);
+
+  return {
+    /** The saved verdict's code and suite, and whether they have changed since. */
+    last,
+    verdict: last.graded?.verdict,
+    /** Whether the verdict is for the current code. */
+    isVerdictCurrent: last.graded !== undefined && !last.isOfEarlierText,
+    isChecking,
+    check: useCallback(async () => {
+      handle.current?.stop();
+      settle();
+      setIsChecking(true);
+      setNotice(undefined);
+      const files = await load();
+      if (!files) return setIsChecking(false);
+      await grade(files);
+    }, [settle, load, grade, setNotice]),
+    stop: useCallback(() => handle.current?.stop(), []),
+  };
+}
+
+export type SolutionCheck = ReturnType<typeof useSolutionCheck>;

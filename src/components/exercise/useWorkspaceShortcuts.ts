@@ -1,0 +1,69 @@
+import { useCallback, useEffect, useRef, type KeyboardEvent } from 'react';
+import { useHistory } from '@docusaurus/router';
+import useBaseUrl from '@docusaurus/useBaseUrl';
+import { flushSync } from 'react-dom';
+import { registerShortcutActions } from '../ui/Shortcuts/registry.ts';
+import type { WorkspaceColumn } from '../../features/exercise/workspace-state.ts';
+
+export const workspaceTabs: readonly { readonly id: WorkspaceColumn; readonly name: string }[] = [
+  { id: 'task', name: 'Task' },
+  { id: 'lesson', name: 'Lesson' },
+  { id: 'code', name: 'Code' },
+];
+
+interface ShortcutTargets {
+  readonly onHistory: () => void;
+  readonly onHint: () => void;
+  /** Shows the next or the previous failure. */
+  readonly onFailure: (step: 1 | -1) => void;
+  /** A path relative to the site's base URL. */
+  readonly lesson: string;
+  readonly next?: string;
+}
+
+/** Provides refs for the workspace's columns, and registers the keyboard shortcuts that move between them. */
+export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, targets: ShortcutTargets) {
+  const area = useRef<HTMLElement>(null);
+  const left = useRef<HTMLDivElement>(null);
+  const code = useRef<HTMLDivElement>(null);
+  const history = useHistory();
+  const home = useBaseUrl('/');
+
+  const focus = useCallback(
+    (column: 'task' | 'code', selector: string) => {
+      flushSync(() => show(column));
+      (column === 'code' ? code : area).current?.querySelector<HTMLElement>(selector)?.focus();
+    },
+    [show],
+  );
+
+  const latest = useRef(targets);
+  useEffect(() => void (latest.current = targets));
+  useEffect(() => {
+    const go = (to: string | undefined) => to !== undefined && history.push(home + to.slice(1));
+    return registerShortcutActions({
+      editor: () => focus('code', editor),
+      task: () => focus('task', task),
+      results: () => focus('task', results),
+      hint: () => latest.current.onHint(),
+      history: () => latest.current.onHistory(),
+      'next-failure': () => latest.current.onFailure(1),
+      'previous-failure': () => latest.current.onFailure(-1),
+      'next-exercise': () => go(latest.current.next),
+      lesson: () => go(latest.current.lesson),
+    });
+  }, [focus, show, history, home]);
+
+  /** F6 moves the focus to the other column, even from inside the editor. */
+  function onKeyDown(event: KeyboardEvent) {
+    if (event.key !== 'F6') return;
+    event.preventDefault();
+    if (code.current?.contains(event.target as Node)) focus('task', results);
+    else focus('code', editor);
+  }
+  return { area, left, code, keys: { onKeyDown } };
+}
+
+const editor = '[role="textbox"]';
+const task = '[data-task-start]';
+const results = '[data-column-start]';

@@ -1,0 +1,76 @@
+import { useEffect, useRef, useState, type ComponentType } from 'react';
+import type { DiagramCase, Diagram } from '../../../figures/diagram/diagram.ts';
+import type { InjectedFault } from '../../../figures/diagram/fault-injection.ts';
+import type * as Runner from '../../../features/exercise/run-saved-in-diagram.ts';
+import type { DiagramRunResult, DiagramSolutionRun } from '../../../features/exercise/run-in-diagram.ts';
+
+/** What a diagram needs from Docusaurus and the sandbox. It's passed in, so that a diagram also renders without them. */
+export interface SiteServices {
+  readonly Link: ComponentType<{ readonly to: string; readonly children: string }>;
+  loadRunner(): Promise<typeof Runner>;
+}
+
+const notLoaded = 'The code that runs your solution didn’t load. Check your connection and try again.';
+
+/**
+ * Runs the current case with the learner's solution while that option is on. An error turns the option off.
+ */
+export function useSolutionRun(
+  diagram: Diagram,
+  of: DiagramCase,
+  faults: readonly InjectedFault[],
+  site: SiteServices | undefined,
+  restart: () => void,
+) {
+  const [isWanted, setWanted] = useState(false);
+  const [problem, setProblem] = useState<string>();
+  const [last, setLast] = useState<{
+    of: DiagramCase;
+    faults: readonly InjectedFault[];
+    run: DiagramSolutionRun;
+  }>();
+  const isAvailable = of.system === diagram.solution?.system;
+  const isOn = isWanted && isAvailable;
+  const latestRestart = useRef(restart);
+  latestRestart.current = restart;
+
+  useEffect(() => {
+    if (!isOn || !site) return;
+    let isCanceled = false;
+    let stop = () => {};
+    function onResult(result: DiagramRunResult) {
+      if (isCanceled) return;
+      if ('steps' in result) return setLast({ of, faults, run: result });
+      setProblem(result.problem);
+      setWanted(false);
+      latestRestart.current();
+    }
+    site.loadRunner().then(
+      ({ runSavedSolutionInDiagram: runSavedSolution }) => {
+        if (!isCanceled) stop = runSavedSolution({ diagram, of, faults }, onResult);
+      },
+      () => onResult({ problem: notLoaded }),
+    );
+    return () => {
+      isCanceled = true;
+      stop();
+    };
+  }, [isOn, site, diagram, of, faults]);
+
+  return {
+    isAvailable,
+    isOn,
+    problem,
+    /** Undefined while it's off or still running. */
+    run: isOn && last?.of === of && last.faults === faults ? last.run : undefined,
+    toggle() {
+      if (!isAvailable) return;
+      setWanted(!isWanted);
+      setProblem(undefined);
+      setLast(undefined);
+      restart();
+    },
+  };
+}
+
+export type SolutionRunState = ReturnType<typeof useSolutionRun>;

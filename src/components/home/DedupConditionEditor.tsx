@@ -1,0 +1,319 @@
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import {
+  completionsFor,
+  evaluateCondition,
+  normalizeCondition,
+  withoutLastToken,
+  type SandboxOutput,
+  type ConditionResult,
+} from '../../puzzles/evaluate-condition.ts';
+import {
+  modelCheckCondition,
+  type PaymentCounterexample,
+  type ConditionCheck,
+} from '../../puzzles/model-check-condition.ts';
+import { paymentBounds } from '../../puzzles/payment-puzzle.ts';
+import {
+  paymentModel,
+  noDuplicateCheck,
+  duplicateCheckById,
+  type DuplicateCheck,
+  type PaymentMessage,
+} from '../../puzzles/payment-model.ts';
+import { formatCount } from '../../puzzles/describe-moves.ts';
+import { run } from '../../grading/sandbox/lazy-client.ts';
+import type { ModelAction } from '../../sim/model-check/global-state.ts';
+import { createStateSpace } from '../../sim/model-check/state-space.ts';
+import { indexPaths } from '../../sim/model-check/count-paths.ts';
+import { EmphasizedText } from '../lessons/Puzzle/EmphasizedText.tsx';
+import { PassFailGrid } from '../lessons/Puzzle/PassFailGrid.tsx';
+import { Button, ButtonRow } from '../ui/Button.tsx';
+import { IdempotencyLessonLink } from './IdempotencyLessonLink.tsx';
+import styles from './DedupConditionEditor.module.css';
+
+type Moves = readonly ModelAction<PaymentMessage>[];
+
+interface DedupConditionEditorProps {
+  readonly line: string;
+  readonly onLine: (line: string) => void;
+  /** The moves with which the reader made the bank pay twice. */
+  readonly counterexample: Moves;
+  readonly onWatch: (condition: DuplicateCheck, moves: Moves) => void;
+  readonly onPlug: (condition: DuplicateCheck) => void;
+}
+
+/**
+ * The condition is checked only after a pause in typing, so that incomplete input isn't reported as an error.
+ */
+const debounceMs = 350;
+
+/**
+ * Lets the reader type the bank's deduplication condition, and checks it against every message interleaving.
+ */
+export function DedupConditionEditor({
+  line,
+  onLine,
+  counterexample,
+  onWatch,
+  onPlug,
+}: DedupConditionEditorProps) {
+  const start = useMemo(
+    () => ({ condition: noDuplicateCheck, ...modelCheckCondition(noDuplicateCheck, counterexample) }),
+    [counterexample],
+  );
+  const [judged, setJudged] = useState<ConditionCheck & { condition: DuplicateCheck; says?: string }>(start);
+  const [feedback, setFeedback] = useState('Type a condition, or click the suggestions.');
+  const [failureCount, setFailureCount] = useState(0);
+  const failedAttempts = useRef(new Set<string>());
+  const isDone = judged.game === undefined;
+  const input = useRef<HTMLInputElement>(null);
+  const readerRuns = useMemo(
+    () => [
+      indexPaths(createStateSpace(paymentModel(duplicateCheckById, paymentBounds))).numberOf(counterexample),
+    ],
+    [counterexample],
+  );
+  const showsFailures = useRevealDelay();
+  const allPassing = useMemo(() => new Uint8Array(start.violations.length), [start]);
+
+  // Preload the sandbox while the reader reads.
+  useEffect(() => {
+    void evaluateCondition('true', runInSandbox);
+    if (matchMedia('(hover: hover)').matches) input.current!.focus({ preventScroll: true });
+  }, []);
+
+  useEffect(() => {
+    let isStale = false;
+    const onParsed = (reading: ConditionResult) => {
+      if (isStale) return;
+      if (reading.kind !== 'condition')
+        return setFeedback(reading.says || 'Type a condition, or click the suggestions.');
+      const next = tryCheckCondition(reading.condition, counterexample);
+      if (typeof next === 'string') return setFeedback(next);
+      const { game } = next;
+      if (game) failedAttempts.current.add(next.violations.join(''));
+      setJudged({
+        ...next,
+        condition: reading.condition,
+        ...(game && { says: reading.valueOf(game.asked.payment, game.asked.paid) }),
+      });
+      setFeedback(game ? feedbackFor(game, failedAttempts.current.size) : '');
+    };
+    const timer = setTimeout(() => void evaluateCondition(line, runInSandbox).then(onParsed), debounceMs);
+    return () => {
+      isStale = true;
+      clearTimeout(timer);
+    };
+  }, [line, counterexample]);
+
+  const { replaces, words } = completionsFor(line);
+  return (
+    <div className={styles.write} data-done={isDone || undefined}>
+      <h1>
+        <EmphasizedText text={isDone ? 'Your bank *never pays twice.*' : 'Write the fix.'} />
+      </h1>
+      <p className={styles.lead}>
+        {isDone ? (
+          <>
+            Every message order passes. You’ve written an <b>idempotent consumer</b>: however often a request
+            arrives, it takes effect only once.
+          </>
+        ) : (
+          <>
+            The bank is paused right before the bug, with its variables <mark>highlighted</mark>.{' '}
+            <b>When should it skip the payment?</b>
+          </>
+        )}
+      </p>
+      <div className={styles.desk}>
+        <div className={styles.code}>
+          <Code {...{ judged, isDone }}>
+            <input
+              ref={input}
+              data-next={!isDone || undefined}
+              value={isDone ? normalizeCondition(line) : line}
+              readOnly={isDone}
+              aria-label="Condition for skipping the payment"
+              autoComplete="off"
+              autoCapitalize="off"
+              autoCorrect="off"
+              spellCheck={false}
+              style={{ width: `${Math.max(20, line.length + 1)}ch` }}
+              onChange={({ target }) => onLine(target.value)}
+            />
+          </Code>
+          {!isDone && (
+            <ButtonRow className={styles.words} role="group" aria-label="Suggestions">
+              {words.map((word) => (
+                <Button
+                  key={word}
+                  // Keeps a phone's on-screen keyboard closed.
+                  onPointerDown={(event) => event.preventDefault()}
+                  onClick={() => onLine(line.slice(0, line.length - replaces) + word)}
+                >
+                  {word}
+                </Button>
+              ))}
+              {line !== '' && (
+                <Button
+                  aria-label="Delete the last word"
+                  onPointerDown={(event) => event.preventDefault()}
+                  onClick={() => onLine(withoutLastToken(line))}
+                >
+                  ⌫
+                </Button>
+              )}
+            </ButtonRow>
+          )}
+          <p className={styles.said} role="status">
+            <EmphasizedText text={feedback} />
+          </p>
+        </div>
+        {judged.game ? (
+          <FailingRun
+            game={judged.game}
+            condition={judged.condition}
+            onWatch={judged.says === undefined ? undefined : onWatch}
+          />
+        ) : (
+          <div className={styles.end}>
+            <IdempotencyLessonLink />
+            <Button onClick={() => onPlug(judged.condition)}>Now try crashing the bank</Button>
+          </div>
+        )}
+      </div>
+      <PassFailGrid
+        failures={showsFailures ? judged.violations : allPassing}
+        label={`${formatCount(failureCount)} of ${formatCount(judged.violations.length)} runs fail.`}
+        outlined={readerRuns}
+        maxHeight={120}
+        onProgress={(_, red) => setFailureCount(red)}
+      />
+      <p className={styles.reds}>
+        {failureCount === 0 ? (
+          <>
+            <b>All {formatCount(judged.violations.length)} runs pass</b>, with two payments, three attempts
+            each and one duplicated message.
+          </>
+        ) : (
+          <>
+            <b data-red>{formatCount(failureCount)}</b> of {formatCount(judged.violations.length)} runs fail.
+          </>
+        )}
+      </p>
+    </div>
+  );
+}
+
+/** The bank's code, annotated with its variables' values right before the bug. */
+function Code({
+  judged,
+  isDone,
+  children,
+}: {
+  readonly judged: ConditionCheck & { says?: string };
+  readonly isDone: boolean;
+  readonly children: ReactNode;
+}) {
+  const { game, says } = judged;
+  const mark = (text: string | undefined) => !isDone && text !== undefined && <mark>{text}</mark>;
+  return (
+    <pre>
+      <code>
+        <span>const paid = []; {mark(game && `[${game.asked.paid.join(', ')}]`)}</span>
+        <span> </span>
+        <span>
+          {'function receive(payment) { '}
+          {mark(game && `{ id: ${game.asked.payment.id}, euros: ${game.asked.payment.euros} }`)}
+        </span>
+        <span data-hit={game?.broken === 'never' || undefined}>
+          {'  if ('}
+          {children}
+          {") return 'Done'; "}
+          {mark(says)}
+        </span>
+        <span> </span>
+        <span data-hit={game?.broken === 'twice' || undefined}>{"  transfer('Ben', payment.euros);"}</span>
+        <span>{'  paid.push(payment.id);'}</span>
+        <span>{"  return 'Done';"}</span>
+        <span>{'}'}</span>
+      </code>
+    </pre>
+  );
+}
+
+interface FailingRunProps {
+  readonly game: PaymentCounterexample;
+  readonly condition: DuplicateCheck;
+  readonly onWatch: ((condition: DuplicateCheck, moves: Moves) => void) | undefined;
+}
+
+/** Lists the steps of a failing run. */
+function FailingRun({ game, condition, onWatch }: FailingRunProps) {
+  return (
+    <div className={styles.story}>
+      <h2>{game.is === 'own' ? 'Your run' : 'The shortest failing run'}</h2>
+      <ol>
+        {game.story.map(({ move, result }, index) => (
+          <li key={index}>
+            {move}
+            {result && <b>{result}</b>}
+          </li>
+        ))}
+      </ol>
+      {onWatch && game.is !== 'third payment' && (
+        <Button onClick={() => onWatch(condition, game.moves)}>Replay this run</Button>
+      )}
+    </div>
+  );
+}
+
+function tryCheckCondition(condition: DuplicateCheck, counterexample: Moves): ConditionCheck | string {
+  try {
+    return modelCheckCondition(condition, counterexample);
+  } catch (error) {
+    return `The bank crashes: ${(error as Error).message}.`;
+  }
+}
+
+function feedbackFor({ is, broken }: PaymentCounterexample, failedAttempts: number): string {
+  const hint =
+    failedAttempts > 2 ? ' Look at the highlighted values: has this payment ID been paid before?' : '';
+  if (is === 'third payment') return `All of these runs pass, but *a third payment* breaks it.${hint}`;
+  if (broken === 'never') return `Now the bank *skips a valid payment.*${hint}`;
+  return is === 'own'
+    ? `The bank still pays twice in your run.${hint}`
+    : `That fixes your run, but *another run still fails.*${hint}`;
+}
+
+/** Becomes true 500 ms after mounting, so that the reader sees the grid turn red. */
+function useRevealDelay(): boolean {
+  const [isLater, setIsLater] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setIsLater(true), 500);
+    return () => clearTimeout(timer);
+  }, []);
+  return isLater;
+}
+
+/** Runs the condition like all other learner code: in a worker without network access. */
+const runInSandbox = (program: string): Promise<SandboxOutput> =>
+  new Promise((resolve) => {
+    let printed = '';
+    run({ files: { '/line.ts': program }, entry: '/line.ts' }, (event) => {
+      if (event.kind === 'console') printed += event.entries.map(({ text }) => text).join('');
+      if (event.kind !== 'ended') return;
+      const { end } = event;
+      if (end.how === 'finished') resolve({ printed });
+      else if (end.how === 'stopped') resolve({ failed: 'other' });
+      else
+        resolve({
+          failed:
+            end.failure.kind === 'does-not-compile'
+              ? 'syntax'
+              : end.failure.kind === 'timed-out'
+                ? 'time'
+                : 'other',
+        });
+    });
+  });

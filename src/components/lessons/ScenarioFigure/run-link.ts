@@ -1,0 +1,30 @@
+import * as v from 'valibot';
+import { decodeUrlHash, encodeUrlHash, type HashFormat } from '../../../features/progress/url-hash.ts';
+import { runHashPrefix } from './run-link-prefix.ts';
+
+/**
+ * A run in the hash of a link: the title of its figure and the text of its scenario, which includes the seed and the
+ * script.
+ */
+export interface SharedFigureRun {
+  readonly figure: string;
+  readonly text: string;
+}
+
+const format: HashFormat<SharedFigureRun> = {
+  name: runHashPrefix,
+  noun: 'run',
+  schema: v.object({ figure: v.string(), text: v.string() }),
+};
+
+/**
+ * Encodes a run as a URL hash. @throws Error with a message for the reader if the scenario is too long for a
+ * link
+ */
+export const encodeRunHash = (run: SharedFigureRun) => encodeUrlHash(run, format);
+
+/**
+ * @throws Error with a message for the reader if the link is malformed, truncated, corrupted, too long, or
+ * from another version
+ */
+export const readRunHash = (hash: string) => decodeUrlHash(hash, format);

@@ -1,0 +1,121 @@
+import { useState } from 'react';
+import { usePluginData } from '@docusaurus/useGlobalData';
+import type { ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
+import type { ProgressStore } from '../../features/progress/progress-store.ts';
+import { maxFileSize } from '../../features/progress/max-file-size.ts';
+import { loadProgressStore } from '../../features/progress/load-progress-store.ts';
+import { downloadProgress } from './History/downloadProgress.ts';
+import { Button, ButtonRow } from '../ui/Button.tsx';
+import { FilePickerButton, useFileDrop } from '../ui/FilePickerButton.tsx';
+import { Panel } from '../ui/Panel.tsx';
+import styles from './Progress.module.css';
+
+type TransferStatus =
+  | { readonly kind: 'info' | 'error'; readonly sentence: string }
+  /** Asks for confirmation, because the file could contain someone else's code. */
+  | { readonly kind: 'question'; readonly changes: readonly string[]; readonly text: string };
+
+/** Exports all progress from this browser to a file, and imports it. */
+export function ProgressImportExport() {
+  const [status, setStatus] = useState<TransferStatus>();
+
+  async function withStore(act: (store: ProgressStore) => TransferStatus | Promise<TransferStatus>) {
+    setStatus(await loadProgressStore().then(act, () => notLoaded));
+  }
+  const exportAll = () =>
+    withStore((store) => ({ kind: 'info', sentence: `Saved as ${downloadProgress(store)}.` }));
+  const importFrom = (files: readonly File[]) => withStore((store) => importInto(store, files));
+  const importNow = (text: string) => withStore((store) => applyImport(store, text));
+
+  const drop = useFileDrop(importFrom);
+
+  return (
+    <Panel className={styles.keeping} aria-labelledby="keep" {...drop}>
+      <h2 id="keep">Back up or transfer your progress</h2>
+      <p>
+        Your work is stored only in this browser, and Safari deletes it after seven days without a visit. An
+        exported file contains all of it: your code, its history, your test results and your predictions.
+        Importing a file merges it with your work, so nothing is lost.
+      </p>
+      <ButtonRow className={styles.buttons}>
+        <Button onClick={() => void exportAll()}>Export progress</Button>
+        <FilePickerButton onFiles={importFrom}>Import progress</FilePickerButton>
+        <span className={styles.aside}>or drop the file here</span>
+      </ButtonRow>
+      <div className={styles.status} role="status" data-kind={status?.kind}>
+        {status && status.kind !== 'question' && <p>{status.sentence}</p>}
+      </div>
+      {status?.kind === 'question' && (
+        <ConfirmImport
+          changes={status.changes}
+          onImport={() => void importNow(status.text)}
+          onCancel={() => setStatus({ kind: 'info', sentence: 'Nothing was changed.' })}
+        />
+      )}
+      <p className={styles.aside}>
+        On the command line, <code>npm run progress -- export</code> and{' '}
+        <code>npm run progress -- import</code> write and read the same file.
+      </p>
+    </Panel>
+  );
+}
+
+interface ConfirmImportProps {
+  readonly changes: readonly string[];
+  readonly onImport: () => void;
+  readonly onCancel: () => void;
+}
+
+function ConfirmImport({ changes, onImport, onCancel }: ConfirmImportProps) {
+  // Not `useCourseOverview`, which reads stored progress: this must work even if that is corrupt.
+  const { chapters } = usePluginData('lockstep-exercises') as { chapters: readonly ChapterSummary[] };
+  const titles = new Map(chapters.flatMap(({ exercises }) => exercises).map(({ id, title }) => [id, title]));
+  return (
+    <div ref={focus} className={styles.status} role="alertdialog" aria-labelledby="changes" tabIndex={-1}>
+      <p id="changes">This file will replace the code in these editors:</p>
+      <ul className={styles.changes}>
+        {changes.map((id) => (
+          <li key={id}>{titles.get(id) ?? `Example in ${id.split('#')[0]}`}</li>
+        ))}
+      </ul>
+      <p>
+        Import it only if you trust its author, because its code will run like your own. Your current code
+        stays in the history.
+      </p>
+      <ButtonRow>
+        <Button onClick={onImport}>Import the code</Button>
+        <Button onClick={onCancel}>Cancel</Button>
+      </ButtonRow>
+    </div>
+  );
+}
+
+const focus = (element: HTMLElement | null) => element?.focus();
+
+/**
+ * Merges a file into the store, or asks for confirmation first if it would replace code.
+ *
+ * @returns the status to show
+ */
+async function importInto(store: ProgressStore, [file, ...more]: readonly File[]): Promise<TransferStatus> {
+  if (!file) return failure('No file was dropped.');
+  if (more.length > 0) return failure('You can import only one file at a time. Nothing was changed.');
+  if (file.size > maxFileSize)
+    return failure(
+      `${file.name} is ${Math.round(file.size / 1e6)} MB, but the limit for a progress file is ${maxFileSize / 1e6} MB. Nothing was changed.`,
+    );
+  const text = await file.text().catch(() => undefined);
+  if (text === undefined)
+    return failure(`The browser couldn’t read ${file.name}. Try selecting it again. Nothing was changed.`);
+  const changes = store.changesBy(text);
+  return changes.length > 0 ? { kind: 'question', changes, text } : applyImport(store, text);
+}
+
+function applyImport(store: ProgressStore, text: string): TransferStatus {
+  const { kind, sentence } = store.importProgress(text);
+  return kind === 'refused' ? failure(sentence) : { kind: 'info', sentence };
+}
+
+const failure = (sentence: string): TransferStatus => ({ kind: 'error', sentence });
+
+const notLoaded = failure('Part of this page didn’t load. Check your connection and reload the page.');

@@ -1,0 +1,107 @@
+import { Suspense, useRef, useState } from 'react';
+import { TextWithCode } from '../ui/TextWithCode.tsx';
+import { cardUrlHash, guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
+import { DiffLines } from '../progress/History/DiffLines.tsx';
+import { lazyComponent } from '../ui/lazyComponent.ts';
+import { Button, ButtonRow } from '../ui/Button.tsx';
+import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
+import {
+  MultipleChoice,
+  CardFeedback,
+  useButtonShortcuts,
+  type ReviewCardProps,
+  type CardResult,
+} from './CardFeedback.tsx';
+import styles from './Review.module.css';
+
+const CardCounterexample = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-broken-run" */ './CardCounterexample.tsx').then(
+    ({ CardCounterexample }) => CardCounterexample,
+  ),
+);
+
+/**
+ * A code review card: a diff to approve or reject, a follow-up question about the violated guarantee, and the
+ * explanation.
+ */
+export function CodeReviewCard({
+  card,
+  onAnswered,
+  ...props
+}: ReviewCardProps & { readonly card: ReviewCard }) {
+  const { breaks } = card;
+  const [isRejected, setIsRejected] = useState(false);
+  const [result, setResult] = useState<CardResult>();
+  const container = useRef<HTMLDivElement>(null);
+  useFocusRecovery(container);
+  useButtonShortcuts(container);
+
+  function grade(isCorrect: boolean, message: string) {
+    setResult({ isCorrect, message });
+    onAnswered(isCorrect);
+  }
+  return (
+    <div ref={container}>
+      <p>A colleague has asked you to review this change. Would you approve it?</p>
+      {/* Wide code scrolls, so the keyboard must be able to reach it. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
+      <div className={styles.code} tabIndex={0} role="group" aria-label="Proposed change">
+        <DiffLines lines={card.lines} />
+      </div>
+      <details className={styles.points}>
+        <summary>What this code must guarantee</summary>
+        <ul>
+          {props.deck.points.map((point) => (
+            <li key={point} dangerouslySetInnerHTML={{ __html: point }} />
+          ))}
+        </ul>
+      </details>
+      {!result && !isRejected && (
+        <ButtonRow className={styles.answers}>
+          <Button
+            data-next
+            data-key="a"
+            onClick={() =>
+              grade(
+                !breaks,
+                breaks ? 'This change violates a guarantee.' : 'This change keeps every guarantee.',
+              )
+            }
+          >
+            Approve <kbd>A</kbd>
+          </Button>
+          <Button
+            data-key="r"
+            onClick={() =>
+              breaks ? setIsRejected(true) : grade(false, 'This change keeps every guarantee.')
+            }
+          >
+            Request changes <kbd>R</kbd>
+          </Button>
+        </ButtonRow>
+      )}
+      {!result && isRejected && (
+        <MultipleChoice
+          question="Which guarantee does it violate?"
+          answers={guaranteeChoices(card).map(asSentence)}
+          onAnswer={(answer) =>
+            grade(answer === asSentence(breaks!.promise), 'The change violates this guarantee:')
+          }
+        />
+      )}
+      <CardFeedback result={result} hash={cardUrlHash(card.id)} {...props}>
+        {breaks && <p className={styles.promise}>{asSentence(breaks.promise)}</p>}
+        <p>
+          <TextWithCode text={card.because} />
+        </p>
+      </CardFeedback>
+      {result && (
+        <Suspense fallback={null}>
+          <CardCounterexample card={card.id} isFix={!breaks} />
+        </Suspense>
+      )}
+    </div>
+  );
+}
+
+const asSentence = (guarantee: string) => `${guarantee[0]!.toUpperCase()}${guarantee.slice(1)}.`;

@@ -1,0 +1,59 @@
+import { TextWithCode } from '../ui/TextWithCode.tsx';
+import { useMemo, useRef, useState } from 'react';
+import { cardUrlHash } from '../../features/review/card.ts';
+import { generateQuestion, type QuestionGenerator } from '../../features/review/generate-question.ts';
+import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
+import {
+  MultipleChoice,
+  CardFeedback,
+  useButtonShortcuts,
+  type ReviewCardProps,
+  type CardResult,
+} from './CardFeedback.tsx';
+import styles from './Review.module.css';
+
+interface QuestionCardProps extends ReviewCardProps {
+  readonly kind: QuestionGenerator;
+  /** Seeds the generator that picks the question's numbers. */
+  readonly seed: number;
+}
+
+/** A generated variation of a question from a lesson. */
+export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardProps) {
+  const { facts, ask, answers, right, because } = useMemo(() => generateQuestion(kind, seed), [kind, seed]);
+  const [result, setResult] = useState<CardResult>();
+  const container = useRef<HTMLDivElement>(null);
+  useFocusRecovery(container);
+  useButtonShortcuts(container);
+  return (
+    <div ref={container}>
+      <table className={styles.facts}>
+        <tbody>
+          {facts.map(([who, what]) => (
+            <tr key={who}>
+              <th scope="row">{who}</th>
+              <td>{what}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {result ? (
+        <p className={styles.verdict}>{ask}</p>
+      ) : (
+        <MultipleChoice
+          question={ask}
+          answers={answers}
+          onAnswer={(answer) => {
+            setResult({ isCorrect: answer === right, message: `${right}.` });
+            onAnswered(answer === right);
+          }}
+        />
+      )}
+      <CardFeedback result={result} hash={cardUrlHash(kind.id, seed)} {...props}>
+        <p>
+          <TextWithCode text={because} />
+        </p>
+      </CardFeedback>
+    </div>
+  );
+}

@@ -1,0 +1,225 @@
+import { useCallback, useEffect, useRef, useState } from 'react';
+import Link from '@docusaurus/Link';
+import { useLocation } from '@docusaurus/router';
+import data from '@generated/lockstep-review/default/decks.lazy.json';
+import {
+  parseCardHash,
+  exerciseIdOfCard,
+  isCardHash,
+  isGeneratedQuestion,
+  type ReviewDeck,
+} from '../../features/review/card.ts';
+import { questionGenerators } from '../../features/review/question-generators.ts';
+import { pickSessionCards } from '../../features/review/schedule.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { sharedVersionedStore, progressReader } from '../../features/progress/read-progress.ts';
+import { loadProgressStore } from '../../features/progress/load-progress-store.ts';
+import { readReviews, reviewKey, saveReview } from '../../features/progress/review-attempts.ts';
+import {
+  isQuizHash,
+  predictionKeyOf,
+  quizQuestionIds,
+  readQuizHash,
+  type QuizRound,
+} from '../../features/team/pre-post-quiz.ts';
+import { Button, ButtonRow } from '../ui/Button.tsx';
+import { ButtonLink } from '../ui/ButtonLink.tsx';
+import { Notice } from '../ui/Notice.tsx';
+import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
+import { CodeReviewCard } from './CodeReviewCard.tsx';
+import { QuestionCard } from './QuestionCard.tsx';
+import styles from './Review.module.css';
+
+const decks = data as readonly ReviewDeck[];
+const cardIds = decks.flatMap(({ cards }) => cards.map(({ id }) => id));
+const allCardIds = [...cardIds, ...questionGenerators.map(({ id }) => id)];
+const session = `review-${Math.random().toString(36).slice(2, 10)}`;
+
+interface ReviewSessionProps {
+  /** A code review card reveals an exercise's solution, so it's available only once that is solved. */
+  readonly solved: readonly ExerciseId[];
+  /**
+   * Exercises whose lesson the learner has visited. That's enough for question cards, which reveal no code.
+   */
+  readonly visited: readonly ExerciseId[];
+}
+
+interface Round {
+  readonly cards: readonly string[];
+  readonly seed: number;
+  readonly results: readonly boolean[];
+  readonly at: number;
+  /** Set for a team quiz: whether it's the one before or after the course. */
+  readonly time?: QuizRound;
+}
+
+const startRound = (cards: readonly string[], seed = Date.now() % 1_000_000): Round => ({
+  cards,
+  seed,
+  results: [],
+  at: 0,
+});
+
+/** Resumes a team quiz at its first unanswered question. Only the first answer to each question counts. */
+function resumeQuiz(time: QuizRound, seed: number): Round {
+  const given = quizQuestionIds.map((question) =>
+    progressReader().readPrediction(...predictionKeyOf(time, question)),
+  );
+  const open = given.indexOf(undefined);
+  const at = open < 0 ? given.length : open;
+  return {
+    cards: quizQuestionIds,
+    seed,
+    time,
+    at,
+    results: given.slice(0, at).map((each) => each === 'right'),
+  };
+}
+
+/**
+ * A review session: up to five cards on topics that the learner has visited, or the card or quiz in the URL
+ * hash.
+ */
+export function ReviewSession({ solved, visited }: ReviewSessionProps) {
+  const { hash } = useLocation();
+  const availableIds = allCardIds
+    .filter(
+      (card) =>
+        (isGeneratedQuestion(card) ? visited : solved).includes(exerciseIdOfCard(card)) ||
+        // A card that was reviewed before stays on its schedule, even if its lesson no longer counts as
+        // visited.
+        sharedVersionedStore().names(reviewKey(card)).length > 0,
+    )
+    .join('\n');
+  const choose = useCallback(
+    () =>
+      pickSessionCards(
+        availableIds.split('\n').filter(Boolean),
+        readReviews(sharedVersionedStore()),
+        Date.now(),
+      ),
+    [availableIds],
+  );
+  const [round, setRound] = useState<Round>(() => startRound([]));
+  useEffect(() => {
+    const quiz = readQuizHash(hash);
+    // Answering a question changes `choose`, which must not restart the quiz.
+    if (quiz)
+      return setRound((round) => (round.time === quiz.time ? round : resumeQuiz(quiz.time, quiz.seed)));
+    const linked = parseCardHash(hash, allCardIds);
+    if (!linked) return setRound(startRound(choose()));
+    // Answering a linked card changes `choose`, which must not restart its round and discard the result.
+    setRound((round) =>
+      round.cards.join() === linked.card && (linked.seed ?? round.seed) === round.seed
+        ? round
+        : startRound([linked.card], linked.seed),
+    );
+  }, [hash, choose]);
+  const container = useRef<HTMLDivElement>(null);
+  useFocusRecovery(container);
+
+  const { cards, seed, results, at, time } = round;
+  const id = cards[at];
+  const deck = decks.find(({ exercise }) => id !== undefined && exercise === exerciseIdOfCard(id));
+  if (isQuizHash(hash) && !readQuizHash(hash))
+    return <Notice role="alert">This quiz link is incomplete. Ask the sender for the full link.</Notice>;
+  if (id === undefined || !deck)
+    return (
+      <div ref={container}>
+        <RoundSummary
+          results={results}
+          time={time}
+          hasCards={availableIds !== ''}
+          more={choose()}
+          onMore={(cards) => setRound(startRound(cards))}
+        />
+      </div>
+    );
+  const card = deck.cards.find((card) => card.id === id);
+  const kind = questionGenerators.find((kind) => kind.id === id);
+  const props = {
+    deck,
+    onAnswered(right: boolean) {
+      saveReview(sharedVersionedStore(), session, id, { right, at: Date.now() });
+      if (time) void saveAnswer(time, id, right);
+      setRound((round) => ({ ...round, results: [...round.results, right] }));
+    },
+    onNext: () => setRound((round) => ({ ...round, at: round.at + 1 })),
+    nextLabel: at + 1 < cards.length ? 'Next card' : 'Finish',
+  };
+  return (
+    <div ref={container}>
+      {isCardHash(hash) && !parseCardHash(hash, allCardIds) && (
+        <Notice role="status">
+          The linked card isn’t in this version of the course, so you’re seeing other cards instead.
+        </Notice>
+      )}
+      <p className={styles.place}>
+        {cards.length > 1 ? `Card ${at + 1} of ${cards.length}` : 'One card'} · {deck.title}
+      </p>
+      {card && <CodeReviewCard key={id} card={card} {...props} />}
+      {kind && <QuestionCard key={id} kind={kind} seed={seed + at} {...props} />}
+    </div>
+  );
+}
+
+/** Quiz answers are stored as predictions, so that every progress file includes them. */
+const saveAnswer = (time: QuizRound, question: string, right: boolean) =>
+  loadProgressStore().then(
+    (progress) => progress.savePrediction(...predictionKeyOf(time, question), right ? 'right' : 'wrong'),
+    () => {},
+  );
+
+interface RoundSummaryProps {
+  readonly results: readonly boolean[];
+  readonly time: QuizRound | undefined;
+  readonly hasCards: boolean;
+  readonly more: readonly string[];
+  readonly onMore: (cards: readonly string[]) => void;
+}
+
+/** Shown when there is no current card: before the first one, and after the last. */
+function RoundSummary({ results, time, hasCards, more, onMore }: RoundSummaryProps) {
+  const right = results.filter(Boolean).length;
+  return (
+    <div role="status">
+      {results.length > 0 && (
+        <p className={styles.verdict}>
+          You answered {right} of {results.length} correctly.
+          {right < results.length && ' The cards you missed will be due again tomorrow.'}
+          {time && (
+            <>
+              {' '}
+              To share your result, <Link to="/progress/#team">export a team file</Link>.
+            </>
+          )}
+        </p>
+      )}
+      {!hasCards ? (
+        <>
+          <p>
+            Review helps you remember what you’ve learned. Each round has up to five cards and takes about
+            three minutes. A card shows either a code change to approve or reject, or a short question. Cards
+            that you miss are due again the next day, and the others at growing intervals.
+          </p>
+          <p>
+            You don’t have any cards yet. Reading a lesson can add questions, and solving an exercise can add
+            code changes. <Link to="/core-module/">Start with the core module</Link>, or{' '}
+            <Link to="/progress/">choose an exercise</Link>.
+          </p>
+        </>
+      ) : more.length === 0 ? (
+        <p>
+          No cards are due today. <Link to="/progress/">See your progress</Link>
+        </p>
+      ) : (
+        <ButtonRow>
+          <Button look="primary" data-next onClick={() => onMore(more)}>
+            {more.length === 1 ? 'One more card' : `${more.length} more cards`}
+          </Button>
+          <ButtonLink to="/progress/">See your progress</ButtonLink>
+        </ButtonRow>
+      )}
+    </div>
+  );
+}
