@@ -9,10 +9,10 @@ import {
   wordOverlapAccuracy,
   ruleAccuracy,
 } from '../src/features/review/guessing-baselines.ts';
-import { chooseCards } from '../src/features/review/choose-cards.ts';
+import { selectBalancedDeck } from '../src/features/review/select-balanced-deck.ts';
 import chosen from '../src/features/review/chosen.json' with { type: 'json' };
 import { readCandidates, readCardSolutions } from '../src/features/review/read-cards.ts';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import { hasCounterexample } from '../test/course/has-counterexample.ts';
@@ -25,10 +25,10 @@ const usage = {
   ],
   options: { why: { type: 'boolean', about: 'explains why each other change was excluded' } },
 } as const;
-const { why } = parseCommandLine(usage, () => readArguments(usage)).values;
+const { why } = parseCommandLine(usage, () => parseCliArguments(usage)).values;
 
 const { cards, leftOut } = readCandidates(root);
-const next = chooseCards(cards, cardCount, chosen);
+const next = selectBalancedDeck(cards, cardCount, chosen);
 writeFileSync(
   `${root}/src/features/review/chosen.json`,
   `${JSON.stringify(

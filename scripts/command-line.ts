@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { formatHelp, type CliCommand } from '../src/lib/node/arguments.ts';
+import { formatHelp, type CliCommand } from '../src/lib/node/cli-arguments.ts';
 import { describeFsError } from '../src/lib/node/fs-error.ts';
 import { terminalWidth, warn } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';

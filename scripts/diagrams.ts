@@ -8,10 +8,10 @@ import { dirname } from 'node:path';
 import type { Mermaid } from 'mermaid';
 import { root } from '../src/lib/node/repo-root.ts';
 import { filesUnder } from '../src/grading/cli/catalogue.ts';
-import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/mermaid-diagrams.ts';
+import { readMermaidDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/mermaid-diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
-const all = readDiagrams();
+const all = readMermaidDiagrams();
 const outdated = all.filter(({ file, hash }) => readRenderedSvg(file, hash) === undefined);
 for (const file of filesUnder(`${root}/docs`, '.svg').map((file) => `docs/${file}`)) {
   if (all.some((diagram) => diagram.file === file)) continue;

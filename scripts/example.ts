@@ -3,12 +3,12 @@ import { formatAsProse } from '../src/lib/text/value-in-prose.ts';
 import { describeEvent } from '../src/figures/describe-event.ts';
 import { indexTrace } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
-import { readArguments } from '../src/lib/node/arguments.ts';
-import { findUnambiguousExercises } from '../src/grading/cli/exercise-names.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
+import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { terminalWidth } from '../src/lib/node/terminal.ts';
-import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
+import { openWorkers } from '../src/grading/sandbox/process/worker-pool.ts';
 import { formatColumns } from '../src/lib/text/word-wrap.ts';
-import { transcript } from '../src/grading/sandbox/transcript.ts';
+import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { readExamples, type LessonExample } from '../test/course/examples.ts';
 import { parseCommandLine } from './command-line.ts';
 
@@ -41,7 +41,7 @@ const examples = new Map(
   readExamples().map((example): [string, LessonExample] => [nameOf(example.sources[0]!), example]),
 );
 const { chosen, full } = parseCommandLine(command, () => {
-  const { values, positionals } = readArguments(command);
+  const { values, positionals } = parseCliArguments(command);
   const names = findUnambiguousExercises(positionals.map(nameOf), [...examples.keys()], 'example');
   return { chosen: names, full: values.full };
 });
@@ -59,7 +59,7 @@ for (const name of chosen) {
   const { files, entry } = examples.get(name)!;
   const messages = await workers!.run(files, entry);
   console.log(
-    transcript(messages)
+    formatConsoleOutput(messages)
       .trimEnd()
       .replace(/drawn below\.$/gm, 'listed below.'),
   );

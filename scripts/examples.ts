@@ -5,14 +5,14 @@
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Demo } from '../src/demos/demo.ts';
-import { precompute } from '../src/demos/seeds.ts';
-import { recordNights } from '../src/systems/alert-data/record.ts';
-import { transcript } from '../src/grading/sandbox/transcript.ts';
+import { precomputeDemoJson } from '../src/demos/failing-seeds.ts';
+import { recordClusterMetrics } from '../src/systems/alert-data/record-metrics.ts';
+import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { demoFiles } from '../test/course/demos.ts';
 import { readExamples } from '../test/course/examples.ts';
 import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
 import { parseScenario, runScenario, formatRun } from '../src/sim/index.ts';
-import { openWorkers } from '../src/grading/sandbox/process/workers.ts';
+import { openWorkers } from '../src/grading/sandbox/process/worker-pool.ts';
 import { lessonFiles } from '../src/grading/cli/catalogue.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { readText } from '../src/lib/node/read-text.ts';
@@ -21,18 +21,18 @@ const filters = process.argv.slice(2);
 const isSelected = (path: string) => filters.length === 0 || filters.some((part) => path.includes(part));
 
 const recorded = 'src/systems/alert-data/recorded.json';
-if (isSelected(recorded)) write(recorded, recordNights(), 'The data for the alert exercise');
+if (isSelected(recorded)) write(recorded, recordClusterMetrics(), 'The data for the alert exercise');
 for (const { name, source, json } of demoFiles()) {
   if (!isSelected(source)) continue;
   // A new demo imports this file before it has been written.
   if (!existsSync(json)) writeFileSync(json, '{ "code": "", "fixLine": -1, "failingSeeds": {} }\n');
   const { default: demo } = (await import(`../${source}`)) as { readonly default: Demo };
-  write(json, precompute(demo, readText(source)), `The demo ${name}`);
+  write(json, precomputeDemoJson(demo, readText(source)), `The demo ${name}`);
 }
 const lessons = lessonFiles(root).filter(isSelected);
 const workers = await openWorkers();
 for (const { lesson, title, files, entry, expectation } of readExamples(lessons)) {
-  const printed = transcript(await workers.run(files, entry));
+  const printed = formatConsoleOutput(await workers.run(files, entry));
   write(expectation, printed, `${lesson}: "${title}" prints`);
 }
 for (const file of readScenarios()) {

@@ -5,7 +5,7 @@
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import type { CheckResult } from '../src/sim/index.ts';
 import { parseCommandLine } from './command-line.ts';
 
@@ -40,7 +40,7 @@ function readOptions() {
     },
   } as const;
   return parseCommandLine(command, () => {
-    const { values, positionals } = readArguments(command);
+    const { values, positionals } = parseCliArguments(command);
     if (positionals.length > 0)
       throw new Error(
         `Unexpected argument “${positionals[0]}”. To run one seed: npm run maintain -- fuzz --seed 17`,

@@ -1,8 +1,8 @@
 /** Grades the files in `exercises/`: `npm run grade -- --help`. */
 import { existsSync, writeFileSync } from 'node:fs';
 import colours from 'picocolors';
-import { scenarioCommands } from '../src/components/exercise/scenario-command-help.ts';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { scenarioCommandHelp } from '../src/components/exercise/scenario-command-help.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { ignoringFsErrors } from '../src/lib/node/cache-file.ts';
 import {
   exerciseIds,
@@ -11,21 +11,21 @@ import {
   readStub,
   type CatalogueExercise,
 } from '../src/grading/cli/catalogue.ts';
-import { findExercises, exactMatchesOf } from '../src/grading/cli/exercise-names.ts';
+import { findExercises, exactMatchesOf } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions, type GradedSubmission } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
-import { devServerUrl } from '../src/grading/cli/dev-server.ts';
+import { devServerUrl } from '../src/grading/cli/dev-server-registration.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import { terminalWidth, terminalLink, printLine, printStatus } from '../src/lib/node/terminal.ts';
-import { pruneVerdictCache } from '../src/grading/cli/verdict-store.ts';
+import { pruneVerdictCache } from '../src/grading/cli/verdict-cache.ts';
 import { isScenario } from '../src/grading/verdict/solution-paths.ts';
-import { hasRun } from '../src/grading/verdict/hint.ts';
+import { didSolutionRun } from '../src/grading/verdict/hint.ts';
 import {
   formatScoreboard,
   type RevealedHints,
   type TerminalStyle,
   type ScoreboardChapter,
-} from '../src/grading/cli/reporter.ts';
+} from '../src/grading/cli/format-scoreboard.ts';
 import {
   markSolved,
   notStartedVerdict,
@@ -34,7 +34,7 @@ import {
 } from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/file-sync/watch-files.ts';
 import { createExerciseFileStore } from '../src/plugins/file-sync/files.ts';
-import { loadHints } from '../src/features/cli/revealed-hints.ts';
+import { loadRevealedHints } from '../src/features/cli/revealed-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
 import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
 import { coreExercises } from '../src/features/course/core-module.ts';
@@ -128,7 +128,7 @@ export async function grade({
     return {
       exercise,
       verdict,
-      help: loadHints(root, verdict, hints, hint),
+      help: loadRevealedHints(root, verdict, hints, hint),
       ...(full && { isFull: true }),
       ...(run && id === failedExercise && { run }),
     };
@@ -198,7 +198,9 @@ const inChapters = (
     const needsScenarioHelp = mine.some(
       ({ verdict }) =>
         isScenario(verdict.exercise) &&
-        (verdict.outcome === 'not-started' ? areNamed : verdict.outcome === 'failed' && !hasRun(verdict)),
+        (verdict.outcome === 'not-started'
+          ? areNamed
+          : verdict.outcome === 'failed' && !didSolutionRun(verdict)),
     );
     const shown = mine.map(({ exercise: { hints, lesson }, ...row }) => ({
       ...row,
@@ -207,7 +209,7 @@ const inChapters = (
     }));
     return mine.length === 0
       ? []
-      : [{ title, exercises: shown, ...(needsScenarioHelp && { scenarioCommands }) }];
+      : [{ title, exercises: shown, ...(needsScenarioHelp && { scenarioCommands: scenarioCommandHelp }) }];
   });
 
 /**
@@ -265,7 +267,7 @@ async function watchInteractively(
     grade: async (exercises) => (await grade({ ...options, exercises, hint: false })).verdicts,
     nextSaves,
     paint: terminalStyle,
-    scenarioCommands,
+    scenarioCommands: scenarioCommandHelp,
   });
 }
 
@@ -300,7 +302,10 @@ const command = {
 export const readOptions = (): GradeCommandOptions =>
   parseCommandLine(command, () => {
     const ids = exerciseIds(root);
-    const { values, positionals } = readArguments(command, normalizeJsonOption(process.argv.slice(2), ids));
+    const { values, positionals } = parseCliArguments(
+      command,
+      normalizeJsonOption(process.argv.slice(2), ids),
+    );
     const { seed, json, ...others } = values;
     if (seed !== undefined && !/^\d{1,15}$/.test(seed))
       throw new Error(`--seed must be a whole number, not “${seed}”. For example: --seed 7`);

@@ -8,8 +8,8 @@
  */
 import { accountWorkload, bankWorkload } from '../src/labs/choose-workload.ts';
 import { installClientPackages } from '../src/labs/install-client-packages.ts';
-import { engines, listEngines, requirePrerequisites } from '../src/labs/engines.ts';
-import { runLab } from '../src/labs/lab.ts';
+import { engines, formatEngineList, requirePrerequisites } from '../src/labs/engine-registry.ts';
+import { runLab } from '../src/labs/run-lab.ts';
 import { runServiceTesterCli } from '../src/labs/service-tester/cli.ts';
 import { labCommand, readLabOptions } from '../src/labs/options.ts';
 import { setpriv, strace } from '../src/labs/prerequisites.ts';
@@ -33,7 +33,7 @@ const {
 } = parseCommandLine(labCommand, () => readLabOptions(process.argv.slice(2), names));
 const engine = engines.find((each) => each.name === name);
 if (!engine) {
-  console.log(listEngines(terminalWidth()));
+  console.log(formatEngineList(terminalWidth()));
   process.exit(0);
 }
 try {

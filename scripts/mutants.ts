@@ -3,9 +3,9 @@
  * time, and lists those that no test detects. Each survivor is either a gap in the suite or an equivalent
  * mutant. An equivalent mutant belongs in the exercise's `variants.diff`, with the reason.
  */
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
-import { findExercises } from '../src/grading/cli/exercise-names.ts';
+import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import type { Verdict } from '../src/grading/verdict/verdict.ts';
@@ -26,7 +26,7 @@ const command = {
   },
 } as const;
 const { ids, most } = parseCommandLine(command, () => {
-  const { values, positionals } = readArguments(command);
+  const { values, positionals } = parseCliArguments(command);
   const most = Number(values.most ?? Infinity);
   if (!(most >= 1)) throw new Error(`--most must be a whole number, 1 or more, not “${values.most}”.`);
   return { ids: positionals.length === 0 ? codeExercises : findExercises(positionals, codeExercises), most };

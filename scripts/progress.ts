@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { readCatalogue } from '../src/grading/cli/catalogue.ts';
 import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { changesOnDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
+import { previewImportToDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
 import { progressSummary } from '../src/features/cli/progress-summary.ts';
-import { replaceFiles } from '../src/features/cli/replace-file.ts';
+import { replaceFiles } from '../src/features/cli/replace-files-atomically.ts';
 import {
   parseCommandLine,
   confirm,
@@ -29,7 +29,7 @@ const usage = {
   ],
   options: { yes: { type: 'boolean', about: 'imports code without asking' } },
 } as const;
-const { positionals, values } = parseCommandLine(usage, () => readArguments(usage));
+const { positionals, values } = parseCommandLine(usage, () => parseCliArguments(usage));
 const [command, name, ...more] = positionals;
 const forms = usage.usage
   .slice(1)
@@ -63,7 +63,7 @@ function exportTo(file: string): void {
 async function importFrom(file: string): Promise<void> {
   if (!existsSync(resolveUserPath(file))) exitWithUsageError(`There is no file ${file}.`);
   const text = readText(resolveUserPath(file));
-  const changes = changesOnDisk(root, text);
+  const changes = previewImportToDisk(root, text);
   if (changes.length > 0 && !values.yes && !(await confirmImport(changes, file)))
     return printLine('Nothing was changed.');
   const { report, written, saved, older } = importToDisk(root, text);

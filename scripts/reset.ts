@@ -1,12 +1,12 @@
 /** `npm run reset`: restores the starter code of exercises. `npm run maintain -- stubs` runs it with `--all`. */
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { exerciseIds, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
-import { findUnambiguousExercises } from '../src/grading/cli/exercise-names.ts';
+import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { replaceFiles } from '../src/features/cli/replace-file.ts';
+import { replaceFiles } from '../src/features/cli/replace-files-atomically.ts';
 import { isEdited, resetExercise } from '../src/features/cli/reset-exercise.ts';
 import { parseCommandLine, confirm, exitWithUsageError } from './command-line.ts';
 
@@ -29,7 +29,7 @@ const command = {
 
 const { exercises, all, yes } = parseCommandLine(command, () => {
   const ids = exerciseIds(root);
-  const { values, positionals } = readArguments(command);
+  const { values, positionals } = parseCliArguments(command);
   if (values.all && positionals.length > 0)
     throw new Error(
       '--all selects every exercise, so it can’t be combined with names. To reset only some: npm run reset -- raft/grant-vote',

@@ -1,19 +1,19 @@
 /** `npm run review`: the spaced-repetition cards of the review page, in the terminal. */
 import { createInterface } from 'node:readline';
 import colors from 'picocolors';
-import { exerciseOf, guaranteeChoices, type ReviewCard } from '../src/features/review/card.ts';
-import { generateQuestion } from '../src/features/review/question.ts';
-import { questionGenerators } from '../src/features/review/questions.ts';
+import { exerciseIdOfCard, guaranteeChoices, type ReviewCard } from '../src/features/review/card.ts';
+import { generateQuestion } from '../src/features/review/generate-question.ts';
+import { questionGenerators } from '../src/features/review/question-generators.ts';
 import { readDecks } from '../src/features/review/read-cards.ts';
 import { pickSessionCards } from '../src/features/review/schedule.ts';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
-import { formatColumns, wrap } from '../src/lib/text/word-wrap.ts';
+import { formatColumns, wordWrap } from '../src/lib/text/word-wrap.ts';
 import { exportFromDisk, recordReview } from '../src/features/cli/disk-progress.ts';
 import { isSolved } from '../src/features/progress/stored-verdict.ts';
 import { parseCommandLine } from './command-line.ts';
@@ -28,7 +28,7 @@ const usage = {
   options: {},
 } as const;
 parseCommandLine(usage, () => {
-  const [arg] = readArguments(usage).positionals;
+  const [arg] = parseCliArguments(usage).positionals;
   if (arg !== undefined)
     throw new Error(`Unexpected argument “${arg}”. Cards are selected automatically. Run: npm run review`);
 });
@@ -39,7 +39,7 @@ const decks = readDecks(root).filter(({ exercise }) => exercises[exercise]);
 // code.
 const unlocked = decks.flatMap(({ exercise, cards }) => [
   ...(isSolved(exercises[exercise]?.graded) ? cards.map(({ id }) => id) : []),
-  ...questionGenerators.map(({ id }) => id).filter((id) => exerciseOf(id) === exercise),
+  ...questionGenerators.map(({ id }) => id).filter((id) => exerciseIdOfCard(id) === exercise),
 ]);
 const chosen = pickSessionCards(unlocked, reviews, Date.now());
 if (unlocked.length === 0)
@@ -69,7 +69,7 @@ async function ask(question: string, answers: readonly string[]): Promise<string
 
 let right = 0;
 for (const [index, id] of chosen.entries()) {
-  const deck = decks.find(({ exercise }) => exercise === exerciseOf(id))!;
+  const deck = decks.find(({ exercise }) => exercise === exerciseIdOfCard(id))!;
   const card = deck.cards.find((card) => card.id === id);
   printLine(`${colors.bold(`Card ${index + 1} of ${chosen.length}: ${deck.title}`)}\n`);
   const { isRight, why } = card ? await reviewCard(card) : await answer(id);
@@ -107,7 +107,7 @@ async function reviewCard(card: ReviewCard): Promise<CardResult> {
 function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string): string {
   if (kind === 'gone') return colors.red(`-${text}`);
   if (kind === 'come') return colors.green(`+${text}`);
-  return /^ *(\/\*\*|\*)/.test(text) ? wrap(` ${text}`, terminalWidth()) : ` ${text}`;
+  return /^ *(\/\*\*|\*)/.test(text) ? wordWrap(` ${text}`, terminalWidth()) : ` ${text}`;
 }
 
 /**
@@ -115,7 +115,7 @@ function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string)
  * covers the guarantee in general.
  */
 async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
-  const exercise = exerciseOf(id);
+  const exercise = exerciseIdOfCard(id);
   const bug = readBuggySolutions(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
   const parts = Object.fromEntries(
     dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),

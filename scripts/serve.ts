@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { redirectToLocalhost } from '../src/plugins/canonical-origin.ts';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import { parseCommandLine, exitWithUsageError } from './command-line.ts';
@@ -19,7 +19,7 @@ const usage = {
   },
 } as const;
 const { port, lan } = parseCommandLine(usage, () => {
-  const { values, positionals } = readArguments(usage);
+  const { values, positionals } = parseCliArguments(usage);
   if (positionals.length > 0) throw new Error(`Write the port after --port: npm run serve -- --port 3001`);
   const port = Number(values.port ?? process.env['PORT'] ?? 3000);
   if (Number.isInteger(port) && port > 0 && port < 65_536) return { port, lan: values.lan === true };

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildCache } from '../src/grading/cli/build-cache.ts';
-import { prepareGrading } from '../src/grading/cli/grade.ts';
+import { openBuildCache } from '../src/grading/cli/build-cache.ts';
+import { warmUpGrader } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { printLine, printStatus } from '../src/lib/node/terminal.ts';
 import type { TestFileProgress } from './progress-reporter.ts';
@@ -36,7 +36,7 @@ interface UnitTestOptions {
 
 /** Runs the course's own unit tests, unless they have already passed for exactly this code. */
 export async function runUnitTests({ fresh, print = printLine }: UnitTestOptions): Promise<UnitTestResult> {
-  const cache = buildCache('own-tests', sources);
+  const cache = openBuildCache('own-tests', sources);
   const before = fresh || 'LOCKSTEP_FRESH' in process.env ? undefined : cache.read();
   if (before !== undefined) {
     tally(0, 0, Number(before));
@@ -50,7 +50,7 @@ export async function runUnitTests({ fresh, print = printLine }: UnitTestOptions
   );
   const [{ passed, cached = 0, failures, crashed }] = await Promise.all([
     runVitest(fresh, progressPrinter(print)),
-    prepareGrading(),
+    warmUpGrader(),
   ]);
   tally(passed, crashed === undefined ? failures.length : 1, cached);
   if (crashed !== undefined || failures.length > 0)

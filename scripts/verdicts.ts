@@ -3,14 +3,14 @@
  * exercise, and checks that the reference solution and its variants pass.
  */
 import { readFileSync } from 'node:fs';
-import { readArguments } from '../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
 import { readBuggySolutions, readVariants } from '../src/grading/cli/solution-patches.ts';
-import { findExercises } from '../src/grading/cli/exercise-names.ts';
+import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { root } from '../src/lib/node/repo-root.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
-import { failureLabel } from '../src/grading/verdict/messages.ts';
+import { failureLabel } from '../src/grading/verdict/format-verdict.ts';
 import { codeExercises } from '../test/course/mutants.ts';
 import { parseCommandLine, resolveUserPath } from './command-line.ts';
 
@@ -27,7 +27,7 @@ const command = {
   },
 } as const;
 const { ids, files } = parseCommandLine(command, () => {
-  const { values, positionals } = readArguments(command);
+  const { values, positionals } = parseCliArguments(command);
   return { ids: findExercises(positionals, codeExercises), files: values.answer ?? [] };
 });
 

@@ -1,6 +1,6 @@
 import { apply, available, type Account, type Outcome } from '#solution/payments/holds';
 import type { Band } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, reply, startScenario, type Program, type System, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Demo } from './demo.ts';
@@ -66,7 +66,7 @@ export default {
           ? 'The pump reserved €150 and captured €60. The other €90 never left the account.'
           : 'The refund arrived before the rent was due.',
       draw: () => {
-        const { lanes, messages } = lanesOf(world.trace(), {
+        const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { pump: 'pump', account: 'account', landlord: 'rent' },
           time: [0, end],
           labelMessage: (message) => /^(?:charge|pay|hold|capture|refund) .+/.exec(String(message))?.[0],

@@ -1,6 +1,6 @@
-import { stackBranches } from '../figures/lanes/stack-branches.ts';
+import { stackScenarios } from '../figures/lanes/stack-scenarios.ts';
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import type { SummaryCell } from '../sim/trace/node-summary.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';
@@ -95,8 +95,8 @@ export default {
               why: 'The phone retries with the same sequence number. In scenario 2, n2 recognizes it and returns the saved response.',
             }),
       draw: () =>
-        stackBranches(decideAt, [requestLost, responseLost], ({ trace }) => {
-          const { lanes, messages } = lanesOf(trace, {
+        stackScenarios(decideAt, [requestLost, responseLost], ({ trace }) => {
+          const { lanes, messages } = lanesFromTrace(trace, {
             names: { n2: 'n2', ana: phone },
             time,
             hues: ['10', '20'],

@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { formatList } from '../lib/text/format-list.ts';
 import { raftSystem, termAt, type Server } from '../systems/raft/index.ts';
@@ -87,7 +87,7 @@ export default {
             why: 'n5 doesn’t get three votes, because n2 and n3 both have n1’s entry from term 3.',
           }),
       draw: () => {
-        const drawn = lanesOf(world.trace(), {
+        const drawn = lanesFromTrace(world.trace(), {
           names: Object.fromEntries(servers.map((name) => [name, name])),
           time: [startAt, end],
           messageLabels: {

@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { quorumSolution, quorumSystem, type QuorumMemberState } from '../systems/ordering/index.ts';
 import type { Demo } from './demo.ts';
@@ -96,7 +96,7 @@ export default {
               why: 'Only n1 had the entry, so it hadn’t responded. The ATM can safely retry with the new leader.',
             }),
       draw: () => {
-        const drawn = lanesOf(trace, {
+        const drawn = lanesFromTrace(trace, {
           names: { atm: 'ATM', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
           messageLabels: { store: withdrawal, promise: 'n2’s log', position: 'response' },

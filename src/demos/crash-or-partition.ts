@@ -1,5 +1,5 @@
-import { stackBranches } from '../figures/lanes/stack-branches.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { stackScenarios } from '../figures/lanes/stack-scenarios.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, send, sendAll, setTimer, startScenario, type Program } from '../sim/index.ts';
 import type { SummaryCell } from '../sim/trace/node-summary.ts';
 import type { Demo } from './demo.ts';
@@ -70,8 +70,8 @@ export default {
               why: 'A sale now needs two of three votes. A third server, C (not drawn), votes only for the first buyer.',
             }),
       draw: () =>
-        stackBranches(decideAt, [crash, partition], ({ trace }) =>
-          lanesOf(trace, {
+        stackScenarios(decideAt, [crash, partition], ({ trace }) =>
+          lanesFromTrace(trace, {
             names: { A: 'A', B: 'B (you)' },
             time,
             usesAllMessages: true,

@@ -2,7 +2,7 @@ import type { Band, Lanes } from '../figures/lanes/lanes.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
-import { weekdayFormatter } from './describe.ts';
+import { weekdayFormatter } from './describe-run.ts';
 import precomputed from './delayed-duplicate-request.json' with { type: 'json' };
 
 const days = ['Monday', 'Tuesday', 'Wednesday'];

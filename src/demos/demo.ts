@@ -23,7 +23,7 @@ export interface Demo {
   /** What varies in the 100 other runs: "In those runs, the event takes 20 to 100 ms." */
   readonly seedVariation?: string;
   /** The JSON file of the same name, which `npm run maintain -- examples` writes. */
-  readonly precomputed: Precomputed;
+  readonly precomputed: PrecomputedDemoData;
   /** Runs the demo. Must be pure: the same input gives the same run. */
   play(input: DemoInput): DemoResult;
 }
@@ -113,7 +113,7 @@ export interface DraggableFault {
 }
 
 /** The contents of a demo's generated JSON file. */
-export interface Precomputed {
+export interface PrecomputedDemoData {
   /** The demo's own code between `BEGIN DISPLAYED CODE` and `END DISPLAYED CODE`; empty if there is none. */
   readonly code: string;
   /** The index of the line that is the fix. */

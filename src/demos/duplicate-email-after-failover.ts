@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, send, startScenario, type Program, type System, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import { isRead, keyValues, retryingClients, raftServer } from '../systems/raft/index.ts';
@@ -74,7 +74,7 @@ export default {
           ? 'The followers applied the order before one of them became leader, so the new leader sends nothing.'
           : `n1 crashed before sending the email, so only ${first} sends it.`,
       draw: () =>
-        lanesOf(trace, {
+        lanesFromTrace(trace, {
           names: { mail: 'inbox', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
           messageLabels: {

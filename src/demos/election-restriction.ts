@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { leaderBands, timerLevel } from '../figures/lanes/timer-level.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { isUpToDate } from '../systems/raft/election.ts';
@@ -89,7 +89,7 @@ export default {
           ? `${leader} times out first and wins, and it has the deposit.`
           : `${first} times out first but doesn’t get three votes. ${leader} wins, and it has the deposit.`,
       draw: () => {
-        const { lanes, messages } = lanesOf(trace, {
+        const { lanes, messages } = lanesFromTrace(trace, {
           names: Object.fromEntries(servers.map((name) => [name, name])),
           time,
           messageLabels: { entries: '+€50', voteGranted: '', heartbeat: '', ack: null, nack: null },

@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type System, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import { raftSystem } from '../systems/raft/index.ts';
@@ -110,7 +110,7 @@ export default {
           ? 'n1 has a new cluster ID and ignores the other two. They still have €100.'
           : 'She paid after n2 and n3 had returned, so all three have the payment.',
       draw: () =>
-        lanesOf(world.trace(), {
+        lanesFromTrace(world.trace(), {
           names: Object.fromEntries(servers.map((name) => [name, name])),
           time: [0, end],
           cellsOfState: (state) => balanceIn(state as Member),

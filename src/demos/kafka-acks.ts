@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { kafkaSystem, type Acks, type BrokerState } from '../systems/ordering/index.ts';
 import type { Demo } from './demo.ts';
@@ -100,7 +100,7 @@ export default {
           ? 'The record is acknowledged only when every in-sync replica has it. Until then, the producer retries.'
           : 'b1 happened to crash after the next leader had fetched the record.',
       draw: () =>
-        lanesOf(trace, {
+        lanesFromTrace(trace, {
           names: { atm: 'ATM', b1: 'b1', b2: 'b2', b3: 'b3' },
           time: [startAt, end],
           messageLabels: { fetched: '' },

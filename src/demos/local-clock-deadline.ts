@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import { clusterSystem, type Application, type ClusterMessage } from '../systems/aeron/index.ts';
@@ -75,7 +75,7 @@ export default {
         : `The leader applies Ben’s bid ${timeOf(first)}. The followers learn of the commit later, and apply it ${timeOf(last)}.`,
       draw() {
         const committed = positionOfLastBid(world.state('m0'));
-        const { lanes, messages } = lanesOf(world.trace(), {
+        const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { ben: 'Ben', m0: 'leader m0', m1: 'm1', m2: 'm2' },
           time: [startAt, end],
           via: 'client',

@@ -1,5 +1,5 @@
 import type { Band } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import { raftSystem, type KeyValues, type Server } from '../systems/raft/index.ts';
@@ -55,8 +55,8 @@ export default {
       draw: () => {
         const trace = world.trace();
         const until = [time[0], at] as const;
-        const [stored] = lanesOf(trace, { names: { n1: 'n1’s log' }, time: until }).lanes;
-        const [count] = lanesOf(trace, {
+        const [stored] = lanesFromTrace(trace, { names: { n1: 'n1’s log' }, time: until }).lanes;
+        const [count] = lanesFromTrace(trace, {
           names: { n1: 'n1’s state' },
           time: until,
           cellsOfState: (state) => formatSold((state as Server<KeyValues, unknown>).machine.seat),

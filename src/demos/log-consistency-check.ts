@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { figure2, lastIndex, raftSystem, termAt, type Entry, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
@@ -69,7 +69,7 @@ export default {
               ? 'Ben’s payment reached n4 before the partition.'
               : 'n1’s entry 3 isn’t from term 2, so n1 rejects the request. n4 retries with entries 3 and 4.',
       draw: () => {
-        const { lanes, messages } = lanesOf(world.trace(), {
+        const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { n1: 'n1', n4: 'n4' },
           time,
           messageLabels: {

@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, send, setTimer, startScenario, type Program, type System } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Demo } from './demo.ts';
@@ -140,7 +140,7 @@ export default {
           ? 'The relay publishes a row only when no lower ID is still uncommitted.'
           : 'Row 1 committed before the relay first saw row 2.',
       draw: () =>
-        lanesOf(world.trace(), {
+        lanesFromTrace(world.trace(), {
           names: { bank: 'outbox', relay: 'relay', shop: 'shop' },
           time: [0, end],
           labelMessage: labelOf,

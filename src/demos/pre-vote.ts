@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import { figure2, isRead, keyValues, raftServer, raftSystem } from '../systems/raft/index.ts';
@@ -78,7 +78,7 @@ export default {
             ? 'The isolated n3 can’t win a pre-vote, so it stays in term 1. When it reconnects, it follows n1 again.'
             : 'n3 reconnects before its election timer fires, so it’s still in term 1.',
       draw: () =>
-        lanesOf(trace, {
+        lanesFromTrace(trace, {
           names: { tom: 'Tom', n1: 'n1', n3: 'n3' },
           time: [startAt, end],
           messageLabels: {

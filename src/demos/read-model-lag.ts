@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { cqrs } from '../systems/shop/cqrs.ts';
 import type { ShopReply } from '../systems/shop/protocol.ts';
@@ -96,7 +96,7 @@ export default {
             ? `The write returned position ${done.position}. The query includes it, so the read model responds only once it has reached that position.`
             : `The browser waited ${waited} ms after “saved”, which was long enough in this run.`,
       draw: () =>
-        lanesOf(world.trace(), {
+        lanesFromTrace(world.trace(), {
           names: { ana: page, users: 'write model', 'user-list': 'read model' },
           time: [90, Math.max(end, shownAt + 10)],
           messageLabels: {

@@ -1,6 +1,6 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time, type TraceEvent } from '../sim/index.ts';
-import { bufferOf, bytesOf, lengthOf, type Bytes } from '../systems/aeron/buffer.ts';
+import { bufferOf, bytesOf, byteLengthOf, type Bytes } from '../systems/aeron/buffer.ts';
 import { auction } from '../systems/aeron/services/auction.ts';
 import {
   clusterSystem,
@@ -73,7 +73,7 @@ export default {
 
           function send(id: number): void {
             const response = responses.get(id)!;
-            session!.offer(bufferOf(response), 0, lengthOf(response));
+            session!.offer(bufferOf(response), 0, byteLengthOf(response));
           }
         };
         return service;
@@ -95,7 +95,7 @@ export default {
           ? 'm2 recognizes the request ID and resends the response that it stored for the original bid.'
           : 'm0 sent the response before it crashed, so the client didn’t retry.',
       draw: () =>
-        lanesOf(trace, {
+        lanesFromTrace(trace, {
           names: { ana: 'Ana', client: 'client', m0: 'm0', m2: 'm2' },
           time: [startAt, end],
           messageLabels: {

@@ -1,5 +1,5 @@
 import type { Lanes } from '../figures/lanes/lanes.ts';
-import { exponential } from '../sim/latency.ts';
+import { sampleExponential } from '../sim/latency.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
@@ -82,7 +82,7 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
     isAnswered: boolean;
   }
   const random = seededRandom(seed);
-  const next = () => (seed === 0 ? 14 : Math.max(1, Math.round(14 * exponential(random))));
+  const next = () => (seed === 0 ? 14 : Math.max(1, Math.round(14 * sampleExponential(random))));
   const queue: Request[] = [];
   const pending: Request[] = [];
   const intervals: Interval[] = [];

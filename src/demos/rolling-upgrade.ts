@@ -1,5 +1,5 @@
 import type { Band } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type NodeId, type System } from '../sim/index.ts';
 import { retryingClients, raftServer, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
@@ -114,7 +114,7 @@ export default {
         ? `Each replica replayed old payments under the new rule. All three have ${fees} cents, but customers paid ${paid}.`
         : 'All three replicas switch rules at the same log entry, also during replay.',
       draw() {
-        const { lanes } = lanesOf(trace, {
+        const { lanes } = lanesFromTrace(trace, {
           names: { n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
           usesAllMessages: true,

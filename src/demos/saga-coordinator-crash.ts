@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import {
   parseScenario,
   persist,
@@ -115,7 +115,7 @@ export default {
           ? 'After a restart, the coordinator reads the transfer from its disk and resends the current step. Both shards ignore duplicates.'
           : 'The coordinator happened to send the credit before it crashed.',
       draw: () => {
-        const { lanes, messages } = lanesOf(world.trace(), {
+        const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { berlin: 'Berlin', program: 'coordinator', paris: 'Paris' },
           time: [30, end],
           usesAllMessages: true,

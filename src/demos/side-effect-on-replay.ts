@@ -1,5 +1,5 @@
-import { stackBranches } from '../figures/lanes/stack-branches.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { stackScenarios } from '../figures/lanes/stack-scenarios.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import {
   parseScenario,
   persist,
@@ -74,8 +74,8 @@ export default {
               why: 'The shop sends the charge with a key derived from the log position. In scenario 2, the bank recognizes the key and ignores the duplicate.',
             }),
       draw: () =>
-        stackBranches(decideAt, [before, after], ({ trace }) =>
-          lanesOf(trace, {
+        stackScenarios(decideAt, [before, after], ({ trace }) =>
+          lanesFromTrace(trace, {
             names: { bank: 'bank', shop: 'shop' },
             time,
             usesAllMessages: true,

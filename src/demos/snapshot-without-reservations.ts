@@ -1,6 +1,6 @@
 import { BoxOfficeService, type BoxOffice, type Reservation } from '#solution/aeron-cluster/service-snapshot';
 import type { Hue } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { AeronMemberState } from '../systems/aeron/consensus/state.ts';
@@ -60,7 +60,7 @@ export default {
           : 'Ana’s reservation expired before the snapshot was taken.',
       draw() {
         const lanes = (names: Readonly<Record<string, string>>, holds: (state: AeronMemberState) => string) =>
-          lanesOf(trace, {
+          lanesFromTrace(trace, {
             ...{ names, time: [startAt, end], usesAllMessages: true, labelMessage: () => undefined },
             cellsOfState: (state) => holds(state as AeronMemberState),
             cellOfReply: (reply) => String(reply),

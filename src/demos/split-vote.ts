@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { leaderBands, timerLevel } from '../figures/lanes/timer-level.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';
@@ -59,7 +59,7 @@ export default {
           ? 'Each timeout is now random, so sooner or later one request arrives before the other timers expire.'
           : `n2 times out ${timeout - at} ms before the others, and its request takes ${delay} ms.`,
       draw: () => {
-        const { lanes, messages } = lanesOf(trace, {
+        const { lanes, messages } = lanesFromTrace(trace, {
           names: Object.fromEntries(system.nodes.map((name) => [name, name])),
           time,
           messageLabels: {

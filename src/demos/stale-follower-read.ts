@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, reply, startScenario, type Request } from '../sim/index.ts';
 import { raftSystem, type Cluster } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
@@ -74,7 +74,7 @@ export default {
           ? `n1 returned log index ${minIndex} with the balance. The read carries that index, and n3 responds only once it has applied that entry.`
           : `The read was sent ${at - confirmedAt} ms after the confirmation, and n3 happened to have applied the payment when it arrived.`,
       draw: () =>
-        lanesOf(world.trace(), {
+        lanesFromTrace(world.trace(), {
           names: { ana: page, n1: 'leader n1', n3: 'follower n3' },
           time: [395, end],
           messageLabels: {

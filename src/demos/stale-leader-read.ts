@@ -1,5 +1,5 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import { raftSystem, type KeyValues, type Server } from '../systems/raft/index.ts';
@@ -68,7 +68,7 @@ export default {
           ? 'The partition has healed and n1 has stepped down, so it redirects the shop to n3.'
           : 'n1 can’t get a majority to confirm its leadership, so it doesn’t serve the read. The shop gets the limit from n3.',
       draw: () => {
-        const { lanes, messages } = lanesOf(trace, {
+        const { lanes, messages } = lanesFromTrace(trace, {
           names: { ana: 'Ana', n3: 'n3', n1: 'n1', shop: 'Shop' },
           time: [startAt, end],
           messageLabels: {

@@ -1,6 +1,6 @@
-import { stackBranches } from '../figures/lanes/stack-branches.ts';
+import { stackScenarios } from '../figures/lanes/stack-scenarios.ts';
 import type { Band } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { clusterSystem } from '../systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../systems/aeron/consensus/state.ts';
@@ -113,8 +113,8 @@ export default {
               why: 'If candidateTermId stays at 0, m1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
             }),
       draw: () =>
-        stackBranches(decideAt, [incidentA, incidentB], ({ trace, seen: statuses }) => {
-          const { lanes, messages } = lanesOf(trace, {
+        stackScenarios(decideAt, [incidentA, incidentB], ({ trace, seen: statuses }) => {
+          const { lanes, messages } = lanesFromTrace(trace, {
             names: { m1: 'm1' },
             time,
             level: {

@@ -1,5 +1,5 @@
 import type { Band, Lane } from '../figures/lanes/lanes.ts';
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, runScenario } from '../sim/index.ts';
 import { notification } from '../systems/shop/notification.ts';
 import type { Demo } from './demo.ts';
@@ -78,7 +78,7 @@ export default {
         ? `Shipping is healthy, but it has to query the order service ${queries === 2 ? 'twice' : `${queries} times`} before it gets a response.`
         : 'The order service responded to the query before it crashed.',
       draw: () => {
-        const { lanes, messages } = lanesOf(trace, {
+        const { lanes, messages } = lanesFromTrace(trace, {
           names: { users: 'users', shipping: 'shipping', orders: 'orders' },
           time,
           via: 'bus',

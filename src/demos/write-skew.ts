@@ -1,4 +1,4 @@
-import { lanesOf } from '../figures/lanes/from-trace.ts';
+import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, send, startScenario, type Program, type System } from '../sim/index.ts';
 import type { Demo } from './demo.ts';
 import precomputed from './write-skew.json' with { type: 'json' };
@@ -130,7 +130,7 @@ export default {
           ? 'A row that the second withdrawal had read changed, so it retried and found too little money.'
           : 'The second withdrawal read the balances after the first had committed.',
       draw: () =>
-        lanesOf(world.trace(), {
+        lanesFromTrace(world.trace(), {
           names: { machine: 'ATM', accounts: 'database', rent: 'rent' },
           time: [0, end],
           messageLabels: { rows: '', write: `−${costs}`, paid: '' },

@@ -6,8 +6,8 @@ import type {
   DiagramPoint,
   Rect,
 } from '../figures/diagram/diagram.ts';
-import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
-import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { joinPhrases, groupIntoSentences } from '../figures/diagram/describe.ts';
+import type { SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import { clusterSystem } from '../systems/aeron/cluster.ts';
 import { isLeading, type AeronMemberState } from '../systems/aeron/consensus/state.ts';
 import type { LogEvent, Payload } from '../systems/aeron/log.ts';
@@ -184,7 +184,7 @@ const diagram: Diagram = {
   legend: { command: 'request', message: 'consensus', event: 'committed entry', reply: 'reply' },
 
   changes: (before, after) =>
-    sentencesOf(
+    groupIntoSentences(
       members
         .filter((id) => before.isUp(id) && after.isUp(id))
         .flatMap((id) =>

@@ -1,5 +1,10 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
-import { accountDiagram, ruleOf, accountScript, withRestart } from '../figures/diagram/sourcing.ts';
+import {
+  accountDiagram,
+  describeBalanceRule,
+  accountScript,
+  accountScriptWithRestart,
+} from '../figures/diagram/account-sourcing.ts';
 import { accountService, commandSourcing } from '../systems/sourced-account.ts';
 
 const system = accountService(commandSourcing);
@@ -11,7 +16,7 @@ const diagram: Diagram = {
     logName: 'Command log',
     stateName: 'State machine',
     handlerStatus: () => 'logs every command',
-    stateStatus: ruleOf,
+    stateStatus: describeBalanceRule,
   }),
   arrows: [
     ['ana', 'account', 'commands'],
@@ -79,7 +84,7 @@ const diagram: Diagram = {
     {
       name: 'Crash and replay',
       system,
-      script: withRestart,
+      script: accountScriptWithRestart,
       steps: [
         {
           at: 215,
@@ -119,7 +124,7 @@ const diagram: Diagram = {
     {
       name: 'Rule changes',
       system: accountService(commandSourcing, 2),
-      script: withRestart,
+      script: accountScriptWithRestart,
       steps: [
         {
           at: 199,

@@ -1,16 +1,16 @@
-import { onDisk, type Diagram, type SectionRow } from '../figures/diagram/diagram.ts';
-import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { diskSection, type Diagram, type SectionRow } from '../figures/diagram/diagram.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import type { Disk } from '../sim/index.ts';
 import type { Projected } from '../systems/events/projection.ts';
-import { systemOf } from '../systems/shop/build-architecture.ts';
+import { createShopSystem } from '../systems/shop/build-architecture.ts';
 import { reader, type ReaderState } from '../systems/shop/cqrs/reader.ts';
-import { userList, type UserAddresses } from '../systems/shop/cqrs/views.ts';
-import { writeSide, type WriteSideTables, type TablesMessage } from '../systems/shop/cqrs/write-side.ts';
+import { userList, type UserAddresses } from '../systems/shop/cqrs/read-models.ts';
+import { writeSide, type WriteSideTables, type CqrsMessage } from '../systems/shop/cqrs/write-side.ts';
 import { userTable, type UserRow } from '../systems/shop/domain/tables.ts';
 import type { ServiceNodeState } from '../systems/shop/service-runtime.ts';
 import type { ShopReply, ShopRequest } from '../systems/shop/protocol.ts';
 
-const system = systemOf({
+const system = createShopSystem({
   services: {
     users: writeSide(userTable),
     'user-list': reader({ model: userList, sourceNode: 'users', serves: 'list-users' }),
@@ -43,7 +43,7 @@ const inReadDb = (disk: Disk) => projected(disk['view'] as Projected<UserAddress
 const short = ({ city, version }: Stored) => `${city} v${version}`;
 const showDb = ({ city, version }: Stored) => ({
   status: `version ${version}`,
-  sections: [onDisk([`Ana: ${city}`])],
+  sections: [diskSection([`Ana: ${city}`])],
 });
 
 const cityIn = (reply: ShopReply) =>
@@ -128,7 +128,7 @@ const diagram: Diagram = {
     ['users', 'user-list', 'publishes changes'],
     ['user-list', 'read-db', 'stores view'],
   ],
-  label(message: ShopRequest | ShopReply | TablesMessage) {
+  label(message: ShopRequest | ShopReply | CqrsMessage) {
     switch (message.kind) {
       case 'move-user':
         return { kind: 'command', text: `Move to ${message.address}` };

@@ -1,14 +1,14 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
 import {
-  boxesWith,
+  shopBoxes,
   shopCaptions,
-  paysAt,
-  shopSetup,
+  paymentScriptLine,
+  shopSetupScript,
   shippedToStaleAddress,
-  shopWith,
+  shopSystem,
 } from '../figures/diagram/shop.ts';
 
-const system = shopWith('fat');
+const system = shopSystem('fat');
 const movesAt = (time: number) => `at ${time}ms client ana sends move ana to Bonn to users`;
 const [paid, moved] = ['OrderPaid #7: lamp, Ana', 'UserMoved: Ana, Bonn'];
 
@@ -16,7 +16,7 @@ const diagram: Diagram = {
   ...shopCaptions,
   title: 'Event-carried state transfer',
   height: { wide: 326, narrow: 503 },
-  boxes: boxesWith('fat'),
+  boxes: shopBoxes('fat'),
   arrows: [
     ['orders', 'bus', 'publishes orders'],
     ['users', 'bus', 'publishes addresses'],
@@ -28,7 +28,7 @@ const diagram: Diagram = {
     {
       name: 'Normal case',
       system,
-      script: [...shopSetup, paysAt(200), movesAt(260)],
+      script: [...shopSetupScript, paymentScriptLine(200), movesAt(260)],
       steps: [
         {
           at: 199,
@@ -78,7 +78,7 @@ const diagram: Diagram = {
     {
       name: 'User service down',
       system,
-      script: [...shopSetup, 'at 190ms crash users', paysAt(200)],
+      script: [...shopSetupScript, 'at 190ms crash users', paymentScriptLine(200)],
       steps: [
         {
           at: 215,
@@ -102,7 +102,7 @@ const diagram: Diagram = {
     {
       name: 'Stale copy',
       system,
-      script: [...shopSetup, movesAt(200), paysAt(240)],
+      script: [...shopSetupScript, movesAt(200), paymentScriptLine(240)],
       goal: {
         text: 'Make the parcel go to Ana’s old address, Berlin.',
         hint: 'Drop `UserMoved`, so that `OrderPaid` reaches shipping before the retry does.',

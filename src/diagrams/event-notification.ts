@@ -1,14 +1,20 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
-import { boxesWith, shopCaptions, paysAt, shopSetup, shopWith } from '../figures/diagram/shop.ts';
+import {
+  shopBoxes,
+  shopCaptions,
+  paymentScriptLine,
+  shopSetupScript,
+  shopSystem,
+} from '../figures/diagram/shop.ts';
 
-const system = shopWith('thin');
-const script = [...shopSetup, paysAt(200)];
+const system = shopSystem('thin');
+const script = [...shopSetupScript, paymentScriptLine(200)];
 
 const diagram: Diagram = {
   ...shopCaptions,
   title: 'Event notification',
   height: { wide: 278, narrow: 455 },
-  boxes: boxesWith('thin'),
+  boxes: shopBoxes('thin'),
   routes: [
     { between: ['shipping', 'orders'], narrow: [[14, 405]] },
     { between: ['shipping', 'users'], narrow: [[326, 405]] },

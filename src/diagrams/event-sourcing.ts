@@ -1,5 +1,10 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
-import { accountDiagram, ruleOf, accountScript, withRestart } from '../figures/diagram/sourcing.ts';
+import {
+  accountDiagram,
+  describeBalanceRule,
+  accountScript,
+  accountScriptWithRestart,
+} from '../figures/diagram/account-sourcing.ts';
 import { accountService, eventSourcing } from '../systems/sourced-account.ts';
 
 const system = accountService(eventSourcing);
@@ -10,7 +15,7 @@ const diagram: Diagram = {
     sourcing: eventSourcing,
     logName: 'Event store',
     stateName: 'Current state',
-    handlerStatus: ruleOf,
+    handlerStatus: describeBalanceRule,
     stateStatus: () => 'derived from events',
   }),
   arrows: [
@@ -74,7 +79,7 @@ const diagram: Diagram = {
     {
       name: 'Crash and replay',
       system,
-      script: withRestart,
+      script: accountScriptWithRestart,
       steps: [
         {
           at: 215,
@@ -108,7 +113,7 @@ const diagram: Diagram = {
     {
       name: 'Rule changes',
       system: accountService(eventSourcing, 2),
-      script: withRestart,
+      script: accountScriptWithRestart,
       steps: [
         {
           at: 199,

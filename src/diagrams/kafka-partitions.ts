@@ -1,6 +1,6 @@
 import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
 import { joinPhrases } from '../figures/diagram/describe.ts';
-import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import type { SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import {
   consumerGroupSystem as system,
   partitionsIn,

@@ -1,10 +1,10 @@
 import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
-import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { joinPhrases, groupIntoSentences } from '../figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import { setTimer, type System } from '../sim/index.ts';
 import { quorumMember, type QuorumMemberState } from '../systems/ordering/quorum/member.ts';
 import type { QuorumMessage } from '../systems/ordering/quorum/messages.ts';
-import { redirect, type Answer, type RedirectReply } from '../systems/ordering/request.ts';
+import { redirectTarget, type Answer, type RedirectReply } from '../systems/ordering/request.ts';
 import type { StateMachine } from '../systems/voting/index.ts';
 
 type Replica = QuorumMemberState<number, string, null>;
@@ -33,7 +33,7 @@ const system: System<Replica, QuorumMessage, string, Answer<null> | RedirectRepl
       return { state, effects: slower };
     },
   }),
-  clients: { retryAfter: 400, tries: 100, redirect },
+  clients: { retryAfter: 400, tries: 100, redirect: redirectTarget },
   readCommand: (words) => words,
 };
 
@@ -157,7 +157,7 @@ const diagram: Diagram = {
   },
 
   changes: (before, after) => [
-    ...sentencesOf(
+    ...groupIntoSentences(
       running(after)
         .filter(({ self }) => before.isUp(self))
         .flatMap((now) =>

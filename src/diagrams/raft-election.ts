@@ -2,13 +2,13 @@ import type { DiagramArrow, DiagramBox, BoxContent, Diagram, Rect } from '../fig
 import { joinPhrases } from '../figures/diagram/describe.ts';
 import {
   leaderOf,
-  raftChanges,
-  raftLabel,
+  describeRaftChanges,
+  raftMessageLabel,
   runningServers,
   serverName,
-  showServer,
+  serverBoxContent,
 } from '../figures/diagram/raft.ts';
-import { serverOf } from '../figures/raft-state.ts';
+import { readRaftState } from '../figures/raft-state.ts';
 import { raftSystem } from '../systems/raft/cluster.ts';
 import { slowTiming } from '../systems/raft/slow-timing.ts';
 
@@ -17,12 +17,12 @@ const system = raftSystem({ preVote: false, ...slowTiming });
 
 /** The server's vote and the votes that it has collected, in place of its log. */
 function showVotes(state: unknown): BoxContent {
-  const server = serverOf(state);
+  const server = readRaftState(state);
   if (!server) return {};
   const { role, votes, votedFor } = server;
   const received = role === 'leader' ? 'majority' : role === 'follower' ? 'none' : `${votes.length} of 3`;
   return {
-    ...showServer(state),
+    ...serverBoxContent(state),
     sections: [
       { storage: 'memory', label: 'Votes won', value: received },
       { storage: 'disk', label: 'Voted for', value: votedFor === null ? 'nobody' : serverName(votedFor) },
@@ -63,16 +63,16 @@ const diagram: Diagram = {
     if (leader === undefined) return [];
     return servers.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, 'heartbeats']);
   },
-  label(message: Parameters<typeof raftLabel>[0]) {
+  label(message: Parameters<typeof raftMessageLabel>[0]) {
     // The logs aren't shown, so a new leader's no-op entry counts as a heartbeat.
     const kind = typeof message === 'string' ? undefined : message.kind;
     if (kind === 'AppendEntries') return { kind: 'event', text: 'heartbeat', isIdle: true };
-    return kind === 'AppendEntriesReply' ? null : raftLabel(message);
+    return kind === 'AppendEntriesReply' ? null : raftMessageLabel(message);
   },
   legend: { timer: 'election timer', event: 'heartbeat', message: 'vote request', reply: 'reply' },
 
   changes: (before, after) =>
-    raftChanges(before, after).filter((sentence) => !/\bentr(y|ies)\b/.test(sentence)),
+    describeRaftChanges(before, after).filter((sentence) => !/\bentr(y|ies)\b/.test(sentence)),
   outcome(end) {
     const running = runningServers(end);
     const leader = leaderOf(end);

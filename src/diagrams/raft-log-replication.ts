@@ -2,13 +2,13 @@ import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram
 import { joinPhrases } from '../figures/diagram/describe.ts';
 import {
   leaderOf,
-  raftChanges,
-  raftLabel,
+  describeRaftChanges,
+  raftMessageLabel,
   runningServers,
   serverName,
-  showServer,
+  serverBoxContent,
 } from '../figures/diagram/raft.ts';
-import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import { reply } from '../sim/index.ts';
 import { raftSystem, type Cluster } from '../systems/raft/cluster.ts';
 import { slowTiming } from '../systems/raft/slow-timing.ts';
@@ -21,7 +21,7 @@ const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   kind: 'service',
   wide,
   narrow,
-  show: showServer,
+  show: serverBoxContent,
 });
 
 // Heartbeats are rare enough that none crosses the write.
@@ -94,7 +94,7 @@ const diagram: Diagram = {
     const followers = servers.filter((id) => id !== leader);
     return [['c1', leader, 'commands'], ...followers.map((id): DiagramArrow => [leader, id, 'replicates'])];
   },
-  label: raftLabel,
+  label: raftMessageLabel,
   legend: {
     settled: 'committed',
     pending: 'not known to be committed',
@@ -105,7 +105,7 @@ const diagram: Diagram = {
   },
 
   changes: (before, after) => [
-    ...raftChanges(before, after),
+    ...describeRaftChanges(before, after),
     ...(isAcknowledged(after) && !isAcknowledged(before) ? ['The client receives `OK`.'] : []),
   ],
   outcome(end) {

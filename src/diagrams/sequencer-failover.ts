@@ -1,7 +1,7 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import type { DiagramArrow, DiagramBox, Diagram, Rect, BoxSection } from '../figures/diagram/diagram.ts';
-import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
-import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { joinPhrases, groupIntoSentences } from '../figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import type { Disk } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
 import {
@@ -161,7 +161,7 @@ const diagram: Diagram = {
       ...['sequencer', 'standby'].flatMap((id) =>
         added(id).length > 0 ? [`The ${id} logs ${quoted(added(id))}.`] : [],
       ),
-      ...sentencesOf(
+      ...groupIntoSentences(
         running(after).flatMap((now) => {
           const old = before.state<Replica>(now.id);
           const [applied, dropped] = [

@@ -1,7 +1,7 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
-import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
-import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { joinPhrases, groupIntoSentences } from '../figures/diagram/describe.ts';
+import type { SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import type { Disk, System } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
 import { counter, replicas, sequencedCounter } from '../systems/ordering/sequenced/counter.ts';
@@ -131,7 +131,7 @@ const diagram: Diagram = {
   },
 
   changes: (before, after) =>
-    sentencesOf(
+    groupIntoSentences(
       running(after)
         .filter(({ id }) => before.isUp(id))
         .flatMap(({ id, name, applied, receiver }) => {

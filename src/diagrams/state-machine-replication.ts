@@ -6,8 +6,8 @@ import type {
   Diagram,
   Rect,
 } from '../figures/diagram/diagram.ts';
-import { joinPhrases, sentencesOf } from '../figures/diagram/describe.ts';
-import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { joinPhrases, groupIntoSentences } from '../figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import { send, type System } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
 import type { SequencerMessage } from '../systems/ordering/sequenced/messages.ts';
@@ -192,7 +192,7 @@ const diagram: Diagram = {
     ...entriesIn(after)
       .slice(entriesIn(before).length)
       .map(({ sequence, command }) => `The log stores \`${command}\` as entry ${sequence}.`),
-    ...sentencesOf(
+    ...groupIntoSentences(
       running(after)
         .filter(({ id, applied }) => applied.length > before.state<Replica>(id).applied.length)
         .map(({ name, applied, machine }) => [

@@ -1,13 +1,13 @@
-import { onDisk, type DiagramBox, type Diagram } from '../figures/diagram/diagram.ts';
-import type { SystemSnapshot } from '../figures/diagram/snapshot.ts';
+import { diskSection, type DiagramBox, type Diagram } from '../figures/diagram/diagram.ts';
+import type { SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import {
-  emailingShop,
+  orderEmailSystem,
   type OutboxMessage,
-  type ProviderState,
+  type EmailProviderState,
   type OutboxTables,
 } from '../systems/outbox.ts';
 
-const system = emailingShop({ hasOutbox: true });
+const system = orderEmailSystem({ hasOutbox: true });
 const script = ['at 60ms client ana sends order 7 to orders'];
 const email = 'email, key order-7';
 
@@ -23,11 +23,11 @@ const boxesOf = (hasOutbox: boolean): readonly DiagramBox[] => [
     show: ({ orders, outbox }: OutboxTables) => {
       const rows = outbox.map(({ key, isSent }) => `${key}: ${isSent ? 'sent' : 'unsent'}`);
       const tables = [
-        onDisk(
+        diskSection(
           orders.map((order) => `#${order} for Ana`),
           'Orders table',
         ),
-        onDisk(rows, 'Outbox table'),
+        diskSection(rows, 'Outbox table'),
       ];
       return { sections: hasOutbox ? tables : tables.slice(0, 1) };
     },
@@ -38,11 +38,11 @@ const boxesOf = (hasOutbox: boolean): readonly DiagramBox[] => [
     kind: 'service',
     wide: [556, 184, 162, 144],
     narrow: [1, 122, 162, 144],
-    show: ({ delivered }: ProviderState) => ({
+    show: ({ delivered }: EmailProviderState) => ({
       status: 'external system',
       sections: [
-        onDisk(delivered, 'Idempotency keys'),
-        onDisk(
+        diskSection(delivered, 'Idempotency keys'),
+        diskSection(
           delivered.map(() => 'Thanks, Ana!'),
           'Delivered emails',
         ),
@@ -53,7 +53,7 @@ const boxesOf = (hasOutbox: boolean): readonly DiagramBox[] => [
 
 function factsOf(now: SystemSnapshot) {
   const { orders, outbox } = now.state<OutboxTables>('db');
-  const { delivered, duplicates } = now.state<ProviderState>('provider');
+  const { delivered, duplicates } = now.state<EmailProviderState>('provider');
   return { isStored: orders.length > 0, row: outbox[0], emails: delivered.length, duplicates };
 }
 
@@ -249,7 +249,7 @@ const diagram: Diagram = {
     },
     {
       name: 'No outbox',
-      system: emailingShop({ hasOutbox: false }),
+      system: orderEmailSystem({ hasOutbox: false }),
       script,
       architecture: {
         height: { wide: 330, narrow: 268 },

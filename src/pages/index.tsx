@@ -12,8 +12,8 @@ import { ButtonLink } from '../components/ui/ButtonLink.tsx';
 import { ReviewReminder } from '../components/progress/ReviewReminder.tsx';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
 import { useCourseOverview, useNextStep } from '../components/progress/useCourseOverview.ts';
-import type { CourseHours } from '../features/course/catalogue.ts';
-import { corePath } from '../features/course/core-page.ts';
+import type { CourseHours } from '../features/course/catalogue-types-and-paths.ts';
+import { coreModulePath } from '../features/course/core-module-constants.ts';
 import type { NextStep } from '../features/course/progress-overview.ts';
 import styles from './index.module.css';
 
@@ -43,7 +43,7 @@ export default function Home() {
               work through its lessons and exercises in about {hours.core} hours.
             </p>
           </div>
-          <ButtonLink look="primary" to={corePath}>
+          <ButtonLink look="primary" to={coreModulePath}>
             Open the module
           </ButtonLink>
         </section>

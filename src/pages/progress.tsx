@@ -7,7 +7,7 @@ import { ProgressDots } from '../components/progress/ProgressDots.tsx';
 import { lazyComponent } from '../components/ui/lazyComponent.ts';
 import { TeamFileExport } from '../components/progress/TeamFileExport.tsx';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
-import { ProgressTransfer } from '../components/progress/ProgressTransfer.tsx';
+import { ProgressImportExport } from '../components/progress/ProgressImportExport.tsx';
 import { useCourseOverview, useNextStep } from '../components/progress/useCourseOverview.ts';
 import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
@@ -35,7 +35,7 @@ export default function Progress() {
         <ErrorBoundary fallback={errorFallback}>
           <Overview />
         </ErrorBoundary>
-        <ProgressTransfer />
+        <ProgressImportExport />
         <TeamFileExport />
       </main>
     </Layout>

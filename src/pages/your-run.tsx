@@ -1,5 +1,5 @@
 import Layout from '@theme/Layout';
-import { BankRun } from '../components/exercise/BankRun/BankRun.tsx';
+import { BankReportPage } from '../components/exercise/BankRun/BankReportPage.tsx';
 
 export default function YourRun() {
   return (
@@ -7,7 +7,7 @@ export default function YourRun() {
       title="Your bank under fault injection"
       description="A report on one simulated run of your bank: the injected faults, what each safeguard prevented, and the final balances."
     >
-      <BankRun />
+      <BankReportPage />
     </Layout>
   );
 }

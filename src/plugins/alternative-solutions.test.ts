@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { exerciseIds, readReferenceSolution } from '../grading/cli/catalogue.ts';
 import { readVariants } from '../grading/cli/solution-patches.ts';
-import { withoutStubMarkers } from '../grading/verdict/stub.ts';
+import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readAlternativeSolutions } from './alternative-solutions.ts';
 

@@ -1,8 +1,8 @@
 import { readReferenceSolution, readStub, readStubSource } from '../grading/cli/catalogue.ts';
 import { isIncidentalVariant, readVariants, type SolutionVariant } from '../grading/cli/solution-patches.ts';
-import { withoutStubMarkers } from '../grading/verdict/stub.ts';
+import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { blanksIn, functionIn } from '../features/course/blanks.ts';
+import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
 import type { AlternativeSolution } from '../features/exercise/load-exercise.ts';
 import { unifiedDiff } from '../features/progress/unified-diff.ts';
 
@@ -24,9 +24,9 @@ export function readAlternativeSolutions(
   const stubSource = withoutStubMarkers(readStubSource(exercise, course));
   // The page shows raft/raft-node with earlier solutions in some functions, which its variants wouldn't
   // match.
-  const names = blanksIn(readStub(exercise, course))
+  const names = findStubBlanks(readStub(exercise, course))
     .map(({ name }) => name)
-    .filter((name) => functionIn(solution, name) === functionIn(stubSource, name));
+    .filter((name) => extractFunctionSource(solution, name) === extractFunctionSource(stubSource, name));
   const others = readVariants(exercise, course)
     .filter(
       (variant) => variant.because.split(' ').length >= minExplanationWords && !isIncidentalVariant(variant),
@@ -51,8 +51,8 @@ function compare(
   names: readonly string[],
 ): AlternativeSolution | undefined {
   const functions = names.flatMap((name) => {
-    const code = functionIn(text, name);
-    const before = functionIn(solution, name);
+    const code = extractFunctionSource(text, name);
+    const before = extractFunctionSource(solution, name);
     return code === before ? [] : [{ name, code, before, changed: newLines(before, code) }];
   });
   const differing = countChangedLines(solution, text);

@@ -4,9 +4,9 @@ import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { importMigratedWork, migrationPath, itemsToMigrate } from '../features/progress/migrate-origin.ts';
 import { createVersionedStore } from '../features/progress/versioned-store.ts';
-import { createProgress } from '../features/progress/progress.ts';
+import { createProgressStore } from '../features/progress/progress-store.ts';
 import { memoryStorage } from '../features/progress/storage.ts';
-import { itemsOf, smallStorage } from '../features/progress/testing.ts';
+import { storageContents, storageWithQuota } from '../features/progress/testing.ts';
 import { redirectToLocalhost } from './canonical-origin.ts';
 
 let server: Server;
@@ -78,7 +78,7 @@ it('migrates all work, and keeps the work already at localhost', () => {
   const subject = 'exercise:c/e';
   const open = (storage = memoryStorage()) => {
     const journal = createVersionedStore(storage);
-    return { storage, journal, progress: createProgress(journal) };
+    return { storage, journal, progress: createProgressStore(journal) };
   };
   const source = open();
   source.progress.save(subject, { '/e.ts': 'stub' }, { '/e.ts': 'there' }, { what: 'solved' });
@@ -94,10 +94,10 @@ it('migrates all work, and keeps the work already at localhost', () => {
   expect(target.progress.readFiles('exercise:c/f', { '/f.ts': 'stub' })).toEqual({ '/f.ts': 'here' });
   expect(target.progress.readPrediction('c/l', 'q')).toBe('yes');
   expect(['x', 'y'].map(target.progress.readSetting)).toEqual([true, false]);
-  const once = itemsOf(target.storage);
+  const once = storageContents(target.storage);
   importMigratedWork(brought, target.journal);
-  expect(itemsOf(target.storage)).toEqual(once);
-  expect(importMigratedWork(brought, createVersionedStore(smallStorage(10)))).toEqual({
+  expect(storageContents(target.storage)).toEqual(once);
+  expect(importMigratedWork(brought, createVersionedStore(storageWithQuota(10)))).toEqual({
     file: expect.stringContaining('there'),
     why: expect.stringContaining('isn’t enough browser storage'),
   });
@@ -105,6 +105,6 @@ it('migrates all work, and keeps the work already at localhost', () => {
 
 it('migrates nothing if no work is stored', () => {
   const storage = memoryStorage();
-  createProgress(createVersionedStore(storage)).saveSetting('x', true);
+  createProgressStore(createVersionedStore(storage)).saveSetting('x', true);
   expect([itemsToMigrate(storage), itemsToMigrate(undefined)]).toEqual([undefined, undefined]);
 });

@@ -8,7 +8,7 @@ import { readLessonFiles } from './glossary.ts';
  *
  * @param path the page's file, such as `docs/03-raft/index.mdx`
  */
-export function withChapterSummary(text: string, path: string): string {
+export function expandChapterSummaryTag(text: string, path: string): string {
   return text.replace('<ChapterSummary />', () => {
     const recaps = readLessonFiles()
       .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))

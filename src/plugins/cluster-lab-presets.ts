@@ -1,7 +1,7 @@
 import type { Plugin } from '@docusaurus/types';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { presetIds, presetOf, type LabPreset } from '../features/cluster-lab/presets.ts';
+import { presetIds, parsePreset, type LabPreset } from '../features/cluster-lab/presets.ts';
 import { readScenario } from '../features/cluster-lab/read-scenario.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 
@@ -25,7 +25,7 @@ export function readPreset(id: string): LabPreset {
   const path = scenarioPath(id);
   if (path === undefined)
     throw new Error(`There is no preset “${id}”. The presets are ${presetIds.join(', ')}.`);
-  const preset = presetOf(id, readText(`${root}/${path}`));
+  const preset = parsePreset(id, readText(`${root}/${path}`));
   readScenario(preset.text);
   return preset;
 }

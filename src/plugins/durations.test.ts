@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readHours } from './durations.ts';
+import { readCourseHours } from './durations.ts';
 
 it('gives each of the nine chapters a duration, which add up to that of the course', () => {
-  const { chapters, course, core } = readHours();
+  const { chapters, course, core } = readCourseHours();
   expect(Object.values(chapters).filter((hours) => hours > 1)).toHaveLength(9);
   expect(Object.values(chapters).reduce((sum, hours) => sum + hours)).toBe(course);
   expect(core).toBeLessThan(course);

@@ -1,11 +1,15 @@
 import { parseFrontMatter, lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath, type CourseHours, type LessonSummary } from '../features/course/catalogue.ts';
-import { minutesOfCore, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
+import {
+  lessonPath,
+  type CourseHours,
+  type LessonSummary,
+} from '../features/course/catalogue-types-and-paths.ts';
+import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
 
 /** Maps the file of each lesson and bug hunt to its estimated minutes, including its exercises. */
-export const minutesOfCourse = (): ReadonlyMap<string, number> =>
+export const minutesByLessonFile = (): ReadonlyMap<string, number> =>
   new Map(
     lessonFiles(root)
       .filter((file) => file.split('/').length === 4)
@@ -13,18 +17,18 @@ export const minutesOfCourse = (): ReadonlyMap<string, number> =>
   );
 
 /** The durations that the site shows. The total is the sum of the rounded chapters, so that the syllabus adds up. */
-export function readHours(minutes = minutesOfCourse()): CourseHours {
+export function readCourseHours(minutes = minutesByLessonFile()): CourseHours {
   const byChapter = new Map<string, number>();
   for (const [file, each] of minutes) {
     const chapter = lessonPath(file).split('/')[1]!;
     byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + each);
   }
   const chapters = Object.fromEntries([...byChapter].map(([id, each]) => [id, Math.round(each / 60)]));
-  return { chapters, course: sum(chapters), core: Math.round(sum(minutesOfCore()) / 60) };
+  return { chapters, course: sum(chapters), core: Math.round(sum(coreModuleMinutesByItem()) / 60) };
 }
 
 /** Every lesson of the course, in order. */
-export const readLessons = (minutes = minutesOfCourse()): readonly LessonSummary[] =>
+export const readLessonSummaries = (minutes = minutesByLessonFile()): readonly LessonSummary[] =>
   [...minutes].flatMap(([file, minutes]) => {
     const { title, term } = parseFrontMatter(readText(`${root}/${file}`));
     return term === undefined ? [] : [{ path: lessonPath(file), title, minutes }];

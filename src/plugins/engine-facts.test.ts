@@ -3,10 +3,10 @@ import { facts } from '../../docs/engines/facts.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { withFacts } from './engine-facts.ts';
+import { expandFactTags } from './engine-facts.ts';
 
 it('a table has a row for each engine, the month of the oldest check, and the sources', () => {
-  const [head, , first] = withFacts(
+  const [head, , first] = expandFactTags(
     '<Facts about="acknowledges a write when | a cluster-wide power failure loses" />',
   ).split('\n');
   expect(head).toMatch(
@@ -18,10 +18,10 @@ it('a table has a row for each engine, the month of the oldest check, and the so
 });
 
 it('an inline fact links to its source, and an unknown one is rejected', () => {
-  expect(withFacts('Set <Fact engine="NATS JetStream" about="setting that syncs first" />.')).toBe(
+  expect(expandFactTags('Set <Fact engine="NATS JetStream" about="setting that syncs first" />.')).toBe(
     'Set [`sync_interval: always`](https://docs.nats.io/reference/config/jetstream/sync_interval "NATS JetStream: run with 2.15.1").',
   );
-  expect(() => withFacts('<Fact engine="Redis" about="acknowledges a write when" />')).toThrow('Redis');
+  expect(() => expandFactTags('<Fact engine="Redis" about="acknowledges a write when" />')).toThrow('Redis');
 });
 
 it('every fact names the version that somebody has run or read about', () => {
@@ -32,11 +32,11 @@ it('every fact names the version that somebody has run or read about', () => {
 });
 
 it('every fact is used in a lesson', () => {
-  const lessons = lessonFiles(root).map((file) => withFacts(readText(`${root}/${file}`)));
+  const lessons = lessonFiles(root).map((file) => expandFactTags(readText(`${root}/${file}`)));
   const unused = Object.values(facts)
     .flatMap((column) => Object.values(column))
     .filter(({ says, source }) => {
-      const shown = withFacts(says);
+      const shown = expandFactTags(says);
       return !lessons.some(
         (text) => text.includes(`| ${shown} |`) || text.includes(`[${shown}](${source.url} "`),
       );

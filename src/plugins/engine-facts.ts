@@ -7,7 +7,7 @@ import { facts, type Fact } from '../../docs/engines/facts.ts';
  *
  * @throws Error if a fact is missing
  */
-export const withFacts = (text: string): string =>
+export const expandFactTags = (text: string): string =>
   text
     .replace(/<Facts about="(.+?)" \/>/g, (_, topics: string) => tableOf(topics.split(' | ')))
     .replace(/<Fact engine="(.+?)" about="(.+?)" \/>/g, (_, engine: string, about: string) => {

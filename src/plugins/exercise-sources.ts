@@ -10,26 +10,26 @@ import {
   readReferenceSolution,
   readStub,
   readStubSource,
-  titleOf,
+  readPageTitle,
 } from '../grading/cli/catalogue.ts';
-import { fingerprint } from '../grading/cli/fingerprint.ts';
+import { hashSources } from '../grading/cli/hash-sources.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { readSuite } from '../grading/cli/suite.ts';
+import { readSuite } from '../grading/cli/read-suite.ts';
 import { renderTask } from '../grading/cli/render-task.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { editorPath, isScenario } from '../grading/verdict/solution-paths.ts';
-import { withoutStubMarkers } from '../grading/verdict/stub.ts';
+import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
-import { compileSuite } from '../grading/sandbox/prepare.ts';
-import { blanksIn, functionIn } from '../features/course/blanks.ts';
-import { exercisePath, lessonPath } from '../features/course/catalogue.ts';
+import { compileSuite } from '../grading/sandbox/compile-job.ts';
+import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
+import { exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import type { HuntBug, SuspectLine, ExerciseFiles } from '../features/exercise/load-exercise.ts';
-import type { ExerciseCardSource, ExerciseSource, PageLink } from '../features/exercise/page-data.ts';
-import { testsByRequirement } from '../features/course/task.ts';
+import type { ExerciseCardSource, ExerciseSource, PageLink } from '../features/exercise/page-data-types.ts';
+import { testsByRequirement } from '../features/course/task-requirements.ts';
 import { minutesOfExercise } from './reading-time.ts';
 import { readAlternativeSolutions } from './alternative-solutions.ts';
-import { extractMarkedLines } from './marked-lines.ts';
+import { extractMarkedLines } from './extract-marked-lines.ts';
 
 /** Reads the data for an exercise's card in a lesson. */
 export function readExerciseCard(id: ExerciseId): ExerciseCardSource {
@@ -49,7 +49,7 @@ export function readExerciseSources(): readonly ExerciseSource[] {
   const lessons = lessonFiles(root).filter((path) => path.split('/').length === 4);
   const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
   const linkTo = (lesson: string): PageLink => ({
-    title: titleOf(`${root}/${lesson}`),
+    title: readPageTitle(`${root}/${lesson}`),
     to: lessonPath(lesson),
   });
   return exercises.flatMap(({ id, lesson }) => {
@@ -69,7 +69,7 @@ export function readExerciseSources(): readonly ExerciseSource[] {
       rules: testsByRequirement(rules, Object.keys(hints)),
       suite: suiteFingerprint(id),
       stub,
-      blanks: blanksIn(stub),
+      blanks: findStubBlanks(stub),
       hasSystem: existsSync(exerciseFilePaths(id, root).system),
       hasOrders: existsSync(exerciseFilePaths(id, root).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
@@ -97,7 +97,7 @@ function headingAfter(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'rea
 function suiteFingerprint(id: ExerciseId): string {
   const { suite, play, solution } = exerciseFilePaths(id, '.');
   const files = [suite, play, solution].filter((file) => existsSync(`${root}/${file}`));
-  return fingerprint(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
+  return hashSources(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
 }
 
 /**
@@ -114,7 +114,10 @@ export function readExerciseFiles(id: ExerciseId, course: string): ExerciseFiles
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenario(id)
       ? [{ name: editorPath(id).slice(1), code: solution }]
-      : blanksIn(readStub(id, course)).map(({ name }) => ({ name, code: functionIn(solution, name) })),
+      : findStubBlanks(readStub(id, course)).map(({ name }) => ({
+          name,
+          code: extractFunctionSource(solution, name),
+        })),
     others: readAlternativeSolutions(id, course),
     ...(example !== undefined && { reference: solution }),
     ...(isScenario(id) && { bug: readHuntBug(id) }),

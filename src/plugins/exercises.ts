@@ -1,12 +1,16 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { readCatalogue } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { exercisePath, lessonPath, type ChapterSummary } from '../features/course/catalogue.ts';
+import {
+  exercisePath,
+  lessonPath,
+  type ChapterSummary,
+} from '../features/course/catalogue-types-and-paths.ts';
 import { readCached, writeCached } from '../lib/node/cache-file.ts';
 import { modificationStamp } from './modification-stamp.ts';
-import { minutesOfCourse, readHours, readLessons } from './durations.ts';
-import { minutesOfCore } from './reading-time.ts';
-import { courseSources, lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
+import { minutesByLessonFile, readCourseHours, readLessonSummaries } from './durations.ts';
+import { coreModuleMinutesByItem } from './reading-time.ts';
+import { courseSourcePaths, lazyDataHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 import { readExerciseFiles, readExerciseSources } from './exercise-sources.ts';
 
 /**
@@ -16,7 +20,9 @@ import { readExerciseFiles, readExerciseSources } from './exercise-sources.ts';
 export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<ExercisesContent> {
   return {
     name: 'lockstep-exercises',
-    ...lazyData('lockstep-exercises', 'test/exercises', (id) => JSON.stringify(readExerciseFiles(id, root))),
+    ...lazyDataHooks('lockstep-exercises', 'test/exercises', (id) =>
+      JSON.stringify(readExerciseFiles(id, root)),
+    ),
     loadContent: async () => readContentCached(),
     async contentLoaded({ content, actions }) {
       for (const exercise of content.exercises) {
@@ -49,20 +55,20 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
 type ExercisesContent = ReturnType<typeof readContent>;
 
 function readContent() {
-  const minutes = minutesOfCourse();
+  const minutes = minutesByLessonFile();
   return {
     exercises: readExerciseSources(),
     chapters: summaries(),
-    hours: readHours(minutes),
-    lessons: readLessons(minutes),
-    coreMinutes: minutesOfCore(),
+    hours: readCourseHours(minutes),
+    lessons: readLessonSummaries(minutes),
+    coreMinutes: coreModuleMinutesByItem(),
   };
 }
 
 /** Reading every lesson and exercise takes most of a second, which a second `npm start` can skip. */
 function readContentCached(): ExercisesContent {
   const file = `${root}/.lockstep/built/exercise-pages.json`;
-  const stamp = modificationStamp(courseSources);
+  const stamp = modificationStamp(courseSourcePaths);
   const cached = JSON.parse(readCached(file) ?? 'null') as {
     stamp: string;
     content: ExercisesContent;

@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { HtmlTags, Plugin, LoadContext } from '@docusaurus/types';
-import { buildCache } from '../grading/cli/build-cache.ts';
+import { openBuildCache } from '../grading/cli/build-cache.ts';
 import { isDevServer } from './lazy-assets.ts';
-import { staticFolder } from './static-folder.ts';
+import { generatedStaticFolder } from './static-folder.ts';
 
 /** Variable fonts for Latin script, from their npm packages. The first three are on every page; lessons load the last one early, too (src/theme/DocItem). */
 const fonts = [
@@ -50,15 +50,15 @@ const name = ({ source, style }: Font, part: Subset) => `${source}-${style}-${pa
 
 /** A static folder with the fonts, which the plugin fills when it loads. */
 export function fontFolder(): string {
-  mkdirSync(`${staticFolder}/fonts`, { recursive: true });
-  return staticFolder;
+  mkdirSync(`${generatedStaticFolder}/fonts`, { recursive: true });
+  return generatedStaticFolder;
 }
 
 async function writeFont(font: Font, part: Subset): Promise<void> {
-  const file = `${staticFolder}/fonts/${name(font, part)}`;
+  const file = `${generatedStaticFolder}/fonts/${name(font, part)}`;
   // The size does not matter on the reader's own machine.
   if (isDevServer) return writeFileSync(file, readFont(font));
-  const built = buildCache(name(font, part), ['src/plugins/fonts.ts']);
+  const built = openBuildCache(name(font, part), ['src/plugins/fonts.ts']);
   const text = built.read() ?? built.write((await subsetOf(font, part)).toString('base64'));
   writeFileSync(file, Buffer.from(text, 'base64'));
 }
@@ -116,8 +116,8 @@ export default function fontsPlugin({ baseUrl }: LoadContext): Plugin {
       await Promise.all(files.map(([font, part]) => writeFont(font, part)));
       const names = files.map(([font, part]) => name(font, part));
       // Delete what an earlier version of this list left, which would otherwise be part of every build.
-      for (const file of readdirSync(`${staticFolder}/fonts`)) {
-        if (!names.includes(file)) rmSync(`${staticFolder}/fonts/${file}`);
+      for (const file of readdirSync(`${generatedStaticFolder}/fonts`)) {
+        if (!names.includes(file)) rmSync(`${generatedStaticFolder}/fonts/${file}`);
       }
     },
     injectHtmlTags: () => ({ headTags }),

@@ -2,7 +2,7 @@ import { glossary, type Term } from '../../docs/glossary/terms.ts';
 import { parseFrontMatter, lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath } from '../features/course/catalogue.ts';
+import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 
 /** An occurrence of a glossary term in a text. `word` is its spelling there, and `at` its offset. */
 export interface TermOccurrence {
@@ -54,7 +54,7 @@ export const readLessonFiles = (): readonly LessonFile[] =>
     });
 
 /** Replaces `<Glossary />` with the glossary's entries, as Markdown. */
-export const withGlossary = (text: string): string => text.replace('<Glossary />', glossaryText);
+export const expandGlossaryTag = (text: string): string => text.replace('<Glossary />', glossaryText);
 
 /** The entries in alphabetical order, with a heading for each letter and each term. */
 function glossaryText(): string {

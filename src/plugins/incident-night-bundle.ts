@@ -3,15 +3,15 @@ import type { LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { root } from '../lib/node/repo-root.ts';
 import { isDevServer, generateOnRequest } from './lazy-assets.ts';
-import { staticFolder } from './static-folder.ts';
-import { readLessons } from './durations.ts';
+import { generatedStaticFolder } from './static-folder.ts';
+import { readLessonSummaries } from './durations.ts';
 
 /** Builds the incident drill as one self-contained HTML file, which works without a server. */
 export async function buildStandaloneDrill(): Promise<string> {
   const worker = await bundle('src/features/incident-night/worker.entry.ts');
   const page = await bundle('src/components/incident-night/standalone.entry.tsx', {
     WORKER: JSON.stringify(worker.js),
-    LESSONS: JSON.stringify(readLessons()),
+    LESSONS: JSON.stringify(readLessonSummaries()),
   });
   return `<!doctype html>
 <html lang="en">
@@ -47,7 +47,7 @@ async function bundle(
 }
 
 export default function incidentNightBundlePlugin({ baseUrl }: LoadContext): Plugin {
-  const folder = `${staticFolder}/one-file`;
+  const folder = `${generatedStaticFolder}/one-file`;
   const write = async () => {
     mkdirSync(folder, { recursive: true });
     writeFileSync(`${folder}/incident-night.html`, await buildStandaloneDrill());

@@ -1,14 +1,14 @@
 /** Everything that docusaurus.config.ts needs. It loads this module as one bundle (see import-bundled.ts). */
 import type { PluginModule } from '@docusaurus/types';
 import bundlingPlugin from './bundling.ts';
-import { withChapterSummary } from './chapter-summary.ts';
+import { expandChapterSummaryTag } from './chapter-summary.ts';
 import clusterLabPresetsPlugin from './cluster-lab-presets.ts';
 import devServerPlugin from './dev-server.ts';
 import fileSyncPlugin from './file-sync/plugin.ts';
 import exercisesPlugin from './exercises.ts';
-import { withFacts } from './engine-facts.ts';
+import { expandFactTags } from './engine-facts.ts';
 import fontsPlugin from './fonts.ts';
-import { withGlossary } from './glossary.ts';
+import { expandGlossaryTag } from './glossary.ts';
 import incidentNightBundlePlugin from './incident-night-bundle.ts';
 import offlinePlugin from './offline.ts';
 import remarkAnswers from './remark-answers.ts';
@@ -16,9 +16,9 @@ import remarkLessonFiles from './remark-lesson-files.ts';
 import remarkMermaid from './remark-mermaid.ts';
 import remarkTerms from './remark-terms.ts';
 import revealAnswersPlugin from './reveal-answers-script.ts';
-import reviewPlugin from './review.ts';
+import reviewPlugin from './review-cards-data.ts';
 import sandboxBundlesPlugin from './sandbox-bundles.ts';
-import teamPlugin from './team.ts';
+import teamPlugin from './team-page-data.ts';
 import typecheckWorkerPlugin from './typecheck-worker.ts';
 
 export { redirects } from '../features/course/renamed-lessons.ts';
@@ -56,4 +56,5 @@ export const preprocessMarkdown = ({
 }: {
   fileContent: string;
   filePath: string;
-}): string => withFacts(withGlossary(withChapterSummary(fileContent.replaceAll('\r\n', '\n'), filePath)));
+}): string =>
+  expandFactTags(expandGlossaryTag(expandChapterSummaryTag(fileContent.replaceAll('\r\n', '\n'), filePath)));

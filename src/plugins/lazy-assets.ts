@@ -42,7 +42,7 @@ export function generateOnRequest(urlPrefix: string, generate: () => Promise<unk
  * @param watchedFolder relative to the repository root. A change in it makes the dev server generate the data again.
  * @param generate returns the JSON text for an ID
  */
-export const lazyData = (
+export const lazyDataHooks = (
   pluginName: string,
   watchedFolder: string,
   generate: (id: string) => string | Promise<string>,
@@ -66,11 +66,14 @@ interface Placeholder {
 }
 
 /** The files and folders from which the plugins generate their data. */
-export const courseSources = ['src', 'docs', 'test/exercises', 'package-lock.json'];
+export const courseSourcePaths = ['src', 'docs', 'test/exercises', 'package-lock.json'];
 
 let stampAtStart: string | undefined;
 export const lazyDataPlaceholder = (id: string): string =>
-  JSON.stringify({ id, stamp: (stampAtStart ??= modificationStamp(courseSources)) } satisfies Placeholder);
+  JSON.stringify({
+    id,
+    stamp: (stampAtStart ??= modificationStamp(courseSourcePaths)),
+  } satisfies Placeholder);
 
 interface TransformOptions {
   readonly transform: (source: string) => string | Promise<string>;

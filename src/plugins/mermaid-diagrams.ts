@@ -31,7 +31,7 @@ export function parseFenceAttributes(meta: string): { title: string; alt: string
   return { title: read('title'), alt: read('alt') };
 }
 
-export const slug = (title: string) =>
+export const slugify = (title: string) =>
   title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
@@ -42,14 +42,14 @@ export const slug = (title: string) =>
  *
  * @throws Error if one has no title or no alt text
  */
-export function readDiagrams(): MermaidDiagram[] {
+export function readMermaidDiagrams(): MermaidDiagram[] {
   return lessonFiles(root).flatMap((lesson) =>
     [...readText(`${root}/${lesson}`).matchAll(/^```mermaid(.*)\n([\s\S]*?)^```/gm)].map(
       ([, meta, source]) => {
         const { title, alt } = parseFenceAttributes(meta!);
         if (!title || !alt)
           throw new Error(`${lesson}: a figure needs a title and alt text: \`\`\`mermaid title="…" alt="…"`);
-        const file = `${dirname(lesson)}/figures/${slug(title)}.svg`;
+        const file = `${dirname(lesson)}/figures/${slugify(title)}.svg`;
         return { lesson, title, alt, source: source!.trim(), file, hash: hashMermaidSource(source!) };
       },
     ),

@@ -4,7 +4,7 @@ import { root } from '../lib/node/repo-root.ts';
 
 /**
  * A cache key that changes when one of these files is added, changed or deleted, or when the repository moves. Unlike
- * `fingerprint`, it uses sizes and timestamps and reads no file, so it's fast enough for whole folders.
+ * `hashSources`, it uses sizes and timestamps and reads no file, so it's fast enough for whole folders.
  *
  * @param paths files and folders, relative to the repository root
  */

@@ -6,10 +6,10 @@ import { build } from 'esbuild';
 import { filesUnder } from '../grading/cli/catalogue.ts';
 import type { CacheManifest } from '../offline/cache-manifest.ts';
 import { redirects } from '../features/course/renamed-lessons.ts';
-import { searchIndex } from '../features/course/search.ts';
+import { searchIndexFileName } from '../features/course/search.ts';
 import { isDevServer, generateOnRequest } from './lazy-assets.ts';
 import { writeSearchIndex } from './search-index.ts';
-import { staticFolder } from './static-folder.ts';
+import { generatedStaticFolder } from './static-folder.ts';
 
 const source = (file: string) => fileURLToPath(new URL(`../offline/${file}`, import.meta.url));
 
@@ -91,7 +91,9 @@ export default function offlinePlugin(context: LoadContext): Plugin {
     name: 'lockstep-offline',
     configureWebpack: () =>
       isDevServer
-        ? generateOnRequest(context.baseUrl + searchIndex, async () => writeSearchIndex(staticFolder))
+        ? generateOnRequest(context.baseUrl + searchIndexFileName, async () =>
+            writeSearchIndex(generatedStaticFolder),
+          )
         : {},
     getClientModules: () => [source('register.ts')],
     injectHtmlTags: () => ({ headTags, postBodyTags: reloadNotice }),

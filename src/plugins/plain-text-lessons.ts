@@ -8,9 +8,9 @@ import {
 } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { anchorOf, lessonPath } from '../features/course/catalogue.ts';
-import { withFacts } from './engine-facts.ts';
-import { withGlossary } from './glossary.ts';
+import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { expandFactTags } from './engine-facts.ts';
+import { expandGlossaryTag } from './glossary.ts';
 
 /** A lesson as plain text, without its code, figures and answers. Used for search and for reading times. */
 export interface PlainLesson extends FrontMatter {
@@ -29,7 +29,7 @@ export interface LessonSection {
 export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
   lessonFiles(root).map((file) => ({
     path: lessonPath(file),
-    ...toPlainLesson(withFacts(withGlossary(readText(`${root}/${file}`))), (exercise) =>
+    ...toPlainLesson(expandFactTags(expandGlossaryTag(readText(`${root}/${file}`))), (exercise) =>
       readExerciseMetadata(exercise, root),
     ),
   }));
@@ -60,7 +60,7 @@ export function toPlainLesson(
     if (heading !== undefined) startSection(stripMarkup(heading));
     else if (exercise !== undefined) {
       const { title, summary } = metadataOf(exercise);
-      exercises.push({ anchor: `#${anchorOf(exercise)}`, title, text: summary });
+      exercises.push({ anchor: `#${exerciseAnchor(exercise)}`, title, text: summary });
     } else if (block === '<Recap>') startSection('Recap', 'recap');
     else if (block === '<Sources>') startSection('Sources', 'sources');
     else {

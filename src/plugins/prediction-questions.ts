@@ -3,17 +3,17 @@ import type { Demo } from '../demos/demo.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath } from '../features/course/catalogue.ts';
-import { lessonOf } from '../features/progress/read-progress.ts';
-import type { CourseQuestion } from '../features/team/meeting-plan.ts';
+import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { lessonKeyFromPath } from '../features/progress/read-progress.ts';
+import type { PredictionQuestion } from '../features/team/meeting-plan.ts';
 
 /** Reads every prediction question in the course, from `<Predict>` tags and from demos. */
-export async function readQuestions(): Promise<readonly CourseQuestion[]> {
+export async function readPredictionQuestions(): Promise<readonly PredictionQuestion[]> {
   const demos = await loadDemos();
   return lessonFiles(root).flatMap((file) => {
-    const lesson = lessonOf(lessonPath(file));
+    const lesson = lessonKeyFromPath(lessonPath(file));
     const text = readText(`${root}/${file}`);
-    const inDemos = [...text.matchAll(/<Demo name="([^"]+)"/g)].flatMap(([, name]): CourseQuestion[] => {
+    const inDemos = [...text.matchAll(/<Demo name="([^"]+)"/g)].flatMap(([, name]): PredictionQuestion[] => {
       const prediction = demos[name!]!.prediction;
       return prediction
         ? [
@@ -29,7 +29,7 @@ export async function readQuestions(): Promise<readonly CourseQuestion[]> {
     });
     const boxes = [
       ...text.matchAll(/<Predict\s+id="([^"]+)"\s+question="([^"]+)"\s*>([\s\S]*?)<\/Predict>/g),
-    ].map(([, id, question, body]): CourseQuestion => {
+    ].map(([, id, question, body]): PredictionQuestion => {
       const choices = [...body!.matchAll(/<Choice\s+id="([^"]+)"\s+answer="([^"]+)"(\s+correct)?/g)];
       return {
         name: `${lesson}#${id}`,

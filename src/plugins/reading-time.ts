@@ -10,10 +10,10 @@ import {
 } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { lessonPath } from '../features/course/catalogue.ts';
+import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons } from '../features/course/core-module.ts';
-import { corePath } from '../features/course/core-page.ts';
-import { shownLines } from '../features/course/example-folding.ts';
+import { coreModulePath } from '../features/course/core-module-constants.ts';
+import { visibleLineCount } from '../features/course/example-folding.ts';
 import { toPlainLesson } from './plain-text-lessons.ts';
 
 interface Work {
@@ -44,7 +44,7 @@ export function minutesOfLesson(file: string): number {
   const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, root));
   return minutes({
     words: countWords(parts.map(({ title, text }) => `${title} ${text}`).join(' ')),
-    linesToRead: [...fences, ...programs].reduce((lines, code) => lines + shownLines(code), 0),
+    linesToRead: [...fences, ...programs].reduce((lines, code) => lines + visibleLineCount(code), 0),
     questions: text.match(/<(Predict|Demo|Scene|LiveExample|details)\b/g)?.length ?? 0,
   });
 }
@@ -59,7 +59,7 @@ export function minutesOfExercise(id: ExerciseId): number {
 }
 
 /** The estimated minutes for a chapter's lessons, keyed by path, and its exercises, keyed by ID. */
-export const minutesOfChapter = (chapter: string): Readonly<Record<string, number>> =>
+export const chapterMinutesByItem = (chapter: string): Readonly<Record<string, number>> =>
   Object.fromEntries(
     [
       ...lessonFiles(root)
@@ -70,10 +70,12 @@ export const minutesOfChapter = (chapter: string): Readonly<Record<string, numbe
   );
 
 /** The core module's page and lessons, by their paths, and its exercises, by their IDs. */
-export const minutesOfCore = (): Readonly<Record<string, number>> =>
+export const coreModuleMinutesByItem = (): Readonly<Record<string, number>> =>
   Object.fromEntries([
     ...lessonFiles(root)
-      .filter((file) => lessonPath(file) === corePath || coreLessons.includes(lessonPath(file).slice(1, -1)))
+      .filter(
+        (file) => lessonPath(file) === coreModulePath || coreLessons.includes(lessonPath(file).slice(1, -1)),
+      )
       .map((file) => [lessonPath(file), minutesOfLesson(file)]),
     ...coreExercises.map((id) => [id, minutesOfExercise(id)]),
   ]);

@@ -5,16 +5,16 @@ import { visit } from 'unist-util-visit';
 import { exerciseFilePaths, type FrontMatter } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { runText, errorMessages } from '../systems/registry.ts';
+import { runRegisteredScenario, errorMessages } from '../systems/registry.ts';
 import { hunts } from '../systems/raft/hunts/index.ts';
-import { compileProgram } from '../grading/compiler/program.ts';
-import { lessonPath } from '../features/course/catalogue.ts';
-import { exerciseOf, faultFreeScenario } from '../features/cluster-lab/hunt.ts';
-import type { ExerciseCardSource, LiveExampleSource } from '../features/exercise/page-data.ts';
+import { compileProgram } from '../grading/compiler/compile-program.ts';
+import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { huntExerciseId, faultFreeScenario } from '../features/cluster-lab/bug-hunt-scenarios.ts';
+import type { ExerciseCardSource, LiveExampleSource } from '../features/exercise/page-data-types.ts';
 import { readExerciseCard } from './exercise-sources.ts';
-import { minutesOfChapter, minutesOfLesson } from './reading-time.ts';
+import { chapterMinutesByItem, minutesOfLesson } from './reading-time.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
-import { numberOf } from './sidebar.ts';
+import { sectionNumberOf } from './sidebar.ts';
 import { readPreset } from './cluster-lab-presets.ts';
 
 interface Element extends Parent {
@@ -95,10 +95,12 @@ export default function remarkLessonFiles() {
         exerciseMinutes += card.minutes;
         setSource(card);
       }
-      if (element.name === 'Lessons') setSource(minutesOfChapter(lessonPath(page).slice(1)));
+      if (element.name === 'Lessons') setSource(chapterMinutesByItem(lessonPath(page).slice(1)));
     });
     if (term)
-      (tree as Parent).children.unshift(lessonByline(numberOf(page), minutesOfLesson(page), exerciseMinutes));
+      (tree as Parent).children.unshift(
+        lessonByline(sectionNumberOf(page), minutesOfLesson(page), exerciseMinutes),
+      );
     if (task) file.fail(`task: no live example shows ${task.file}.`, tree);
   };
 }
@@ -126,14 +128,14 @@ function readLiveExample(folder: string, files: string, fail: (message: string) 
  * a fault-free run of its cluster.
  */
 function readScenarioText(name: string, fail: (message: string) => never): string {
-  const hunt = hunts.find((hunt) => exerciseOf(hunt) === name);
+  const hunt = hunts.find((hunt) => huntExerciseId(hunt) === name);
   if (hunt) return faultFreeScenario(hunt);
   const path = scenarioPath(name);
   if (path === undefined)
     return fail(`There is no scenario "${name}": no ${name}.scenario is in ${scenarioFolders.join(' or ')}.`);
   const text = readText(`${root}/${path}`);
   try {
-    runText(text);
+    runRegisteredScenario(text);
   } catch (error) {
     fail(`${path}: ${errorMessages(error).join(' ')}`);
   }

@@ -2,7 +2,7 @@ import { dirname, relative } from 'node:path';
 import type { Code, Parent } from 'mdast';
 import { visit } from 'unist-util-visit';
 import { root } from '../lib/node/repo-root.ts';
-import { hashMermaidSource, parseFenceAttributes, readRenderedSvg, slug } from './mermaid-diagrams.ts';
+import { hashMermaidSource, parseFenceAttributes, readRenderedSvg, slugify } from './mermaid-diagrams.ts';
 
 /**
  * Replaces each Mermaid code block with the SVG from `npm run maintain -- diagrams`, so that no page loads
@@ -17,7 +17,7 @@ export default function remarkMermaid() {
       if (!title || !alt)
         file.fail('A figure needs a title and alt text: ```mermaid title="…" alt="…"', node);
       const svg = readRenderedSvg(
-        `${relative(root, dirname(file.path))}/figures/${slug(title)}.svg`,
+        `${relative(root, dirname(file.path))}/figures/${slugify(title)}.svg`,
         hashMermaidSource(node.value),
       );
       if (svg === undefined && process.env['NODE_ENV'] === 'production') {

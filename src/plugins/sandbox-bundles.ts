@@ -5,8 +5,8 @@ import * as esbuild from 'esbuild';
 import packageJson from '../../package.json' with { type: 'json' };
 import { courseModules, type CourseModule } from '../grading/compiler/course-modules.ts';
 import { root } from '../lib/node/repo-root.ts';
-import type { ProgramModule } from '../grading/compiler/program.ts';
-import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
+import type { ProgramModule } from '../grading/compiler/compile-program.ts';
+import { lazyDataHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 import { omitInLessonsAttribute } from './page-template.ts';
 
 const runner = fileURLToPath(new URL('../grading/sandbox/', import.meta.url));
@@ -96,7 +96,7 @@ async function bundle(entry: string, options: esbuild.BuildOptions): Promise<str
 export default function sandboxBundlesPlugin(): Plugin<Awaited<ReturnType<typeof buildEarlyScripts>>> {
   return {
     name: 'lockstep-runtime',
-    ...lazyData('lockstep-runtime', 'src/grading/sandbox', async (id) =>
+    ...lazyDataHooks('lockstep-runtime', 'src/grading/sandbox', async (id) =>
       JSON.stringify(
         id.startsWith('#')
           ? await buildCourseModule(id as CourseModule)

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { slug } from 'github-slugger';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { searchIndex, type SearchEntry } from '../features/course/search.ts';
+import { searchIndexFileName, type SearchEntry } from '../features/course/search.ts';
 import { readPlainLessons } from './plain-text-lessons.ts';
 
 /** Builds the search entries for all glossary terms, pages and sections. */
@@ -34,4 +34,4 @@ export const readSearchEntries = (): readonly SearchEntry[] => [
 
 /** Writes the file that the search box loads (src/components/ui/Search). */
 export const writeSearchIndex = (folder: string): void =>
-  writeFileSync(`${folder}/${searchIndex}`, JSON.stringify(readSearchEntries()));
+  writeFileSync(`${folder}/${searchIndexFileName}`, JSON.stringify(readSearchEntries()));

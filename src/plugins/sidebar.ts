@@ -14,7 +14,7 @@ const heading = (value: string): Item => ({
 });
 
 /** `docs/03-raft/04-log-replication/index.mdx` → `3.4`, and `docs/03-raft/index.mdx` → `3`. Empty for any other page. */
-export const numberOf = (file: string): string =>
+export const sectionNumberOf = (file: string): string =>
   [...file.matchAll(/\/(\d+)-/g)].map(([, prefix]) => Number(prefix)).join('.');
 
 /** The sidebar that Docusaurus generates from the folders, with numbers and with a heading above each part of the course. */
@@ -24,11 +24,11 @@ export const numberedSidebar: Generator = async ({ defaultSidebarItemsGenerator,
   const lesson = (item: Item): Item => {
     if (item.type !== 'category' || item.link?.type !== 'doc') return item;
     const { source, title } = docOf(item.link.id);
-    return { ...item, label: `${numberOf(source)} ${title}` };
+    return { ...item, label: `${sectionNumberOf(source)} ${title}` };
   };
   return (await defaultSidebarItemsGenerator(options)).flatMap((item): Item[] => {
     if (item.type !== 'category' || item.link?.type !== 'doc') return [item];
-    const number = Number(numberOf(docOf(item.link.id).source));
+    const number = Number(sectionNumberOf(docOf(item.link.id).source));
     if (number === 0) return [item];
     const chapter = { ...item, label: `${number}. ${item.label}`, items: item.items.map(lesson) };
     return [

@@ -1,6 +1,4 @@
 import { workFolder } from '../lib/node/work-folder.ts';
 
-/**
- * Files made by plugins that the site serves as they are. The site's configuration lists this folder beside `static`.
- */
-export const staticFolder = workFolder('static');
+/** The folder for static files that plugins generate. The site's configuration lists it next to `static`. */
+export const generatedStaticFolder = workFolder('static');

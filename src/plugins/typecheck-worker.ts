@@ -6,10 +6,10 @@ import { promisify } from 'node:util';
 import { build, type Plugin as EsbuildPlugin } from 'esbuild';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { courseModules } from '../grading/compiler/course-modules.ts';
-import { buildCache } from '../grading/cli/build-cache.ts';
+import { openBuildCache } from '../grading/cli/build-cache.ts';
 import { readTypeLibrary } from '../grading/cli/type-library.ts';
 import { isDevServer, generateOnRequest } from './lazy-assets.ts';
-import { staticFolder } from './static-folder.ts';
+import { generatedStaticFolder } from './static-folder.ts';
 import { exportedNames, trimTypeScript } from './trim-typescript.ts';
 import { root } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
@@ -42,7 +42,7 @@ export async function buildTypecheckWorker(): Promise<string> {
 }
 
 const workerCache = () =>
-  buildCache('language-worker', [
+  openBuildCache('language-worker', [
     'src/plugins/typecheck-worker.ts',
     'src/grading/typecheck/worker.entry.ts',
     ...courseModules,
@@ -89,7 +89,7 @@ const withTrimmedTypeScript: EsbuildPlugin = {
 
 /** The names that src/grading/typecheck uses from TypeScript, found by searching its source for `ts.` and a name. */
 function namesUsed(exported: ReadonlySet<string>): string[] {
-  const files = ['checker.ts', 'options.ts'].map((file) => readText(source + file));
+  const files = ['checker.ts', 'compiler-options.ts'].map((file) => readText(source + file));
   const used = files.flatMap((text) => [...text.matchAll(/(?<=\bts\s*\.)\w+/g)].map(([name]) => name));
   return [...new Set(used)].filter((name) => exported.has(name));
 }
@@ -106,7 +106,7 @@ export default function typecheckWorkerPlugin({ baseUrl }: LoadContext): Plugin 
       : await buildTypecheckWorker();
     if (!isDevServer)
       name = `lockstep-language.${createHash('sha256').update(script).digest('hex').slice(0, 10)}.js`;
-    const folder = `${staticFolder}/language`;
+    const folder = `${generatedStaticFolder}/language`;
     mkdirSync(folder, { recursive: true });
     readdirSync(folder).forEach((old) => old !== name && rmSync(`${folder}/${old}`));
     writeFileSync(`${folder}/${name}`, script);

@@ -3,13 +3,13 @@ import {
   euros,
   paymentIds,
   paymentModel,
-  paysAlways,
-  paysOnce,
+  noDuplicateCheck,
+  duplicateCheckById,
   type PaymentState,
   type DuplicateCheck,
   type PaymentMessage,
   type PaymentNodes,
-} from './payment.ts';
+} from './payment-model.ts';
 
 /** The model's bounds: Ana makes two payments, and one message can be duplicated. */
 export const paymentBounds = { months: 2, copies: 1 } as const;
@@ -92,13 +92,13 @@ const wonBy = (broken: string, why: string) => ({
 });
 
 const withoutRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
-  rules: paymentModel(paysAlways),
+  rules: paymentModel(noDuplicateCheck),
   won: (broken) => wonBy(broken, 'Ana sent one payment, but the bank executed it twice.'),
   next: 'Add a rule to fix it',
 };
 
 const withRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
-  rules: paymentModel(paysOnce, paymentBounds),
+  rules: paymentModel(duplicateCheckById, paymentBounds),
   rule: 'Every payment has an ID, and the bank pays each ID only once.',
   power: 'Try again. You can now also copy one message.',
   proof: {

@@ -84,7 +84,7 @@ export interface SceneEvent {
 export const scene = <Name extends string>(scene: Scene<Name>): Scene<Name> => scene;
 
 /** The initial value of each handle. */
-export const initialValues = <Name extends string>({ handles }: Scene<Name>): Record<Name, number> =>
+export const initialHandleValues = <Name extends string>({ handles }: Scene<Name>): Record<Name, number> =>
   Object.fromEntries(
     Object.entries<SceneHandle>(handles).map(([name, { start }]) => [name, start]),
   ) as Record<Name, number>;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenes } from './index.ts';
-import { initialValues, type SceneDiagram } from './scene.ts';
+import { initialHandleValues, type SceneDiagram } from './scene.ts';
 import { sampleValuesOf, sampleHandleValues } from './sample-handle-values.ts';
 
 function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentence }: SceneDiagram): void {
@@ -20,7 +20,7 @@ function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentenc
 
 describe.each(Object.entries(scenes))('%s', (_, scene) => {
   const { description, goal, handles } = scene;
-  const start = initialValues(scene);
+  const start = initialHandleValues(scene);
   const diagrams = sampleHandleValues(scene).map((at) => scene.play(at));
 
   it('has a short description and goal, and at most four actors', () => {

@@ -2,10 +2,10 @@ import { Suspense, type ComponentProps } from 'react';
 import Original from '@theme-original/ErrorPageContent';
 import { lazyComponent } from '../components/ui/lazyComponent.ts';
 
-const CrashExport = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-rescue" */ '../components/progress/History/CrashExport.tsx').then(
-    ({ CrashExport }) => CrashExport,
-  ),
+const ExportProgressAfterCrash = lazyComponent(() =>
+  import(
+    /* webpackChunkName: "lockstep-rescue" */ '../components/progress/History/ExportProgressAfterCrash.tsx'
+  ).then(({ ExportProgressAfterCrash }) => ExportProgressAfterCrash),
 );
 
 /** The theme's crash page, plus a button that exports the learner's work. */
@@ -14,7 +14,7 @@ export default function ErrorPageContent(props: ComponentProps<typeof Original>)
     <>
       <Original {...props} />
       <Suspense fallback={null}>
-        <CrashExport />
+        <ExportProgressAfterCrash />
       </Suspense>
     </>
   );

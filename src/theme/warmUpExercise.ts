@@ -5,7 +5,7 @@
 import type { ClientModule } from '@docusaurus/types';
 import siteConfig from '@generated/docusaurus.config';
 import globalData from '@generated/globalData';
-import { exercisePath, type ChapterSummary } from '../features/course/catalogue.ts';
+import { exercisePath, type ChapterSummary } from '../features/course/catalogue-types-and-paths.ts';
 
 /** Leaves time for the lesson's own figures to compile first. */
 const delayMs = 3_000;
@@ -36,7 +36,7 @@ async function warmUp(id: string): Promise<void> {
     import('../components/exercise/CallPlayground.tsx'),
     import('../components/exercise/FileSyncStatus.tsx'),
     import('../features/progress/draft.ts'),
-    import('../features/progress/progress.ts'),
+    import('../features/progress/progress-store.ts'),
     import('../grading/sandbox/client.ts'),
     import('../grading/typecheck/client.ts'),
     import('@generated/lockstep-runtime/default/compiler.lazy.json'),

@@ -1,7 +1,7 @@
 import type { Browser, Page } from '@playwright/test';
 import { labPath, labHash, uncompressedPrefix } from '../../src/systems/raft/lab-link.ts';
 import { runHashPrefix } from '../../src/grading/verdict/run-link.ts';
-import { exercisePath } from '../../src/features/course/catalogue.ts';
+import { exercisePath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { clusterDiagram, clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
 import { framesIn, median } from './frames.ts';
 

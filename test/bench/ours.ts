@@ -1,13 +1,13 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { buildLanguageWorker } from '../../src/plugins/typecheck-worker.ts';
-import { buildEarlyScripts, buildRuntime } from '../../src/plugins/sandbox-bundles.ts';
+import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
+import { buildEarlyScripts, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
-import { compileProgram } from '../../src/grading/compiler/program.ts';
+import { compileSuite } from '../../src/grading/sandbox/compile-job.ts';
+import { compileProgram } from '../../src/grading/compiler/compile-program.ts';
 import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
-import type { ExerciseSource, LiveExampleSource } from '../../src/features/exercise/page-data.ts';
+import type { ExerciseSource, LiveExampleSource } from '../../src/features/exercise/page-data-types.ts';
 import { program, vitestSuite } from './program.ts';
 import { serveCounted, type Counted } from './serve.ts';
 
@@ -48,7 +48,7 @@ export async function openOurs(): Promise<{ url: (query: string) => string; serv
   const { render } = createRequire(import.meta.url)(`${folder}/server.cjs`) as {
     render: (query: string) => string;
   };
-  writeFileSync(folder + languageWorker, await buildLanguageWorker());
+  writeFileSync(folder + languageWorker, await buildTypecheckWorker());
   const early = Object.values(await buildEarlyScripts()).join(';');
   for (const [name, query] of Object.entries(pages)) {
     // `data-touched`: a lesson runs nothing before its reader does something, and the reference starts at once.
@@ -140,7 +140,7 @@ async function generated(): Promise<Plugin> {
   const parts = Object.fromEntries(
     await Promise.all(
       (['frame', 'compiler', 'core', 'full'] as const).map(
-        async (part) => [part, await buildRuntime(part)] as const,
+        async (part) => [part, await buildSandboxScript(part)] as const,
       ),
     ),
   );

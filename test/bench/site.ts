@@ -9,7 +9,7 @@ import type { Page } from '@playwright/test';
 import { hydrate } from '../e2e/support/actions.ts';
 import { findChromium, launchChromium } from '../e2e/support/chromium.ts';
 import { searchBox, searchResults } from '../e2e/support/locators.ts';
-import { readEdition } from '../../src/plugins/offline.ts';
+import { readCacheManifest } from '../../src/plugins/offline.ts';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { median } from './frames.ts';
 import { labFrames, longestWhileTheLabComes } from './lab.ts';
@@ -71,7 +71,7 @@ say('JavaScript of a bare Docusaurus page', kilobytes(scripts.bare));
 say('ratio of the two', ratio.toFixed(3), 'at most 1.1', ratio <= 1.1);
 
 const gzip = (file: string) => gzipSync(readFileSync(`${sites.ours}/${file}`), { level: 9 }).length;
-const { ahead, late } = readEdition(sites.ours);
+const { precached: ahead, cachedOnUse: late } = readCacheManifest(sites.ours);
 const files = ahead.map(({ url }) => (url.endsWith('/') ? `${url}index.html` : url));
 say(
   `cached for reading offline, ${files.length} files`,

@@ -6,10 +6,10 @@
  */
 import { existsSync } from 'node:fs';
 import { serveFolder } from '../../scripts/serve-folder.ts';
-import { frameAt } from '../../src/figures/cluster/frame.ts';
-import { momentAfter } from '../../src/figures/playhead.ts';
-import { lastSentence } from '../../src/figures/describe-event.ts';
-import { run } from '../../src/figures/testing.ts';
+import { clusterFrameAt } from '../../src/figures/cluster/frame.ts';
+import { playheadAfter } from '../../src/figures/playhead.ts';
+import { describeLatestStep } from '../../src/figures/describe-event.ts';
+import { runCluster } from '../../src/figures/testing.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { playButton } from '../e2e/support/locators.ts';
@@ -30,18 +30,18 @@ const requests = Array.from(
   { length: 300 },
   (_, at) => `at ${300 + at * 20}ms client c sends add x ${at} to n1`,
 );
-const long = run(7, `latency 5ms to 15ms\nloss 2%\n${requests.join('\n')}\nuntil 9s`);
+const long = runCluster(7, `latency 5ms to 15ms\nloss 2%\n${requests.join('\n')}\nuntil 9s`);
 const trace = { ...long, events: long.events.slice(0, 20_000) };
 const frames = indexTrace(trace);
 const moments = Array.from({ length: 1_000 }, (_, at) =>
-  momentAfter(frames, (at * 7_919) % trace.events.length),
+  playheadAfter(frames, (at * 7_919) % trace.events.length),
 );
 
 console.log(`a run of ${trace.events.length} events, medians`);
 const rows: readonly (readonly [string, number])[] = [
   ['index', median(Array.from({ length: 15 }, () => timed(() => indexTrace(trace))))],
-  ['a moment', median(moments.map((moment) => timed(() => frameAt(frames, moment))))],
-  ['its sentence', median(moments.map(({ event }) => timed(() => lastSentence(frames, event))))],
+  ['a moment', median(moments.map((moment) => timed(() => clusterFrameAt(frames, moment))))],
+  ['its sentence', median(moments.map(({ event }) => timed(() => describeLatestStep(frames, event))))],
 ];
 for (const [what, ms] of rows) console.log(`  ${what.padEnd(14)}${ms.toFixed(2)} ms`);
 

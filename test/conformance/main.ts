@@ -1,6 +1,6 @@
 /** `npm run maintain -- conformance`: checks our Raft and our linearizability checker against etcd/raft and Porcupine. */
 import { parseCommandLine, exitWithUsageError } from '../../scripts/command-line.ts';
-import { readArguments } from '../../src/lib/node/arguments.ts';
+import { parseCliArguments } from '../../src/lib/node/cli-arguments.ts';
 import type { ConformanceCheck } from './check.ts';
 import { GoSetupError } from './go-process.ts';
 import { jepsenHistories } from './jepsen-histories.ts';
@@ -31,7 +31,7 @@ const command = {
 } as const;
 
 const { names, seeds } = parseCommandLine(command, () => {
-  const { values, positionals } = readArguments(command);
+  const { values, positionals } = parseCliArguments(command);
   const unknown = positionals.find((name) => !Object.hasOwn(checks, name));
   if (unknown !== undefined)
     throw new Error(`There is no check “${unknown}”. Choose from: ${Object.keys(checks).join(', ')}.`);

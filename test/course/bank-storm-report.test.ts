@@ -4,10 +4,10 @@ import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/cat
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
-import { bankExercise, startBankStorm } from '../../src/features/exercise/bank-run.ts';
-import { openRunner } from '../../src/features/cli/program-runner.ts';
+import { bankExercise, startBankStorm } from '../../src/features/exercise/run-capstone-bank.ts';
+import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
 
-const run = await openRunner();
+const run = await createProgramRunner();
 
 /**
  * Runs a storm in the sandbox, as the bank's report page does. Resolves to the record or an error message.

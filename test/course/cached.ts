@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { relative } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { buildCache } from '../../src/grading/cli/build-cache.ts';
-import { fingerprint } from '../../src/grading/cli/fingerprint.ts';
+import { openBuildCache } from '../../src/grading/cli/build-cache.ts';
+import { hashSources } from '../../src/grading/cli/hash-sources.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 
 declare module 'vitest' {
@@ -27,7 +27,7 @@ const configuration = [
  * The calling test file and everything that it imports always count as sources.
  *
  * @param name unique within the test
- * @param sources what the test reads or loads without importing it, see `fingerprint`
+ * @param sources what the test reads or loads without importing it, see `hashSources`
  */
 export async function cachedTest(
   name: string,
@@ -41,7 +41,7 @@ export async function cachedTest(
   const id = createHash('sha256')
     .update([testFile, currentTestName, name, process.env['LOCKSTEP_SEEDS']].join('\0'))
     .digest('hex');
-  const cache = buildCache(`passed-${id.slice(0, 16)}`, [testFile, ...configuration, ...sources]);
+  const cache = openBuildCache(`passed-${id.slice(0, 16)}`, [testFile, ...configuration, ...sources]);
   if (!('LOCKSTEP_FRESH' in process.env) && cache.read() !== undefined) {
     // Skip only at the end, so that the test's other assertions still run and can fail.
     onTestFinished(({ task, skip }) => {
@@ -86,7 +86,7 @@ export function cachedSeedTest(
  */
 export function sampleOf<T>(items: readonly T[], sources: readonly string[]): readonly T[] {
   if (process.env['LOCKSTEP_SEEDS'] === 'all') return items;
-  const offset = parseInt(fingerprint(sources).slice(0, 8), 16) % Math.min(5, items.length);
+  const offset = parseInt(hashSources(sources).slice(0, 8), 16) % Math.min(5, items.length);
   return items.filter((_, index) => index % 5 === offset);
 }
 
@@ -95,7 +95,7 @@ function seedsToTry(sources: readonly string[], count: number): readonly [first:
   const requested = process.env['LOCKSTEP_SEEDS'];
   if (requested === 'all') return [1, count];
   if (!requested)
-    return [1 + (parseInt(fingerprint(sources).slice(0, 8), 16) % 10) * (count / 10), count / 10];
+    return [1 + (parseInt(hashSources(sources).slice(0, 8), 16) % 10) * (count / 10), count / 10];
   if (/^\d+$/.test(requested)) return [Number(requested), 1];
   throw new Error(`LOCKSTEP_SEEDS must be “all” or a seed, such as 17, not “${requested}”.`);
 }

@@ -3,18 +3,18 @@ import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { collectSolutions, type SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';
-import type { EngineFailure, EngineRun } from '../../src/features/cluster-lab/engine.ts';
+import type { EngineFailure, EngineRun } from '../../src/features/cluster-lab/simulation-engine.ts';
 import type { RunProgram } from '../../src/features/exercise/run-in-sandbox.ts';
 import { violationsIn } from '../../src/features/cluster-lab/invariant-monitor.ts';
 import { raftNodeExercise } from '../../src/features/exercise/saved-solutions.ts';
 import { createSolutionEngine } from '../../src/features/cluster-lab/solution-engine.ts';
-import { openRunner } from '../../src/features/cli/program-runner.ts';
+import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
 
 /** The cluster lab runs a learner's Raft node in the same sandbox as an exercise. */
 let run: RunProgram;
 beforeAll(async () => {
-  run = await openRunner();
+  run = await createProgramRunner();
 });
 
 const scenario = parseScenario(

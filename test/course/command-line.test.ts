@@ -6,7 +6,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { editorPath } from '../../src/grading/verdict/solution-paths.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { emptyProgress, progressFile } from '../../src/features/progress/progress-file.ts';
+import { emptyProgress, toProgressFile } from '../../src/features/progress/progress-file.ts';
 
 /** Runs a script from package.json directly, without npm's overhead. */
 function run(command: keyof typeof packageJson.scripts, ...args: readonly string[]) {
@@ -48,7 +48,7 @@ describe.concurrent('npm run', () => {
     const folder = mkdtempSync(`${tmpdir()}/lockstep-import-`);
     writeFileSync(
       `${folder}/theirs.json`,
-      JSON.stringify(progressFile({ ...emptyProgress, exercises: { [id]: { versions } } }, 1)),
+      JSON.stringify(toProgressFile({ ...emptyProgress, exercises: { [id]: { versions } } }, 1)),
     );
     const { code, said: output } = await run('progress', 'import', `${folder}/theirs.json`);
     rmSync(folder, { recursive: true });

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { minutesOfCore } from '../../src/plugins/reading-time.ts';
-import { lessonPath } from '../../src/features/course/catalogue.ts';
+import { coreModuleMinutesByItem } from '../../src/plugins/reading-time.ts';
+import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons, coreSections } from '../../src/features/course/core-module.ts';
 
 it('the core module follows the order of the course', () => {
@@ -20,7 +20,7 @@ it('lists each exercise under the lesson that contains it', () => {
 });
 
 it('takes about eight hours', () => {
-  expect(Math.round(Object.values(minutesOfCore()).reduce((sum, each) => sum + each) / 60)).toBe(8);
+  expect(Math.round(Object.values(coreModuleMinutesByItem()).reduce((sum, each) => sum + each) / 60)).toBe(8);
 });
 
 it('has a page that links to every section', () => {

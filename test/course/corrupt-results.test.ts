@@ -10,7 +10,7 @@ import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { pathsIn, loadPatchableSolution, replaceAtPath, type PropertyPath } from './patchable-solution.ts';
 import { cachedTest } from './cached.ts';
-import { openRunner } from '../../src/features/cli/program-runner.ts';
+import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
 
 const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
   'throws a string': [
@@ -81,7 +81,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
 it('an infinite loop in a solution is stopped in the worker and reported with its line', async () => {
   const exercise = 'state-machines/majority-vote';
   const answers = { [exercise]: 'export function vote() {\n  for (;;);\n}\n' };
-  const run = await openRunner();
+  const run = await createProgramRunner();
   const result = await new Promise<ScenarioRunResult | string>((resolve) =>
     runScenarioInSandbox(exercise, answers, scenarioOf(exerciseSystemOf(exercise), []), run, resolve),
   );
@@ -97,7 +97,7 @@ describe('a buggy solution on the command line', () => {
   )!.text;
 
   it('is reported with a minimal reproduction and a link to it', async () => {
-    const result = await describeCounterexample(exercise, { [exercise]: buggy }, await openRunner());
+    const result = await describeCounterexample(exercise, { [exercise]: buggy }, await createProgramRunner());
     const [text, hash] = result!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
     expect(text).toBe(`In the simulation: n2 voted twice in term 1: for n2, and for n1.
 Minimal reproduction:
@@ -108,7 +108,7 @@ Minimal reproduction:
   });
 
   it('has no counterexample if the invariants hold, or if it does not compile', async () => {
-    const run = await openRunner();
+    const run = await createProgramRunner();
     for (const text of [readReferenceSolution(exercise, root), 'export function {'])
       expect(await describeCounterexample(exercise, { [exercise]: text }, run)).toBeUndefined();
   });

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
-import { precompute, seedCount, failingSeedsAt, handlePositions, runSeeds } from '../../src/demos/seeds.ts';
-import { placeLabels, overlaps } from '../../src/figures/lanes/labels.ts';
+import {
+  precomputeDemoJson,
+  seedCount,
+  failingSeedsAt,
+  handlePositions,
+  findFailingSeeds,
+} from '../../src/demos/failing-seeds.ts';
+import { placeLabels, overlaps } from '../../src/figures/lanes/label-placement.ts';
 import { isObserverLane, splitBranches, truncateLanes, type Lane } from '../../src/figures/lanes/lanes.ts';
-import { layOutLanes as geometryOf, zoomedTo } from '../../src/figures/lanes/layout.ts';
+import { layOutLanes as geometryOf, visibleTimeRange } from '../../src/figures/lanes/layout.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
@@ -69,14 +75,16 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   it('has up-to-date stored runs, all of which pass with the fix', async () => {
     await cachedTest(
       `seeds-of-${name}`,
-      [source, json, 'src/demos/seeds.ts', 'src/systems', 'src/sim'],
+      [source, json, 'src/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
       () => {
         expect(
-          precompute(demo, read(source)),
+          precomputeDemoJson(demo, read(source)),
           'Run npm run maintain -- examples, and read the difference',
         ).toBe(read(json));
         if (hasCode)
-          for (const [at, fails] of Object.entries(runSeeds(demo, true, sampleOf(positions, [source]))))
+          for (const [at, fails] of Object.entries(
+            findFailingSeeds(demo, true, sampleOf(positions, [source])),
+          ))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
       },
     );
@@ -112,7 +120,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
       for (const part of splitBranches(run.draw())) {
         const { labels, footnotes } = placeLabels(
           truncateLanes(part, now),
-          geometryOf(part, zoomedTo(time, now), width),
+          geometryOf(part, visibleTimeRange(time, now), width),
           now,
         );
         expect(footnotes, 'These labels have no room. Shorten them').toEqual([]);

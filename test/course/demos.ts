@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { root } from '../../src/lib/node/repo-root.ts';
 
 const folder = 'src/demos';
-const supportModules = new Set(['demo', 'index', 'seeds', 'describe']);
+const supportModules = new Set(['demo', 'index', 'failing-seeds', 'describe-run']);
 
 /**
  * Each demo's name, source file, and the JSON file that `npm run maintain -- examples` generates. Paths are

@@ -1,19 +1,24 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
-import { actionsIn, scenarioOf, traceOf, type InjectedFault } from '../../src/figures/diagram/run.ts';
-import { stepsOf, withAction } from '../../src/figures/diagram/steps.ts';
+import {
+  availableActions,
+  scenarioWithFaults,
+  simulateCase,
+  type InjectedFault,
+} from '../../src/figures/diagram/fault-injection.ts';
+import { buildDiagramSteps, faultsAfterAction } from '../../src/figures/diagram/steps.ts';
 import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { runInDiagram } from '../../src/systems/harness/index.ts';
 import type { RunProgram } from '../../src/features/exercise/run-in-sandbox.ts';
-import { runSolution, type SolutionResult } from '../../src/features/exercise/run-in-diagram.ts';
-import { openRunner } from '../../src/features/cli/program-runner.ts';
+import { runSolutionInDiagram, type DiagramRunResult } from '../../src/features/exercise/run-in-diagram.ts';
+import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
 
 /** "Run with my solution", in the same sandbox as in a page. */
 let sandbox: RunProgram;
 beforeAll(async () => {
-  sandbox = await openRunner();
+  sandbox = await createProgramRunner();
 });
 
 function run(
@@ -25,12 +30,12 @@ function run(
   const diagram = diagramNamed(name);
   const of = diagram.cases.find((each) => each.name === scenario)!;
   const answers = code === undefined ? undefined : { [diagram.solution!.exercise]: code };
-  return new Promise<SolutionResult>((resolve) =>
-    runSolution({ diagram, of, faults }, answers, sandbox, resolve),
+  return new Promise<DiagramRunResult>((resolve) =>
+    runSolutionInDiagram({ diagram, of, faults }, answers, sandbox, resolve),
   );
 }
 
-function stepsIn(result: SolutionResult) {
+function stepsIn(result: DiagramRunResult) {
   if ('problem' in result) throw new Error(result.problem);
   return result.steps;
 }
@@ -41,29 +46,29 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
   const cases = diagram.cases.filter((each) => each.system === system);
 
   it.each(cases)('has the same messages with the reference, after any one fault: $name', (of) => {
-    const faults = stepsOf(diagram, of).flatMap((step) =>
-      actionsIn(step.frame).map((action) => withAction(step, action)),
+    const faults = buildDiagramSteps(diagram, of).flatMap((step) =>
+      availableActions(step.frame).map((action) => faultsAfterAction(step, action)),
     );
     for (const each of [[], ...faults]) {
-      const run = runInDiagram(exercise, {}, scenarioOf(of, each));
+      const run = runInDiagram(exercise, {}, scenarioWithFaults(of, each));
       const sent = ({ events }: typeof run.trace) => events.filter(({ kind }) => kind === 'send');
       expect(run.violation ?? run.error).toBeUndefined();
-      expect(sent(run.trace)).toEqual(sent(traceOf(of, each)));
+      expect(sent(run.trace)).toEqual(sent(simulateCase(of, each)));
     }
   });
 
   it('gives the built-in outcome with the reference solution after a drop and a crash, and marks its boxes', async () => {
     const of = cases[0]!;
-    const step = stepsOf(diagram, of).findLast(({ frame }) =>
-      actionsIn(frame).some(({ kind }) => kind === 'drop'),
+    const step = buildDiagramSteps(diagram, of).findLast(({ frame }) =>
+      availableActions(frame).some(({ kind }) => kind === 'drop'),
     )!;
-    const actions = actionsIn(step.frame);
+    const actions = availableActions(step.frame);
     const faults = [
       actions.find(({ kind }) => kind === 'drop')!,
       actions.findLast(({ kind }) => kind === 'crash')!,
     ].map((action): InjectedFault => ({ ...action, at: step.actsAt }));
     const steps = stepsIn(await run(name, readReferenceSolution(exercise, root), of.name, faults));
-    const { kind, text } = stepsOf(diagram, of, faults).at(-1)!.outcome!;
+    const { kind, text } = buildDiagramSteps(diagram, of, faults).at(-1)!.outcome!;
     expect(steps.at(-1)!.outcome).toEqual({
       kind,
       text: `${text} The course’s solution gives the same result in this run.`,

@@ -2,10 +2,10 @@ import { runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
-import { runText } from '../../src/systems/registry.ts';
+import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { runRegisteredScenario } from '../../src/systems/registry.ts';
 import type { Time, Trace } from '../../src/sim/index.ts';
-import { exerciseOf } from '../../src/features/cluster-lab/hunt.ts';
+import { huntExerciseId } from '../../src/features/cluster-lab/bug-hunt-scenarios.ts';
 import { readExamples } from './examples.ts';
 import { readScenarios } from './scenarios.ts';
 
@@ -21,7 +21,7 @@ export const storedRuns = (): readonly (readonly [name: string, run: () => Displ
     .filter(({ path }) => !path.includes('/fixtures/'))
     .map(({ path, text }) => [path, () => runOf(text)] as const),
   ...hunts.map(
-    (hunt) => [exerciseOf(hunt), () => runOf(readReferenceSolution(exerciseOf(hunt), root))] as const,
+    (hunt) => [huntExerciseId(hunt), () => runOf(readReferenceSolution(huntExerciseId(hunt), root))] as const,
   ),
   ...systems.map((system) => {
     const all = system.faults.map(() => true);
@@ -33,7 +33,7 @@ export const storedRuns = (): readonly (readonly [name: string, run: () => Displ
 ];
 
 const runOf = (text: string): DisplayedRun => {
-  const { trace, scenario } = runText(text);
+  const { trace, scenario } = runRegisteredScenario(text);
   return { trace, until: scenario.until ?? 0 };
 };
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openTypeCheck } from '../../src/grading/cli/checker.ts';
-import { transcript } from '../../src/grading/sandbox/transcript.ts';
-import { lineToChange } from '../../src/features/course/example-task.ts';
-import { shownLines } from '../../src/features/course/example-folding.ts';
+import { openTypeCheck } from '../../src/grading/cli/load-type-checker.ts';
+import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
+import { createTaskLineFinder } from '../../src/features/course/find-task-line.ts';
+import { visibleLineCount } from '../../src/features/course/example-folding.ts';
 import { readExamples } from './examples.ts';
 import { cachedTest } from './cached.ts';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 let workers: WorkerPool;
@@ -15,9 +15,9 @@ beforeAll(async () => {
 });
 
 const runner = [
-  'src/grading/sandbox/process/workers.ts',
+  'src/grading/sandbox/process/worker-pool.ts',
   'src/grading/sandbox/worker/grade.ts',
-  'src/grading/sandbox/worker/serve.ts',
+  'src/grading/sandbox/worker/serve-job.ts',
   'test/course/examples.test.ts',
 ];
 
@@ -26,7 +26,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
     expect(existsSync(expectation), 'Run: npm run maintain -- examples').toBe(true);
     await cachedTest(`run-of-${sources[0]}`, [...sources, `${sources[0]}.out`, ...runner], async () =>
       expect(
-        transcript(await workers.run(files, entry)),
+        formatConsoleOutput(await workers.run(files, entry)),
         'If you intended this change, run npm run maintain -- examples, and read the difference',
       ).toBe(readText(expectation)),
     );
@@ -53,10 +53,12 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
           [`/${file}`]: files[`/${file}`]!.replace(change, () => line),
         });
         const source = files[`/${file}`]!;
-        expect(lineToChange(source, task!)(source), 'is folded').toBeLessThanOrEqual(shownLines(source));
+        expect(createTaskLineFinder(source, task!)(source), 'is folded').toBeLessThanOrEqual(
+          visibleLineCount(source),
+        );
         const solved: string[] = [];
         for (const line of [change, ...wrong, answer]) {
-          const printed = transcript(await workers.run(changed(line), entry)).split('\n');
+          const printed = formatConsoleOutput(await workers.run(changed(line), entry)).split('\n');
           if (printed.some((text) => text.startsWith(prints))) solved.push(line);
         }
         expect(solved).toEqual([answer]);

@@ -68,7 +68,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
         simulateSolution(system, await evaluateSolution(text), system.faults, 1).lent;
       expect(await fallbacksFor(solutions.solution)).toEqual([]);
       const lent = await fallbacksFor(readStub(exercise, root));
-      expect(lent, 'Pass the solution’s exports through withReference.').not.toEqual([]);
+      expect(lent, 'Pass the solution’s exports through withReferenceFallback.').not.toEqual([]);
       expect(lent).toEqual([...new Set(lent)]);
     });
 

@@ -15,15 +15,15 @@ import {
 import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { dependencyFiles } from '../../src/grading/verdict/dependencies.ts';
+import { dependencyFiles } from '../../src/grading/verdict/exercise-dependencies.ts';
 import { exportedNames } from '../../src/grading/verdict/precheck.ts';
 import { editorPath, isScenario, referenceSolutionFile } from '../../src/grading/verdict/solution-paths.ts';
 import { hintLevelsOf } from '../../src/grading/verdict/hint.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
-import { openTypeCheck } from '../../src/grading/cli/checker.ts';
+import { openTypeCheck } from '../../src/grading/cli/load-type-checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
 import { renderTask } from '../../src/grading/cli/render-task.ts';
-import { splitTask, testsByRequirement } from '../../src/features/course/task.ts';
+import { splitTask, testsByRequirement } from '../../src/features/course/task-requirements.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 

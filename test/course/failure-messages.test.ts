@@ -9,7 +9,7 @@ import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
-import { drawFailure } from '../../src/figures/failed-call.ts';
+import { buildFailureFigure } from '../../src/figures/failed-call-figure.ts';
 import { failureFeedback } from '../../src/features/exercise/feedback.ts';
 import { cachedTest } from './cached.ts';
 
@@ -47,7 +47,7 @@ describe.each(exerciseIds(root).filter((id) => !isScenario(id)))('a failure in %
           const value = (first.received ?? first.expected)!.slice(0, 12);
           expect(feedback!.title, bugName).toContain(value);
           if (feedback!.note !== undefined) expect(feedback!.note, bugName).toContain(value);
-          const { yours } = drawFailure(failure!)!;
+          const { yours } = buildFailureFigure(failure!)!;
           expect(
             [...yours.answer, ...yours.after].some(({ isWrong }) => isWrong),
             bugName,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { readLessonFiles, createTermFinder, withGlossary } from '../../src/plugins/glossary.ts';
+import { readLessonFiles, createTermFinder, expandGlossaryTag } from '../../src/plugins/glossary.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -33,7 +33,7 @@ it.each(glossary)('“$term” is taught in a lesson that exists and uses it', (
 });
 
 it('the page has every term, in alphabetical order', () => {
-  const page = withGlossary(readText(`${root}/docs/glossary/index.mdx`));
+  const page = expandGlossaryTag(readText(`${root}/docs/glossary/index.mdx`));
   const headings = [...page.matchAll(/^### (.+)$/gm)].map(([, term]) => term!);
   expect(headings).toEqual(
     glossary.map(({ term }) => term).sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1)),

@@ -1,5 +1,5 @@
 import { modelCheckSpecs, systems, modelCheck } from '../../src/systems/harness/index.ts';
-import { exerciseOf } from '../../src/features/review/card.ts';
+import { exerciseIdOfCard } from '../../src/features/review/card.ts';
 import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';
 
 /**
@@ -7,7 +7,7 @@ import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-
  * faults or in the model checker.
  */
 export async function hasCounterexample([bugId, text]: readonly [string, string]): Promise<boolean> {
-  const exercise = exerciseOf(bugId);
+  const exercise = exerciseIdOfCard(bugId);
   const solution = await evaluateSolution(text);
   const system = systems.find((system) => system.exercise === exercise);
   if (system && simulateSolution(system, solution, defaultFaultsOf(system)).sentence !== null) return true;

@@ -1,4 +1,4 @@
-import { buildCache } from '../../src/grading/cli/build-cache.ts';
+import { openBuildCache } from '../../src/grading/cli/build-cache.ts';
 import { hashRuns } from './hash-runs.ts';
 import { loadSystem, type ScenarioFile } from './scenarios.ts';
 
@@ -10,7 +10,7 @@ export const seedsPerScenario = 10;
  * hashes with them.
  */
 export async function hashesInNode(file: ScenarioFile): Promise<readonly string[]> {
-  const cache = buildCache(`hashes-${file.path.replace(/\W+/g, '-')}`, [
+  const cache = openBuildCache(`hashes-${file.path.replace(/\W+/g, '-')}`, [
     file.path,
     file.module,
     'test/course/hash-cache.ts',

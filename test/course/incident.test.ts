@@ -4,20 +4,20 @@ import { root } from '../../src/lib/node/repo-root.ts';
 import { incidents } from '../../src/systems/incident/index.ts';
 import { simulateIncident } from '../../src/systems/incident/simulate.ts';
 import {
-  decisions,
+  allDecisions,
   roles,
   type IncidentCause,
   type IncidentDecision,
 } from '../../src/systems/incident/incident.ts';
-import { countFailedPayments, rounds } from '../../src/systems/incident/sample.ts';
-import { dashboardOf } from '../../src/systems/incident/views.ts';
-import { lessonPath } from '../../src/features/course/catalogue.ts';
+import { countFailedPayments, roundCount } from '../../src/systems/incident/incident-sample.ts';
+import { buildRoleDashboard } from '../../src/systems/incident/role-dashboards.ts';
+import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { cachedTest } from './cached.ts';
 
 const sources = ['test/course/incident.test.ts', 'src/systems/incident', 'src/systems/raft', 'src/sim'];
 
 const failedPayments = (cause: IncidentCause, ...decided: IncidentDecision[]) =>
-  countFailedPayments(simulateIncident(cause, decided, rounds).seconds);
+  countFailedPayments(simulateIncident(cause, decided, roundCount).seconds);
 
 describe.each(incidents.map((incident) => [incident.id, incident] as const))(
   'the incident “%s”',
@@ -25,7 +25,7 @@ describe.each(incidents.map((incident) => [incident.id, incident] as const))(
     it('can be ended by one decision but not by waiting, and no role alone sees its cause', () =>
       cachedTest(`incident-${id}`, sources, () => {
         const waiting = failedPayments(incident);
-        const [best, minFailed] = decisions
+        const [best, minFailed] = allDecisions
           .map((decision) => [decision, failedPayments(incident, decision)] as const)
           .toSorted(([, one], [, other]) => one - other)[0]!;
         expect(waiting, 'This incident does little harm without any action.').toBeGreaterThan(50);
@@ -34,7 +34,7 @@ describe.each(incidents.map((incident) => [incident.id, incident] as const))(
           const sign = incident.signs.find((each) => each.role === role);
           const other: IncidentCause = { ...incident, ...(sign?.same ?? { faults: '' }) };
           const dashboardFor = (cause: IncidentCause) =>
-            dashboardOf(role, incident, simulateIncident(cause, []).seconds, []);
+            buildRoleDashboard(role, incident, simulateIncident(cause, []).seconds, []);
           const instead = sign ? 'the incident in `same`' : 'normal operation';
           expect(dashboardFor(other), `${role} can tell this incident from ${instead}.`).toEqual(
             dashboardFor(incident),
@@ -54,6 +54,6 @@ describe.each(incidents.map((incident) => [incident.id, incident] as const))(
 it('names the state of a cluster after its decisions', () => {
   const [incident] = incidents;
   expect(simulateIncident(incident!, ['lead n2'])).toEqual(simulateIncident(incident!, ['lead n2']));
-  const names = decisions.map((decision) => simulateIncident(incident!, [decision]).state);
-  expect(new Set(names).size).toBe(decisions.length);
+  const names = allDecisions.map((decision) => simulateIncident(incident!, [decision]).state);
+  expect(new Set(names).size).toBe(allDecisions.length);
 });

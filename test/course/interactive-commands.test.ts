@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { replaceFiles } from '../../src/features/cli/replace-file.ts';
+import { replaceFiles } from '../../src/features/cli/replace-files-atomically.ts';
 import { coreExercises } from '../../src/features/course/core-module.ts';
 import {
   exerciseIds,

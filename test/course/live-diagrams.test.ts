@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
-import { describeFrame, itemsOf, messageText } from '../../src/figures/diagram/describe.ts';
+import { describeFrame, sectionTexts, messageText } from '../../src/figures/diagram/describe.ts';
 import {
   architectureOf,
   layouts,
@@ -9,12 +9,17 @@ import {
   type Diagram,
   type Rect,
 } from '../../src/figures/diagram/diagram.ts';
-import { frameOf, type DiagramFrame } from '../../src/figures/diagram/frame.ts';
-import { pointAlong, rectAround, contains, overlap } from '../../src/figures/diagram/geometry.ts';
-import { layOut, type DrawnText } from '../../src/figures/diagram/layout.ts';
-import { actionsIn, scenarioOf, traceOf, type InjectedFault } from '../../src/figures/diagram/run.ts';
-import { snapshotAt } from '../../src/figures/diagram/snapshot.ts';
-import { stepsOf, withAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
+import { buildDiagramFrame, type DiagramFrame } from '../../src/figures/diagram/frame.ts';
+import { pointAlong, rectAround, contains, rectsOverlap } from '../../src/figures/diagram/geometry.ts';
+import { layOutFrame, type DrawnText } from '../../src/figures/diagram/layout.ts';
+import {
+  availableActions,
+  scenarioWithFaults,
+  simulateCase,
+  type InjectedFault,
+} from '../../src/figures/diagram/fault-injection.ts';
+import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';
+import { buildDiagramSteps, faultsAfterAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 
@@ -23,12 +28,12 @@ function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly str
   const ends = place.split('>').map((id) => boxes.find((box) => box.id === id));
   if (ends.includes(undefined)) throw new Error(`"${place}" names a box that the diagram doesn't have.`);
   if (ends.length === 2) return messages.filter(({ from, to }) => `${from}>${to}` === place).map(messageText);
-  return [ends[0]!.status ?? '', ...ends[0]!.sections.flatMap(itemsOf)];
+  return [ends[0]!.status ?? '', ...ends[0]!.sections.flatMap(sectionTexts)];
 }
 
 function layoutProblems(frame: DiagramFrame): string[] {
   return layouts.flatMap((layout) => {
-    const { width, height, boxes, groups, links, messages } = layOut(frame, layout);
+    const { width, height, boxes, groups, links, messages } = layOutFrame(frame, layout);
     const problems: string[] = [];
     type Part = Pick<DrawnText, 'text' | 'rect'>;
     const check = (parts: readonly (Part | undefined)[], where: string, outer: Rect) =>
@@ -37,7 +42,8 @@ function layoutProblems(frame: DiagramFrame): string[] {
         .forEach(({ text, rect }, index, all) => {
           if (!contains(outer, rect)) problems.push(`"${text}" overflows ${where}`);
           for (const other of all.slice(0, index))
-            if (overlap(rect, other.rect)) problems.push(`"${text}" overlaps "${other.text}" in ${where}`);
+            if (rectsOverlap(rect, other.rect))
+              problems.push(`"${text}" overlaps "${other.text}" in ${where}`);
         });
     check(
       [
@@ -59,7 +65,7 @@ function layoutProblems(frame: DiagramFrame): string[] {
       }
       for (const { from, to, path } of links) {
         const points = Array.from({ length: 50 }, (_, index) => pointAlong(path, index / 49).point);
-        if (points.some((point) => overlap(rectAround(point, 1, 1), rect)))
+        if (points.some((point) => rectsOverlap(rectAround(point, 1, 1), rect)))
           problems.push(`the line from ${from} to ${to} crosses ${box.name}: move a box or add a route`);
       }
     }
@@ -87,15 +93,15 @@ function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
   const attempt = (name: string, faults: readonly InjectedFault[]) => ({
     name,
     faults,
-    steps: stepsOf(diagram, of, faults),
+    steps: buildDiagramSteps(diagram, of, faults),
   });
-  return stepsOf(diagram, of).flatMap((step, index) =>
-    actionsIn(step.frame).flatMap((action) => {
-      const first = attempt(`step ${index + 1}, ${action.id}`, withAction(step, action));
+  return buildDiagramSteps(diagram, of).flatMap((step, index) =>
+    availableActions(step.frame).flatMap((action) => {
+      const first = attempt(`step ${index + 1}, ${action.id}`, faultsAfterAction(step, action));
       if (action.kind !== 'crash') return [first];
       const restarts = [first.steps[index + 1]!, first.steps.at(-1)!].map((later) => {
-        const restart = actionsIn(later.frame).find(({ id }) => id === `restart ${action.target}`)!;
-        return attempt(`${first.name}, restart at ${later.actsAt} ms`, withAction(later, restart));
+        const restart = availableActions(later.frame).find(({ id }) => id === `restart ${action.target}`)!;
+        return attempt(`${first.name}, restart at ${later.actsAt} ms`, faultsAfterAction(later, restart));
       });
       return [first, ...restarts];
     }),
@@ -120,8 +126,8 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
   });
 
   it.each(layouts)('labels its arrows in the first frame (%s)', (layout) => {
-    const { frame } = stepsOf(diagram, diagram.cases[0]!)[0]!;
-    expect(layOut(frame, layout).links.flatMap(({ label }) => label?.text ?? [])).toEqual(
+    const { frame } = buildDiagramSteps(diagram, diagram.cases[0]!)[0]!;
+    expect(layOutFrame(frame, layout).links.flatMap(({ label }) => label?.text ?? [])).toEqual(
       frame.arrows.flatMap(([, , label]) => label ?? []),
     );
   });
@@ -131,7 +137,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     const attempts = () => (cached ??= attemptsOn(diagram, of));
 
     it('shows what each caption claims', () => {
-      stepsOf(diagram, of).forEach(({ frame }, index) => {
+      buildDiagramSteps(diagram, of).forEach(({ frame }, index) => {
         const { at, shows, predict } = of.steps[index]!;
         expect(Object.keys(shows), `The step at ${at} ms needs evidence`).not.toEqual([]);
         if (predict) expect([predict.options[predict.answer], of.steps[index + 1]]).not.toContain(undefined);
@@ -148,19 +154,21 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     });
 
     it('skips no message between its first and last step', () => {
-      const shown = new Set(stepsOf(diagram, of).flatMap(({ frame }) => frame.messages.map(({ id }) => id)));
-      const frames = indexTrace(traceOf(of, []));
+      const shown = new Set(
+        buildDiagramSteps(diagram, of).flatMap(({ frame }) => frame.messages.map(({ id }) => id)),
+      );
+      const frames = indexTrace(simulateCase(of, []));
       const skipped = [...new Set(frames.trace.events.map(({ at }) => at))]
         .filter((at) => at > of.steps[0]!.at && at < of.steps.at(-1)!.at)
-        .flatMap((at) => frameOf(architectureOf(diagram, of), snapshotAt(frames, at)).messages)
+        .flatMap((at) => buildDiagramFrame(architectureOf(diagram, of), snapshotAt(frames, at)).messages)
         .filter(({ id, isIdle }) => !isIdle && !shown.has(id))
         .map(({ text, from, to, sentAt }) => `${text} from ${from} to ${to} at ${sentAt} ms`);
       expect([...new Set(skipped)]).toEqual([]);
     });
 
     it('drops and delays messages only while they are in flight', () => {
-      const { events } = traceOf(of, []);
-      for (const { at, do: what } of scenarioOf(of, []).script)
+      const { events } = simulateCase(of, []);
+      for (const { at, do: what } of scenarioWithFaults(of, []).script)
         if (what.kind === 'lose' || what.kind === 'delay')
           expect(events).toContainEqual(
             expect.objectContaining({ at, kind: what.kind, node: what.from, to: what.to }),
@@ -178,7 +186,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
           captions.filter((text) => text.length > 300 || /undefined|NaN|\[object/.test(text)),
           name,
         ).toEqual([]);
-        const { events } = traceOf(of, faults);
+        const { events } = simulateCase(of, faults);
         expect(
           events.filter(({ kind }) => kind === 'broke'),
           name,
@@ -214,7 +222,10 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     it('has no overlap, no overflow and no unexplained symbol in any step', () => {
       const problems = new Map<string, string>();
       const checked = new Set<string>();
-      for (const { name, steps } of [{ name: 'no faults', steps: stepsOf(diagram, of) }, ...attempts()])
+      for (const { name, steps } of [
+        { name: 'no faults', steps: buildDiagramSteps(diagram, of) },
+        ...attempts(),
+      ])
         steps.forEach(({ frame }, index) => {
           const key = describeFrame(frame).join();
           if (checked.has(key)) return;
@@ -226,27 +237,27 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     });
 
     it('generates all captions for a trace that was produced elsewhere', () => {
-      const steps = stepsOf(diagram, of, [], JSON.parse(JSON.stringify(traceOf(of, []))));
+      const steps = buildDiagramSteps(diagram, of, [], JSON.parse(JSON.stringify(simulateCase(of, []))));
       expect(steps.length).toBeGreaterThan(2);
       expect(steps.at(-1)!.outcome).toBeDefined();
     });
 
     it.runIf(of.goal)('has a goal that its solution meets, and that needs a fault', () => {
       const [start, ...actions] = of.goal!.solution;
-      let steps = stepsOf(diagram, of);
+      let steps = buildDiagramSteps(diagram, of);
       actions.forEach((id, index) => {
         const step = steps[start + index]!;
-        steps = stepsOf(
+        steps = buildDiagramSteps(
           diagram,
           of,
-          withAction(
+          faultsAfterAction(
             step,
-            actionsIn(step.frame).find((each) => each.id === id)!,
+            availableActions(step.frame).find((each) => each.id === id)!,
           ),
         );
       });
       expect(steps.at(-1)!.isGoalMet).toBe(true);
-      expect(stepsOf(diagram, of, [], traceOf(of, [])).at(-1)!.isGoalMet).toBe(false);
+      expect(buildDiagramSteps(diagram, of, [], simulateCase(of, [])).at(-1)!.isGoalMet).toBe(false);
     });
   });
 });

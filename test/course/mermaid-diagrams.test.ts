@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { readDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../../src/plugins/mermaid-diagrams.ts';
+import {
+  readMermaidDiagrams,
+  readRenderedSvg,
+  maxDiagramWidthPx,
+} from '../../src/plugins/mermaid-diagrams.ts';
 
-const diagrams = readDiagrams();
+const diagrams = readMermaidDiagrams();
 
 describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) => {
   it('is rendered from its current Mermaid source', () => {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { describeCauses } from '../../src/figures/describe-causes.ts';
+import { narrateTrace } from '../../src/figures/narrate-trace.ts';
 import { modelCheckSpecs, stateSpaceOf, modelCheck } from '../../src/systems/harness/model-check.ts';
-import { replayPath } from '../../src/systems/harness/replay.ts';
+import { replayPath } from '../../src/systems/harness/replay-counterexample.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
-import { stateOf } from '../../src/sim/trace/states.ts';
+import { stateOf } from '../../src/sim/trace/node-states.ts';
 import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { cachedTest, sampleOf } from './cached.ts';
-import { openRunner } from '../../src/features/cli/program-runner.ts';
+import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
 
 /**
  * Per exercise: how many buggy solutions the model checker catches, how many there are, and how many states
@@ -64,8 +64,8 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
           if (!broken) continue;
           found.push(name);
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
-          expect(describeCauses(broken.trace), name).not.toEqual([]);
-          for (const cause of describeCauses(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
+          expect(narrateTrace(broken.trace), name).not.toEqual([]);
+          for (const cause of narrateTrace(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
         }
         expect(
           [found.length, all.length],
@@ -103,7 +103,7 @@ it('gives the same result in a worker', async () => {
   const text = readBuggySolutions(exercise, root).find(
     ({ name }) => name === 'takes-every-answer-for-a-vote',
   )!.text;
-  const run = await openRunner();
+  const run = await createProgramRunner();
   const inWorker = (text: string) =>
     new Promise<ModelCheckReport | string>((resolve) =>
       startModelCheck(exercise, { [exercise]: text }, run, resolve),

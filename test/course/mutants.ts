@@ -6,7 +6,7 @@ import ts from 'typescript';
 import { exerciseIds, exerciseFilePaths } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
-import { learnerCompilerOptions } from '../../src/grading/typecheck/options.ts';
+import { learnerCompilerOptions } from '../../src/grading/typecheck/compiler-options.ts';
 
 /** A reference solution with one mutation. */
 export interface Mutant {

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
-import { transcript } from '../../src/grading/sandbox/transcript.ts';
-import { readQuestions } from '../../src/plugins/prediction-questions.ts';
-import { lessonPath } from '../../src/features/course/catalogue.ts';
+import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
+import { readPredictionQuestions } from '../../src/plugins/prediction-questions.ts';
+import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { answerId } from '../../src/features/progress/prediction-answer-id.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
-import { createProgress } from '../../src/features/progress/progress.ts';
-import { lessonOf } from '../../src/features/progress/read-progress.ts';
-import { renamedFiles, storedEntryName } from '../../src/features/progress/renamed-files.ts';
+import { createProgressStore } from '../../src/features/progress/progress-store.ts';
+import { lessonKeyFromPath } from '../../src/features/progress/read-progress.ts';
+import { renamedFiles, storedEntryName } from '../../src/features/progress/renamed-example-files.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { readExamples } from './examples.ts';
 import exported from './progress-29142c4c.json' with { type: 'json' };
 
-const questions = await readQuestions();
+const questions = await readPredictionQuestions();
 const examples = readExamples().map((example) => {
-  const lesson = lessonOf(lessonPath(example.lesson));
+  const lesson = lessonKeyFromPath(lessonPath(example.lesson));
   return { ...example, lesson, name: `${lesson}#${storedEntryName(lesson, example.entry.slice(1))}` };
 });
 
@@ -29,7 +29,7 @@ const removedQuestions: readonly string[] = [
 
 /** The file has the right answer to every prediction, and an edit of each example in six lessons. */
 describe('a progress file exported by commit 29142c4c, before the lessons were renamed and reworded,', () => {
-  const progress = createProgress(createVersionedStore(memoryStorage()));
+  const progress = createProgressStore(createVersionedStore(memoryStorage()));
   progress.importProgress(JSON.stringify(exported));
 
   it.each(Object.keys(exported.predictions).filter((name) => !removedQuestions.includes(name)))(
@@ -44,9 +44,9 @@ describe('a progress file exported by commit 29142c4c, before the lessons were r
 
   it.each(Object.keys(exported.examples))('still shows and runs the edit of %s', async (name) => {
     const example = examples.find((each) => each.name === name);
-    expect(example, 'No lesson shows it. Add its new name to renamed-files.ts').toBeDefined();
+    expect(example, 'No lesson shows it. Add its new name to renamed-example-files.ts').toBeDefined();
     const files = progress.readFiles(`example:${name}`, example!.files);
-    const printed = transcript(await (await openWorkers()).run(files, example!.entry));
+    const printed = formatConsoleOutput(await (await openWorkers()).run(files, example!.entry));
     expect(printed).toMatch(/my edit\n$/);
   });
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { exerciseIds, lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { exercisePath, lessonPath } from '../../src/features/course/catalogue.ts';
+import { exercisePath, lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { redirects } from '../../src/features/course/renamed-lessons.ts';
 import publishedPages from './published-pages.json' with { type: 'json' };
 

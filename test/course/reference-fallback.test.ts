@@ -7,7 +7,7 @@ import {
 } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import { fallbackExercise, fallbackCases } from './reference-fallback.ts';
 
 const course = `${root}/test/course/fixture`;

@@ -1,4 +1,4 @@
-import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import type { ReferenceFallback } from '../../src/grading/verdict/verdict.ts';
 
 /**

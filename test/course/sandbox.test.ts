@@ -6,11 +6,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { withSolution } from '../../src/labs/sandboxed-solution.ts';
+import { withSandboxedSolution } from '../../src/labs/sandboxed-solution.ts';
 import { compileSolution } from '../../src/labs/compile-solution.ts';
-import { stateMachineOf } from '../../src/labs/state-machine.ts';
+import { stateMachineOf } from '../../src/labs/sandboxed-state-machine.ts';
 import { openSandbox } from '../../src/grading/sandbox/process/sandbox.ts';
-import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { escapeProbeSource } from './sandbox-escape.ts';
 
 /** The resources that the attacks try to reach. */
@@ -136,6 +136,8 @@ ${escapeProbeSource()}
 export const newAccount = {};
 export const apply = () => ({ account: {}, outcome: said.join(' ') });`;
   const answer = await compileSolution('state-machines/bank-account', text);
-  const [applied] = await withSolution(answer, (running) => stateMachineOf(running)([{ kind: 'open' }]));
+  const [applied] = await withSandboxedSolution(answer, (running) =>
+    stateMachineOf(running)([{ kind: 'open' }]),
+  );
   expect(applied!.outcome).toMatch(/^Walked through \d{4,} objects\.$/);
 });

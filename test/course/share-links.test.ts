@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../src/grading/sandbox/protocol.ts';
 import { hashTrace } from '../../src/sim/index.ts';
-import { applySharedCode, readShareHash, shareHash } from '../../src/features/progress/share.ts';
+import { applySharedCode, readShareHash, shareHash } from '../../src/features/progress/share-example-link.ts';
 import { readExamples } from './examples.ts';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 
 /**
  * A share link contains the example's code, including its seed and script, so everyone who opens it sees the

@@ -3,7 +3,12 @@ import { seededRandom } from '../../src/sim/index.ts';
 import type { ShopArchitecture, ShopFault } from '../../src/systems/shop/architecture.ts';
 import { runShop } from '../../src/systems/shop/run.ts';
 import { allShops } from '../../src/systems/shop/shops.ts';
-import { crashEverywhere, violationsOf, shortWorkload, storm } from '../../src/systems/shop/testing.ts';
+import {
+  testEveryCrashPoint,
+  violationsOf,
+  shortWorkload,
+  randomFaultScript,
+} from '../../src/systems/shop/testing.ts';
 
 const seeds = [1, 2, 3, 4, 5, 6];
 
@@ -30,12 +35,15 @@ describe.each(allShops)('The shop by $name', (shop) => {
   );
 
   it('loses nothing and repeats nothing when any node crashes between any two effects', () => {
-    expect(crashEverywhere(shop, { story: shortWorkload })).toEqual([]);
+    expect(testEveryCrashPoint(shop, { story: shortWorkload })).toEqual([]);
   });
 
   it('keeps its invariants under random crashes, cuts and network faults', () => {
     for (let seed = 1; seed <= 20; seed++)
-      expect(violationsOf(runShop(shop, { seed, script: storm(nodes, 2_000) })), `seed ${seed}`).toEqual([]);
+      expect(
+        violationsOf(runShop(shop, { seed, script: randomFaultScript(nodes, 2_000) })),
+        `seed ${seed}`,
+      ).toEqual([]);
   });
 
   it('keeps its invariants under random combinations of faults', () => {

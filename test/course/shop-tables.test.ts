@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
-import { transcript } from '../../src/grading/sandbox/transcript.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
 
 /** The last lesson of chapter 5 has a table that was copied by hand from its example's output. */
 const folder = `${root}/docs/05-events/09-choosing-an-event-architecture`;
@@ -24,7 +24,7 @@ interface Shop {
 
 async function measure(movesAfter: number): Promise<Shop[]> {
   const code = readText(`${folder}/main.ts`).replace(/movesAfter = \d+/, `movesAfter = ${movesAfter}`);
-  const printed = transcript(await workers.run({ '/main.ts': code }, '/main.ts'));
+  const printed = formatConsoleOutput(await workers.run({ '/main.ts': code }, '/main.ts'));
   const shops = printed.matchAll(/^(\S+): to (\w+), .*\n.*: (\d+ ms)\n.*: (.*)$/gm);
   return [...shops].map(([, name, city, wait, deletedBy]) => ({
     name: name === 'cqrs' ? 'CQRS' : name!.replace('-', ' '),

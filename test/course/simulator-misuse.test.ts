@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/workers.ts';
-import { transcript } from '../../src/grading/sandbox/transcript.ts';
+import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
 import { simulatorMisuses } from './simulator-misuse.ts';
 
 /**
@@ -12,7 +12,7 @@ beforeAll(async () => {
   workers = await openWorkers();
 });
 const outputOf = async (code: string) =>
-  transcript(await workers.run({ '/example.ts': code }, '/example.ts'));
+  formatConsoleOutput(await workers.run({ '/example.ts': code }, '/example.ts'));
 
 /** A program that simulates two nodes with this body of `step`, and prints the trace. */
 const programWithStep = (step: string) => `

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { compileTimedOut } from '../../src/grading/sandbox/compile-timeout.ts';
-import { openTypeCheck } from '../../src/grading/cli/checker.ts';
-import { limits } from '../../src/grading/verdict/limits.ts';
+import { openTypeCheck } from '../../src/grading/cli/load-type-checker.ts';
+import { limits } from '../../src/grading/verdict/time-limits.ts';
 import { compileSolution } from '../../src/labs/compile-solution.ts';
 
 /** The parser backtracks at each nesting level, so these take exponential time. */

@@ -6,13 +6,13 @@ import { readExerciseMetadata, readStub } from '../../src/grading/cli/catalogue.
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { editorPath } from '../../src/grading/verdict/solution-paths.ts';
-import { formatScoreboard } from '../../src/grading/cli/reporter.ts';
+import { formatScoreboard } from '../../src/grading/cli/format-scoreboard.ts';
 import { concludeVerdict, markSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
 import { hashOfText } from '../../src/features/progress/stored-verdict.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
-import { createProgress } from '../../src/features/progress/progress.ts';
+import { createProgressStore } from '../../src/features/progress/progress-store.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
-import { loadHints } from '../../src/features/cli/revealed-hints.ts';
+import { loadRevealedHints } from '../../src/features/cli/revealed-hints.ts';
 import { importToDisk, recordVerdicts } from '../../src/features/cli/disk-progress.ts';
 
 /** The reference solutions at 29142c4c are in `earlier-solutions`, and never change. Each now fails one test. */
@@ -65,8 +65,8 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
   const npmTest = (result = verdict) => recordVerdicts(disk, [result]).get(id)?.solvedBefore;
 
   function openPage() {
-    const progress = createProgress(createVersionedStore(memoryStorage()));
-    /** Stores a check as `useCheck` does. */
+    const progress = createProgressStore(createVersionedStore(memoryStorage()));
+    /** Stores a check as `useSolutionCheck` does. */
     const check = () => {
       progress.saveVerdict(id, verdict, { suite: 'current', answer: text });
       const mark = { what: 'checked', passed: verdict.passed, total: verdict.total } as const;
@@ -83,7 +83,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
     const same = (words: string) => words;
     const paint = { good: same, bad: same, doing: same, quiet: same, strong: same };
     const shown = markSolved(verdict);
-    const help = loadHints(disk, shown, readExerciseMetadata(id, root).hints!, true);
+    const help = loadRevealedHints(disk, shown, readExerciseMetadata(id, root).hints!, true);
     const row = { verdict: shown, total: verdict.total, help };
     const output = formatScoreboard([{ title: 'Chapter', exercises: [row] }], paint, 1_000);
     for (const part of ['stays solved', `! ${failed[0]}`, 'hint: ', '1 of 1 exercise solved'])

@@ -3,14 +3,14 @@ import { startOfRun, isAtEndOfRun, type Playhead } from '../../src/figures/playh
 import { drawTimeline } from '../../src/figures/timeline/drawing.ts';
 import {
   axisPosition,
-  createPlayer,
+  createPlayheadAnimator,
   initialSegment,
   playheadAtPosition,
   computeLayout,
   segmentAt,
 } from '../../src/figures/timeline/layout.ts';
 import { buildTimelineModel } from '../../src/figures/timeline/view-model.ts';
-import { timelinePaths } from '../../src/figures/timeline/shapes.ts';
+import { timelinePaths } from '../../src/figures/timeline/svg-paths.ts';
 import { describeStep } from '../../src/figures/timeline/describe-step.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
@@ -72,7 +72,7 @@ describe.each(storedRuns())('the timeline of %s', (_name, run) => {
   ])('plays to its end in frames of 16 ms, %s', (_where, { width, showsAll }) => {
     const shown = showsAll ? buildTimelineModel(indexedTrace, { showsAll }) : model;
     const isVertical = showsAll || width < 560;
-    const play = createPlayer(55);
+    const play = createPlayheadAnimator(55);
     const layouts = (isVertical ? [0] : shown.segments).map((_, open) =>
       computeLayout(shown, { width, isVertical, open }),
     );

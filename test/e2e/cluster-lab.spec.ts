@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { packLink } from '../../src/features/cluster-lab/link.ts';
+import { writeLabHash } from '../../src/features/cluster-lab/link.ts';
 import { readStub } from '../../src/grading/cli/catalogue.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';
 import {
@@ -263,7 +263,7 @@ export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: {
       ...savedCode('raft/raft-node', notAServer),
       [`lockstep-running:${basePath}lab/`]: '',
     });
-    await openLab(page, `lab/${await packLink({ scenario: 'system raft\nuntil 1s', own: true })}`);
+    await openLab(page, `lab/${await writeLabHash({ scenario: 'system raft\nuntil 1s', own: true })}`);
     const runAnyway = page.getByRole('button', { name: 'Run my server anyway' });
     await expect(runAnyway).toBeVisible();
     await expect(loadError(page)).toHaveCount(0);
@@ -275,8 +275,9 @@ export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: {
     await openExercise(page, 'raft/raft-node');
     await submit(
       page,
-      readMistakes('raft/raft-node', root).find(({ name }) => name === 'commits-older-terms-by-counting')!
-        .text,
+      readBuggySolutions('raft/raft-node', root).find(
+        ({ name }) => name === 'commits-older-terms-by-counting',
+      )!.text,
     );
     await expect(verdict(page)).toHaveText(/of \d+ tests pass/);
     await expect(testResult(page)).toContainText('With seed 1:', rendered);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { demos } from '../../src/demos/index.ts';
-import { handlePositions } from '../../src/demos/seeds.ts';
+import { handlePositions } from '../../src/demos/failing-seeds.ts';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import {
@@ -37,8 +37,8 @@ const exercise = readCatalogue(root)
   .flatMap(({ exercises }) => exercises)
   .find((each) => each.id === id)!;
 const testCount = Object.keys(exercise.hints).length;
-const solution = readSolution(id, root);
-const mistake = readMistakes(id, root).find(({ name }) => name === 'forgets-for-whom-it-voted')!.text;
+const solution = readReferenceSolution(id, root);
+const mistake = readBuggySolutions(id, root).find(({ name }) => name === 'forgets-for-whom-it-voted')!.text;
 const throwStatement = "throw new Error('not yet');";
 const throwingCode = solution.replace('// BEGIN SOLUTION', `${throwStatement}\n  // BEGIN SOLUTION`);
 const stubHeading = 'Start with isUpToDate.';
@@ -66,7 +66,7 @@ test('an exercise is solved by keyboard, from its lesson to Next', smoke, async 
     await page.keyboard.insertText(code);
     await pressKeys(page, 'ControlOrMeta+Enter');
   };
-  await check(readMistakes(id, root)[0]!.text);
+  await check(readBuggySolutions(id, root)[0]!.text);
   await expect(verdict(page)).toContainText(/\d failed/);
   await pressKeys(page, 'F6');
   // Letters in quick succession count as dictated text, not as shortcuts.

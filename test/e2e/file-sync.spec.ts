@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import type { LabReport } from '../../src/labs/report.ts';
-import { traceOf } from '../../src/labs/to-trace.ts';
+import { labRunToTrace } from '../../src/labs/to-trace.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
@@ -236,7 +236,7 @@ function labReport(): LabReport {
     equal: true,
     silence: 400,
     perSecond: 2_345,
-    trace: traceOf({
+    trace: labRunToTrace({
       acknowledged: [{ id: 0, command: 'add x 1', sent: 10, at: 30 }],
       serverEvents: [{ kind: 'lead', server: 1, at: 0 }],
       histories,

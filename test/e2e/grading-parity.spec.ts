@@ -17,11 +17,11 @@ import {
 } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
-import { readSuite } from '../../src/grading/cli/suite.ts';
+import { readSuite } from '../../src/grading/cli/read-suite.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { DependencySources } from '../../src/grading/verdict/dependencies.ts';
+import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
-import { compileSuite } from '../../src/grading/sandbox/prepare.ts';
+import { compileSuite } from '../../src/grading/sandbox/compile-job.ts';
 import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
 import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
 import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
@@ -68,9 +68,9 @@ async function bundleGrader(): Promise<Record<string, string>> {
     stdin: {
       contents: `
         import { editorPath, isScenario } from './src/grading/verdict/solution-paths.ts';
-        import { joinTypes } from './src/grading/verdict/type-problems.ts';
-        import { partFiles } from './src/grading/verdict/dependencies.ts';
-        import { createLanguage } from './src/grading/typecheck/language-client.ts';
+        import { combineTestsAndTypes } from './src/grading/verdict/type-problems.ts';
+        import { dependencyFiles } from './src/grading/verdict/exercise-dependencies.ts';
+        import { createLanguageClient } from './src/grading/typecheck/language-client.ts';
         import { createRunner } from './src/grading/sandbox/create-runner.ts';
         import { gradeWithDependencies } from './src/features/exercise/grade-with-dependencies.ts';
         const parts = ${JSON.stringify({ frame, compiler, core, full })};
@@ -79,15 +79,15 @@ async function bundleGrader(): Promise<Record<string, string>> {
           script: async (part) => parts[part],
           courseModule: async (name) => course[name],
         });
-        const language = createLanguage(() => new Worker('/language.js'));
+        const language = createLanguageClient(() => new Worker('/language.js'));
         const grade = (request) => {
           const path = editorPath(request.exercise);
-          const files = { ...partFiles(request.parts), [path]: request.answer };
+          const files = { ...dependencyFiles(request.parts), [path]: request.answer };
           const types = isScenario(request.exercise)
             ? Promise.resolve({ [path]: [] })
-            : language.ask('diagnose', { files });
+            : language.request('diagnose', { files });
           const { verdict, stop } = runner.grade(request);
-          return { ...joinTypes(verdict, types.then((found) => found[path]), request.answer), stop };
+          return { ...combineTestsAndTypes(verdict, types.then((found) => found[path]), request.answer), stop };
         };
         const cache = { readPlain: () => null, writePlain() {} };
         window.gradeSubmission = ({ files, parts, ...request }) => {

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { diagrams } from '../../src/diagrams/index.ts';
-import { lessonFiles, readSolution } from '../../src/grading/cli/catalogue.ts';
-import { readMistakes } from '../../src/grading/cli/solution-patches.ts';
+import { lessonFiles, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
@@ -155,7 +155,7 @@ test.describe('Run with my solution', () => {
   });
 
   test('runs the saved code, and still lets the reader crash a service', async ({ page }) => {
-    const figure = await runWith(page, readSolution(exercise, root));
+    const figure = await runWith(page, readReferenceSolution(exercise, root));
     await expect(figure.getByText('This run uses your solution.')).toBeVisible();
     await expect(figure.locator('[data-layout]:visible').getByText('your code')).toHaveCount(3);
     await button(figure, 'Crash Sequencer').click();
@@ -167,7 +167,7 @@ test.describe('Run with my solution', () => {
   test('shows the effect of a bug', async ({ page }) => {
     const figure = await runWith(
       page,
-      readMistakes(exercise, root).find(({ name }) => name === 'delivers-across-a-gap')!.text,
+      readBuggySolutions(exercise, root).find(({ name }) => name === 'delivers-across-a-gap')!.text,
     );
     await expect(figure.getByText('This run uses your solution.')).toBeVisible();
     await button(figure, 'Skip to the outcome').click();

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { describeEvent } from '../../src/figures/describe-event.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { openWorkers } from '../../src/grading/sandbox/process/workers.ts';
+import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import type { Trace } from '../../src/sim/trace/trace.ts';

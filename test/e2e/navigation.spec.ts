@@ -1,5 +1,5 @@
-import { coreLessons } from '../../src/features/course/core.ts';
-import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { coreLessons } from '../../src/features/course/core-module.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { widths } from './support/accessibility.ts';
 import { boxOf, open, openExercise, solve } from './support/actions.ts';
@@ -19,7 +19,7 @@ test('Next leads from a chapter’s last exercise to the next chapter', async ({
   )!;
   const next = lessonAfter(exercise.lesson!);
   await openExercise(page, exercise.id);
-  await solve(page, readSolution(exercise.id, root));
+  await solve(page, readReferenceSolution(exercise.id, root));
   const continueReading = button(page, /^Continue reading: /);
   const nextLink = workspace(page)
     .getByRole('link', { name: `Next: ${titleOf(next)}` })

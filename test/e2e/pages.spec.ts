@@ -1,7 +1,7 @@
 /** Checks that apply to every page: errors, layout shift, overflow, accessibility and lazy loading. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { redirects } from '../../src/features/course/renamed.ts';
+import { redirects } from '../../src/features/course/renamed-lessons.ts';
 import { axeViolations, horizontalOverflow, setTheme, touchProblems } from './support/accessibility.ts';
 import { recordRequests, waitForIdle } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { build } from 'esbuild';
-import { exerciseIds, readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import {
   clickToolbar,
@@ -24,7 +24,7 @@ import { lessonPath } from './support/paths.ts';
 import { editorFile, storedItem } from './support/saved-work.ts';
 
 const { id, lesson } = readCatalogue(root)[0]!.exercises[0]!;
-const solution = readSolution(id, root);
+const solution = readReferenceSolution(id, root);
 
 const historyPanel = (page: Page) => page.getByRole('region', { name: 'History' });
 const expectStored = (page: Page, text: string) => expect.poll(() => storedText(page)).toContain(text);
@@ -110,7 +110,7 @@ test('a crash in the middle of an import changes nothing, and the import can be 
   const { outputFiles } = await build({
     stdin: {
       contents:
-        "import { progress } from './src/features/progress/progress.ts'; Object.assign(window, { progress });",
+        "import { progressStore as progress } from './src/features/progress/progress-store.ts'; Object.assign(window, { progress });",
       resolveDir: root,
     },
     bundle: true,

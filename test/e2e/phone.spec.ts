@@ -1,6 +1,6 @@
 /** Touch interactions. pages.spec.ts checks each page's layout on a phone. */
 import type { Page } from '@playwright/test';
-import { readCatalogue, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, touchProblems } from './support/accessibility.ts';
 import { boxOf, clickToolbar, holdRequests, loadEditor, open, openExercise } from './support/actions.ts';
@@ -35,7 +35,7 @@ test(
     await expect(checkButton(page)).toBeVisible();
     await (await loadEditor(workspace(page))).tap();
     await page.keyboard.press('ControlOrMeta+a'); // Stands in for “Select all” in the phone's menu.
-    await page.keyboard.insertText(readSolution(exercise.id, root));
+    await page.keyboard.insertText(readReferenceSolution(exercise.id, root));
     await checkButton(page).tap();
     await expect(verdict(page)).toHaveText(
       new RegExp(`^Solved: all ${Object.keys(exercise.hints).length} tests pass`),

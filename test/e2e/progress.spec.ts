@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { readCatalogue, readSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import { downloadFrom, open, openExercise, replaceCode, solve, storedText } from './support/actions.ts';
@@ -34,7 +34,7 @@ test(
   async ({ page }) => {
     const startedAt = Date.now();
     await openExercise(page, exercise.id);
-    await solve(page, readSolution(exercise.id, root));
+    await solve(page, readReferenceSolution(exercise.id, root));
     await open(page, lessonPath(exercise.lesson!));
     const sidebar = page.getByRole('navigation', { name: 'Docs sidebar' });
     await expect(sidebar.getByRole('link', { name: titleOf(exercise.lesson!) })).toHaveAttribute(
@@ -93,7 +93,7 @@ test('without JavaScript, the progress page lists every exercise', async ({ newS
 });
 
 test('an exported file restores progress and code in another browser', async ({ page, newSession }) => {
-  const solution = readSolution(exercise.id, root);
+  const solution = readReferenceSolution(exercise.id, root);
   await openExercise(page, exercise.id);
   await solve(page, solution);
   await open(page, 'progress/');

@@ -1,11 +1,11 @@
-import { hashOf } from '../../src/features/review/card.ts';
+import { cardUrlHash } from '../../src/features/review/card.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
 import { expect, phone, test } from './support/fixtures.ts';
 
 const cardId = 'raft/grant-vote#compares-nothing-but-the-last-terms';
-const cardUrl = `review/${hashOf(cardId)}`;
+const cardUrl = `review/${cardUrlHash(cardId)}`;
 
 test('a linked review card is answered by keyboard, and shows the failing run', async ({ page }) => {
   const card = readDecks(root)

@@ -1,4 +1,4 @@
-import { anchorOf } from '../../src/features/course/catalogue.ts';
+import { exerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
 import type { SearchEntry } from '../../src/features/course/search.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
@@ -56,7 +56,7 @@ test(
     for (let row = 0; row < 12 && (await result.getAttribute('aria-selected')) !== 'true'; row++)
       await pressKeys(page, 'ArrowDown');
     await pressKeys(page, 'Enter');
-    await expect(page).toHaveURL(({ hash }) => hash === `#${anchorOf(exercise.id)}`);
+    await expect(page).toHaveURL(({ hash }) => hash === `#${exerciseAnchor(exercise.id)}`);
     await expect.poll(async () => (await boxOf(exerciseCard(page, exercise.title))).y).toBeLessThan(400);
   },
 );

@@ -1,4 +1,4 @@
-import { progressFile } from '../../src/features/progress/progress-file.ts';
+import { toProgressFile } from '../../src/features/progress/progress-file.ts';
 import { downloadFrom, open, storedText } from './support/actions.ts';
 import { expect, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
@@ -13,7 +13,7 @@ const upload = (name: string, text: string) => ({
 });
 const fileWith = (answer: string) =>
   JSON.stringify(
-    progressFile({ exercises: {}, examples: {}, predictions: { [question]: { answer, at: 1 } } }, 1),
+    toProgressFile({ exercises: {}, examples: {}, predictions: { [question]: { answer, at: 1 } } }, 1),
   );
 
 test('a team session is planned from files, and its votes aren’t stored as personal answers', async ({

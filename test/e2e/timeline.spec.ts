@@ -1,6 +1,6 @@
 /** The timeline figure, which draws a scenario's run in a lesson. */
 import type { Locator, Page } from '@playwright/test';
-import { calm, run } from '../../src/figures/testing.ts';
+import { faultFreeScript, runCluster } from '../../src/figures/testing.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import { boxOf, open, waitForIdle } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
@@ -228,7 +228,10 @@ test('links from an earlier version still open', async ({ page }) => {
 test('a run with thousands of events draws only what is visible', async ({ page }) => {
   const requests = Array.from({ length: 90 }, (_, n) => `at ${300 + n * 30}ms client c sends add x 1 to n1`);
   await page.setViewportSize({ width: 800, height: 1000 });
-  await showTimeline(page, { trace: run(5, `${calm}${requests.join('\n')}\nuntil 3200ms`), at: 800 });
+  await showTimeline(page, {
+    trace: runCluster(5, `${faultFreeScript}${requests.join('\n')}\nuntil 3200ms`),
+    at: 800,
+  });
   expect(await page.locator('svg *').count()).toBeLessThan(1_000);
   const step = (await timeSlider(page).getAttribute('aria-valuetext'))!;
   await timeSlider(page).press('ArrowRight');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { bankExercise } from '../../src/features/exercise/bank-run.ts';
-import { partsOf, readSolution } from '../../src/grading/cli/catalogue.ts';
+import { bankExercise } from '../../src/features/exercise/run-capstone-bank.ts';
+import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { concludeVerdict } from '../../src/grading/verdict/verdict.ts';
 import { root } from '../../src/lib/node/repo-root.ts';
 import { downloadFrom, recordRequests, store } from './support/actions.ts';
@@ -16,11 +16,11 @@ test(
     const report = page.getByRole('article');
     const heading = report.getByRole('heading', { level: 1 });
     await expect(heading).toHaveText(/^The reference bank/);
-    for (const id of [bankExercise, ...partsOf(bankExercise, root)])
+    for (const id of [bankExercise, ...dependenciesOf(bankExercise, root)])
       await store(page, {
         ...storedItem(`exercise:${id}`, 1, {
           what: 'solved',
-          files: { [editorFile(id)]: readSolution(id, root) },
+          files: { [editorFile(id)]: readReferenceSolution(id, root) },
         }),
         ...storedItem(`verdict:${id}`, 1, {
           verdict: concludeVerdict(id, [{ name: 'works', state: 'passed' }]),

@@ -24,7 +24,7 @@ export function rejectDnsRebinding({ headers, socket }: IncomingMessage): void {
  * Whether a WebSocket handshake comes from the dev server's own page. CORS doesn't apply to WebSockets, so any site could
  * otherwise read the build errors that the server broadcasts, with their paths and source code.
  */
-export function isOwnSocket({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
+export function isSameOriginWebSocket({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
   // A page can't set any of these headers, and a browser always sends `Origin`.
   const { origin, host = '', 'x-forwarded-host': forwarded } = headers;
   if (origin === undefined || origin === `https://${forwarded ?? host}`) return true;

@@ -3,11 +3,11 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { LabReport } from '../../labs/report.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import {
-  changesPath,
-  filePath,
-  writeFingerprint,
-  runsPath,
-  type LabRun,
+  fileChangesEndpoint,
+  exerciseFileEndpoint,
+  contentFingerprint,
+  labReportsEndpoint,
+  type LabReportSummary,
   type FileWriteRequest,
 } from '../../features/progress/file-sync-client.ts';
 import { watchFiles } from './watch-files.ts';
@@ -59,13 +59,13 @@ export function createFileSyncHandler({ folder, labs, base, token, isKnown }: Fi
       if (!request.url!.startsWith(`${base}__lockstep`)) return next();
       authorize(request, token);
       const path = request.url!.slice(base.length);
-      if (path === changesPath) {
+      if (path === fileChangesEndpoint) {
         requireMethod(request, 'GET');
         return streamChanges(response);
       }
-      if (path === runsPath || path.startsWith(`${runsPath}/`)) {
+      if (path === labReportsEndpoint || path.startsWith(`${labReportsEndpoint}/`)) {
         requireMethod(request, 'GET');
-        const engine = path.slice(runsPath.length + 1);
+        const engine = path.slice(labReportsEndpoint.length + 1);
         return void respond(200, await (engine === '' ? reports.list() : reports.read(engine)));
       }
       const id = exerciseAt(path);
@@ -76,7 +76,7 @@ export function createFileSyncHandler({ folder, labs, base, token, isKnown }: Fi
       }
       const { code, before, seen } = await readBody(request);
       const mayReplace = (text: string | undefined) =>
-        seen ? seen.includes(writeFingerprint(text)) : text === before;
+        seen ? seen.includes(contentFingerprint(text)) : text === before;
       if (await files.write(id, code, mayReplace)) return void respond(200, {});
       throw new HttpError(409, 'The file has changed on disk since the page last saw it.');
     } catch (error) {
@@ -94,7 +94,9 @@ export function createFileSyncHandler({ folder, labs, base, token, isKnown }: Fi
   }
 
   function exerciseAt(path: string): ExerciseId {
-    const id = path.startsWith(filePath('')) ? path.slice(filePath('').length) : undefined;
+    const id = path.startsWith(exerciseFileEndpoint(''))
+      ? path.slice(exerciseFileEndpoint('').length)
+      : undefined;
     // Do not decode it: a name that needs decoding is not an exercise.
     if (id === undefined || !isKnown(id)) {
       throw new HttpError(404, 'There is no such exercise. Use an ID of the form chapter/name.');
@@ -161,7 +163,7 @@ function labReports(folder: string) {
 
   return {
     /** All runs, without their traces. */
-    async list(): Promise<readonly LabRun[]> {
+    async list(): Promise<readonly LabReportSummary[]> {
       const reports = await Promise.all((await engines()).map(read));
       return reports.map(({ trace: _, ...run }) => run);
     },

@@ -4,9 +4,9 @@ import type { LoadContext, Plugin } from '@docusaurus/types';
 import { exerciseIds } from '../../grading/cli/catalogue.ts';
 import { root } from '../../lib/node/repo-root.ts';
 import { workFolder } from '../../lib/node/work-folder.ts';
-import { devServerMeta } from '../../features/progress/dev-server.ts';
-import { registerDevServer } from '../../grading/cli/dev-server.ts';
-import { isOwnSocket } from './authorize.ts';
+import { devServerMetaName } from '../../features/progress/dev-server-info.ts';
+import { registerDevServer } from '../../grading/cli/dev-server-registration.ts';
+import { isSameOriginWebSocket } from './authorize.ts';
 import { createFileSyncHandler } from './handler.ts';
 import { redirectToLocalhost } from '../canonical-origin.ts';
 
@@ -38,7 +38,12 @@ export default function fileSyncPlugin({ baseUrl: base }: LoadContext): Plugin {
       headTags: [
         {
           tagName: 'meta',
-          attributes: { name: devServerMeta, content: token, 'data-place': folderHash, 'data-base': base },
+          attributes: {
+            name: devServerMetaName,
+            content: token,
+            'data-place': folderHash,
+            'data-base': base,
+          },
         },
       ],
     }),
@@ -57,7 +62,9 @@ const devServer = (middleware: Middleware, base: string): object => ({
     // Replaces Docusaurus's `access-control-allow-origin: *`, which would let any site read the dev server's
     // responses. The HTML contains the token.
     headers: [{ key: 'cross-origin-resource-policy', value: 'same-origin' }],
-    webSocketServer: { options: { verifyClient: ({ req }: { req: IncomingMessage }) => isOwnSocket(req) } },
+    webSocketServer: {
+      options: { verifyClient: ({ req }: { req: IncomingMessage }) => isSameOriginWebSocket(req) },
+    },
     setupMiddlewares(all: object[], { options: { port } }: { options: { port: number } }) {
       // Don't register a test's server: links in the terminal must open the learner's own files.
       if (process.env['LOCKSTEP_EXERCISES'] === undefined)

@@ -1,4 +1,4 @@
 import ComponentTypes from '@theme-original/NavbarItem/ComponentTypes';
-import { ShortcutsItem } from '../../components/ui/Shortcuts/ShortcutsItem.tsx';
+import { ShortcutsNavbarItem } from '../../components/ui/Shortcuts/ShortcutsNavbarItem.tsx';
 
-export default { ...ComponentTypes, 'custom-shortcuts': ShortcutsItem };
+export default { ...ComponentTypes, 'custom-shortcuts': ShortcutsNavbarItem };

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useId, useRef, useState } from 'react';
-import { shortcutKey } from '../../features/course/shortcut-key.ts';
+import { shortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import type { SearchResultsProps, SearchPopupState } from '../../components/ui/Search/SearchResults.tsx';
 import styles from './styles.module.css';
 

@@ -3,11 +3,11 @@ import { root } from '../../../src/lib/node/repo-root.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
 import { parseScenario, runScenario } from '../../../src/sim/index.ts';
 import { clusterWith } from '../../../src/systems/raft/hunts/inject-bug.ts';
-import { clusterFor } from '../../../src/systems/raft/variant.ts';
+import { clusterOptionsFor } from '../../../src/systems/raft/variant.ts';
 import { echoesEveryRound } from './planted-bugs/clients.ts';
 
 const text = readText(`${root}/src/systems/raft/scenarios/round-of-an-earlier-term.scenario`);
-const options = clusterFor(parseScenario(text));
+const options = clusterOptionsFor(parseScenario(text));
 
 describe('a heartbeat that is delayed until its sender leads a later term', () => {
   it.each(Array.from({ length: 20 }, (_, nth) => nth + 1))('confirms no read with seed %i', (seed) => {

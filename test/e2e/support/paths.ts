@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import * as catalogue from '../../../src/features/course/catalogue.ts';
+import * as catalogue from '../../../src/features/course/catalogue-types-and-paths.ts';
 import { root } from '../../../src/lib/node/repo-root.ts';
 
 export const buildFolder = `${root}/build`;

@@ -1,5 +1,5 @@
 /** Builds the localStorage items of a learner who has worked on the course before. */
-import { createProgress } from '../../../src/features/progress/progress.ts';
+import { createProgressStore } from '../../../src/features/progress/progress-store.ts';
 import { memoryStorage } from '../../../src/features/progress/storage.ts';
 import { createVersionedStore } from '../../../src/features/progress/versioned-store.ts';
 
@@ -9,7 +9,7 @@ export const editorFile = (id: string) => `/${id.split('/')[1]}.ts`;
 /** The items that the site stores when a learner edits an exercise. */
 export function savedCode(id: string, code: string): Record<string, string> {
   const storage = memoryStorage();
-  createProgress(createVersionedStore(storage)).save(
+  createProgressStore(createVersionedStore(storage)).save(
     `exercise:${id}`,
     { [editorFile(id)]: '' },
     { [editorFile(id)]: code },

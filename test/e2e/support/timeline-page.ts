@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import type { Page } from '@playwright/test';
-import { run } from '../../../src/figures/testing.ts';
+import { runCluster } from '../../../src/figures/testing.ts';
 import { root } from '../../../src/lib/node/repo-root.ts';
 import { timeSlider } from './locators.ts';
 import type { TimelinePageProps } from './timeline-page.entry.tsx';
@@ -55,7 +55,7 @@ export async function showTimeline(page: Page, props: TimelinePageProps): Promis
 
 /** Seven servers with slow links, and a client with many requests: over 200 messages are in flight at the same time. */
 export const busyRun = (): TimelinePageProps => ({
-  trace: run(
+  trace: runCluster(
     7,
     [
       'latency 350ms to 450ms',

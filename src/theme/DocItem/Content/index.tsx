@@ -2,7 +2,7 @@ import Head from '@docusaurus/Head';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import Content from '@theme-original/DocItem/Content';
 import type { Props } from '@theme/DocItem/Content';
-import { Contents } from '../../../components/lessons/Contents.tsx';
+import { TableOfContentsButton } from '../../../components/lessons/TableOfContentsButton.tsx';
 import { LessonEffects } from '../../../components/lessons/LessonEffects.tsx';
 import { OrphanedRunLink } from '../../../components/lessons/ScenarioFigure/OrphanedRunLink.tsx';
 
@@ -13,7 +13,7 @@ export default function DocItemContent(props: Props) {
       <Head>
         <link rel="preload" as="font" type="font/woff2" href={italics} crossOrigin="anonymous" />
       </Head>
-      <Contents />
+      <TableOfContentsButton />
       <OrphanedRunLink />
       <Content {...props} />
       <LessonEffects />

@@ -3,22 +3,22 @@ import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import DocPaginator from '@theme/DocPaginator';
 import Paginator from '@theme-original/DocItem/Paginator';
-import { followCoreModule, useCourseOrder } from '../../../components/lessons/Core/useCourseOrder.ts';
+import { setFollowsCoreModule, useCourseOrder } from '../../../components/lessons/Core/useCourseOrder.ts';
 import { Button } from '../../../components/ui/Button.tsx';
-import { corePath } from '../../../features/course/core-page.ts';
+import { coreModulePath } from '../../../features/course/core-module-constants.ts';
 import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
 import styles from './styles.module.css';
 
 /** The button disappears, so the focus moves to the link that it has changed. */
 function leaveCoreModule(): void {
-  flushSync(() => followCoreModule(false));
+  flushSync(() => setFollowsCoreModule(false));
   document.querySelector<HTMLElement>('.pagination-nav__link--next')?.focus();
 }
 
 /** Previous and Next. They stay on the core module's path while the reader follows it. */
 export default function DocItemPaginator() {
   const { isCore, lessons, lesson, previous, next } = useCourseOrder();
-  const overview = useBaseUrl(corePath);
+  const overview = useBaseUrl(coreModulePath);
   if (!isCore) return <Paginator />;
   const linkTo = (neighbor?: SidebarLesson) => ({
     title: neighbor?.title ?? 'Core module overview',
@@ -28,7 +28,8 @@ export default function DocItemPaginator() {
     <>
       <DocPaginator className="docusaurus-mt-lg" previous={linkTo(previous)} next={linkTo(next)} />
       <p className={styles.path}>
-        <Link to={corePath}>Core module</Link>, lesson {lessons.indexOf(lesson!) + 1} of {lessons.length}.{' '}
+        <Link to={coreModulePath}>Core module</Link>, lesson {lessons.indexOf(lesson!) + 1} of{' '}
+        {lessons.length}.{' '}
         <Button look="link" onClick={leaveCoreModule}>
           Follow the full course instead
         </Button>

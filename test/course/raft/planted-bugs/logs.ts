@@ -3,7 +3,7 @@ import { crane } from '../../../../src/systems/raft/hunts/crane.ts';
 import { harbourMaster } from '../../../../src/systems/raft/hunts/harbour-master.ts';
 import { warehouse } from '../../../../src/systems/raft/hunts/warehouse.ts';
 import { lastIndex, replaceFrom, termAt } from '../../../../src/systems/raft/log.ts';
-import { majorityOf } from '../../../../src/systems/ordering/quorum/quorum.ts';
+import { majorityOf } from '../../../../src/systems/ordering/quorum/majority.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { AppendEntries, Log } from '../../../../src/systems/raft/types.ts';
 import type { PlantedBug } from './types.ts';

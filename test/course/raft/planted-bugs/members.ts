@@ -1,7 +1,7 @@
 import { dryDock } from '../../../../src/systems/raft/hunts/dry-dock.ts';
 import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { termAt } from '../../../../src/systems/raft/log.ts';
-import { majorityOf } from '../../../../src/systems/ordering/quorum/quorum.ts';
+import { majorityOf } from '../../../../src/systems/ordering/quorum/majority.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { PlantedBug } from './types.ts';
 

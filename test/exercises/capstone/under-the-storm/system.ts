@@ -1,6 +1,6 @@
 import { bankSystem, reference, type BankParts } from '#course/bank';
 import { parseScenario, runScenario } from '#course/sim';
-import { onlyOnce, withReference } from '#systems/harness/reference-fallback';
+import { dedupeFallbackReports, withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
@@ -45,9 +45,9 @@ until 4s`,
     { name: 'Drop one message in ten', lines: 'at 300ms loss 10%\nat 2200ms loss 0%' },
   ],
   build(own, onFallback) {
-    const { applyLine, entriesAfter } = withReference(own, lines, onFallback);
+    const { applyLine, entriesAfter } = withReferenceFallback(own, lines, onFallback);
     return bankSystem({
-      ...partsOf(own['parts'] as Partial<BankParts>, onlyOnce(onFallback)),
+      ...partsOf(own['parts'] as Partial<BankParts>, dedupeFallbackReports(onFallback)),
       applyLine,
       entriesAfter,
     });

@@ -24,7 +24,7 @@ import {
   type Trace,
   type World,
 } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
@@ -61,7 +61,7 @@ until 4s`,
     { name: 'Deploy new rules that add 500 for shipping', lines: 'at 600ms fire install of shop' },
   ],
   build(own, onFallback): System {
-    const functions = withReference(own, reference, onFallback);
+    const functions = withReferenceFallback(own, reference, onFallback);
     return {
       nodes: ['shop', 'bank'],
       program: (node) => (node === 'bank' ? bank : shop(functions)),

@@ -9,13 +9,13 @@ import {
   type Step,
 } from '#solution/events/local-copy';
 import { keptUnless, persist, send, type Program, type System } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import {
   eventSource,
-  type FromSource,
+  type MessageFromSource,
   type EventSourceState,
-  type ToSource,
+  type MessageToSource,
 } from '#systems/harness/events/event-source';
 
 export const system: ExerciseSystem = {
@@ -58,7 +58,7 @@ until 3s`,
     },
   ],
   build(own, onFallback): System {
-    const { onEvent: take } = withReference(own, { onEvent }, onFallback);
+    const { onEvent: take } = withReferenceFallback(own, { onEvent }, onFallback);
     return {
       nodes: ['shop', 'shipping'],
       program: (node) => (node === 'shop' ? eventSource('shipping', parseEvent) : shipping(take)),
@@ -148,7 +148,7 @@ const initialShipping: Shipping = { state: nothingHeard, done: [] };
 /** Stores the new state and its effects in one write, and only then acknowledges the event. */
 const shipping = (
   take: (state: State, event: Event) => Step,
-): Program<Shipping, FromSource<Event> | ToSource> => ({
+): Program<Shipping, MessageFromSource<Event> | MessageToSource> => ({
   init: () => initialShipping,
   step(before, input) {
     if (input.kind === 'start')

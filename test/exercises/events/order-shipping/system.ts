@@ -6,7 +6,7 @@ import {
   type Said,
 } from '#solution/events/order-shipping';
 import { keptUnless, persist, reply, send, type Program, type System, type Trace } from '#course/sim';
-import { onlyOnce, withReference } from '#systems/harness/reference-fallback';
+import { dedupeFallbackReports, withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import { eventSource, type EventSourceState } from '#systems/harness/events/event-source';
 
@@ -49,8 +49,8 @@ until 8s`,
     },
   ],
   build(own, onFallback): System {
-    const reportFallback = onlyOnce(onFallback);
-    const shipping = withReference((own['shipping'] ?? {}) as LearnerExports, reference, () =>
+    const reportFallback = dedupeFallbackReports(onFallback);
+    const shipping = withReferenceFallback((own['shipping'] ?? {}) as LearnerExports, reference, () =>
       reportFallback('shipping'),
     );
     const programs: Readonly<Record<string, Program<unknown, unknown>>> = {

@@ -20,7 +20,7 @@ import {
   type Program,
   type System,
 } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
@@ -60,9 +60,9 @@ until 3s`,
     { name: 'Deploy a new version of the projection', lines: 'at 700ms fire install of list' },
   ],
   build(own, onFallback): System {
-    const rowsBy = withReference(own, { project }, onFallback);
+    const rowsBy = withReferenceFallback(own, { project }, onFallback);
     const reference = { ...solution, take: takeWith(rowsBy.project) };
-    const functions = withReference(own, reference, onFallback);
+    const functions = withReferenceFallback(own, reference, onFallback);
     return {
       nodes: ['store', 'list'],
       program: (node) => (node === 'store' ? store : list(functions)),

@@ -11,7 +11,7 @@ import {
   type Step,
 } from '#solution/events/read-your-writes';
 import { keptUnless, reply, send, setTimer, type Program, type System, type Trace } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
@@ -47,7 +47,7 @@ until 5s`,
     },
   ],
   build(own, onFallback): System {
-    const gate = withReference(own, reference, onFallback);
+    const gate = withReferenceFallback(own, reference, onFallback);
     return {
       nodes: ['store', 'view'],
       program: (node) => (node === 'store' ? store : view(gate)),

@@ -10,7 +10,7 @@ import {
   type Term,
 } from '#solution/in-production/fencing';
 import { persist, send, WorldError, type NodeId, type Program, type StepResult } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { handle, begin, nextRequest, onReply };
@@ -29,7 +29,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two leader changes',
   within: 'two members, three prices',
   worlds(own, onFallback) {
-    const solution = withReference(own, reference, onFallback);
+    const solution = withReferenceFallback(own, reference, onFallback);
     const member = memberWith(solution) as AnyProgram;
     const world = (
       messages: readonly (readonly [NodeId, Message])[],

@@ -1,6 +1,6 @@
 import { apply, type Account, type Command, type Outcome } from '#solution/payments/holds';
 import { reply, type Program, type System, type World } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 const reference = { apply };
@@ -52,7 +52,7 @@ until 1500ms`,
     },
   ],
   build(own, onFallback) {
-    const server = serverWith(withReference(own, reference, onFallback));
+    const server = serverWith(withReferenceFallback(own, reference, onFallback));
     return {
       nodes: ['bank'],
       program: () => server as Program<unknown, unknown>,

@@ -1,7 +1,7 @@
 import { advanceCommitIndex, type Leader } from '#solution/raft/advance-commit';
 import { lastIndex, type Rules } from '#course/raft';
 import type { NodeId } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { clusterOf, rollingCrashes, serverWith } from '#systems/harness/raft/cluster';
 
@@ -51,7 +51,7 @@ at 1s restart n5`,
     rollingCrashes,
   ],
   build(own, onFallback) {
-    const leader = withReference(own, reference, onFallback);
+    const leader = withReferenceFallback(own, reference, onFallback);
     const rulesOf = (self: NodeId): Partial<Rules> => ({
       advanceCommit(log, commitIndex, currentTerm, matchIndexes) {
         const others = servers.flatMap((server, index) =>

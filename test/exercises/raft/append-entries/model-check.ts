@@ -12,7 +12,7 @@ import {
   missingEntry,
   commitViolation,
 } from '#systems/harness/raft/commit-invariants';
-import { client, withMessageFilter, withRequestMessages } from '#systems/harness/model-adapters';
+import { requestSender, withMessageFilter, withRequestMessages } from '#systems/harness/model-adapters';
 import { system } from './system.ts';
 
 /** n4 and n5 aren't modeled: they voted for n3, and n4 is assumed to have n3's whole log. */
@@ -36,7 +36,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         nodes: {
           n2: node(system.build(own, onFallback).program('n2') as KeyValueRaftProgram, follower, 'n1', 'n3'),
           n3: node(serverWith({}, perMessage), { ...leader, leads: { n4: 99 } }, 'n2'),
-          Ana: client('n3', 'set y 5'),
+          Ana: requestSender('n3', 'set y 5'),
         },
         faults: { timeouts: { 'n3 heartbeat': 1 }, copies: 1 },
         past: commitHistory,

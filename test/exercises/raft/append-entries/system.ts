@@ -1,5 +1,5 @@
 import { handleAppendEntries } from '#solution/raft/append-entries';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
@@ -60,7 +60,7 @@ export function followerWith(
   onFallback: (name: string) => void,
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
-  const storing = withReference(own, reference, onFallback);
+  const storing = withReferenceFallback(own, reference, onFallback);
   const server = serverWith({}, undefined, timing);
   return {
     init: server.init,

@@ -13,7 +13,7 @@ import {
   type Snapshot,
 } from '#solution/raft/exactly-once';
 import { persist, send, type NodeId, type Program } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
 const reference = { openSession, executeOnce, takeSnapshot, restore };
@@ -34,7 +34,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
   of: 'three payments',
   within: 'two clients, one duplicated message',
   worlds(own, onFallback) {
-    const bank = bankWith(withReference(own, reference, onFallback)) as Program<unknown, unknown>;
+    const bank = bankWith(withReferenceFallback(own, reference, onFallback)) as Program<unknown, unknown>;
     const world = (
       faults: ModelInstance['faults'],
       requests: Readonly<Record<NodeId, readonly number[]>>,

@@ -1,5 +1,5 @@
 import { handleRequestVote } from '#solution/raft/grant-vote';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
@@ -61,7 +61,7 @@ export function voterWith(
   onFallback: (name: string) => void,
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
-  const voting = withReference(own, reference, onFallback);
+  const voting = withReferenceFallback(own, reference, onFallback);
   const server = serverWith({}, undefined, timing);
   return {
     init: server.init,

@@ -9,7 +9,7 @@ import {
   type Server as Own,
 } from '#solution/raft/persist-before-reply';
 import { append, apply, persist, send } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
   withInitialState,
@@ -23,7 +23,7 @@ import {
 import { lostEntry } from '#systems/harness/raft/commit-invariants';
 import { electionHistory, twoLeaders, electionViolation } from '#systems/harness/raft/election-invariants';
 import {
-  client,
+  requestSender,
   withMessageFilter,
   withRequestMessages,
   withInitialDisk,
@@ -37,7 +37,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
   within: 'three servers, one crash of the voter, also in the middle of a step',
   worlds(own, onFallback) {
-    const program = persisting(withReference(own, reference, onFallback));
+    const program = persisting(withReferenceFallback(own, reference, onFallback));
     const voting = withMessageFilter(program, ({ kind }) => kind.startsWith('RequestVote'));
     const elections = (crashes: Readonly<Record<string, number>>): ModelInstance => ({
       nodes: { n1: voting, n2: voting, n3: voting },
@@ -62,7 +62,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
             ),
           ),
           n3: only('n2', withInitialState(serverWith({}, 1), { terms: [1, 3, 3], leads: {} })),
-          Ana: client('n3', 'set y 5'),
+          Ana: requestSender('n3', 'set y 5'),
         },
         canCrashMidStep: true,
         faults: { timeouts: { 'n3 heartbeat': 1 }, crashes: { n2: 1 } },
@@ -74,7 +74,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
           n1: only('n2', program),
           n2: only('n1', program),
           n3: withMessageFilter(program, () => false),
-          Ana: client('n1', 'set y 5'),
+          Ana: requestSender('n1', 'set y 5'),
         },
         canCrashMidStep: true,
         faults: { timeouts: { 'n1 election': 1, 'n1 heartbeat': 1 }, crashes: { n1: 1 } },

@@ -1,6 +1,6 @@
 import { beginToLead, handleAppendEntriesReply, nextAppendEntries } from '#solution/raft/repair-log';
 import { type Rules } from '#course/raft';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import {
   clusterOf,
@@ -51,7 +51,7 @@ at 700ms heal everything`,
     rollingCrashes,
   ],
   build(own, onFallback) {
-    const repair = withReference(own, reference, onFallback);
+    const repair = withReferenceFallback(own, reference, onFallback);
     const server = serverWith();
 
     const program: KeyValueRaftProgram = {

@@ -10,7 +10,7 @@ import {
   type Step,
 } from '#solution/raft/run-election';
 import { send, setTimer, type Program } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, GlobalState } from '#systems/harness/model-spec';
 import { withMessageFilter } from '#systems/harness/model-adapters';
 import {
@@ -35,7 +35,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
   within: 'three servers, and no message is lost or duplicated',
   worlds(own, onFallback) {
-    const electing = withReference(own, reference, onFallback);
+    const electing = withReferenceFallback(own, reference, onFallback);
     const world = (
       logs: Logs,
       elections: readonly [n1: number, n3: number],

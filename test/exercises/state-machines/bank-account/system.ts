@@ -2,7 +2,7 @@ import { apply, type Account, type Command } from '#solution/state-machines/bank
 import { run, vote, type StateMachine } from '#course/machines';
 import type { ReplicaState } from '#course/ordering';
 import type { System } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { votingSystem } from '#systems/harness/state-machines/voting-system';
 
@@ -45,7 +45,7 @@ until 1500ms`,
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%' },
   ],
   build(own, onFallback) {
-    const yours = machineWith(withReference(own, reference, onFallback));
+    const yours = machineWith(withReferenceFallback(own, reference, onFallback));
     const referenceMachine = machineWith(reference);
     const system = votingSystem<Account>({
       replicas: ['r1', 'r2', 'r3'],

@@ -1,7 +1,7 @@
 import { sameState, vote, type Balances, type Decision } from '#solution/state-machines/majority-vote';
 import type { StateMachine } from '#course/machines';
 import type { System } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { votingSystem, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
 
@@ -39,7 +39,7 @@ until 1500ms`,
     const system = votingSystem<Balances>({
       replicas,
       machineOf: () => bank,
-      vote: withReference(own, { vote }, onFallback).vote,
+      vote: withReferenceFallback(own, { vote }, onFallback).vote,
       flip: (balances, replica) => ({ ...balances, ana: (balances['ana'] ?? 0) + 2 ** replica }),
     });
     return {

@@ -12,9 +12,9 @@ import { run, type StateMachine } from '#course/machines';
 import { sequencedReplica, sequencer, type ReplicaState } from '#course/ordering';
 import { keptUnless, note, persist, send, type NodeId, type Program, type World } from '#course/sim';
 import type { Sequencer } from '#solution/total-ordering/sequencer';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { voterWith, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
+import { voterProgram, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
 
 const replicas = ['r1', 'r2', 'r3'];
 
@@ -115,12 +115,12 @@ at 400ms ${replicas.map((name) => `restart ${name}`).join('\n')}`,
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%' },
   ],
   build(own, onFallback) {
-    const bank = bankWith(withReference(own, { applyOpen }, () => {}));
-    const parts = withReference(own, snapshots, onFallback);
+    const bank = bankWith(withReferenceFallback(own, { applyOpen }, () => {}));
+    const parts = withReferenceFallback(own, snapshots, onFallback);
     const programs: Readonly<Record<NodeId, unknown>> = {
       sequencer: sequencer({ receivers: replicas }),
-      voter: voterWith<Balances>(
-        withReference(own, { vote }, () => {}).vote,
+      voter: voterProgram<Balances>(
+        withReferenceFallback(own, { vote }, () => {}).vote,
         replicas.map((_, index) => ({ replica: index + 1, position: 0, state: {} })),
       ),
       ...Object.fromEntries(replicas.map((name, index) => [name, replicaWith(index + 1, bank, parts)])),

@@ -15,7 +15,7 @@ import {
   type Program,
   type World,
 } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 const reference = { resumeAt, onRecord };
@@ -132,7 +132,7 @@ at 1s restart consumer`,
   build(own, onFallback) {
     const programs: Readonly<Record<NodeId, unknown>> = {
       log,
-      consumer: consumerWith(withReference(own, reference, onFallback)),
+      consumer: consumerWith(withReferenceFallback(own, reference, onFallback)),
     };
     return {
       nodes: ['log', 'consumer'],

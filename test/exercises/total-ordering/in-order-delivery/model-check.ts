@@ -1,15 +1,15 @@
 import { WorldError, type Program } from '#course/sim';
 import type { ReplicaState, SequencerMessage } from '#course/ordering';
 import type { ExerciseModelCheck, ModelInstance } from '#systems/harness/model-spec';
-import { sequencedWith } from '#systems/harness/total-ordering/sequenced-system';
-import { neverApplied, sequencerModel } from '#systems/harness/total-ordering/sequencer-model';
+import { learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
+import { findUnappliedRequest, sequencerModel } from '#systems/harness/total-ordering/sequencer-model';
 import { asWorld } from '#systems/harness/model-adapters';
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'three sequenced messages',
   within: 'one replica, one duplicated message',
   worlds(own, receiver) {
-    const system = sequencedWith(own, { receiver }, ['r1']);
+    const system = learnerSequencedSystem(own, { receiver }, ['r1']);
     const checkedSystem = {
       ...system,
       program: (node: string) =>
@@ -24,7 +24,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         journal,
         requestCounts: asks,
         faults,
-        broken: (at) => system.always!(asWorld(at)) ?? neverApplied(at, 'r1', asks),
+        broken: (at) => system.always!(asWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
       });
     return [
       world([], { Ana: 2, Bob: 1 }, { copies: 1 }),

@@ -1,12 +1,12 @@
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { requests, sequencedWith } from '#systems/harness/total-ordering/sequenced-system';
+import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 
 export const system: ExerciseSystem = {
   also: ['total-ordering/sequencer'],
   about: 'Three replicas run your receiver and apply requests in the sequencer’s order.',
   runsOn: ['r1', 'r2', 'r3'],
   does: 'delivers requests to its state machine in sequence order',
-  scenario: `seed 48${requests}`,
+  scenario: `seed 48${sequencerWorkload}`,
   faults: [
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%', on: true },
     {
@@ -17,5 +17,5 @@ export const system: ExerciseSystem = {
     { name: 'Deliver one message in three twice', lines: 'at 0ms duplication 30%', on: true },
     { name: 'Restart a replica with empty memory', lines: 'at 500ms crash r3\nat 800ms restart r3' },
   ],
-  build: (own, receiver) => sequencedWith(own, { receiver }),
+  build: (own, receiver) => learnerSequencedSystem(own, { receiver }),
 };

@@ -1,6 +1,6 @@
 import { oneOrder, quorumSolution, quorumSystem } from '#course/ordering';
 import { keptUnless, together } from '#course/sim';
-import { withReference } from '#systems/harness/reference-fallback';
+import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { findUnansweredRequest } from '#systems/harness/liveness';
 
@@ -36,7 +36,7 @@ until 4s`,
   ],
   build(own, onFallback) {
     return {
-      ...quorumSystem(members, { counting: withReference(own, quorumSolution, onFallback) }),
+      ...quorumSystem(members, { counting: withReferenceFallback(own, quorumSolution, onFallback) }),
       inTheEnd: (trace) => together([keptUnless(findUnansweredRequest(trace)), oneOrder(members)(trace)]),
     };
   },

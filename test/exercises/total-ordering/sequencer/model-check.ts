@@ -1,24 +1,24 @@
 import type { ExerciseModelCheck } from '#systems/harness/model-spec';
 import { asWorld } from '#systems/harness/model-adapters';
-import { sequencedWith } from '#systems/harness/total-ordering/sequenced-system';
+import { learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 import {
-  neverApplied,
+  findUnappliedRequest,
   sequencerModel,
-  duplicateSequenceNumber,
+  findDuplicateSequenceNumber,
 } from '#systems/harness/total-ordering/sequencer-model';
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'three requests',
   within: 'two clients, one replica, and either two duplicated messages or one duplicate and a crash',
   worlds(own, sequencer) {
-    const system = sequencedWith(own, { sequencer }, ['r1']);
+    const system = learnerSequencedSystem(own, { sequencer }, ['r1']);
     const asks = { Ana: 2, Bob: 1 };
     const one = { Ana: 1 };
     return [
       sequencerModel(system, {
         requestCounts: asks,
         faults: { copies: 2 },
-        broken: (at) => system.always!(asWorld(at)) ?? neverApplied(at, 'r1', asks),
+        broken: (at) => system.always!(asWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
       }),
       sequencerModel(system, {
         requestCounts: asks,
@@ -29,10 +29,10 @@ export const modelCheckSpec: ExerciseModelCheck = {
         journal: [1, 2],
         requestCounts: one,
         faults: { copies: 1 },
-        broken: (at) => system.always!(asWorld(at)) ?? neverApplied(at, 'r1', one),
+        broken: (at) => system.always!(asWorld(at)) ?? findUnappliedRequest(at, 'r1', one),
       }),
       // The first entry was deleted from the journal.
-      sequencerModel(system, { journal: [2, 3], requestCounts: one, broken: duplicateSequenceNumber }),
+      sequencerModel(system, { journal: [2, 3], requestCounts: one, broken: findDuplicateSequenceNumber }),
     ];
   },
 };

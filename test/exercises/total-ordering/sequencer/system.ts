@@ -1,12 +1,12 @@
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { requests, sequencedWith } from '#systems/harness/total-ordering/sequenced-system';
+import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 
 export const system: ExerciseSystem = {
   also: ['total-ordering/in-order-delivery'],
   about: 'Three replicas apply the requests of two clients in the order that your sequencer gives them.',
   runsOn: ['sequencer'],
   does: 'assigns each request a sequence number',
-  scenario: `seed 16${requests}`,
+  scenario: `seed 16${sequencerWorkload}`,
   faults: [
     {
       name: 'Drop one message in five',
@@ -25,5 +25,5 @@ export const system: ExerciseSystem = {
     },
     { name: 'Restart a replica with empty memory', lines: 'at 500ms crash r3\nat 800ms restart r3' },
   ],
-  build: (own, sequencer) => sequencedWith(own, { sequencer }),
+  build: (own, sequencer) => learnerSequencedSystem(own, { sequencer }),
 };

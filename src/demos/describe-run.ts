@@ -1,5 +1,5 @@
 import type { Time } from '../sim/index.ts';
-import type { Demo, Precomputed, DemoResult } from './demo.ts';
+import type { Demo, PrecomputedDemoData, DemoResult } from './demo.ts';
 
 /** The text around a figure: the outcome, its cause, and a suggested next step. */
 export interface OutcomeDescription {
@@ -9,7 +9,11 @@ export interface OutcomeDescription {
   readonly next: string;
 }
 
-/** Describes a run and suggests the next step. @param fails how many of the other runs fail in the same setting */
+/**
+ * Describes a run and suggests the next step.
+ *
+ * @param failureCount how many of the other runs fail with the same settings
+ */
 export function describeRun(
   { choice, fault, precomputed, seedVariation }: Demo,
   run: DemoResult,
@@ -35,13 +39,14 @@ export function describeRun(
 }
 
 /** The text with a period at its end, unless it already ends like a sentence. */
-export const asSentence = (text: string): string => (/[.?!]["”]?$/.test(text) ? text : `${text}.`);
+export const withFinalPeriod = (text: string): string => (/[.?!]["”]?$/.test(text) ? text : `${text}.`);
 
 /**
- * The code of a demo as a diff that applies the fix. A fix that would leave its neighbor unreachable or useless replaces that line: a `return`
- * above another `return`, or an assignment under the declaration whose value it discards.
+ * The code of a demo as a diff that applies the fix. Usually the fix is an inserted line. It replaces a line
+ * that it would make dead code: a `return` right below it, or a declaration right above it whose value it
+ * overwrites.
  */
-export function diffOf({ code, fixLine: line }: Pick<Precomputed, 'code' | 'fixLine'>) {
+export function fixAsDiff({ code, fixLine: line }: Pick<PrecomputedDemoData, 'code' | 'fixLine'>) {
   const lines: { text: string; change?: 'ins' | 'del' }[] = code.split('\n').map((text) => ({ text }));
   const [before, fix, after] = [lines[line - 1], lines[line], lines[line + 1]];
   if (!fix) return lines;

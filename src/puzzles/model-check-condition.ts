@@ -10,7 +10,7 @@ import {
   type DuplicateCheck,
   type PaymentMessage,
   type PaymentRequest,
-} from './payment.ts';
+} from './payment-model.ts';
 
 export interface ConditionCheck {
   /** One byte per path within the bounds: 1 if it has a violation. */
@@ -36,7 +36,7 @@ export interface PaymentCounterexample {
  * @param own the reader's earlier game, which is the preferred counterexample
  * @throws Error if the condition throws in a reachable state
  */
-export function checkCondition(
+export function modelCheckCondition(
   condition: DuplicateCheck,
   own: readonly ModelAction<PaymentMessage>[],
 ): ConditionCheck {

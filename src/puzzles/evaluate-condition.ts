@@ -1,6 +1,6 @@
 import { normalizeErrorMessage, isFrozenError } from '../lib/text/normalize-js-errors.ts';
 import { formatList } from '../lib/text/format-list.ts';
-import { euros, paymentIds, type DuplicateCheck, type PaymentRequest } from './payment.ts';
+import { euros, paymentIds, type DuplicateCheck, type PaymentRequest } from './payment-model.ts';
 
 /** The result of evaluating the condition that the reader typed. */
 export type ConditionResult =

@@ -7,9 +7,9 @@ import {
   normalizeCondition,
   withoutLastToken,
   type SandboxOutput,
-} from './condition.ts';
-import { checkCondition } from './check-condition.ts';
-import { paymentModel, paysAlways } from './payment.ts';
+} from './evaluate-condition.ts';
+import { modelCheckCondition } from './model-check-condition.ts';
+import { paymentModel, noDuplicateCheck } from './payment-model.ts';
 
 /** Stands in for the sandbox. Only for code that terminates. */
 async function run(program: string): Promise<SandboxOutput> {
@@ -22,13 +22,14 @@ async function run(program: string): Promise<SandboxOutput> {
   }
 }
 
-const counterexample = findCounterexample(createStateSpace(paymentModel(paysAlways))).counterexample!.moves;
+const counterexample = findCounterexample(createStateSpace(paymentModel(noDuplicateCheck))).counterexample!
+  .moves;
 const countViolations = (field: Uint8Array) => field.reduce((one, other) => one + other, 0);
 
 async function grade(line: string) {
   const reading = await evaluateCondition(line, run);
   if (reading.kind !== 'condition') return reading.says;
-  const { violations: field, game } = checkCondition(reading.condition, counterexample);
+  const { violations: field, game } = modelCheckCondition(reading.condition, counterexample);
   return [countViolations(field), game && `${game.is}, ${game.broken}, ${game.moves.length} moves`];
 }
 

@@ -1,12 +1,12 @@
 import type { Plugin } from '@docusaurus/types';
 import { exerciseIds, readExerciseMetadata } from '../grading/cli/catalogue.ts';
 import { root } from '../lib/node/repo-root.ts';
-import type { CourseData } from '../features/team/meeting-plan.ts';
-import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
-import { readQuestions } from './prediction-questions.ts';
+import type { MeetingCourseData } from '../features/team/meeting-plan.ts';
+import { lazyDataHooks, lazyDataPlaceholder } from './lazy-assets.ts';
+import { readPredictionQuestions } from './prediction-questions.ts';
 
-const readCourse = async (): Promise<CourseData> => ({
-  questions: await readQuestions(),
+const readCourse = async (): Promise<MeetingCourseData> => ({
+  questions: await readPredictionQuestions(),
   tests: Object.fromEntries(
     exerciseIds(root).map((id) => [id, Object.keys(readExerciseMetadata(id, root).hints)]),
   ),
@@ -16,7 +16,7 @@ const readCourse = async (): Promise<CourseData> => ({
 export default function teamPlugin(): Plugin {
   return {
     name: 'lockstep-team',
-    ...lazyData('lockstep-team', 'docs', async () => JSON.stringify(await readCourse())),
+    ...lazyDataHooks('lockstep-team', 'docs', async () => JSON.stringify(await readCourse())),
     contentLoaded: async ({ actions }) =>
       void (await actions.createData('course.lazy.json', lazyDataPlaceholder('course'))),
   };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Demo } from './demo.ts';
-import { extractDisplayedCode, failingSeedsAt, handlePositions, runSeeds } from './seeds.ts';
-import { diffOf } from './describe.ts';
+import { extractDisplayedCode, failingSeedsAt, handlePositions, findFailingSeeds } from './failing-seeds.ts';
+import { fixAsDiff } from './describe-run.ts';
 
 it('the code of a demo is shown without the condition that applies the fix', () => {
   const source = `const x = 1;
@@ -31,7 +31,7 @@ it('the other runs keep their order in the stored bits', () => {
     play: ({ at, seed }) => ({ ...run, isBroken: seed % 10 === at }),
   };
   expect(handlePositions(demo)).toEqual([1, 5, 9]);
-  const precomputed = { ...demo.precomputed, failingSeeds: runSeeds(demo, false) };
+  const precomputed = { ...demo.precomputed, failingSeeds: findFailingSeeds(demo, false) };
   const failing = [...failingSeedsAt({ precomputed }, 5, false)].flatMap((fails, index) =>
     fails ? [index + 1] : [],
   );
@@ -50,7 +50,7 @@ it.each([
   ],
   ['an assignment that uses the old value is added', 'let x = 1;|x = x + 1;', 1, 'let x = 1;|+x = x + 1;'],
 ])('in the diff of a fix, %s', (_, code, line, diff) => {
-  const lines = diffOf({ code: code.replaceAll('|', '\n'), fixLine: line });
+  const lines = fixAsDiff({ code: code.replaceAll('|', '\n'), fixLine: line });
   expect(
     lines.map(({ text, change }) => (change ? { ins: '+', del: '-' }[change] : '') + text).join('|'),
   ).toBe(diff);

@@ -2,7 +2,7 @@
  * Runs a demo with many seeds ahead of time, and stores which runs fail, so that the browser doesn't have to
  * simulate them while the reader drags.
  */
-import type { Demo, Precomputed } from './demo.ts';
+import type { Demo, PrecomputedDemoData } from './demo.ts';
 
 export const seedCount = 100;
 
@@ -17,11 +17,11 @@ export function handlePositions({ fault, choice }: Pick<Demo, 'fault' | 'choice'
  * Runs seeds 1 to `seedCount` at each position. @returns for each position, a hexadecimal bitmap in which 1
  * marks a failing seed
  */
-export const runSeeds = (
+export const findFailingSeeds = (
   demo: Demo,
   isFixed: boolean,
   positions = handlePositions(demo),
-): Precomputed['failingSeeds'] =>
+): PrecomputedDemoData['failingSeeds'] =>
   demo.seedVariation === undefined
     ? {}
     : Object.fromEntries(
@@ -34,8 +34,9 @@ export const runSeeds = (
       );
 
 /**
- * Decodes the stored bitmap. @returns one element per seed, starting with seed 1: 1 if the run fails,
- * otherwise 0
+ * Decodes the stored bitmap.
+ *
+ * @returns one element per seed, starting with seed 1: 1 if the run fails, otherwise 0
  */
 export function failingSeedsAt(
   { precomputed }: Pick<Demo, 'precomputed'>,
@@ -58,7 +59,7 @@ const fixCondition = /if \(isFixed\) |isFixed && /;
  *
  * @param source the text of the demo's file
  */
-export function extractDisplayedCode(source: string): Pick<Precomputed, 'code' | 'fixLine'> {
+export function extractDisplayedCode(source: string): Pick<PrecomputedDemoData, 'code' | 'fixLine'> {
   const lines = (
     /\/\/ BEGIN DISPLAYED CODE\n([\s\S]*?)\n *\/\/ END DISPLAYED CODE/.exec(source)?.[1] ?? ''
   ).split('\n');
@@ -70,5 +71,5 @@ export function extractDisplayedCode(source: string): Pick<Precomputed, 'code' |
 }
 
 /** The text of the JSON file beside a demo. @param source the file of the demo */
-export const precompute = (demo: Demo, source: string): string =>
-  `${JSON.stringify({ ...extractDisplayedCode(source), failingSeeds: runSeeds(demo, false) }, null, 2)}\n`;
+export const precomputeDemoJson = (demo: Demo, source: string): string =>
+  `${JSON.stringify({ ...extractDisplayedCode(source), failingSeeds: findFailingSeeds(demo, false) }, null, 2)}\n`;

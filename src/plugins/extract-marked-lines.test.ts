@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { extractMarkedLines } from './marked-lines.ts';
+import { extractMarkedLines } from './extract-marked-lines.ts';
 
 it('finds the lines between the marks, without their indent', () => {
   const source = 'a\n  // BEGIN SWITCH: fast\n  if (fast)\n    run();\n  // END SWITCH\nb\n';

@@ -106,5 +106,5 @@ const bank = (condition: DuplicateCheck): Program<Bank, PaymentMessage> => ({
   },
 });
 
-export const paysAlways: DuplicateCheck = () => false;
-export const paysOnce: DuplicateCheck = ({ id }, paid) => paid.includes(id);
+export const noDuplicateCheck: DuplicateCheck = () => false;
+export const duplicateCheckById: DuplicateCheck = ({ id }, paid) => paid.includes(id);

@@ -2,21 +2,21 @@ import { expect, it } from 'vitest';
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import { createStateSpace } from '../sim/model-check/state-space.ts';
 import { indexPaths } from '../sim/model-check/count-paths.ts';
-import { paymentModel, paysAlways, paysOnce } from './payment.ts';
+import { paymentModel, noDuplicateCheck, duplicateCheckById } from './payment-model.ts';
 
 const twice = { months: 2, copies: 1 };
 
 it.each([
-  ['without a rule', paymentModel(paysAlways), 3, 8, 15],
-  ['without a rule, and with a second payment', paymentModel(paysAlways, twice), 3, 4_564, 4_964],
-  ['that remembers what it has paid', paymentModel(paysOnce, twice), Infinity, 0, 4_964],
-  ['that remembers it in memory, and crashes', paymentModel(paysOnce, { crashes: 1 }), 4, 22, 80],
+  ['without a rule', paymentModel(noDuplicateCheck), 3, 8, 15],
+  ['without a rule, and with a second payment', paymentModel(noDuplicateCheck, twice), 3, 4_564, 4_964],
+  ['that remembers what it has paid', paymentModel(duplicateCheckById, twice), Infinity, 0, 4_964],
+  ['that remembers it in memory, and crashes', paymentModel(duplicateCheckById, { crashes: 1 }), 4, 22, 80],
 ])('a bank %s', (_, rules, nearest, broken, all) => {
   const space = createStateSpace(rules);
   expect(indexPaths(space).count(space.start)).toEqual({ all, broken, nearest });
 });
 
 it('pays twice if a response is lost', () => {
-  const { counterexample } = findCounterexample(createStateSpace(paymentModel(paysAlways)));
+  const { counterexample } = findCounterexample(createStateSpace(paymentModel(noDuplicateCheck)));
   expect(counterexample!.moves.map(({ kind }) => kind)).toEqual(['deliver', 'lose', 'deliver']);
 });

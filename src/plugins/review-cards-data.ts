@@ -1,7 +1,7 @@
 import type { Plugin } from '@docusaurus/types';
 import { readDecks, readCardSolutions } from '../features/review/read-cards.ts';
 import { root } from '../lib/node/repo-root.ts';
-import { lazyData, lazyDataPlaceholder } from './lazy-assets.ts';
+import { lazyDataHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 
 const data = { decks: readDecks, 'wrong-answers': (root: string) => readCardSolutions(root) } as const;
 
@@ -9,7 +9,7 @@ const data = { decks: readDecks, 'wrong-answers': (root: string) => readCardSolu
 export default function reviewPlugin(): Plugin {
   return {
     name: 'lockstep-review',
-    ...lazyData('lockstep-review', 'test/exercises', (id) =>
+    ...lazyDataHooks('lockstep-review', 'test/exercises', (id) =>
       JSON.stringify(data[id as keyof typeof data](root)),
     ),
     async contentLoaded({ actions }) {
