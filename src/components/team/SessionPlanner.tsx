@@ -64,16 +64,18 @@ export function SessionPlanner({ lessons }: { readonly lessons: readonly LessonS
           </p>
         ))}
       </div>
-      <BrowserOnly>
-        {() => (
-          <>
-            <Suspense fallback={null}>
-              <SessionAgenda members={members} lessons={lessons} />
-            </Suspense>
-            <VoteResults />
-          </>
-        )}
-      </BrowserOnly>
+      <div className={styles.agenda}>
+        <BrowserOnly>
+          {() => (
+            <>
+              <Suspense fallback={null}>
+                <SessionAgenda members={members} lessons={lessons} />
+              </Suspense>
+              <VoteResults />
+            </>
+          )}
+        </BrowserOnly>
+      </div>
     </section>
   );
 }
