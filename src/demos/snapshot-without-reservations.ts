@@ -13,7 +13,7 @@ const end = 5_900;
 const benRequestsAt = 5_000;
 const delay = 40;
 const soldOut = 'sold out';
-/** Fewer heartbeats make the other runs cheaper. */
+/** A long heartbeat interval reduces the events to simulate for each of the 100 seeds. */
 const timings = { ...quick, leaderHeartbeatInterval: 250 };
 /** How long a member is down, and how long before that it writes its snapshot. */
 const downtime = 300;

@@ -238,7 +238,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
 
     it('generates all captions for a trace that was produced elsewhere', () => {
       const steps = buildDiagramSteps(diagram, of, [], JSON.parse(JSON.stringify(simulateCase(of, []))));
-      expect(steps.length).toBeGreaterThan(2);
+      expect(steps.length, 'Each case needs a generated caption after its first step').toBeGreaterThan(2);
       expect(steps.at(-1)!.outcome).toBeDefined();
     });
 

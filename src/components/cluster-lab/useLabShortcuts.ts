@@ -8,7 +8,7 @@ import {
   type LabAction,
 } from '../../features/cluster-lab/actions.ts';
 import type { MonitoredViolation } from '../../features/cluster-lab/invariant-monitor.ts';
-import { areSingleKeysEnabled } from '../ui/Shortcuts/useShortcuts.ts';
+import { areSingleKeysEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
 import type { ResolvedSelection } from './selection.ts';
 import type { LabView } from './useLabView.ts';
 import type { LabController } from './useLabController.ts';

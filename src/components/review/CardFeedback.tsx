@@ -3,7 +3,7 @@ import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { shortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import type { ReviewDeck } from '../../features/review/card.ts';
-import { areSingleKeysEnabled } from '../ui/Shortcuts/useShortcuts.ts';
+import { areSingleKeysEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
 import styles from './Review.module.css';

@@ -15,7 +15,7 @@ export type ShortcutId =
   | 'next-exercise'
   | 'lesson';
 
-export interface Shortcut {
+export interface KeyboardShortcut {
   readonly id: ShortcutId;
   /**
    * Pressed in sequence. They're character keys, so the learner must be able to turn them off (WCAG 2.1.4).
@@ -24,13 +24,13 @@ export interface Shortcut {
   readonly description: string;
 }
 
-const everywhere: readonly Shortcut[] = [
+const everywhere: readonly KeyboardShortcut[] = [
   { id: 'progress', keys: ['g', 'p'], description: 'Go to your progress' },
   { id: 'home', keys: ['g', 'h'], description: 'Go to the home page' },
   { id: 'help', keys: ['?'], description: 'Show keyboard shortcuts' },
 ];
 
-export const lessonShortcuts: readonly Shortcut[] = [
+export const lessonShortcuts: readonly KeyboardShortcut[] = [
   { id: 'next', keys: ['n'], description: 'Go to the next lesson' },
   { id: 'previous', keys: ['p'], description: 'Go to the previous lesson' },
   { id: 'exercise', keys: ['e'], description: 'Go to this lesson’s exercise' },
@@ -38,7 +38,7 @@ export const lessonShortcuts: readonly Shortcut[] = [
 ];
 
 /** Available on the page of an exercise. */
-export const exerciseShortcuts: readonly Shortcut[] = [
+export const exerciseShortcuts: readonly KeyboardShortcut[] = [
   { id: 'editor', keys: ['e'], description: 'Go to the editor' },
   { id: 'task', keys: ['t'], description: 'Go to the task' },
   { id: 'results', keys: ['r'], description: 'Go to the test result' },
@@ -62,7 +62,7 @@ const sequenceTimeoutMs = 1_500;
 
 /** Returns a function that takes each key press and returns the shortcut that it completes, if any. */
 export function createShortcutMatcher(
-  shortcuts: readonly Shortcut[],
+  shortcuts: readonly KeyboardShortcut[],
 ): (press: TimedKeyPress) => ShortcutId | undefined {
   let pending: readonly TimedKeyPress[] = [];
   return (press) => {

@@ -10,7 +10,7 @@ interface ScoredCard {
 
 /**
  * Greedily selects a balanced set of cards: as many buggy as correct, and a similar number per exercise.
- * Within an exercise, it picks the card that helps the guessing rules least.
+ * Within an exercise, it prefers cards that the guessing baselines get wrong, so that guessing doesn't pay.
  *
  * @param before the IDs of the previously selected cards, which stay because learners have results for them
  */

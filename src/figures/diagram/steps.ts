@@ -30,7 +30,7 @@ export interface DiagramStep {
   readonly isGoalMet?: boolean;
   /** The reader's faults up to this step. */
   readonly faults: readonly InjectedFault[];
-  /** When an action that is taken in this step happens. */
+  /** The simulated time of a fault that the reader injects during this step. */
   readonly actsAt: Time;
 }
 

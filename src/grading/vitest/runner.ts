@@ -11,10 +11,10 @@ import { StatefulTestFailure } from '../differential/stateful-test.ts';
 import { createSuiteContext, type ExerciseModules } from '../sandbox/worker/suite-context.ts';
 import { testFailure } from '../verdict/build-verdict.ts';
 import { explainFailure } from '../verdict/explain-failure.ts';
-import { comparePlainCopies } from '../verdict/compare-plain-copies.ts';
+import { installPlainCopyMatchers } from '../verdict/plain-copy-matchers.ts';
 import { takeUnfinished } from '../verdict/unfinished.ts';
 
-comparePlainCopies();
+installPlainCopyMatchers();
 
 /** More than the grader allows, because code runs more slowly under Vitest. In milliseconds of CPU time. */
 const loopLimit = 5_000;

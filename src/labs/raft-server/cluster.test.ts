@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { raftServer } from '../../systems/raft/index.ts';
-import { textLogMachine, textsAfter } from './text-log.ts';
+import { textLogMachine, textsAfter } from './string-list-machine.ts';
 import type { RaftProgram } from './sandbox-handlers.ts';
 import type { DurableStorage } from './storage.ts';
 import { createSimulatedHosts } from './simulated-hosts.ts';

@@ -1,4 +1,4 @@
-import { textLogLength, textsAfter, type TextLog } from './text-log.ts';
+import { textLogLength, textsAfter, type TextLog } from './string-list-machine.ts';
 import type { FramedConnection } from './network.ts';
 import type { ServerToClientMessage } from './protocol.ts';
 

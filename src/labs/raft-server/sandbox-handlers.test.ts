@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { cancelTimer, persist, send, setTimer, type Effect } from '../../sim/index.ts';
-import { textLogMachine } from './text-log.ts';
+import { textLogMachine } from './string-list-machine.ts';
 import type { HostInput, HostOutput } from './protocol.ts';
 import { raftHandlers, type RaftProgram } from './sandbox-handlers.ts';
 

@@ -2,7 +2,7 @@ import { retryingClients } from '../../systems/raft/index.ts';
 import { createWorld, type NodeId, type Program } from '../../sim/index.ts';
 import type { LoadedSolution, RpcHandlers } from '../sandboxed-solution.ts';
 import { startHost, type ProgramHost, type HostEnvironment } from './host.ts';
-import { textLogMachine, textsAfter, type TextLog } from './text-log.ts';
+import { textLogMachine, textsAfter, type TextLog } from './string-list-machine.ts';
 import type { HostInput, HostOutput, RaftServerReply } from './protocol.ts';
 import { openStorage } from './storage.ts';
 

@@ -13,7 +13,7 @@ import {
 import { createBatcher } from '../batcher.ts';
 import { createLogFeed } from './log-feed.ts';
 import { openDurableFile } from './durable-file.ts';
-import { textLogLength, textLogMachine } from './text-log.ts';
+import { textLogLength, textLogMachine } from './string-list-machine.ts';
 import { listen, openReconnectingLink, type FramedConnection } from './network.ts';
 import {
   hostOutputSchema,

@@ -25,7 +25,8 @@ export const maxParticipants = 50;
 
 /**
  * The effects of a step follow its input (`start`, `deliver` or `timer`). `state` is the node's state after the input, and is present only
- * if the step changed it. If a sync of the step takes time, `synced` has the state, and what follows from it comes after. The trace shares
+ * if the step changed it. If the step waits for a disk sync, the `synced` event carries the state instead, and the
+ * remaining effects follow that event. The trace shares
  * states with the run instead of copying them, because they never change.
  */
 export type TraceEvent =

@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { exerciseShortcuts, keyLabel, lessonShortcuts } from '../../../features/course/shortcuts.ts';
 import { registeredShortcutActions } from './registry.ts';
-import { areSingleKeysEnabled, setSingleKeysEnabled } from './useShortcuts.ts';
+import { areSingleKeysEnabled, setSingleKeysEnabled } from './useSiteShortcuts.ts';
 import { Button } from '../Button.tsx';
 import { Checkbox } from '../Checkbox.tsx';
 import styles from './Shortcuts.module.css';

@@ -1,6 +1,6 @@
 import { Suspense, useCallback, useState } from 'react';
 import { lazyComponent } from '../lazyComponent.ts';
-import { useShortcuts } from './useShortcuts.ts';
+import { useSiteShortcuts } from './useSiteShortcuts.ts';
 import styles from './Shortcuts.module.css';
 
 const ShortcutsDialog = lazyComponent(() =>
@@ -51,6 +51,6 @@ export function ShortcutsNavbarItem({ mobile = false }: { mobile?: boolean }) {
 }
 
 function Listener({ onHelp }: { onHelp: () => void }) {
-  useShortcuts(onHelp);
+  useSiteShortcuts(onHelp);
   return null;
 }

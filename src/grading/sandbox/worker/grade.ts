@@ -4,7 +4,7 @@ import * as vitest from 'vitest';
 import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import { createGradingRunner } from '../../verdict/vitest-runner.ts';
 import { limits } from '../../verdict/time-limits.ts';
-import { comparePlainCopies } from '../../verdict/compare-plain-copies.ts';
+import { installPlainCopyMatchers } from '../../verdict/plain-copy-matchers.ts';
 import {
   parseDependencySpecifier,
   statefulTestPath,
@@ -15,7 +15,7 @@ import { asModule, createModuleLoader, type BuiltinModules } from './module-load
 import type { GradeJob } from './serve-job.ts';
 import { createSuiteContext } from './suite-context.ts';
 
-comparePlainCopies();
+installPlainCopyMatchers();
 
 /** The modules that a suite may import besides those of the course. */
 export const testBuiltins: BuiltinModules = {

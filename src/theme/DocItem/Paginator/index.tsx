@@ -9,7 +9,7 @@ import { coreModulePath } from '../../../features/course/core-module-constants.t
 import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
 import styles from './styles.module.css';
 
-/** The button disappears, so the focus moves to the link that it has changed. */
+/** Switches to the full course order. That removes the clicked button, so the focus moves to a pagination link. */
 function leaveCoreModule(): void {
   flushSync(() => setFollowsCoreModule(false));
   document.querySelector<HTMLElement>('.pagination-nav__link--next')?.focus();

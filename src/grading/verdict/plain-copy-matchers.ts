@@ -6,7 +6,7 @@ import { deepCopy } from './deep-values.ts';
  * `asymmetricMatch` method, and `toEqual` would use it. The suite's own matchers, such as
  * `expect.any(String)`, still work.
  */
-export function comparePlainCopies(): void {
+export function installPlainCopyMatchers(): void {
   chai.use(({ Assertion }, { overwriteMethod, flag }) => {
     for (const matcher of ['toEqual', 'toStrictEqual', 'toMatchObject', 'toContainEqual'])
       overwriteMethod(

@@ -17,7 +17,7 @@ export const areSingleKeysEnabled = () => progressReader().readSetting(setting) 
 export const setSingleKeysEnabled = (on: boolean) => progressReader().saveSetting(setting, on);
 
 /** Handles the site's keyboard shortcuts while the component is mounted. */
-export function useShortcuts(onHelp: () => void): void {
+export function useSiteShortcuts(onHelp: () => void): void {
   const history = useHistory();
   const home = useBaseUrl('/');
   useEffect(() => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { textLogLength, textLogMachine, textsAfter } from './text-log.ts';
+import { textLogLength, textLogMachine, textsAfter } from './string-list-machine.ts';
 
 describe('the replicated log', () => {
   it('has every text after any position', () => {
