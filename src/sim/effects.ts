@@ -1,13 +1,13 @@
 import type {
   ReplyEffect,
   Append,
-  Apply,
-  CancelTimer,
+  ApplyEffect,
+  CancelTimerEffect,
   NodeId,
   NoteEffect,
   Persist,
   Request,
-  Send,
+  SendEffect,
   SetTimer,
   SyncEffect,
 } from './program.ts';
@@ -15,9 +15,13 @@ import type { Duration } from './time.ts';
 
 // Constructors for the effects that a program returns. `program.ts` documents each effect.
 
-export const send = <Message>(to: NodeId, message: Message): Send<Message> => ({ kind: 'send', to, message });
+export const send = <Message>(to: NodeId, message: Message): SendEffect<Message> => ({
+  kind: 'send',
+  to,
+  message,
+});
 
-export const sendAll = <Message>(to: readonly NodeId[], message: Message): Send<Message>[] =>
+export const sendAll = <Message>(to: readonly NodeId[], message: Message): SendEffect<Message>[] =>
   to.map((node) => send(node, message));
 
 export const persist = (key: string, value: unknown, options?: { readonly sync: boolean }): Persist => ({
@@ -36,11 +40,15 @@ export const append = (key: string, record: unknown, options?: { readonly sync: 
 
 export const sync = (): SyncEffect => ({ kind: 'sync' });
 
-export const apply = (position: number, command: unknown): Apply => ({ kind: 'apply', position, command });
+export const apply = (position: number, command: unknown): ApplyEffect => ({
+  kind: 'apply',
+  position,
+  command,
+});
 
 export const setTimer = (timer: string, after: Duration): SetTimer => ({ kind: 'setTimer', timer, after });
 
-export const cancelTimer = (timer: string): CancelTimer => ({ kind: 'cancelTimer', timer });
+export const cancelTimer = (timer: string): CancelTimerEffect => ({ kind: 'cancelTimer', timer });
 
 export const reply = <Reply>(
   to: Pick<Request<unknown>, 'client' | 'request'>,

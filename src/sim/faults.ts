@@ -33,7 +33,7 @@ export interface DiskFaults {
    * so the operating system still flushes them. `some`: a prefix survives, whose length depends on the seed.
    */
   readonly unsynced: 'lost' | 'kept' | 'some';
-  /** The chance that a crash leaves half of the first lost write on the disk. Its value then reads as `torn`. */
+  /** The chance that a crash leaves half of the first lost write on the disk. Its value then reads as `tornWriteMarker`. */
   readonly torn: number;
   /**
    * The duration of a sync, in milliseconds. Until it completes, the node handles no input and its later

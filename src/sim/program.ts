@@ -64,17 +64,17 @@ export interface Request<Command> extends InputBase {
 
 /** The side effects that a program can return for the simulator to execute. */
 export type Effect<Message, Reply = unknown> =
-  | Send<Message>
+  | SendEffect<Message>
   | Persist
   | Append
   | SyncEffect
-  | Apply
+  | ApplyEffect
   | SetTimer
-  | CancelTimer
+  | CancelTimerEffect
   | ReplyEffect<Reply>
   | NoteEffect;
 
-export interface Send<Message> {
+export interface SendEffect<Message> {
   readonly kind: 'send';
   readonly to: NodeId;
   readonly message: Message;
@@ -103,7 +103,7 @@ export interface SyncEffect {
 }
 
 /** Records in the trace that the node's state machine applied the log entry at this position. */
-export interface Apply {
+export interface ApplyEffect {
   readonly kind: 'apply';
   readonly position: number;
   readonly command: unknown;
@@ -116,7 +116,7 @@ export interface SetTimer {
   readonly after: Duration;
 }
 
-export interface CancelTimer {
+export interface CancelTimerEffect {
   readonly kind: 'cancelTimer';
   readonly timer: string;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Storm } from './intervention.ts';
 import { generateFaults } from './random-faults.ts';
-import { inputLogger } from './world/test-helpers.ts';
+import { inputLoggingProgram } from './world/test-helpers.ts';
 import { createWorld } from './world/world.ts';
 
 const storm = (of: Storm['of']): Storm => ({
@@ -66,7 +66,7 @@ describe('a storm in a world', () => {
   it('causes the generated faults, and leaves every node running', () => {
     const world = createWorld({
       seed: 5,
-      nodes: { a: inputLogger(), b: inputLogger(), c: inputLogger() },
+      nodes: { a: inputLoggingProgram(), b: inputLoggingProgram(), c: inputLoggingProgram() },
       script: (['crashes', 'pauses'] as const).map((of) => ({ at: 100, do: storm(of) })),
     });
     world.run({ until: 100 });

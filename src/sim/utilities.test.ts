@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeValue as inWords } from '../lib/text/describe-value.ts';
+import { formatValueCompactly as inWords } from '../lib/text/describe-value.ts';
 import { hash32 } from '../lib/data/fnv1a.ts';
 import { closestMatch } from '../lib/text/did-you-mean.ts';
 import { randomStream } from './random-streams.ts';

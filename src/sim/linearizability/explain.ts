@@ -1,6 +1,6 @@
 import { run, type StateMachine } from '../state-machine.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { CheckResult } from '../check-result.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
@@ -65,7 +65,7 @@ export function explainViolation<State, Command, Reply>(
   const culprits = others
     .filter(({ answered }) => answered !== null && answered.order < wrong.asked.order)
     .filter((each) => typeof alongLog(history.filter((other) => other !== each)) === 'object');
-  const possible = possibleReplies(machine, history, wrong, find).map((reply) => describeValue(reply));
+  const possible = possibleReplies(machine, history, wrong, find).map((reply) => formatValueCompactly(reply));
   const isShort = possible.length > 0 && possible.length <= maxListedReplies;
   const only = isShort ? `, so the result could only be ${formatList(possible, 'or')}` : '';
   const why =
@@ -75,7 +75,7 @@ export function explainViolation<State, Command, Reply>(
         ? `there were also ${formatList(others.slice(-4).map(nameOperation), 'and')}`
         : 'no operation came before it';
   const judge = isLogged ? 'the order of the log does not explain' : 'no order explains';
-  const sentence = `${nameOperation(wrong)} returned ${describeValue(wrong.answered!.reply)}, which ${judge}: ${why}${only}.`;
+  const sentence = `${nameOperation(wrong)} returned ${formatValueCompactly(wrong.answered!.reply)}, which ${judge}: ${why}${only}.`;
   return { kind: 'broken', sentence, event };
 }
 

@@ -1,4 +1,4 @@
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -7,14 +7,14 @@ import type { Trace } from '../trace/trace.ts';
 export interface Operation<Command = unknown, Reply = unknown> {
   readonly client: NodeId;
   readonly command: Command;
-  readonly asked: Instant;
+  readonly asked: HistoryTimestamp;
   /** Null for a pending operation, which may have taken effect, may still take effect, or may never do so. */
-  readonly answered: (Instant & { readonly reply: Reply }) | null;
+  readonly answered: (HistoryTimestamp & { readonly reply: Reply }) | null;
   /** Where the command is in the log, if the run has a log that shows it. */
   readonly place?: number;
 }
 
-export interface Instant {
+export interface HistoryTimestamp {
   readonly at: Time;
   /** The position among all events, which also orders events of the same time. */
   readonly order: number;
@@ -48,5 +48,5 @@ export function historyOf<Command = unknown, Reply = unknown>({ events }: Trace)
 /** Formats an operation: `c1’s “put x 5” (10 to 36 ms)`. */
 export function nameOperation({ client, command, asked, answered }: Operation): string {
   const span = answered ? `${asked.at} to ${answered.at} ms` : `invoked at ${asked.at} ms, no response`;
-  return `${client}’s “${describeValue(command)}” (${span})`;
+  return `${client}’s “${formatValueCompactly(command)}” (${span})`;
 }

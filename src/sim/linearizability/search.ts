@@ -18,7 +18,7 @@ export type LinearizationResult = { readonly order: readonly number[] } | 'none'
 /** Whether this reply is acceptable for the operation. */
 export type ReplyPredicate<Command, Reply> = (operation: Operation<Command, Reply>, reply: Reply) => boolean;
 
-export interface SearchOptions<Command, Reply> {
+export interface LinearizationSearchOptions<Command, Reply> {
   /** How many steps of the machine the search may try. */
   readonly budget: number;
   /**
@@ -44,7 +44,7 @@ interface Choice<State> {
 export function findLinearization<State, Command, Reply>(
   { machine, isRead = () => false }: SequentialModel<State, Command, Reply>,
   history: History<Command, Reply>,
-  { budget, alongLog = false, accepts = matchesRecordedReply }: SearchOptions<Command, Reply>,
+  { budget, alongLog = false, accepts = matchesRecordedReply }: LinearizationSearchOptions<Command, Reply>,
 ): LinearizationResult {
   const remaining = createRemainingOperations(history);
   const logged = alongLog ? inLogOrder(history) : [];

@@ -21,12 +21,12 @@ export interface CounterexampleSearchResult<Action> {
 export const findCounterexample = <State, Action>(
   space: StateSpace<State, Action>,
   maxStates?: number,
-): CounterexampleSearchResult<Action> => runToCompletion(findCounterexampleInSteps(space, maxStates));
+): CounterexampleSearchResult<Action> => runToCompletion(findCounterexampleIncrementally(space, maxStates));
 
 const statesPerYield = 500;
 
 /** `findCounterexample` as a generator that yields regularly, for a thread that must stay responsive. */
-export function* findCounterexampleInSteps<State, Action>(
+export function* findCounterexampleIncrementally<State, Action>(
   space: StateSpace<State, Action>,
   maxStates = 1_000_000,
 ): Steps<CounterexampleSearchResult<Action>> {

@@ -1,4 +1,4 @@
-import type { LocalState, GlobalState } from './global-state.ts';
+import type { NodeLocalState, GlobalState } from './global-state.ts';
 import { enabledTimeouts, type StateSpace } from './state-space.ts';
 
 /** Counts of the paths from one state to a terminal state. */
@@ -20,14 +20,14 @@ export interface CompletePath<State, Action> {
  * Counts and numbers all paths through a state space by memoizing on states, without enumerating them. A path
  * number means the same actions in every space whose programs send the same packets.
  */
-export function indexPaths<State extends PendingWork, Action>(space: StateSpace<State, Action>) {
+export function createPathCounter<State extends PendingWork, Action>(space: StateSpace<State, Action>) {
   const counts = new Map<string, PathCounts>();
   const outcomesByState = new Map<string, Uint8Array>();
   const next = (at: State) => space.moves(at).map((move) => space.after(at, move));
 
   function count(at: State): PathCounts {
     const isBroken = space.broken(at) !== null;
-    if (isTerminal(at)) return { all: 1, broken: Number(isBroken), nearest: isBroken ? 0 : Infinity };
+    if (isTerminalState(at)) return { all: 1, broken: Number(isBroken), nearest: isBroken ? 0 : Infinity };
     const key = space.keyOf(at);
     const known = counts.get(key);
     if (known) return known;
@@ -44,7 +44,7 @@ export function indexPaths<State extends PendingWork, Action>(space: StateSpace<
 
   /** One byte per path: 1 if it has a violation, otherwise 0. */
   function field(at: State = space.start): Uint8Array {
-    if (isTerminal(at) || space.broken(at) !== null)
+    if (isTerminalState(at) || space.broken(at) !== null)
       return new Uint8Array(count(at).all).fill(Number(space.broken(at) !== null));
     const key = space.keyOf(at);
     let known = outcomesByState.get(key);
@@ -56,7 +56,7 @@ export function indexPaths<State extends PendingWork, Action>(space: StateSpace<
   function nth(number: number): CompletePath<State, Action> {
     const moves: Action[] = [];
     const situations = [space.start];
-    for (let at = space.start; !isTerminal(at); situations.push(at)) {
+    for (let at = space.start; !isTerminalState(at); situations.push(at)) {
       for (const move of space.moves(at)) {
         const after = space.after(at, move);
         const { all } = count(after);
@@ -92,11 +92,11 @@ export function indexPaths<State extends PendingWork, Action>(space: StateSpace<
 
 /** The parts of a state that determine whether it's terminal. */
 type PendingWork = Pick<GlobalState, 'packets' | 'left'> & {
-  readonly nodes: Readonly<Record<string, LocalState>>;
+  readonly nodes: Readonly<Record<string, NodeLocalState>>;
 };
 
 /** Whether no packet is in flight and no timer can fire. */
-export const isTerminal = (at: PendingWork): boolean =>
+export const isTerminalState = (at: PendingWork): boolean =>
   at.packets.length === 0 && enabledTimeouts(at).length === 0;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((one, other) => one + other, 0);

@@ -1,7 +1,7 @@
 import type { Append, Disk, NodeId, Persist, Program } from '../program.ts';
 
 /** A node between two steps. */
-export interface LocalState<State = unknown> {
+export interface NodeLocalState<State = unknown> {
   readonly state: State;
   readonly disk: Disk;
   /** Writes that a crash would lose. */
@@ -28,7 +28,7 @@ export interface FaultBudget {
 
 /** The state of all nodes and the network. There's no clock: a timer firing is an action like any other. */
 export interface GlobalState<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {
-  readonly nodes: { readonly [Node in keyof States]: LocalState<States[Node]> };
+  readonly nodes: { readonly [Node in keyof States]: NodeLocalState<States[Node]> };
   /** The packets in flight, in the order in which they were sent. */
   readonly packets: readonly Packet<Message>[];
   readonly left: FaultBudget;

@@ -3,7 +3,7 @@ import { append, persist, send, setTimer, sync, type Effect, type Program } from
 import { findCounterexample } from './bfs.ts';
 import type { ModelAction, ModelSpec } from './global-state.ts';
 import { createStateSpace } from './state-space.ts';
-import { indexPaths } from './count-paths.ts';
+import { createPathCounter } from './count-paths.ts';
 
 /** Sends `what` to `to` when it starts. */
 const sender = (to: string, ...what: readonly string[]): Program<null, string> => ({
@@ -110,9 +110,9 @@ describe('a space', () => {
   });
 });
 
-describe('indexPaths', () => {
+describe('createPathCounter', () => {
   const space = two(() => [], { isLossy: true, faults: { copies: 1 } });
-  const paths = indexPaths(space);
+  const paths = createPathCounter(space);
   const { all, broken } = paths.count(space.start);
   const field = paths.field();
 

@@ -1,5 +1,12 @@
 import type { Disk, Effect, Input, NodeId } from '../program.ts';
-import type { FaultBudget, ModelAction, LocalState, Packet, ModelSpec, GlobalState } from './global-state.ts';
+import type {
+  FaultBudget,
+  ModelAction,
+  NodeLocalState,
+  Packet,
+  ModelSpec,
+  GlobalState,
+} from './global-state.ts';
 
 /**
  * A transition system: an initial state, the enabled actions (`moves`), their successors (`after`) and an
@@ -19,7 +26,7 @@ export interface StateSpace<State = GlobalState, Action = ModelAction> {
 }
 
 interface NodeTransition {
-  readonly node: LocalState;
+  readonly node: NodeLocalState;
   readonly sent: readonly Packet[];
 }
 
@@ -48,7 +55,7 @@ function explore(spec: ModelSpec): StateSpace {
   /** Applies an input to a node. Memoized. */
   function outcomeOf(
     name: NodeId,
-    node: LocalState,
+    node: NodeLocalState,
     input: Input<unknown>,
     effects = Infinity,
   ): NodeTransition {
@@ -60,7 +67,7 @@ function explore(spec: ModelSpec): StateSpace {
 
   function runStep(
     name: NodeId,
-    node: LocalState,
+    node: NodeLocalState,
     input: Input<unknown>,
     maxEffects: number,
   ): NodeTransition {
@@ -110,7 +117,7 @@ function explore(spec: ModelSpec): StateSpace {
 
   function initialState(): GlobalState {
     const left = { copies: 0, crashes: {}, timeouts: {}, ...spec.faults };
-    const unstarted = (name: NodeId): LocalState => ({
+    const unstarted = (name: NodeId): NodeLocalState => ({
       state: spec.nodes[name]!.init(name, names),
       disk: {},
       unsynced: [],
@@ -215,7 +222,7 @@ export const enabledTimeouts = ({
   nodes,
   left: { timeouts },
 }: Pick<GlobalState, 'left'> & {
-  readonly nodes: Readonly<Record<NodeId, LocalState>>;
+  readonly nodes: Readonly<Record<NodeId, NodeLocalState>>;
 }): ModelAction<never>[] =>
   Object.keys(timeouts).flatMap((both): ModelAction<never>[] => {
     const [node, timer] = both.split(' ') as [NodeId, string];
@@ -259,7 +266,7 @@ function applyEffect(from: NodeId, { node, sent }: NodeTransition, effect: Effec
   }
 }
 
-const synced = (node: LocalState): LocalState => ({
+const synced = (node: NodeLocalState): NodeLocalState => ({
   ...node,
   disk: node.unsynced.reduce(
     (disk: Disk, write) => ({

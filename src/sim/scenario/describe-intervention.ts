@@ -1,4 +1,4 @@
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { CrashPoint, Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { printIntervention, printTime } from './print.ts';
@@ -27,7 +27,7 @@ export function describeIntervention(intervention: Intervention): string {
     case 'fire':
       return `${intervention.node}’s ${intervention.timer} timer fires`;
     case 'request':
-      return `${intervention.client} sends “${describeValue(intervention.command)}” to ${intervention.to}`;
+      return `${intervention.client} sends “${formatValueCompactly(intervention.command)}” to ${intervention.to}`;
     case 'lose':
       return `the ${ordinal(intervention.nth)} message from ${intervention.from} to ${intervention.to} is lost`;
     case 'duplicate':

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { send, setTimer } from '../effects.ts';
-import { inputLogger, tenMsLatency, type InputLog } from '../world/test-helpers.ts';
+import { inputLoggingProgram, tenMsLatency, type InputLog } from '../world/test-helpers.ts';
 import { parseScenario } from './parse.ts';
 import { runScenario, type System } from './run.ts';
 import { watchScenario } from './incremental-run.ts';
@@ -8,7 +8,9 @@ import { watchScenario } from './incremental-run.ts';
 const ticking: System<InputLog, string> = {
   nodes: ['a', 'b'],
   program: () =>
-    inputLogger((input) => (input.kind === 'start' || input.kind === 'timer' ? [setTimer('tick', 10)] : [])),
+    inputLoggingProgram((input) =>
+      input.kind === 'start' || input.kind === 'timer' ? [setTimer('tick', 10)] : [],
+    ),
   faults: tenMsLatency,
 };
 const watch = (text: string, checks: Partial<System<InputLog, string>> = {}, maxEvents?: number) =>
@@ -41,7 +43,7 @@ describe('watchScenario', () => {
 
   it('halts when a program breaks a rule of the world', () => {
     const run = watch('at 15ms client c sends x to a', {
-      program: () => inputLogger((input) => (input.kind === 'request' ? [send('z', '')] : [])),
+      program: () => inputLoggingProgram((input) => (input.kind === 'request' ? [send('z', '')] : [])),
     });
     expect(run.goOn(500)).toBe(true);
     const { halted, trace } = run.recording();

@@ -1,12 +1,12 @@
 import type { Intervention, Link } from '../intervention.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
-import { placeholders, type Placeholders } from './placeholders.ts';
+import { placeholderParsers, type PlaceholderValueTypes } from './placeholders.ts';
 
 /** A command of the scenario language: its pattern, and the intervention that it means. */
 interface CommandSyntax {
   readonly pattern: string;
   readonly example: string;
-  readonly read: (values: Placeholders) => Intervention;
+  readonly read: (values: PlaceholderValueTypes) => Intervention;
 }
 
 const forms: readonly CommandSyntax[] = [
@@ -100,7 +100,7 @@ function form(pattern: string, example: string, read: CommandSyntax['read']): Co
 }
 
 type Settings<Kind extends 'network' | 'disk' | 'clock'> = (
-  values: Placeholders,
+  values: PlaceholderValueTypes,
 ) => Extract<Intervention, { readonly kind: Kind }>['faults'];
 
 /** A setting for all links, or for one. */
@@ -136,13 +136,13 @@ function clock(pattern: string, faults: Settings<'clock'>): CommandSyntax {
 }
 
 /** An example of every command. */
-export const commandExamples: readonly string[] = forms.map(({ example }) => example);
+export const interventionSyntaxExamples: readonly string[] = forms.map(({ example }) => example);
 
 const matchers = forms.map(({ pattern, read }) => {
   const source = pattern
     .replaceAll(' ', '\\s+')
-    .replaceAll(/\{(\w+)\}/g, (_, placeholder: keyof Placeholders) => {
-      return `(?<${placeholder}>${placeholders[placeholder][0]})`;
+    .replaceAll(/\{(\w+)\}/g, (_, placeholder: keyof PlaceholderValueTypes) => {
+      return `(?<${placeholder}>${placeholderParsers[placeholder][0]})`;
     });
   return { pattern: new RegExp(`^(?:${source})$`), read };
 });
@@ -154,9 +154,9 @@ export function parseIntervention(text: string): Intervention | string {
     if (!match) continue;
     const found = Object.entries(match.groups ?? {}).map(([placeholder, words]) => [
       placeholder,
-      placeholders[placeholder as keyof Placeholders][1](words),
+      placeholderParsers[placeholder as keyof PlaceholderValueTypes][1](words),
     ]);
-    return read(Object.fromEntries(found) as Placeholders);
+    return read(Object.fromEntries(found) as PlaceholderValueTypes);
   }
   return describeSyntaxError(text);
 }

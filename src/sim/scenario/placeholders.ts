@@ -4,7 +4,7 @@ import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 
 /** The values of the placeholders in a command's pattern, such as `cut {link}`. */
-export interface Placeholders {
+export interface PlaceholderValueTypes {
   readonly node: NodeId;
   readonly client: NodeId;
   readonly from: NodeId;
@@ -34,12 +34,12 @@ export const parseTime = (text: string): Time =>
 
 const same = (text: string): string => text;
 
-type Reader<Key extends keyof Placeholders> = readonly [
+type Reader<Key extends keyof PlaceholderValueTypes> = readonly [
   pattern: string,
-  read: (text: string) => Placeholders[Key],
+  read: (text: string) => PlaceholderValueTypes[Key],
 ];
 
-export const placeholders: { readonly [Key in keyof Placeholders]: Reader<Key> } = {
+export const placeholderParsers: { readonly [Key in keyof PlaceholderValueTypes]: Reader<Key> } = {
   node: [name, same],
   client: [name, same],
   from: [name, same],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { send, setTimer } from '../effects.ts';
 import { keptUnless } from '../check-result.ts';
 import type { Effect } from '../program.ts';
-import { inputLogger, type InputLog } from '../world/test-helpers.ts';
+import { inputLoggingProgram, type InputLog } from '../world/test-helpers.ts';
 import { parseScenario } from './parse.ts';
 import { runScenario, startScenario, type System } from './run.ts';
 import { formatRun } from './format-run.ts';
@@ -10,7 +10,7 @@ import { formatRun } from './format-run.ts';
 const system: System<InputLog, string> = {
   nodes: ['a', 'b'],
   program: (node) =>
-    inputLogger((input) => (input.kind === 'request' && node === 'a' ? [send('b', 'told')] : [])),
+    inputLoggingProgram((input) => (input.kind === 'request' && node === 'a' ? [send('b', 'told')] : [])),
   faults: { network: { latency: { kind: 'constant', ms: 10 } } },
 };
 const run = (text: string, checks: Partial<System<InputLog, string>> = {}) =>
@@ -52,7 +52,7 @@ describe('runScenario', () => {
 
   it('reports a broken rule as a failure, and ends the trace with it', () => {
     const { failure, trace } = run('client c1 sends hello to a', {
-      program: () => inputLogger(() => [send('z', '')]),
+      program: () => inputLoggingProgram(() => [send('z', '')]),
     });
     expect(failure).toEqual({
       kind: 'broken',
@@ -66,7 +66,7 @@ describe('runScenario', () => {
 
   it('gives up a run that never settles, and says so at the end of the trace', () => {
     const { failure, trace } = runScenario(
-      { ...system, program: () => inputLogger((): Effect<string>[] => [setTimer('again', 1)]) },
+      { ...system, program: () => inputLoggingProgram((): Effect<string>[] => [setTimer('again', 1)]) },
       parseScenario('', system),
       { budget: 50 },
     );

@@ -6,7 +6,7 @@ import { keptUnless } from '../check-result.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
-import { inputLogger, type InputLog } from '../world/test-helpers.ts';
+import { inputLoggingProgram, type InputLog } from '../world/test-helpers.ts';
 import { pinRandomness } from './pin-randomness.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
@@ -77,7 +77,7 @@ describe('shrink', () => {
     const talkative: System<InputLog, string> = {
       nodes: ['a', 'b', 'c', 'd', 'e'],
       program: (node) =>
-        inputLogger((input) =>
+        inputLoggingProgram((input) =>
           input.kind === 'start' && node === 'a'
             ? Array.from({ length: 9 }, (_, n) => send(n % 2 ? 'b' : 'c', `${n}`))
             : [],
@@ -99,7 +99,9 @@ describe('shrink', () => {
     const twoBugs: System<InputLog, string> = {
       nodes: ['a', 'b'],
       program: () =>
-        inputLogger((input) => (input.kind === 'request' && input.command === 'bang' ? [send('z', '')] : [])),
+        inputLoggingProgram((input) =>
+          input.kind === 'request' && input.command === 'bang' ? [send('z', '')] : [],
+        ),
       inTheEnd: ({ events }) =>
         keptUnless(events.some(({ kind }) => kind === 'crash') ? 'Somebody crashed.' : undefined),
     };
@@ -175,7 +177,7 @@ describe('checkSeeds', () => {
     let runs = 0;
     const nondeterministic: System<InputLog, string> = {
       nodes: ['a'],
-      program: () => inputLogger(),
+      program: () => inputLoggingProgram(),
       inTheEnd: () => keptUnless(runs++ === 0 ? 'Bad luck.' : undefined),
     };
     expect(() => checkSeeds(nondeterministic, parseScenario(''), { seeds: 3 })).toThrow(

@@ -9,7 +9,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { WorldError } from '../world/errors.ts';
 import { ddmin } from './ddmin.ts';
 import { pinRandomness } from './pin-randomness.ts';
-import { simplerLines } from './simplify-line.ts';
+import { simplerScriptLineCandidates } from './simplify-line.ts';
 import { runToCompletion, type Steps } from '../../lib/data/generator-task.ts';
 
 /** The shortest scenario that was found to fail in the same way. */
@@ -111,7 +111,7 @@ function* simplifyLines(
 ): Steps<void> {
   for (let index = 0; index < script().length; index++) {
     const above = script()[index - 1]?.at ?? 0;
-    yield* tryUntilSuccess(simplerLines(script()[index]!, above), (line) =>
+    yield* tryUntilSuccess(simplerScriptLineCandidates(script()[index]!, above), (line) =>
       fails(script().with(index, line)),
     );
   }

@@ -3,7 +3,7 @@ import type { Latency } from '../latency.ts';
 import type { Time } from '../time.ts';
 
 /** Simpler versions of a script line, the simplest first. None is earlier than `above`, the time of the line above. */
-export function simplerLines(line: ScriptLine, above: Time): ScriptLine[] {
+export function simplerScriptLineCandidates(line: ScriptLine, above: Time): ScriptLine[] {
   return [
     ...simplerInterventions(line.do).map((what) => ({ ...line, do: what })),
     ...(line.event === undefined ? earlier(line.at, above).map((at) => ({ ...line, at })) : []),

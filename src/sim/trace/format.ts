@@ -1,4 +1,4 @@
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import { describeIntervention } from '../scenario/describe-intervention.ts';
 import { messagesOf } from './messages.ts';
 import type { LossReason, Trace, TraceEvent } from './trace.ts';
@@ -27,7 +27,7 @@ export function createEventFormatter(trace: Trace): (event: TraceEvent) => strin
 export function formatEvent(
   event: TraceEvent,
   labelMessage: (id: number) => string,
-  formatData: (data: unknown) => string = describeValue,
+  formatData: (data: unknown) => string = formatValueCompactly,
 ): string {
   switch (event.kind) {
     case 'start':
@@ -97,7 +97,7 @@ export function formatEvent(
 
 /** `#3 “ack number=1”` */
 export const messageLabel = (id: number, message: unknown): string =>
-  message === undefined ? `#${id}` : `#${id} “${describeValue(message)}”`;
+  message === undefined ? `#${id}` : `#${id} “${formatValueCompactly(message)}”`;
 
 function describeLoss(why: LossReason, to: string): string {
   switch (why) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { note, persist, send, setTimer } from '../effects.ts';
 import type { ScriptLine } from '../intervention.ts';
-import { atStart, inputLogger, tenMsLatency } from '../world/test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram, tenMsLatency } from '../world/test-helpers.ts';
 import { createWorld } from '../world/world.ts';
 import { hashTrace } from './hash.ts';
 import { messagesOf } from './messages.ts';
@@ -14,8 +14,8 @@ const traceOf = (script: readonly ScriptLine[] = []) => {
   const world = createWorld({
     seed: 1,
     nodes: {
-      a: inputLogger(atStart(send('b', 'one'), send('b', 'two'))),
-      b: inputLogger((input) =>
+      a: inputLoggingProgram(emitEffectsOnStart(send('b', 'one'), send('b', 'two'))),
+      b: inputLoggingProgram((input) =>
         input.kind === 'message' ? [persist('last', input.message), send('a', 'ack')] : [],
       ),
     },
@@ -84,7 +84,7 @@ describe('messagesOf', () => {
   it('returns no end for a message in flight', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(atStart(send('b', 'one'))), b: inputLogger() },
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(send('b', 'one'))), b: inputLoggingProgram() },
     });
     world.run({ until: 1 });
     expect([...messagesOf(world.trace()).values()].map(({ ends }) => ends)).toEqual([[]]);
@@ -183,7 +183,7 @@ describe('formatTrace', () => {
   });
 
   it('reports omitted events, and the broken rule that ended a run', () => {
-    const program = inputLogger((input) =>
+    const program = inputLoggingProgram((input) =>
       input.kind === 'start' ? [note('all is well'), setTimer('t', 5)] : [send('z', '')],
     );
     const world = createWorld({ seed: 1, nodes: { a: program } });

@@ -75,7 +75,7 @@ export type TraceEvent =
   // Interventions
   | ({
       readonly kind: 'crash';
-      readonly effects: EffectCount | null;
+      readonly effects: EffectsDoneBeforeCrash | null;
       readonly lost: readonly string[];
     } & EventLocation)
   | ({ readonly kind: 'stop' | 'pause' | 'resume' } & EventLocation)
@@ -123,7 +123,7 @@ interface WriteMode {
 export type LossReason = 'loss' | 'cut' | 'down';
 
 /** For a crash within a step: how many of its effects were executed. */
-export interface EffectCount {
+export interface EffectsDoneBeforeCrash {
   readonly done: number;
   readonly of: number;
 }

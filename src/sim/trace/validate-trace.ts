@@ -5,7 +5,7 @@ import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
 import { maxParticipants, traceVersion, type Trace, type TraceEvent } from './trace.ts';
 
 /** Limits on what a page can copy and draw without freezing. */
-export interface TraceBounds {
+export interface TraceSizeLimits {
   readonly events: number;
   /** The values in the data of all events. What several events share counts once. */
   readonly values: number;
@@ -13,7 +13,7 @@ export interface TraceBounds {
   readonly reads: number;
 }
 
-export const traceBounds: TraceBounds = { events: 20_000, values: 400_000, reads: 5_000_000 };
+export const defaultTraceSizeLimits: TraceSizeLimits = { events: 20_000, values: 400_000, reads: 5_000_000 };
 
 /** The most values in one event. The page prints and compares a state once for each level of its nesting. */
 const maxEventValues = 100_000;
@@ -26,7 +26,7 @@ const maxNameLength = 100;
  * @returns the same trace, or a prefix if it exceeds the bounds. `omitted` counts the rest
  * @throws TypeError that says what's wrong, and where
  */
-export function readTrace(data: unknown, bounds = traceBounds): Trace {
+export function readTrace(data: unknown, bounds = defaultTraceSizeLimits): Trace {
   const { version, seed, nodes, clients, script, events, omitted, ...others } = (data ??
     {}) as Untrusted<Trace>;
   if (typeof version !== 'number' || events === undefined)

@@ -1,6 +1,6 @@
 import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
-import { scheduledTask, type WorldCore, type ScheduledMessage } from './internal-types.ts';
+import { createScheduledTask, type SharedWorldState, type ScheduledMessage } from './internal-types.ts';
 import type { Network } from './network.ts';
 
 /** How clients behave. By default, a client sends a request once and waits forever. */
@@ -35,7 +35,7 @@ interface Client {
 }
 
 export function createClients(
-  core: WorldCore,
+  core: SharedWorldState,
   network: Network,
   nodes: readonly NodeId[],
   { retryAfter, insists = false, tries = 10, redirect, isAnswer = () => true }: ClientOptions,
@@ -51,7 +51,7 @@ export function createClients(
     const next = insists ? pending.to : nodes[(nodes.indexOf(pending.to) + 1) % nodes.length]!;
     const resend = () => retry(client, request, pending, next);
     const isUnanswered = () => client.open.get(request)?.attempts === attempt;
-    queue.push(scheduledTask(resend, isUnanswered), core.now + retryAfter);
+    queue.push(createScheduledTask(resend, isUnanswered), core.now + retryAfter);
   }
 
   function retry(client: Client, request: number, pending: PendingRequest, to: NodeId): void {

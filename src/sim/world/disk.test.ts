@@ -5,7 +5,7 @@ import type { ScriptLine } from '../intervention.ts';
 import type { Effect } from '../program.ts';
 import { formatTrace } from '../trace/format.ts';
 import { isTorn } from './disk.ts';
-import { atStart, inputLogger, tenMsLatency } from './test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram, tenMsLatency } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 const unsynced = { sync: false };
@@ -15,7 +15,7 @@ function afterCrash(effects: readonly Effect<string>[], disk: Partial<DiskFaults
   const world = createWorld({
     seed,
     nodes: {
-      a: inputLogger((input) =>
+      a: inputLoggingProgram((input) =>
         input.kind === 'start' && Object.keys(input.disk).length === 0 ? effects : [],
       ),
     },
@@ -58,7 +58,7 @@ describe('a disk', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: inputLogger((input) =>
+        a: inputLoggingProgram((input) =>
           input.clock === 0 ? [append('log', 'a'), append('log', 'b', unsynced)] : [],
         ),
       },
@@ -102,7 +102,7 @@ describe('a disk', () => {
   it('keeps everything when the node is shut down cleanly', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(atStart(append('log', 'a', unsynced))) },
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(append('log', 'a', unsynced))) },
       script: [
         { at: 10, do: { kind: 'stop', node: 'a' } },
         { at: 20, do: { kind: 'restart', node: 'a' } },
@@ -115,7 +115,7 @@ describe('a disk', () => {
   it('records in the trace the keys whose writes a crash lost', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(atStart(persist('x', 1), persist('y', 2, unsynced))) },
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(persist('x', 1), persist('y', 2, unsynced))) },
       script: [{ at: 10, do: { kind: 'crash', node: 'a' } }],
     });
     world.run();
@@ -129,7 +129,7 @@ describe('a disk', () => {
   });
 
   it('can change its faults during a run, for a single node', () => {
-    const writes = inputLogger(atStart(persist('x', 1, unsynced)));
+    const writes = inputLoggingProgram(emitEffectsOnStart(persist('x', 1, unsynced)));
     const world = createWorld({
       seed: 1,
       nodes: { a: writes, b: writes },
@@ -148,11 +148,11 @@ describe('a disk', () => {
 
 describe('syncs that take time', () => {
   const slow = { disk: { syncTakes: 100 }, ...tenMsLatency };
-  const writes = inputLogger((input) =>
+  const writes = inputLoggingProgram((input) =>
     input.kind === 'message' && input.message === 'write' ? [persist('x', 1), send('b', 'written')] : [],
   );
   /** Asks a to write, and then sends it a message every 50 ms. */
-  const sender = inputLogger((input) => {
+  const sender = inputLoggingProgram((input) => {
     if (input.kind === 'message') return [];
     return [send('a', input.kind === 'start' ? 'write' : `of ${input.clock}`), setTimer('more', 50)];
   });
@@ -202,7 +202,7 @@ describe('syncs that take time', () => {
   });
 
   it('batch the writes of one instant, and hold back the other effects', () => {
-    const node = inputLogger((input) =>
+    const node = inputLoggingProgram((input) =>
       input.kind === 'start'
         ? [persist('x', 1), setTimer('soon', 0), persist('y', 2, unsynced), note('started')]
         : [persist('z', 3), note('fired')],

@@ -3,7 +3,7 @@ import type { Disk } from '../program.ts';
 import type { Random } from '../random.ts';
 
 /** What remains of a write that a crash cut in half. To a program, it is a record with a wrong checksum. */
-export const torn = { torn: true } as const;
+export const tornWriteMarker = { torn: true } as const;
 
 export const isTorn = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'torn' in value && value.torn === true;
@@ -41,7 +41,7 @@ export function createDisk(random: Random) {
       cached.length = survivors;
       sync();
       if (lost.length > 0 && chance > 0 && random.chance(chance))
-        applyWrite(durable, { ...lost[0]!, value: torn });
+        applyWrite(durable, { ...lost[0]!, value: tornWriteMarker });
       return lost.map(({ key }) => key);
     },
 

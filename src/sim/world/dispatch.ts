@@ -3,9 +3,9 @@ import type { Time } from '../time.ts';
 import type { createClients } from './clients.ts';
 import type {
   ScheduledTimer,
-  WorldCore,
+  SharedWorldState,
   ScheduledMessage,
-  SlowSync,
+  ScheduledSyncCompletion,
   ScheduledEvent,
 } from './internal-types.ts';
 import type { Host } from './internal-types.ts';
@@ -14,7 +14,7 @@ import type { createNodeRunner } from './node-runner.ts';
 
 /** Handles each entry of the queue when its time comes. */
 export function createDispatcher(
-  core: WorldCore,
+  core: SharedWorldState,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
   steps: ReturnType<typeof createNodeRunner>,
@@ -70,7 +70,7 @@ export function createDispatcher(
   }
 
   /** A sync completes while the node is paused, but the node continues only after it resumes. */
-  function endSync(sync: SlowSync): boolean {
+  function endSync(sync: ScheduledSyncCompletion): boolean {
     const { host } = sync;
     if (host.syncing !== sync) return false;
     if (host.status === 'paused') {

@@ -4,13 +4,17 @@ import type { Faults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import type { Program } from '../program.ts';
 import { WorldError } from './errors.ts';
-import { atStart, inputLogger } from './test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 /** Runs a program with this step on node a. Returns the error message that ends the run, and the world. */
 function runFailing(step: (state: never, input: never) => unknown, options: { checks?: boolean } = {}) {
   const program = { init: () => ({ list: [1] }), step } as unknown as Program<unknown, string>;
-  const world = createWorld({ seed: 1, nodes: { a: program, b: inputLogger() as never }, ...options });
+  const world = createWorld({
+    seed: 1,
+    nodes: { a: program, b: inputLoggingProgram() as never },
+    ...options,
+  });
   let sentence = '';
   try {
     world.run();
@@ -119,14 +123,14 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('names the message, timer or request that the program was handling', () => {
-    const failing = inputLogger((input) => {
+    const failing = inputLoggingProgram((input) => {
       if (input.kind !== 'start') throw new Error('no');
       return [];
     });
     const sentence = (what: Intervention) => {
       const world = createWorld({
         seed: 1,
-        nodes: { a: failing, b: inputLogger(atStart(send('a', 'hello'))) },
+        nodes: { a: failing, b: inputLoggingProgram(emitEffectsOnStart(send('a', 'hello'))) },
         script: [{ at: 0, do: what }],
       });
       try {
@@ -159,7 +163,7 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('has the stack of the program, not that of the world', () => {
-    const program = inputLogger(() => {
+    const program = inputLoggingProgram(() => {
       throw new Error('no');
     });
     try {
@@ -173,8 +177,8 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('reports a receiver that changes a message, before the sender’s copy changes', () => {
-    const sender = inputLogger<{ items: string[] }>(atStart(send('b', { items: ['x'] })));
-    const receiver = inputLogger<{ items: string[] }>((input) => {
+    const sender = inputLoggingProgram<{ items: string[] }>(emitEffectsOnStart(send('b', { items: ['x'] })));
+    const receiver = inputLoggingProgram<{ items: string[] }>((input) => {
       if (input.kind === 'message') input.message.items.push('y');
       return [];
     });
@@ -183,7 +187,7 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('reports a program that changes data from its disk, or a client’s command', () => {
-    const reader = inputLogger((input) => {
+    const reader = inputLoggingProgram((input) => {
       if (input.kind === 'start') (input.disk['log'] as string[] | undefined)?.push('x');
       if (input.kind === 'request') (input.command as string[]).push('x');
       return [append('log', 'a')];
@@ -213,7 +217,7 @@ describe('the error for a program that breaks a rule', () => {
 });
 
 describe('a world rejects invalid options', () => {
-  const nodes = { a: inputLogger(), b: inputLogger() };
+  const nodes = { a: inputLoggingProgram(), b: inputLoggingProgram() };
 
   it.each<[Partial<Record<keyof Faults, unknown>>, string]>([
     [{ network: { loss: 1.5 } }, 'The loss probability must be between 0 and 1, but received 1.5.'],
@@ -292,7 +296,9 @@ describe('a world rejects invalid options', () => {
 
   it('names and seeds', () => {
     expect(() => createWorld({ seed: 1, nodes: {} })).toThrow('A simulation needs at least one node.');
-    expect(() => createWorld({ seed: 1, nodes: { '1': inputLogger() } })).toThrow('“1” is not a valid name.');
+    expect(() => createWorld({ seed: 1, nodes: { '1': inputLoggingProgram() } })).toThrow(
+      '“1” is not a valid name.',
+    );
     expect(() => createWorld({ seed: 1, nodes }).state('z')).toThrow(
       'There is no node z. The nodes are a, b.',
     );

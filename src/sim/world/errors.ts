@@ -1,5 +1,5 @@
-import { describeValue } from '../../lib/text/describe-value.ts';
-import { stackFrames, isFrozenError } from '../../lib/text/normalize-js-errors.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
+import { stackWithoutMessage, isFrozenMutationMessage } from '../../lib/text/normalize-js-errors.ts';
 import { effectKinds } from '../intervention.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import type { Input, NodeId } from '../program.ts';
@@ -20,7 +20,7 @@ export class WorldError extends Error {
     this.node = node;
     // Show the author the stack of the program, not that of the world.
     const stack = cause instanceof Error ? (cause.stack ?? '') : '';
-    if (stack) this.stack = `${this.name}: ${message}${stackFrames(stack)}`;
+    if (stack) this.stack = `${this.name}: ${message}${stackWithoutMessage(stack)}`;
   }
 }
 
@@ -32,7 +32,7 @@ export function stepThrewError(node: NodeId, input: Input<unknown>, error: unkno
       node,
       error,
     );
-  const inPlace = error instanceof TypeError && isFrozenError(error.message);
+  const inPlace = error instanceof TypeError && isFrozenMutationMessage(error.message);
   return inPlace
     ? new WorldError(
         `${node} mutated its input while handling ${describeInput(input)} (${error.message}). A step must return a new state without changing the old state or the message.`,
@@ -53,10 +53,10 @@ export const initThrewError = (node: NodeId, error: unknown): WorldError =>
     error,
   );
 
-export function invalidStepError(node: NodeId, input: Input<unknown>, step: unknown): WorldError {
+export function invalidStepResultError(node: NodeId, input: Input<unknown>, step: unknown): WorldError {
   const returned =
     typeof step !== 'object' || step === null
-      ? describeValue(step, 40)
+      ? formatValueCompactly(step, 40)
       : !('state' in step) || step.state === undefined
         ? 'no state'
         : 'no list of effects';
@@ -77,7 +77,7 @@ export function unknownEffectError(node: NodeId, effect: unknown): WorldError {
     typeof effect === 'object' && effect !== null && 'kind' in effect ? String(effect.kind) : undefined;
   if (kind === undefined) {
     return new WorldError(
-      `${node} returned ${describeValue(effect, 40)} as an effect. Every effect needs a kind.`,
+      `${node} returned ${formatValueCompactly(effect, 40)} as an effect. Every effect needs a kind.`,
       node,
     );
   }
@@ -91,19 +91,19 @@ export function unknownEffectError(node: NodeId, effect: unknown): WorldError {
 
 export const unknownNodeError = (node: NodeId, to: unknown, nodes: readonly NodeId[]): WorldError =>
   new WorldError(
-    `${node} sent a message to ${describeValue(to)}, which doesn’t exist. The nodes are ${nodes.join(', ')}.`,
+    `${node} sent a message to ${formatValueCompactly(to)}, which doesn’t exist. The nodes are ${nodes.join(', ')}.`,
     node,
   );
 
 export const unknownClientError = (node: NodeId, client: unknown): WorldError =>
   new WorldError(
-    `${node} replied to ${describeValue(client)}, which hasn’t sent a request. Reply to the client that sent the request.`,
+    `${node} replied to ${formatValueCompactly(client)}, which hasn’t sent a request. Reply to the client that sent the request.`,
     node,
   );
 
 export const invalidTimerError = (node: NodeId, timer: string, after: unknown): WorldError =>
   new WorldError(
-    `${node} set its ${timer} timer to ${describeValue(after)}. Use a non-negative whole number of milliseconds, or a range [from, to].`,
+    `${node} set its ${timer} timer to ${formatValueCompactly(after)}. Use a non-negative whole number of milliseconds, or a range [from, to].`,
     node,
   );
 
@@ -135,13 +135,13 @@ export function describeInput(input: Input<unknown>): string {
     case 'start':
       return 'its start event';
     case 'message':
-      return `the message “${describeValue(input.message, 60)}” from ${input.from}`;
+      return `the message “${formatValueCompactly(input.message, 60)}” from ${input.from}`;
     case 'timer':
       return `its timer ${input.timer}`;
     case 'request':
-      return `the request “${describeValue(input.command, 60)}” from ${input.client}`;
+      return `the request “${formatValueCompactly(input.command, 60)}” from ${input.client}`;
   }
 }
 
 const formatError = (error: unknown): string =>
-  error instanceof Error ? `${error.name}: ${error.message}` : describeValue(error);
+  error instanceof Error ? `${error.name}: ${error.message}` : formatValueCompactly(error);

@@ -1,6 +1,6 @@
 import type { Effect, NodeId } from '../program.ts';
 import { isDuration, type Duration } from '../time.ts';
-import type { ScheduledTimer, WorldCore } from './internal-types.ts';
+import type { ScheduledTimer, SharedWorldState } from './internal-types.ts';
 import { invalidTimerError, unknownClientError, unknownNodeError, unknownEffectError } from './errors.ts';
 import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
@@ -9,7 +9,7 @@ export type AnyEffect = Effect<unknown, unknown>;
 
 /** Creates the function that executes one effect of a node. */
 export function createEffectExecutor(
-  core: WorldCore,
+  core: SharedWorldState,
   network: Network,
   nodes: readonly NodeId[],
   isClient: (name: NodeId) => boolean,

@@ -2,14 +2,14 @@ import type { Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { generateFaults } from '../random-faults.ts';
 import type { createClients } from './clients.ts';
-import { scheduledTask, type WorldCore, type ScheduledEvent } from './internal-types.ts';
+import { createScheduledTask, type SharedWorldState, type ScheduledEvent } from './internal-types.ts';
 import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
 import type { createNodeRunner } from './node-runner.ts';
 
 /** Creates the function that applies an intervention, which must already be validated. */
 export function createInterventionExecutor(
-  core: WorldCore,
+  core: SharedWorldState,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
   steps: ReturnType<typeof createNodeRunner>,
@@ -109,7 +109,7 @@ export function createInterventionExecutor(
       case 'storm':
         for (const line of generateFaults(what, core.now, core.seed, [...hosts.keys()]))
           queue.push(
-            scheduledTask(() => intervene(line.do)),
+            createScheduledTask(() => intervene(line.do)),
             line.at,
           );
         break;

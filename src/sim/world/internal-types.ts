@@ -9,20 +9,20 @@ import type { CrashPoint } from '../intervention.ts';
 import type { Random } from '../random.ts';
 
 /** The data that all parts of a world share. */
-export interface WorldCore {
+export interface SharedWorldState {
   now: Time;
   readonly seed: number;
   readonly queue: EventQueue<ScheduledEvent>;
   /** Null for a run without a trace. */
-  readonly recorder: EventSink | null;
+  readonly recorder: TraceEventSink | null;
 }
 
-export interface EventSink {
+export interface TraceEventSink {
   push(event: TraceEvent): void;
 }
 
 /** An entry of the event queue. */
-export type ScheduledEvent = ScheduledMessage | ScheduledTimer | SlowSync | ScheduledTask;
+export type ScheduledEvent = ScheduledMessage | ScheduledTimer | ScheduledSyncCompletion | ScheduledTask;
 
 /** A message in flight. */
 export interface ScheduledMessage extends QueueEntry {
@@ -47,7 +47,7 @@ export interface ScheduledTimer extends QueueEntry {
 }
 
 /** The end of a sync that takes time. */
-export interface SlowSync extends QueueEntry {
+export interface ScheduledSyncCompletion extends QueueEntry {
   readonly kind: 'sync';
   readonly host: Host;
   readonly since: Time;
@@ -63,7 +63,7 @@ export interface ScheduledTask extends QueueEntry {
   readonly run: () => void;
 }
 
-export const scheduledTask = (run: () => void, isDue = () => true): ScheduledTask => ({
+export const createScheduledTask = (run: () => void, isDue = () => true): ScheduledTask => ({
   at: 0,
   sequence: 0,
   kind: 'task',
@@ -91,7 +91,7 @@ export interface Host {
   /** The events that were deferred while the node was paused or syncing. */
   waiting: ScheduledEvent[];
   /** The sync that the node waits for. */
-  syncing: SlowSync | null;
+  syncing: ScheduledSyncCompletion | null;
   /** The point in a future step at which the node crashes. */
   crashPoint: CrashPoint | null;
 }

@@ -3,7 +3,7 @@ import { send } from '../effects.ts';
 import type { LinkFaults, SomeFaults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import { messagesOf } from '../trace/messages.ts';
-import { atStart, inputLogger, tenMsLatency, type InputLog } from './test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram, tenMsLatency, type InputLog } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 const numbers = Array.from({ length: 1000 }, (_, index) => index + 1);
@@ -13,8 +13,8 @@ const flood = (network: Partial<LinkFaults>, seed = 1) => {
   const world = createWorld({
     seed,
     nodes: {
-      a: inputLogger(atStart(...numbers.map((number) => send('b', number)))),
-      b: inputLogger<number>(),
+      a: inputLoggingProgram(emitEffectsOnStart(...numbers.map((number) => send('b', number)))),
+      b: inputLoggingProgram<number>(),
     },
     faults: { network },
   });
@@ -31,14 +31,14 @@ const flood = (network: Partial<LinkFaults>, seed = 1) => {
 /** For 100 ms, node a sends hello to b and c every 10 ms, and b sends it to a. */
 const talk = (script: readonly ScriptLine[], faults: SomeFaults = tenMsLatency) => {
   const chatter = (...to: string[]) =>
-    inputLogger((input) =>
+    inputLoggingProgram((input) =>
       input.kind === 'start' || input.kind === 'timer'
         ? [...to.map((node) => send(node, 'hello')), { kind: 'setTimer', timer: 'again', after: 10 }]
         : [],
     );
   const world = createWorld({
     seed: 1,
-    nodes: { a: chatter('b', 'c'), b: chatter('a'), c: inputLogger() },
+    nodes: { a: chatter('b', 'c'), b: chatter('a'), c: inputLoggingProgram() },
     faults,
     script,
   });
@@ -107,7 +107,7 @@ describe('a link', () => {
   it('delivers a node’s messages to itself immediately, and never loses them', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(atStart(send('a', 'note to self'))) },
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(send('a', 'note to self'))) },
       faults: { network: { loss: 1 } },
       script: [at(0, { kind: 'network', faults: { loss: 1 } })],
     });
@@ -179,7 +179,7 @@ describe('a setting of the network', () => {
   it('also applies to clients that appear later', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger() },
+      nodes: { a: inputLoggingProgram() },
       script: [
         at(0, { kind: 'network', faults: { loss: 1 } }),
         at(10, { kind: 'request', client: 'c1', to: 'a', command: 'x' }),
@@ -195,8 +195,8 @@ describe('a scripted fault for one message', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: inputLogger(atStart(send('b', 'one'), send('b', 'two'), send('b', 'three'))),
-        b: inputLogger(),
+        a: inputLoggingProgram(emitEffectsOnStart(send('b', 'one'), send('b', 'two'), send('b', 'three'))),
+        b: inputLoggingProgram(),
       },
       faults: tenMsLatency,
       script,

@@ -4,12 +4,12 @@ import { sampleLatency } from '../latency.ts';
 import type { NodeId } from '../program.ts';
 import { randomStream } from '../random-streams.ts';
 import type { LossReason, MessageRole } from '../trace/trace.ts';
-import type { WorldCore, ScheduledMessage, LinkState, MessageFault } from './internal-types.ts';
+import type { SharedWorldState, ScheduledMessage, LinkState, MessageFault } from './internal-types.ts';
 
 export type Network = ReturnType<typeof createNetwork>;
 
 export function createNetwork(
-  core: WorldCore,
+  core: SharedWorldState,
   initial: Faults['network'],
   isNode: (name: NodeId) => boolean,
 ) {
@@ -120,7 +120,7 @@ export function createNetwork(
   };
 }
 
-export const messagesInFlight = ({ queue }: WorldCore): ScheduledMessage[] =>
+export const messagesInFlight = ({ queue }: SharedWorldState): ScheduledMessage[] =>
   queue.items().filter((item): item is ScheduledMessage => item.kind === 'envelope' && !item.gone);
 
 const envelope = (

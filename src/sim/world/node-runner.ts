@@ -1,23 +1,23 @@
 import type { CrashPoint } from '../intervention.ts';
 import type { Input, NodeId, StepResult } from '../program.ts';
 import type { Time } from '../time.ts';
-import type { EffectCount, TraceEvent } from '../trace/trace.ts';
-import type { WorldCore, SlowSync } from './internal-types.ts';
+import type { EffectsDoneBeforeCrash, TraceEvent } from '../trace/trace.ts';
+import type { SharedWorldState, ScheduledSyncCompletion } from './internal-types.ts';
 import type { AnyEffect, createEffectExecutor } from './execute-effects.ts';
 import {
   describeInput,
-  invalidStepError,
+  invalidStepResultError,
   notPlainDataError,
   stepThrewError,
   initThrewError,
 } from './errors.ts';
 import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
-import { validateData } from '../../lib/data/validate-data.ts';
+import { freezeAndValidatePlainData } from '../../lib/data/validate-data.ts';
 
 /** Feeds inputs to nodes, and starts, stops and crashes them. */
 export function createNodeRunner(
-  core: WorldCore,
+  core: SharedWorldState,
   network: Network,
   perform: ReturnType<typeof createEffectExecutor>,
   nodes: readonly NodeId[],
@@ -73,7 +73,7 @@ export function createNodeRunner(
   }
 
   /** Completes the steps that waited for the sync, and then requeues the deferred events. */
-  function endSync({ host, steps }: SlowSync): void {
+  function endSync({ host, steps }: ScheduledSyncCompletion): void {
     host.disk.sync();
     host.syncing = null;
     const { state } = steps.at(-1)!;
@@ -84,7 +84,7 @@ export function createNodeRunner(
     core.queue.pushFirst(host.waiting.splice(0), core.now);
   }
 
-  function crash(host: Host, effects: EffectCount | null): void {
+  function crash(host: Host, effects: EffectsDoneBeforeCrash | null): void {
     const lost = host.disk.crash(host.diskFaults);
     recorder?.push({ at: core.now, kind: 'crash', node: host.id, effects, lost });
     markDown(host);
@@ -115,7 +115,7 @@ export function createNodeRunner(
     } catch (error) {
       throw initThrewError(host.id, error);
     }
-    const problem = checks ? validateData(host.state, 'state') : undefined;
+    const problem = checks ? freezeAndValidatePlainData(host.state, 'state') : undefined;
     if (problem !== undefined) throw notPlainDataError(host.id, 'in init', problem);
   }
 
@@ -124,7 +124,7 @@ export function createNodeRunner(
     host.starts += 1;
     init(host);
     const disk = host.disk.read();
-    if (checks) validateData(disk, 'disk');
+    if (checks) freezeAndValidatePlainData(disk, 'disk');
     feed(host, { kind: 'start', clock: host.clock.read(core.now), disk });
   }
 
@@ -144,9 +144,10 @@ function takeStep(
     throw stepThrewError(id, input, error);
   }
   if (typeof step !== 'object' || step === null || step.state === undefined || !Array.isArray(step.effects))
-    throw invalidStepError(id, input, step);
+    throw invalidStepResultError(id, input, step);
   if (checks) {
-    const problem = validateData(step.state, 'state') ?? validateData(step.effects, 'effects');
+    const problem =
+      freezeAndValidatePlainData(step.state, 'state') ?? freezeAndValidatePlainData(step.effects, 'effects');
     if (problem !== undefined) throw notPlainDataError(id, `while handling ${describeInput(input)}`, problem);
   }
   return step;

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { cancelTimer, note, persist, send, setTimer } from '../effects.ts';
 import type { CrashPoint, Intervention, ScriptLine } from '../intervention.ts';
 import type { Effect } from '../program.ts';
-import { atStart, inputLogger, tenMsLatency } from './test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram, tenMsLatency } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 const at = (time: number, what: Intervention): ScriptLine => ({ at: time, do: what });
 
 describe('a crash within a step', () => {
   const effects = [persist('x', 1), send('b', 'one'), note('done'), send('b', 'two'), persist('y', 2)];
-  const node = inputLogger((input) =>
+  const node = inputLoggingProgram((input) =>
     input.kind === 'start' && Object.keys(input.disk).length === 0 ? effects : [],
   );
 
@@ -18,7 +18,7 @@ describe('a crash within a step', () => {
   function crashAt(point: CrashPoint) {
     const world = createWorld({
       seed: 1,
-      nodes: { a: node, b: inputLogger() },
+      nodes: { a: node, b: inputLoggingProgram() },
       script: [at(0, { kind: 'crash', node: 'a', point }), at(50, { kind: 'restart', node: 'a' })],
     });
     world.run({ until: 49 });
@@ -59,10 +59,10 @@ describe('a crash within a step', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: inputLogger((input) =>
+        a: inputLoggingProgram((input) =>
           input.kind === 'start' ? [setTimer('t', 10)] : [send('b', 'hello'), persist('x', 1)],
         ),
-        b: inputLogger(),
+        b: inputLoggingProgram(),
       },
       script: [at(0, { kind: 'crash', node: 'a', point: { before: 'persist' } })],
     });
@@ -76,7 +76,7 @@ describe('a crash within a step', () => {
   it('is canceled if the node crashes earlier', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(atStart(note('x'))) },
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(note('x'))) },
       script: [
         at(10, { kind: 'crash', node: 'a', point: { after: 1 } }),
         at(20, { kind: 'crash', node: 'a' }),
@@ -89,12 +89,12 @@ describe('a crash within a step', () => {
 });
 
 describe('a node that is down', () => {
-  const sayHello = inputLogger(atStart(send('b', 'hello')));
+  const sayHello = inputLoggingProgram(emitEffectsOnStart(send('b', 'hello')));
 
   it('receives no messages, and its timers do not fire', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: sayHello, b: inputLogger(atStart(setTimer('t', 50))) },
+      nodes: { a: sayHello, b: inputLoggingProgram(emitEffectsOnStart(setTimer('t', 50))) },
       faults: tenMsLatency,
       script: [
         at(5, { kind: 'crash', node: 'b' }),
@@ -112,7 +112,7 @@ describe('a node that is down', () => {
   it('loses its memory, but after a restart receives a message that was sent before the crash', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: sayHello, b: inputLogger() },
+      nodes: { a: sayHello, b: inputLoggingProgram() },
       faults: tenMsLatency,
       script: [at(5, { kind: 'crash', node: 'b' }), at(9, { kind: 'restart', node: 'b' })],
     });
@@ -126,7 +126,7 @@ describe('a node that is down', () => {
     const all = ['crash', 'stop', 'pause', 'resume', 'fire'] as const;
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger() },
+      nodes: { a: inputLoggingProgram() },
       script: [
         at(5, { kind: 'restart', node: 'a' }),
         at(5, { kind: 'resume', node: 'a' }),
@@ -141,10 +141,10 @@ describe('a node that is down', () => {
 
 describe('a node that is paused', () => {
   const nodes = {
-    a: inputLogger<string>((input) =>
+    a: inputLoggingProgram<string>((input) =>
       input.kind === 'message' ? [] : [send('b', 'hello'), setTimer('again', 10)],
     ),
-    b: inputLogger<string>(atStart(setTimer('t', 25))),
+    b: inputLoggingProgram<string>(emitEffectsOnStart(setTimer('t', 25))),
   };
   const world = (...script: ScriptLine[]) => createWorld({ seed: 1, nodes, faults: tenMsLatency, script });
 
@@ -169,7 +169,11 @@ describe('a node that is paused', () => {
 
 describe('a timer', () => {
   const firings = (effects: readonly Effect<string>[], ...script: ScriptLine[]) => {
-    const world = createWorld({ seed: 1, nodes: { a: inputLogger(atStart(...effects)) }, script });
+    const world = createWorld({
+      seed: 1,
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(...effects)) },
+      script,
+    });
     world.run();
     return world.trace().events.flatMap((event) => (event.kind === 'timer' ? [[event.at, event.timer]] : []));
   };
@@ -194,10 +198,10 @@ describe('a timer', () => {
   });
 
   it('can be postponed many times, and then fires once', () => {
-    const putOff = inputLogger((input) =>
+    const putOff = inputLoggingProgram((input) =>
       input.kind === 'message' || input.kind === 'start' ? [setTimer('election', 100)] : [],
     );
-    const beat = inputLogger((input) =>
+    const beat = inputLoggingProgram((input) =>
       input.kind === 'message' ? [] : [send('a', 'beat'), setTimer('again', 10)],
     );
     const world = createWorld({
@@ -213,7 +217,10 @@ describe('a timer', () => {
 
   it('generates its length between two bounds, including both', () => {
     const lengths = Array.from({ length: 100 }, (_, seed) => {
-      const world = createWorld({ seed, nodes: { a: inputLogger(atStart(setTimer('t', [150, 153]))) } });
+      const world = createWorld({
+        seed,
+        nodes: { a: inputLoggingProgram(emitEffectsOnStart(setTimer('t', [150, 153]))) },
+      });
       world.run();
       return world.now;
     });
@@ -232,7 +239,7 @@ describe('the view of a node', () => {
   it('shows the current values, and counts the starts', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(), b: inputLogger() },
+      nodes: { a: inputLoggingProgram(), b: inputLoggingProgram() },
       script: [at(10, { kind: 'crash', node: 'a' }), at(20, { kind: 'restart', node: 'a' })],
     });
     const [a, b] = [world.view('a'), world.view('b')];

@@ -1,12 +1,12 @@
 import type { Effect, Input, Program } from '../program.ts';
 
 /**
- * The state of `inputLogger`, a test program that records its inputs and reacts with the effects that a test
+ * The state of `inputLoggingProgram`, a test program that records its inputs and reacts with the effects that a test
  * specifies.
  */
 export type InputLog = readonly string[];
 
-export const inputLogger = <Message = string>(
+export const inputLoggingProgram = <Message = string>(
   react: (input: Input<Message>, log: InputLog) => readonly Effect<Message>[] = () => [],
 ): Program<InputLog, Message> => ({
   init: () => [],
@@ -28,7 +28,7 @@ function entry(input: Input<unknown>): string {
 }
 
 /** Reacts only to its start. */
-export const atStart =
+export const emitEffectsOnStart =
   <Message>(...effects: readonly Effect<Message>[]) =>
   (input: Input<Message>): readonly Effect<Message>[] =>
     input.kind === 'start' ? effects : [];

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../trace/trace.ts';
-import type { EventSink } from './internal-types.ts';
+import type { TraceEventSink } from './internal-types.ts';
 
 /** Keeps the first events of a run, and counts the ones that did not fit. */
-export interface TraceRecorder extends EventSink {
+export interface TraceRecorder extends TraceEventSink {
   readonly events: readonly TraceEvent[];
   omitted(): number;
 }

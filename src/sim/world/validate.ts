@@ -16,10 +16,10 @@ export const validateSeed = (seed: number): ValidationError =>
 
 export function validateNodeNames(nodes: readonly NodeId[]): ValidationError {
   if (nodes.length === 0) return 'A simulation needs at least one node.';
-  return firstError(...nodes.map(validateName));
+  return firstError(...nodes.map(validateParticipantName));
 }
 
-export const validateName = (name: NodeId): ValidationError =>
+export const validateParticipantName = (name: NodeId): ValidationError =>
   /^[A-Za-z]\w*(-\w+)*$/.test(name)
     ? undefined
     : `“${name}” is not a valid name. A name starts with a letter and contains only letters, digits, _ and -.`;
@@ -56,7 +56,7 @@ export function validateIntervention(what: Intervention, nodes: readonly NodeId[
     case 'request':
       return nodes.includes(what.client)
         ? `${what.client} is a node, and only clients send requests. Give the client another name.`
-        : firstError(validateName(what.client), validateNode(what.to, nodes));
+        : firstError(validateParticipantName(what.client), validateNode(what.to, nodes));
     case 'network':
       return firstError(what.link && validateLink(what.link), validateLinkFaults(what.faults));
     case 'disk':
@@ -104,8 +104,8 @@ export function validateCommandText(
 /** Checks only that both ends are valid names, because a link may lead to a client that has not sent anything yet. */
 const validateLink = ({ from, to }: { readonly from: NodeId; readonly to: NodeId }): ValidationError =>
   firstError(
-    validateName(from),
-    validateName(to),
+    validateParticipantName(from),
+    validateParticipantName(to),
     from === to ? `There is no link from ${from} to itself. Name two different nodes.` : undefined,
   );
 
@@ -115,7 +115,7 @@ function validateGroups(groups: readonly (readonly NodeId[])[]): ValidationError
   const names = groups.flat();
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   return firstError(
-    ...names.map(validateName),
+    ...names.map(validateParticipantName),
     duplicate && `${duplicate} is in two groups of the partition. Delete it from one.`,
   );
 }

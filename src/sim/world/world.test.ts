@@ -3,12 +3,12 @@ import { note, send, sendAll, setTimer } from '../effects.ts';
 import type { ScriptLine } from '../intervention.ts';
 import type { Program } from '../program.ts';
 import { hashTrace } from '../trace/hash.ts';
-import { atStart, inputLogger, tenMsLatency } from './test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram, tenMsLatency } from './test-helpers.ts';
 import { createWorld } from './world.ts';
 
 /** Passes a number to the next node and adds 1, until it is 100. */
 const relay = (next: string) =>
-  inputLogger<number>((input) => {
+  inputLoggingProgram<number>((input) => {
     if (input.kind === 'start') return next === 'b' ? [send('b', 1)] : [];
     return input.kind === 'message' && input.message < 100 ? [send(next, input.message + 1)] : [];
   });
@@ -33,8 +33,10 @@ describe('a world', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: inputLogger(atStart(send('b', 'first'), send('b', 'second'), setTimer('late', 30))),
-        b: inputLogger(),
+        a: inputLoggingProgram(
+          emitEffectsOnStart(send('b', 'first'), send('b', 'second'), setTimer('late', 30)),
+        ),
+        b: inputLoggingProgram(),
       },
       faults: tenMsLatency,
     });
@@ -47,7 +49,10 @@ describe('a world', () => {
   });
 
   it('runs script lines before other events of their time, but crashes a node at time 0 after it starts', () => {
-    const nodes = { a: inputLogger(atStart(send('b', 'hello'))), b: inputLogger() };
+    const nodes = {
+      a: inputLoggingProgram(emitEffectsOnStart(send('b', 'hello'))),
+      b: inputLoggingProgram(),
+    };
     const run = (script: readonly ScriptLine[]) => {
       const world = createWorld({ seed: 1, nodes, script, faults: tenMsLatency });
       world.run();
@@ -79,7 +84,9 @@ describe('a world', () => {
   });
 
   it('repeats an intervention by hand at its time, even if a postponed timer has an earlier place in the queue', () => {
-    const nodes = { a: inputLogger((input) => (input.kind === 'timer' ? [] : [setTimer('rest', 50)])) };
+    const nodes = {
+      a: inputLoggingProgram((input) => (input.kind === 'timer' ? [] : [setTimer('rest', 50)])),
+    };
     const ask = { kind: 'request', client: 'c', to: 'a', command: 'wait' } as const;
     const original = createWorld({ seed: 1, nodes, script: [{ at: 20, do: ask }], faults: tenMsLatency });
     original.run({ until: 60 });
@@ -102,7 +109,11 @@ describe('a world', () => {
   it('shows the messages in flight, in the order of arrival', () => {
     const world = createWorld({
       seed: 2,
-      nodes: { a: inputLogger(atStart(...sendAll(['b', 'c'], 'hello'))), b: inputLogger(), c: inputLogger() },
+      nodes: {
+        a: inputLoggingProgram(emitEffectsOnStart(...sendAll(['b', 'c'], 'hello'))),
+        b: inputLoggingProgram(),
+        c: inputLoggingProgram(),
+      },
       script: [{ at: 0, do: { kind: 'delay', from: 'a', to: 'b', nth: 1, by: 100 } }],
     });
     world.run({ until: 0 });
@@ -144,7 +155,7 @@ describe('a world', () => {
   it('runs up to and including the given time', () => {
     const world = createWorld({
       seed: 1,
-      nodes: { a: inputLogger(atStart(setTimer('x', 50), setTimer('y', 51))) },
+      nodes: { a: inputLoggingProgram(emitEffectsOnStart(setTimer('x', 50), setTimer('y', 51))) },
     });
     world.run({ until: 50 });
     expect(world.state('a')).toEqual(['start', 'timer x']);
@@ -163,7 +174,7 @@ describe('a world', () => {
   });
 
   it('reports a run that never settles, or does not reach its end within the budget', () => {
-    const echo = inputLogger((input) =>
+    const echo = inputLoggingProgram((input) =>
       input.kind === 'timer' || input.kind === 'start' ? [setTimer('again', 1)] : [],
     );
     const world = () => createWorld({ seed: 1, nodes: { a: echo } });
@@ -194,7 +205,9 @@ describe('a world', () => {
     const world = createWorld({
       seed: 1,
       nodes: {
-        a: inputLogger(atStart(note('so far so good'), { kind: 'apply', position: 1, command: 'x' })),
+        a: inputLoggingProgram(
+          emitEffectsOnStart(note('so far so good'), { kind: 'apply', position: 1, command: 'x' }),
+        ),
       },
     });
     world.run();

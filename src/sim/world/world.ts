@@ -7,14 +7,14 @@ import { traceVersion } from '../trace/trace.ts';
 import type { NodeView, World, WorldOptions } from './api.ts';
 import { createDispatcher } from './dispatch.ts';
 import { createClients, type ClientOptions } from './clients.ts';
-import { scheduledTask, type WorldCore, type ScheduledEvent } from './internal-types.ts';
+import { createScheduledTask, type SharedWorldState, type ScheduledEvent } from './internal-types.ts';
 import { createEffectExecutor } from './execute-effects.ts';
 import { budgetExceededError, WorldError } from './errors.ts';
 import { createHost } from './host.ts';
 import type { AnyProgram, Host } from './internal-types.ts';
 import { createInterventionExecutor } from './execute-interventions.ts';
 import { createNetwork, messagesInFlight } from './network.ts';
-import { validateData } from '../../lib/data/validate-data.ts';
+import { freezeAndValidatePlainData } from '../../lib/data/validate-data.ts';
 import { createTraceRecorder } from './trace-recorder.ts';
 import {
   validateFaults,
@@ -46,7 +46,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   const { readCommand = (text: string): unknown => text } = options;
   const parseCommand = (command: unknown): unknown => {
     const parsed = typeof command === 'string' ? readCommand(command) : command;
-    throwIfInvalid(checks ? validateData(parsed, 'A command') : undefined);
+    throwIfInvalid(checks ? freezeAndValidatePlainData(parsed, 'A command') : undefined);
     return parsed;
   };
   const validate = (what: Intervention) =>
@@ -54,7 +54,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   for (const line of script) throwIfInvalid(validate(line.do));
 
   const recorder = options.trace === false ? null : createTraceRecorder(options.trace);
-  const core: WorldCore = { now: 0, seed, queue: createEventQueue<ScheduledEvent>(), recorder };
+  const core: SharedWorldState = { now: 0, seed, queue: createEventQueue<ScheduledEvent>(), recorder };
   const hosts = new Map<NodeId, Host>();
   const network = createNetwork(core, faults.network, (name) => hosts.has(name));
   for (const [id, program] of Object.entries(options.nodes))
@@ -75,14 +75,14 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   // Entries with the same time happen in the order in which they enter the queue.
   const schedule = (line: ScriptLine) =>
     core.queue.push(
-      scheduledTask(() => intervene(line.do)),
+      createScheduledTask(() => intervene(line.do)),
       line.at,
     );
   const byTime = script.filter((line) => line.event === undefined);
   for (const line of byTime) if (line.at > 0 || !needsRunningNodes(line.do)) schedule(line);
   for (const host of hosts.values())
     core.queue.push(
-      scheduledTask(() => steps.start(host)),
+      createScheduledTask(() => steps.start(host)),
       0,
     );
   for (const line of byTime) if (line.at === 0 && needsRunningNodes(line.do)) schedule(line);
