@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
-  changesBetween,
+  diffValues,
   diffLists,
-  formatInline,
-  prettyPrint,
-  maxChanges,
+  formatValueOnOneLine,
+  prettyPrintLines,
+  maxDiffChanges,
   countUnchangedFields,
 } from './diff.ts';
 
@@ -12,7 +12,7 @@ describe('what changed between two states', () => {
   it('is listed place by place', () => {
     const before = { term: 1, vote: null, log: [{ command: 'A' }], peers: { n2: 0, 'n 3': 0 } };
     const after = { term: 2, vote: 'n1', log: [{ command: 'A' }], peers: { n2: 4, 'n 3': 1 } };
-    expect(changesBetween(before, after)).toEqual([
+    expect(diffValues(before, after)).toEqual([
       { path: 'term', before: 1, after: 2 },
       { path: 'vote', before: null, after: 'n1' },
       { path: 'peers.n2', before: 0, after: 4 },
@@ -22,40 +22,40 @@ describe('what changed between two states', () => {
   });
 
   it('distinguishes new values from removed ones', () => {
-    expect(changesBetween({ a: 1 }, { b: 2 })).toEqual([
+    expect(diffValues({ a: 1 }, { b: 2 })).toEqual([
       { path: 'a', before: 1 },
       { path: 'b', after: 2 },
     ]);
   });
 
   it('recognizes that a list grew, without reporting every element as changed', () => {
-    expect(changesBetween({ log: ['A'] }, { log: ['A', 'F'] })).toEqual([{ path: 'log[1]', after: 'F' }]);
-    expect(changesBetween({ queue: ['A', 'F', 'G'] }, { queue: ['F', 'G'] })).toEqual([
+    expect(diffValues({ log: ['A'] }, { log: ['A', 'F'] })).toEqual([{ path: 'log[1]', after: 'F' }]);
+    expect(diffValues({ queue: ['A', 'F', 'G'] }, { queue: ['F', 'G'] })).toEqual([
       { path: 'queue[0]', before: 'A' },
     ]);
   });
 
   it('compares an element with the one that it replaced', () => {
-    const change = changesBetween([{ at: 1, by: 'A' }, 7], [{ at: 2, by: 'A' }, 7]);
+    const change = diffValues([{ at: 1, by: 'A' }, 7], [{ at: 2, by: 'A' }, 7]);
     expect(change).toEqual([{ path: '[0].at', before: 1, after: 2 }]);
   });
 
   it('is empty for equal states', () => {
-    expect(changesBetween({ a: [1, { b: 2 }] }, { a: [1, { b: 2 }] })).toEqual([]);
+    expect(diffValues({ a: [1, { b: 2 }] }, { a: [1, { b: 2 }] })).toEqual([]);
   });
 });
 
-describe('prettyPrint', () => {
+describe('prettyPrintLines', () => {
   it('stays on one line while it fits', () => {
-    expect(prettyPrint({ kind: 'ack', number: 1 })).toEqual(["{ kind: 'ack', number: 1 }"]);
-    expect(formatInline([])).toBe('[]');
+    expect(prettyPrintLines({ kind: 'ack', number: 1 })).toEqual(["{ kind: 'ack', number: 1 }"]);
+    expect(formatValueOnOneLine([])).toBe('[]');
   });
 
   it('breaks what does not fit into lines, and says how many are missing', () => {
     const long = {
       log: Array.from({ length: 300 }, (_, index) => ({ command: `deposit ${index}`, request: index })),
     };
-    const lines = prettyPrint(long, 50);
+    const lines = prettyPrintLines(long, 50);
     expect(lines[0]).toBe('{');
     expect(lines[2]).toBe("    { command: 'deposit 0', request: 0 }");
     expect(lines).toHaveLength(51);
@@ -68,10 +68,10 @@ describe('the diff of very different states', () => {
 
   it('stops after the first changes', () => {
     const [before, after] = [numbers(60_000), numbers(60_000, 1e6)];
-    const changes = changesBetween({ log: before }, { log: after });
-    expect(changes).toHaveLength(maxChanges);
+    const changes = diffValues({ log: before }, { log: after });
+    expect(changes).toHaveLength(maxDiffChanges);
     expect(changes[0]).toEqual({ path: 'log[0]', before: 0, after: 1e6 });
-    expect(changesBetween({ ...before }, { ...after })).toHaveLength(maxChanges);
+    expect(diffValues({ ...before }, { ...after })).toHaveLength(maxDiffChanges);
   });
 
   it('gives up looking for common elements, but keeps a common prefix', () => {

@@ -8,16 +8,16 @@ export interface ValueChange {
 }
 
 /** The states can come from untrusted code, and a diff takes quadratic time in the number of edits. */
-export const maxChanges = 1_000;
+export const maxDiffChanges = 1_000;
 const maxEditLength = 200;
 
 /**
  * Lists the differences between two states place by place: an added field has no `before`, a removed one has no
- * `after`. It stops after `maxChanges`.
+ * `after`. It stops after `maxDiffChanges`.
  */
-export function changesBetween(before: unknown, after: unknown): readonly ValueChange[] {
+export function diffValues(before: unknown, after: unknown): readonly ValueChange[] {
   const changes: ValueChange[] = [];
-  for (const change of eachChange(before, after, '')) if (changes.push(change) === maxChanges) break;
+  for (const change of eachChange(before, after, '')) if (changes.push(change) === maxDiffChanges) break;
   return changes;
 }
 
@@ -84,13 +84,13 @@ export function countUnchangedFields(before: unknown, after: unknown): number {
 }
 
 /** Formats a value as lines of at most about 64 characters, like TypeScript with less punctuation. */
-export function prettyPrint(value: unknown, limit = 200): readonly string[] {
+export function prettyPrintLines(value: unknown, limit = 200): readonly string[] {
   const lines = [...formatLines(value, '', '')];
   return lines.length <= limit ? lines : [...lines.slice(0, limit), `… ${lines.length - limit} more lines`];
 }
 
 function* formatLines(value: unknown, indent: string, name: string): Generator<string> {
-  const flat = formatInline(value);
+  const flat = formatValueOnOneLine(value);
   if (indent.length + name.length + flat.length <= 64 || !(Array.isArray(value) || isRecord(value)))
     return yield indent + name + flat;
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
@@ -100,15 +100,18 @@ function* formatLines(value: unknown, indent: string, name: string): Generator<s
   yield indent + close;
 }
 
-export const truncate = (text: string, limit: number): string =>
+export const truncateWithEllipsis = (text: string, limit: number): string =>
   text.length <= limit ? text : `${text.slice(0, limit - 1)}…`;
 
 /** Formats a value on one line: `{ kind: 'entry', position: 3 }`. */
-export function formatInline(value: unknown): string {
+export function formatValueOnOneLine(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`;
-  if (Array.isArray(value)) return value.length === 0 ? '[]' : `[${value.map(formatInline).join(', ')}]`;
+  if (Array.isArray(value))
+    return value.length === 0 ? '[]' : `[${value.map(formatValueOnOneLine).join(', ')}]`;
   if (!isRecord(value)) return String(value);
-  const fields = Object.entries(value).map(([key, inside]) => `${nameOf(key)}: ${formatInline(inside)}`);
+  const fields = Object.entries(value).map(
+    ([key, inside]) => `${nameOf(key)}: ${formatValueOnOneLine(inside)}`,
+  );
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 

@@ -8,7 +8,7 @@ export const maxDataDepth = 200;
  * @param path the value's name in the error message
  * @returns an error message, or undefined if it's valid
  */
-export const validateData = (value: unknown, path: string): string | undefined => {
+export const freezeAndValidatePlainData = (value: unknown, path: string): string | undefined => {
   const invalid = freeze(value, 0);
   return invalid && `${path}${invalid.path} ${invalid.is}`;
 };

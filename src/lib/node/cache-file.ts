@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describeFsError } from './fs-error.ts';
-import { warn } from './terminal.ts';
+import { printWarning } from './terminal.ts';
 
 /**
  * Reads a cache file in `.lockstep`. Returns undefined if it's missing or unreadable, or if its checksum is
@@ -46,7 +46,8 @@ export function ignoringFsErrors<T>(operation: () => T): T | undefined {
   } catch (error) {
     const problem = describeFsError(error);
     if (problem === undefined) throw error;
-    if (!warned) warn(`${problem} The results are correct, but they won’t be cached for the next run.`);
+    if (!warned)
+      printWarning(`${problem} The results are correct, but they won’t be cached for the next run.`);
     warned = true;
     return undefined;
   }

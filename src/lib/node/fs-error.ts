@@ -1,4 +1,4 @@
-import { root } from './repo-root.ts';
+import { repoRoot } from './repo-root.ts';
 
 /**
  * Describes a file system error: “exercises/raft/grant-vote.ts cannot be read or written: permission denied.”
@@ -12,7 +12,7 @@ export function describeFsError(error: unknown): string | undefined {
   // Report the target of an atomic write, not its temporary file.
   const name = path
     .replaceAll('\\', '/')
-    .replace(`${root}/`, '')
+    .replace(`${repoRoot}/`, '')
     .replace(/\.\d+\.(tmp|draft)$/, '');
   return `${name} cannot be read or written: ${reason}.`;
 }

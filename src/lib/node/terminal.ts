@@ -7,19 +7,19 @@ export const terminalWidth = (): number => process.stdout.columns || 80;
  * Shows what a command is doing now, on one line of the terminal that the next message replaces. Prints nothing into
  * a pipe.
  */
-export function printStatus(text: string): void {
+export function showStatusLine(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text.slice(0, process.stderr.columns - 1)}`);
 }
 
 /** Prints wrapped text to stdout, replacing the status line. */
 export function printLine(text: string): void {
-  printStatus('');
+  showStatusLine('');
   console.log(wordWrap(text, terminalWidth()));
 }
 
 /** Prints wrapped text to stderr, replacing the status line. */
-export function warn(text: string): void {
-  printStatus('');
+export function printWarning(text: string): void {
+  showStatusLine('');
   console.error(wordWrap(text, terminalWidth()));
 }
 

@@ -1,12 +1,12 @@
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { root } from './repo-root.ts';
+import { repoRoot } from './repo-root.ts';
 
 /**
  * Returns a folder in `.lockstep` for files that a command needs, such as those of the lab's servers. Falls
  * back to a temporary folder if that isn't writable.
  */
-export function workFolder(name: string, parent = `${root}/.lockstep`): string {
+export function ensureWorkFolder(name: string, parent = `${repoRoot}/.lockstep`): string {
   const folder = `${parent}/${name}`;
   try {
     mkdirSync(folder, { recursive: true });

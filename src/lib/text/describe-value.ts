@@ -1,5 +1,6 @@
 /** Formats a value compactly, for use in a sentence: `accept ballot=2 value=deposit 5`. */
-export const describeValue = (value: unknown, maxLength = 100): string => shorten(format(value), maxLength);
+export const formatValueCompactly = (value: unknown, maxLength = 100): string =>
+  shorten(format(value), maxLength);
 
 function format(value: unknown): string {
   if (typeof value === 'string') return value === '' ? '""' : value;

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { stackFrames, normalizeErrorMessage, isFrozenError, isStackOverflow } from './normalize-js-errors.ts';
+import {
+  stackWithoutMessage,
+  normalizeErrorMessage,
+  isFrozenMutationMessage,
+  isStackOverflow,
+} from './normalize-js-errors.ts';
 
 it.each([
   // V8, SpiderMonkey, JavaScriptCore
@@ -53,11 +58,15 @@ it('recognizes frozen-object errors and stack overflows from every engine', () =
     'Attempting to define property on object that is not extensible.',
     'Unable to delete property.',
   ];
-  expect(frozen.filter((message) => !isFrozenError(message))).toEqual([]);
+  expect(frozen.filter((message) => !isFrozenMutationMessage(message))).toEqual([]);
   expect(['Maximum call stack size exceeded', 'too much recursion'].every(isStackOverflow)).toBe(true);
 });
 
 it('finds the frames, with or without the error before them', () => {
   const [v8, others] = ['TypeError: a\n    at add (/a.ts:3:5)', 'add@/a.ts:3:5'];
-  expect([v8, others, ''].map(stackFrames)).toEqual(['\n    at add (/a.ts:3:5)', '\nadd@/a.ts:3:5', '']);
+  expect([v8, others, ''].map(stackWithoutMessage)).toEqual([
+    '\n    at add (/a.ts:3:5)',
+    '\nadd@/a.ts:3:5',
+    '',
+  ]);
 });

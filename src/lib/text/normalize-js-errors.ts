@@ -44,11 +44,11 @@ export const normalizeErrorMessage = (message: string): string =>
     : wordings.reduce((text, [pattern, v8]) => text.replace(pattern, v8), message);
 
 /** Whether the error comes from mutating a frozen array or object. */
-export const isFrozenError = (message: string): boolean =>
+export const isFrozenMutationMessage = (message: string): boolean =>
   /read.?only|extensible|configurable|writable|delete property/i.test(message);
 
 export const isStackOverflow = (message: string): boolean => /call stack|too much recursion/.test(message);
 
 /** The frames of a stack. Only V8 begins it with the error. */
-export const stackFrames = (stack: string): string =>
+export const stackWithoutMessage = (stack: string): string =>
   /\n\s+at [\s\S]*/.exec(stack)?.[0] ?? (stack === '' ? '' : `\n${stack}`);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runAnswer, scenarioOf, systems } from '../../systems/harness/index.ts';
-import { formatAsProse } from './value-in-prose.ts';
+import { formatValueAsProse } from './value-in-prose.ts';
 import { describeEvent } from '../../figures/describe-event.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
 
@@ -22,11 +22,11 @@ it.each<[unknown, string]>([
   ['{"version":1,"balances":[["ana",100]]}', 'version 1, balances ana and 100'],
   ['{"version":1,', '{"version":1,'],
 ])('formats %j', (data, words) => {
-  expect(formatAsProse(data)).toBe(words);
+  expect(formatValueAsProse(data)).toBe(words);
 });
 
 it('shortens what is too long', () => {
-  expect(formatAsProse({ text: 'a'.repeat(20) }, 10)).toBe('text aaaa…');
+  expect(formatValueAsProse({ text: 'a'.repeat(20) }, 10)).toBe('text aaaa…');
 });
 
 it.each(systems.map((own) => [own.exercise, own] as const))(
@@ -38,7 +38,7 @@ it.each(systems.map((own) => [own.exercise, own] as const))(
     );
     const frames = indexTrace(runAnswer(exercise, {}, scenario).trace);
     const sentences = frames.trace.events.map((_, event) =>
-      describeEvent(frames, event, event + 1, formatAsProse),
+      describeEvent(frames, event, event + 1, formatValueAsProse),
     );
     expect(sentences.filter((sentence) => /[{}[\]=]|#\d|undefined/.test(sentence))).toEqual([]);
   },
