@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { scenarioPaths } from '../plugins/scenario-files.ts';
 import { runRegisteredScenario } from './registry.ts';
@@ -9,7 +9,7 @@ const paths = scenarioPaths();
 
 describe('a figure', () => {
   it.each(paths)('can be made from %s', (path) => {
-    const { trace } = runRegisteredScenario(readText(`${root}/${path}`));
+    const { trace } = runRegisteredScenario(readText(`${repoRoot}/${path}`));
     expect(trace.events.length).toBeGreaterThan(10);
     expect(trace.omitted).toBe(0);
   });

@@ -1,4 +1,4 @@
-import { clusterNames, readClusterName, systemFor as clusterFor } from './aeron/system-names.ts';
+import { aeronSystemNames, parseAeronSystemName, systemFor as clusterFor } from './aeron/system-names.ts';
 import { system as carriedState } from './shop/scenarios/carried-state.ts';
 import { system as commandSourcing } from './shop/scenarios/command-sourcing.ts';
 import { system as cqrs } from './shop/scenarios/cqrs.ts';
@@ -15,7 +15,7 @@ import { system as nonGating } from './ordering/scenarios/non-gating.ts';
 import { system as quorum } from './ordering/scenarios/quorum.ts';
 import { system as sequencer } from './ordering/scenarios/sequencer.ts';
 import { huntSystem } from './raft/hunts/hunts.ts';
-import { readSystemName } from './raft/variant.ts';
+import { parseVariantName } from './raft/variant.ts';
 import { systemFor } from './raft/systems.ts';
 import type { Scenario, System } from '../sim/index.ts';
 import { runScenarioText, type ScenarioTextRun } from './run-scenario-text.ts';
@@ -46,12 +46,12 @@ const systems: Readonly<Record<string, System>> = {
  */
 function systemOf(scenario: Pick<Scenario, 'system' | 'nodes'>): System | undefined {
   const { system: name } = scenario;
-  if (name !== '' && readSystemName(name)) return systemFor(scenario);
-  if (readClusterName(name)) return clusterFor(scenario);
+  if (name !== '' && parseVariantName(name)) return systemFor(scenario);
+  if (parseAeronSystemName(name)) return clusterFor(scenario);
   return huntSystem(name) ?? (Object.hasOwn(systems, name) ? systems[name] : undefined);
 }
 
-const names: readonly string[] = [...Object.keys(systems), ...clusterNames, 'raft'];
+const names: readonly string[] = [...Object.keys(systems), ...aeronSystemNames, 'raft'];
 
 /**
  * Runs a scenario with the system that it names.

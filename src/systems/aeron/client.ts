@@ -22,7 +22,7 @@ import type { ClusterMessage, EgressMessage, ClusterMessageOf } from './messages
 import type { Timings } from './timings.ts';
 
 /** How an application's clients encode requests and decode responses. */
-export interface Protocol {
+export interface ClientMessageCodec {
   /**
    * Encodes a request that a scenario gives as text.
    *
@@ -63,7 +63,7 @@ interface PendingRequest {
 
 export interface AeronClientOptions {
   readonly members: readonly NodeId[];
-  readonly protocol: Protocol;
+  readonly protocol: ClientMessageCodec;
   readonly timings: Timings;
   /**
    * Whether to resend pending requests, with the same correlation IDs, to a new leader or in a new session. A
@@ -82,7 +82,7 @@ type Effects = Effect<ClusterMessage, string>[];
  * This model has no transport, so a client that has sent a message and receives nothing for that long assumes
  * that the leader is gone, and reconnects. A message that's lost while the leader is running isn't resent.
  */
-export function client(
+export function aeronClientProgram(
   options: AeronClientOptions,
 ): Program<AeronClientState, ClusterMessage, string, string> {
   const { members, protocol, timings, retries } = options;

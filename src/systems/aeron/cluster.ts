@@ -1,6 +1,6 @@
 import type { NodeId, System } from '../../sim/index.ts';
 import { bufferOf, byteLengthOf, type Bytes } from './buffer.ts';
-import { client, type AeronClientState, type Protocol } from './client.ts';
+import { aeronClientProgram, type AeronClientState, type ClientMessageCodec } from './client.ts';
 import type { AeronMemberState } from './consensus/state.ts';
 import type { MemberOptions } from './consensus/step-context.ts';
 import { member } from './member.ts';
@@ -11,7 +11,7 @@ import { quick } from './timings.ts';
 /** An application for the cluster: a service, and the protocol between the service and its clients. */
 export interface Application {
   service(): ClusteredService;
-  readonly protocol: Protocol;
+  readonly protocol: ClientMessageCodec;
 }
 
 export interface ClusterOptions extends Partial<MemberOptions> {
@@ -48,7 +48,7 @@ export function clusterSystem(
     nodes: [...members, ...clients],
     program: (node) =>
       clients.includes(node)
-        ? client({ members, protocol, timings, retries })
+        ? aeronClientProgram({ members, protocol, timings, retries })
         : member({
             members,
             memberId: members.indexOf(node),
@@ -66,7 +66,7 @@ export function clusterSystem(
  * Decodes a message for display. A message that a service offers to the cluster may not be a response, so
  * this falls back to its length.
  */
-function describeMessage({ decode }: Protocol, bytes: Bytes): string {
+function describeMessage({ decode }: ClientMessageCodec, bytes: Bytes): string {
   try {
     return decode(bufferOf(bytes), byteLengthOf(bytes)).words;
   } catch {

@@ -1,11 +1,11 @@
-import { describeValue as inWords } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly as inWords } from '../../lib/text/describe-value.ts';
 import { seededRandom, WorldError, withFakeGlobals } from '../../sim/index.ts';
 import { ExpandableArrayBuffer, byteLengthOf, type Bytes } from './buffer.ts';
 import { callbackByEventKind, deliverEntry } from './callbacks.ts';
 import type { AeronLogEntry } from './log.ts';
 import { createServiceCluster, type CallbackContext, type ServiceCall } from './service-cluster.ts';
 import type { ClusteredService, Role } from './service.ts';
-import { imageOf, createSnapshotPublication } from './snapshot-stream.ts';
+import { createSnapshotImage, createSnapshotPublication } from './snapshot-stream.ts';
 
 export interface ContainerOptions {
   readonly memberId: number;
@@ -77,7 +77,9 @@ export function createContainer({
       random = seededRandom(memberId + 1);
       role = 'FOLLOWER';
       service = create();
-      runCallback('onStart', context, () => service.onStart(host.cluster, snapshot && imageOf(snapshot)));
+      runCallback('onStart', context, () =>
+        service.onStart(host.cluster, snapshot && createSnapshotImage(snapshot)),
+      );
     },
 
     apply(entry, context) {

@@ -1,8 +1,8 @@
 import { parseScenario, runScenario, type Trace } from '../../sim/index.ts';
 import { clusterSystem, membersOf, type Application, type ClusterOptions } from './cluster.ts';
-import { clusterInvariants, type InvariantOptions } from './invariants.ts';
+import { clusterInvariants, type ClusterInvariantOptions } from './invariants.ts';
 
-export interface DrillOptions extends ClusterOptions, InvariantOptions {
+export interface DrillOptions extends ClusterOptions, ClusterInvariantOptions {
   readonly seed?: number;
   /** The requests of clients, as text that the application's protocol encodes. */
   readonly requests: readonly string[];

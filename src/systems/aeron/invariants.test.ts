@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { World } from '../../sim/index.ts';
 import type { AeronNodeState } from './cluster.ts';
 import { clusterInvariants } from './invariants.ts';
-import { readyLeader } from './consensus/testing.ts';
+import { leaderWithCommittedTerm } from './consensus/testing.ts';
 import type { AeronMemberState } from './consensus/state.ts';
 
-const leader = readyLeader().state;
+const leader = leaderWithCommittedTerm().state;
 const follower: AeronMemberState = { ...leader, memberId: 1, role: 'follower' };
 
 /** The violation message for a world with these members, if there is one. */

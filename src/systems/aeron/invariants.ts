@@ -5,7 +5,7 @@ import { firstDifference } from './first-difference.ts';
 import { entriesBetween, type AeronLogEntry } from './log.ts';
 import type { SnapshotEntry } from './recording-log.ts';
 
-export interface InvariantOptions {
+export interface ClusterInvariantOptions {
   /** Fields of the service that may differ between members, such as its role. No replicated state may depend on them. */
   readonly local?: readonly string[];
 }
@@ -16,7 +16,7 @@ export interface InvariantOptions {
  * its sessions and its timers have the same state on every member. The check returns a message for the first
  * violation, or undefined.
  */
-export function clusterInvariants(options: InvariantOptions = {}): InvariantCheck {
+export function clusterInvariants(options: ClusterInvariantOptions = {}): InvariantCheck {
   const checks = new WeakMap<World<AeronNodeState, string>, InvariantCheck>();
   return (world) => {
     const check = checks.get(world) ?? createRunCheck(options);
@@ -28,7 +28,7 @@ export function clusterInvariants(options: InvariantOptions = {}): InvariantChec
 type InvariantCheck = (world: World<AeronNodeState, string>) => string | undefined;
 
 /** Creates the check for one run. It keeps the leaders, entries and service states that it has seen. */
-function createRunCheck({ local = [] }: InvariantOptions): InvariantCheck {
+function createRunCheck({ local = [] }: ClusterInvariantOptions): InvariantCheck {
   const leaders = new Map<number, number>();
   const entries = new Map<number, { readonly json: string; readonly timestamp: number }>();
   const services = new Map<number, ReplicatedState>();

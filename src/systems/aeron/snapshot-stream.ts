@@ -5,7 +5,7 @@ import { createPublication } from './publication.ts';
 import type { ExclusivePublication, Image } from './service.ts';
 
 /** The messages of a snapshot, as a service reads them. A long message arrives in several fragments. */
-export function imageOf(messages: readonly Bytes[]): Image {
+export function createSnapshotImage(messages: readonly Bytes[]): Image {
   const fragments = messages.flatMap(fragmentsOf);
   let next = 0;
   return {

@@ -14,7 +14,7 @@ interface Setup {
 }
 
 /** Reads a name such as `aeron-auction`, `aeron-auction-of-2` or `aeron-auction-without-retries`. Undefined if it is not an Aeron system. */
-export function readClusterName(name: string): Setup | undefined {
+export function parseAeronSystemName(name: string): Setup | undefined {
   const [, of = '', members = '3', without] =
     /^aeron-([a-z-]+?)(?:-of-([1-7]))?(-without-retries)?$/.exec(name) ?? [];
   if (!Object.hasOwn(applications, of)) return undefined;
@@ -27,13 +27,13 @@ export function readClusterName(name: string): Setup | undefined {
  * @throws Error that lists the valid names if no system has this one
  */
 export function systemFor({ system: name }: Pick<Scenario, 'system'>): System {
-  const setup = readClusterName(name);
+  const setup = parseAeronSystemName(name);
   if (setup === undefined)
     throw new Error(
-      `There is no Aeron system called “${name}”. Write: ${clusterNames.map((known) => `system ${known}`).join(', or: ')}.`,
+      `There is no Aeron system called “${name}”. Write: ${aeronSystemNames.map((known) => `system ${known}`).join(', or: ')}.`,
     );
   const { application, members, retries } = setup;
   return { ...clusterSystem(application, { members, retries }), always: clusterInvariants() };
 }
 
-export const clusterNames: readonly string[] = Object.keys(applications).map((of) => `aeron-${of}`);
+export const aeronSystemNames: readonly string[] = Object.keys(applications).map((of) => `aeron-${of}`);

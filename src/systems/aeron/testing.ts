@@ -82,7 +82,7 @@ export const term = (leadershipTermId: number, termBaseLogPosition: number): Ter
 });
 
 /** The contents of a member's disk. */
-export const diskOf = (
+export const memberDiskWith = (
   log: AeronLog,
   recordingLog: readonly RecordingLogEntry[],
   candidateTermId = recordingLog.at(-1)?.leadershipTermId ?? -1,

@@ -1,7 +1,7 @@
 import type { Member, Reading } from '#solution/in-production/alert';
 
 /** Serializes one second of metrics for `recorded.json`: `1 1017 -0/4/50 L5/0/50 5/0/50`. */
-export const serializeReading = ({ leaderChanges, slowestAnswer, members }: Reading): string =>
+export const serializeMetricSample = ({ leaderChanges, slowestAnswer, members }: Reading): string =>
   [
     leaderChanges,
     slowestAnswer,
@@ -11,7 +11,7 @@ export const serializeReading = ({ leaderChanges, slowestAnswer, members }: Read
     ),
   ].join(' ');
 
-export function parseReading(text: string): Reading {
+export function parseMetricSample(text: string): Reading {
   const [leaderChanges, slowestAnswer, ...members] = text.split(' ');
   return {
     members: members.map((member, index): Member => {

@@ -1,5 +1,5 @@
 import type { Reading } from '#solution/in-production/alert';
-import { parseReading } from './metric-sample.ts';
+import { parseMetricSample } from './metric-sample.ts';
 import recorded from './recorded.json' with { type: 'json' };
 
 export type NightName = 'slow-disk' | 'upgrade' | 'burst' | 'cut-off' | 'no-room';
@@ -43,7 +43,7 @@ const descriptions: readonly Omit<Night, 'readings'>[] = [
 
 export const nights: readonly Night[] = descriptions.map((night) => ({
   ...night,
-  readings: recorded[night.name].map(parseReading),
+  readings: recorded[night.name].map(parseMetricSample),
 }));
 
 /** Describes the situation at this second of the run. */

@@ -10,7 +10,7 @@ import {
 import { parseScenario, startScenario, type System, type Time, type World } from '../../sim/index.ts';
 import type { Member, Reading } from '#solution/in-production/alert';
 import type { NightName } from './nights.ts';
-import { serializeReading } from './metric-sample.ts';
+import { serializeMetricSample } from './metric-sample.ts';
 
 /** The faults and workload of a recorded run. */
 interface RunPlan {
@@ -60,7 +60,7 @@ const system: System<Server<number, number>, Message<number, number>, number | A
 export const recordClusterMetrics = (): string =>
   `${JSON.stringify(
     Object.fromEntries(
-      Object.entries(plans).map(([name, plan]) => [name, record(plan).map(serializeReading)]),
+      Object.entries(plans).map(([name, plan]) => [name, record(plan).map(serializeMetricSample)]),
     ),
     null,
     2,

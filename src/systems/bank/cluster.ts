@@ -1,18 +1,18 @@
 import { retryingClients } from '../raft/index.ts';
 import { keptUnless, type System, type Trace, type World } from '../../sim/index.ts';
-import { checkResponses, checkAllAnswered, hasRecovered } from './response-checks.ts';
-import type { Audit, BankProperty, BankViolation } from './differential-check.ts';
+import { checkResponses, checkAllAnswered, hasClusterRecovered } from './response-checks.ts';
+import type { DifferentialChecker, BankProperty, BankViolation } from './differential-check.ts';
 import { memberProgram } from './member-program.ts';
 import type { BankParts } from './parts.ts';
 import { checkNextRelease } from './release-check.ts';
-import { statementNode, statementProgram } from './statement-node.ts';
+import { statementNodeId, statementProgram } from './statement-node.ts';
 import { createBankMonitor, checkMemberStates, checkStatement, type BankMonitor } from './invariants.ts';
 
 export interface BankSystem extends System {
   /** The property violation in this run, if there is one. */
   flawIn(world: World): BankViolation | undefined;
   /** What the bank did in this run. */
-  auditOf(world: World): Audit;
+  auditOf(world: World): DifferentialChecker;
 }
 
 /**
@@ -39,8 +39,8 @@ export function bankSystem(parts: BankParts, only?: BankProperty): BankSystem {
     return only === undefined || run.flaw?.promise === only ? run.flaw?.sentence : undefined;
   };
   return {
-    nodes: ['n1', 'n2', 'n3', statementNode],
-    program: (node) => (node === statementNode ? statementProgram(parts) : memberProgram(parts, node)),
+    nodes: ['n1', 'n2', 'n3', statementNodeId],
+    program: (node) => (node === statementNodeId ? statementProgram(parts) : memberProgram(parts, node)),
     clients: retryingClients,
     always: (world) => check(world, ({ check: look }) => look()),
     inTheEnd: (trace, world) =>
@@ -52,7 +52,7 @@ export function bankSystem(parts: BankParts, only?: BankProperty): BankSystem {
 
 function checkFinalState(
   parts: BankParts,
-  audit: Audit,
+  audit: DifferentialChecker,
   trace: Trace,
   world: World,
 ): BankViolation | undefined {
@@ -62,6 +62,8 @@ function checkFinalState(
     checkMemberStates(world, audit) ??
     checkNextRelease(parts, audit) ??
     // Liveness is only checked after the faults have ended.
-    (hasRecovered(trace, world) ? (checkAllAnswered(trace) ?? checkStatement(parts, world, bank)) : undefined)
+    (hasClusterRecovered(trace, world)
+      ? (checkAllAnswered(trace) ?? checkStatement(parts, world, bank))
+      : undefined)
   );
 }

@@ -46,7 +46,7 @@ export interface AppliedCommand extends SubmittedCommand {
 }
 
 /** Runs the learner's bank without a cluster, applying the committed log one entry at a time. */
-export interface Audit {
+export interface DifferentialChecker {
   /**
    * Applies entries up to the last committed one, and returns the first violation.
    *
@@ -63,7 +63,7 @@ export interface Audit {
   readonly received: readonly SubmittedCommand[];
 }
 
-export function createAudit(machine: BankMachine): Audit {
+export function createDifferentialChecker(machine: BankMachine): DifferentialChecker {
   const referenceMachine = toBankMachine(reference, feeRules);
   const applied: AppliedCommand[] = [];
   const received: SubmittedCommand[] = [];

@@ -1,6 +1,6 @@
 import { firstDifference } from '../aeron/first-difference.ts';
 import { deepFreeze, NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import { WorldError } from '../../sim/index.ts';
 import type { Bank, BankMachine, Transition } from './types.ts';
 
@@ -46,7 +46,7 @@ export function withErrorContext<Result>(name: string, where: string, run: () =>
 
 function formatError(name: string, where: string, error: unknown): string {
   if (error instanceof NotDeterministic) return `${error.message} It happened ${where}.`;
-  const what = error instanceof Error ? `${error.name}: ${error.message}` : describeValue(error);
+  const what = error instanceof Error ? `${error.name}: ${error.message}` : formatValueCompactly(error);
   const isInPlace =
     error instanceof TypeError && /read.?only|not extensible|Cannot (add|delete|assign)/i.test(error.message);
   return `${name} ${isInPlace ? 'mutated its arguments' : 'threw'} ${where}: ${what}`;

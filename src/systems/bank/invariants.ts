@@ -1,27 +1,31 @@
 import { sameState } from '../voting/index.ts';
 import { createChecker, observe, watchInvariants, type RaftServerView } from '../raft/index.ts';
 import type { NodeId, World } from '../../sim/index.ts';
-import { createAudit, type Audit, type BankViolation } from './differential-check.ts';
+import {
+  createDifferentialChecker,
+  type DifferentialChecker,
+  type BankViolation,
+} from './differential-check.ts';
 import { withErrorContext } from './guarded-apply.ts';
 import { feeRules, formatMoney } from './commands-and-fees.ts';
 import { toBankMachine, type BankParts, type StatementView } from './parts.ts';
 import { balanceOf } from './reference.ts';
-import { statementNode, type StatementState } from './statement-node.ts';
+import { statementNodeId, type StatementState } from './statement-node.ts';
 import type { Bank } from './types.ts';
 
 /** Checks the invariants of one run. Call `check` after every event. */
 export interface BankMonitor {
-  readonly audit: Audit;
+  readonly audit: DifferentialChecker;
   check(): BankViolation | undefined;
 }
 
 export function createBankMonitor(parts: BankParts, world: World): BankMonitor {
   const checker = createChecker({ machines: false });
   const checkRaft = watchInvariants(world, checker);
-  const audit = createAudit(toBankMachine(parts, feeRules));
+  const audit = createDifferentialChecker(toBankMachine(parts, feeRules));
   const checkFinalStatements = watchStatement(parts, world, audit);
   const members = world.nodes
-    .filter((node) => node !== statementNode)
+    .filter((node) => node !== statementNodeId)
     .map((node) => ({ node, view: world.view(node), state: null as unknown }));
   return {
     audit,
@@ -48,7 +52,7 @@ export function createBankMonitor(parts: BankParts, world: World): BankMonitor {
 function checkMember(
   node: NodeId,
   { machine, lastApplied }: RaftServerView,
-  { after }: Audit,
+  { after }: DifferentialChecker,
 ): BankViolation | undefined {
   const [actual, replayed] = [machine as Bank, after(lastApplied)];
   if (!replayed) return undefined;
@@ -75,7 +79,7 @@ function describeMismatch(
 /** Compares the full state of each running member with a replay of the same entries. */
 export function checkMemberStates(
   { nodes, state, status }: World,
-  { after }: Audit,
+  { after }: DifferentialChecker,
 ): BankViolation | undefined {
   for (const node of nodes) {
     const server = status(node) === 'down' ? null : observe(state(node));
@@ -90,9 +94,13 @@ export function checkMemberStates(
 }
 
 /** A statement that was final must never change. */
-function watchStatement(parts: BankParts, world: World, audit: Audit): () => BankViolation | undefined {
-  if (!world.nodes.includes(statementNode)) return () => undefined;
-  const node = world.view(statementNode);
+function watchStatement(
+  parts: BankParts,
+  world: World,
+  audit: DifferentialChecker,
+): () => BankViolation | undefined {
+  if (!world.nodes.includes(statementNodeId)) return () => undefined;
+  const node = world.view(statementNodeId);
   const final = new Map<string, string>();
   let position = -1;
   return () => {
@@ -127,8 +135,8 @@ export function checkStatement(
   { nodes, state }: World,
   bank: Bank,
 ): BankViolation | undefined {
-  if (!nodes.includes(statementNode)) return undefined;
-  const { view } = state(statementNode) as StatementState;
+  if (!nodes.includes(statementNodeId)) return undefined;
+  const { view } = state(statementNodeId) as StatementState;
   const { book, trail } = bank;
   if (view.position !== trail.length) {
     const missing = trail[view.position];

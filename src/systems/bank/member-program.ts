@@ -3,7 +3,7 @@ import { send, type Disk, type NodeId } from '../../sim/index.ts';
 import { applyValidated, withErrorContext } from './guarded-apply.ts';
 import { feeRules } from './commands-and-fees.ts';
 import { toBankMachine, type BankParts } from './parts.ts';
-import { statementNode, type TrailMessage } from './statement-node.ts';
+import { statementNodeId, type AuditTrailMessage } from './statement-node.ts';
 import type { Bank, BankMachine } from './types.ts';
 
 /** How many entries a member sends to the statement in one message. */
@@ -21,18 +21,18 @@ export function memberProgram(parts: BankParts, node: NodeId): AnyServer {
     init: (self, nodes) =>
       server.init(
         self,
-        nodes.filter((each) => each !== statementNode),
+        nodes.filter((each) => each !== statementNodeId),
       ) as unknown,
     step(state: { readonly machine: Bank }, input) {
       if (input.kind === 'start') return server.step(state, { ...input, disk: jsonRoundTrip(input.disk) });
-      const request = input.kind === 'message' ? (input.message as TrailMessage) : null;
+      const request = input.kind === 'message' ? (input.message as AuditTrailMessage) : null;
       if (request?.kind !== 'TrailRequest') return server.step(state, input);
       const { position } = request;
       const entries = withErrorContext('entriesAfter', `at position ${position}`, () =>
         parts.entriesAfter(state.machine, position),
       );
       const effects = Array.from({ length: Math.ceil(entries.length / entriesPerBatch) }, (_, index) =>
-        send<TrailMessage>(statementNode, {
+        send<AuditTrailMessage>(statementNodeId, {
           kind: 'TrailBatch',
           entries: entries.slice(index * entriesPerBatch, (index + 1) * entriesPerBatch),
         }),

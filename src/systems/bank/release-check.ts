@@ -1,5 +1,5 @@
 import { sameState } from '../voting/index.ts';
-import type { Audit, BankViolation } from './differential-check.ts';
+import type { DifferentialChecker, BankViolation } from './differential-check.ts';
 import { feeRules, formatMoney, nextFeeRules } from './commands-and-fees.ts';
 import { toBankMachine, type BankParts } from './parts.ts';
 
@@ -9,7 +9,7 @@ import { toBankMachine, type BankParts } from './parts.ts';
  */
 export function checkNextRelease(
   parts: BankParts,
-  { applied, after, length }: Audit,
+  { applied, after, length }: DifferentialChecker,
 ): BankViolation | undefined {
   const { trail } = after(length - 1)!;
   const next = toBankMachine(parts, nextFeeRules);

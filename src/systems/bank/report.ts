@@ -8,7 +8,7 @@ import type { Candidacy, Leader } from '../raft/types.ts';
 import type { NodeId, Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { feeRules, readLine } from './commands-and-fees.ts';
 import { reference } from './reference.ts';
-import { statementNode, type StatementState, type TrailMessage } from './statement-node.ts';
+import { statementNodeId, type StatementState, type AuditTrailMessage } from './statement-node.ts';
 import type { Bank } from './types.ts';
 
 /**
@@ -85,7 +85,7 @@ export function reportOf(trace: Trace): BankReport {
   events.forEach((_, index) => countEvent(index));
   return {
     seed,
-    members: nodes.filter((node) => node !== statementNode),
+    members: nodes.filter((node) => node !== statementNodeId),
     lasted: events.at(-1)?.at ?? 0,
     faults: faultsIn(events),
     withoutLeader: withoutLeader(events),
@@ -197,7 +197,8 @@ function createEventCounter(events: readonly TraceEvent[], counts: Counts): (ind
       const after = event.state ?? before;
       const message = messages.get(event.id) as { readonly kind?: string } | null;
       const add = (rule: PreventedBy, more?: number) => counts.add(rule, index, event.at, more);
-      if (event.node === statementNode) countEntries(before as StatementState, message as TrailMessage, add);
+      if (event.node === statementNodeId)
+        countEntries(before as StatementState, message as AuditTrailMessage, add);
       const [was, is] = [observe(before), observe(after)];
       if (was && is && message?.kind === 'RequestVote')
         countVote(event.from, message as unknown as Candidacy, is, add);
@@ -255,7 +256,7 @@ function heldBackBy(
   return held;
 }
 
-function countEntries({ view }: StatementState, message: TrailMessage, add: Add): void {
+function countEntries({ view }: StatementState, message: AuditTrailMessage, add: Add): void {
   if (message.kind !== 'TrailBatch') return;
   add('entry-once', message.entries.filter(({ position }) => position <= view.position).length);
 }

@@ -106,7 +106,7 @@ const recoveryTimeMs: Time = 1_500;
 const responseTimeoutMs: Time = 500;
 
 /** Whether all nodes are up, no link is cut, and the cluster has had time to recover from the last fault. */
-export function hasRecovered({ events }: Trace, { nodes, status, now }: World): boolean {
+export function hasClusterRecovered({ events }: Trace, { nodes, status, now }: World): boolean {
   if (nodes.some((node) => status(node) !== 'up')) return false;
   const cut = new Set<string>();
   let lastFault = 0;

@@ -1,6 +1,6 @@
 import { ddmin } from '../../sim/shrink/ddmin.ts';
 import { runScenario, WorldError, type Scenario, type ShrinkResult, type Steps } from '../../sim/index.ts';
-import { createAudit, type BankProperty, type SubmittedCommand } from './differential-check.ts';
+import { createDifferentialChecker, type BankProperty, type SubmittedCommand } from './differential-check.ts';
 import { bankSystem } from './cluster.ts';
 import { feeRules } from './commands-and-fees.ts';
 import { toBankMachine, type BankParts } from './parts.ts';
@@ -58,7 +58,7 @@ const faultFreeScenario = (lines: readonly SubmittedCommand[], seed: number): Sc
 });
 
 function propertyViolatedBy(parts: BankParts, lines: readonly SubmittedCommand[]): BankProperty | undefined {
-  const audit = createAudit(toBankMachine(parts, feeRules));
+  const audit = createDifferentialChecker(toBankMachine(parts, feeRules));
   try {
     for (const line of lines) {
       const violation = audit.apply(line);

@@ -7,13 +7,13 @@ import type { Entry } from './types.ts';
  * The node that builds the customers' statements. It reads only the audit trail, which it polls from the
  * members.
  */
-export const statementNode: NodeId = 'statement';
+export const statementNodeId: NodeId = 'statement';
 
 /**
  * The statement node's poll, and the response. Each entry is delivered at least once, in batches that can be
  * reordered.
  */
-export type TrailMessage =
+export type AuditTrailMessage =
   | { readonly kind: 'TrailRequest'; readonly position: number }
   | { readonly kind: 'TrailBatch'; readonly entries: readonly Entry[] };
 
@@ -29,9 +29,12 @@ const pollIntervalMs = 100;
 export function statementProgram({
   newView,
   take,
-}: BankParts): Program<StatementState, TrailMessage, unknown, unknown> {
+}: BankParts): Program<StatementState, AuditTrailMessage, unknown, unknown> {
   const poll = ({ members, view, asked }: StatementState) => [
-    send<TrailMessage>(members[asked % members.length]!, { kind: 'TrailRequest', position: view.position }),
+    send<AuditTrailMessage>(members[asked % members.length]!, {
+      kind: 'TrailRequest',
+      position: view.position,
+    }),
     setTimer('ask', pollIntervalMs),
   ];
   return {

@@ -5,7 +5,7 @@ import { crashesWithinSteps, delayedMessages, environmentFaults, randomFaults } 
 import { healAll } from '../raft/fuzz/storm.ts';
 import { feesAccount } from './reference.ts';
 import { formatMoney } from './commands-and-fees.ts';
-import { statementNode } from './statement-node.ts';
+import { statementNodeId } from './statement-node.ts';
 
 /**
  * There are no faults before this time: the cluster elects its first leader, and the customers open their
@@ -30,11 +30,11 @@ export function generateBankStorm(seed: number): Scenario {
   const generatedFaults = [
     ...environmentFaults(random, members),
     ...randomFaults(random, members),
-    ...crashesWithinSteps(random, [...members, statementNode]),
-    ...delayedMessages(random, [...members, statementNode]),
+    ...crashesWithinSteps(random, [...members, statementNodeId]),
+    ...delayedMessages(random, [...members, statementNodeId]),
     ...spuriousElections(random, members),
   ];
-  const nodes = [...members, statementNode];
+  const nodes = [...members, statementNodeId];
   const faults = [...generatedFaults, ...healAll(nodes, generatedFaults)].map(afterSetup);
   const dayEnds = randomDayEnds(random);
   const orders = customers.flatMap((name) => ordersOf(random, name, members, dayEnds));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decideOn, fold, rebuild } from './decider.ts';
 import { NotDeterministic } from './determinism-guard.ts';
-import { paidIn, paidOut, payIn, payOut, recorded, till, type TillEvent } from './till.fixture.ts';
+import { paidIn, paidOut, payIn, payOut, asRecordedEvents, till, type TillEvent } from './till.fixture.ts';
 
 const history = [paidIn(500), paidOut(200), paidIn(30)];
 
@@ -53,8 +53,11 @@ describe('a state', () => {
   });
 
   it('has the version of the last event', () => {
-    expect(rebuild(till, recorded(history))).toEqual({ version: 3, state: { cents: 330 } });
-    expect(rebuild(till, recorded(history.slice(0, 2)))).toEqual({ version: 2, state: { cents: 300 } });
+    expect(rebuild(till, asRecordedEvents(history))).toEqual({ version: 3, state: { cents: 330 } });
+    expect(rebuild(till, asRecordedEvents(history.slice(0, 2)))).toEqual({
+      version: 2,
+      state: { cents: 300 },
+    });
     expect(rebuild(till, [])).toEqual({ version: 0, state: { cents: 0 } });
   });
 
@@ -65,7 +68,7 @@ describe('a state', () => {
       .chain((events) => fc.tuple(fc.constant(events), fc.nat({ max: events.length })));
     fc.assert(
       fc.property(cut, ([events, at]) => {
-        const all = recorded(events);
+        const all = asRecordedEvents(events);
         const whole = rebuild(till, all);
         const snapshot = rebuild(till, all.slice(0, at));
         expect(rebuild(till, all.slice(at), snapshot)).toEqual(whole);
@@ -78,7 +81,7 @@ describe('a state', () => {
     ['between the snapshot and the events', [4, 5], 4],
     ['among the events', [3, 5], 5],
   ])('cannot be rebuilt if an event is missing %s', (_where, versions, came) => {
-    const some = recorded(Array.from({ length: 5 }, () => paidIn(1))).filter(({ version }) =>
+    const some = asRecordedEvents(Array.from({ length: 5 }, () => paidIn(1))).filter(({ version }) =>
       versions.includes(version),
     );
     const expected = came - 1;
@@ -88,7 +91,7 @@ describe('a state', () => {
   });
 
   it('cannot be rebuilt from events that are repeated or in the wrong order', () => {
-    const [first, second, third] = recorded(history) as [never, never, never];
+    const [first, second, third] = asRecordedEvents(history) as [never, never, never];
     expect(() => rebuild(till, [first, second, second, third])).toThrow(
       /version 3 of till next, but found version 2/,
     );
@@ -98,7 +101,7 @@ describe('a state', () => {
   });
 
   it('cannot be rebuilt from the events of two streams', () => {
-    const mixed = [...recorded([paidIn(1)], 'till-1'), ...recorded([paidIn(1)], 'till-2')];
+    const mixed = [...asRecordedEvents([paidIn(1)], 'till-1'), ...asRecordedEvents([paidIn(1)], 'till-2')];
     expect(() => rebuild(till, mixed)).toThrow(
       'Found an event from till-2 while replaying till-1. Rebuild a state from only one stream.',
     );

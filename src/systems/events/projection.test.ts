@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catchUp, lagOf, unread, type Projected, type Projection } from './projection.ts';
-import { paidIn, paidOut, recorded, type TillEvent } from './till.fixture.ts';
+import { paidIn, paidOut, asRecordedEvents, type TillEvent } from './till.fixture.ts';
 
 /** Adds up the payments, and lists the positions of the events that it has processed. */
 interface Takings {
@@ -15,7 +15,7 @@ const takings: Projection<Takings, TillEvent> = {
     seen: [...seen, position],
   }),
 };
-const log = recorded([paidIn(500), paidOut(200), paidIn(30), paidIn(4), paidOut(1)]);
+const log = asRecordedEvents([paidIn(500), paidOut(200), paidIn(30), paidIn(4), paidOut(1)]);
 const throwingOn = (position: number): Projection<Takings, TillEvent> => ({
   ...takings,
   project(view, event) {

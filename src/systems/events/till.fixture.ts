@@ -30,7 +30,7 @@ export const till: Decider<Till, TillCommand, TillEvent> = {
 };
 
 /** The events as a store records them if it contains nothing else. */
-export const recorded = <Event extends DomainEvent>(
+export const asRecordedEvents = <Event extends DomainEvent>(
   events: readonly Event[],
   stream = 'till',
 ): RecordedEvent<Event>[] =>

@@ -1,4 +1,4 @@
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Program } from '../../sim/index.ts';
 import { blameLastResult } from './reference-fallback.ts';
@@ -21,7 +21,7 @@ const catching = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => 
     try {
       return attempt(...inputs);
     } catch (error) {
-      return { threw: error instanceof Error ? error.message : describeValue(error) };
+      return { threw: error instanceof Error ? error.message : formatValueCompactly(error) };
     }
   };
 };

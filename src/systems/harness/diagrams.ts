@@ -2,11 +2,11 @@ import { followerWith } from '../../../test/exercises/raft/append-entries/system
 import { voterWith } from '../../../test/exercises/raft/grant-vote/system.ts';
 import { runScenario, type Scenario, type System, type Trace } from '../../sim/index.ts';
 import { receiverSolution } from '../ordering/index.ts';
-import { replicas, sequencedCounter } from '../ordering/sequenced/counter.ts';
+import { replicaIds, sequencedCounterSystem } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
 import type { ExerciseSystem, LearnerExports } from './exercise-system.ts';
 import { isUnfinished, withResultDiagnostics, withReferenceFallback } from './reference-fallback.ts';
-import { clusterOf } from './raft/cluster.ts';
+import { checkedRaftCluster } from './raft/cluster.ts';
 import { deliveryOrderViolation } from './total-ordering/sequenced-system.ts';
 
 const servers = ['n1', 'n2', 'n3'];
@@ -14,12 +14,12 @@ const servers = ['n1', 'n2', 'n3'];
 /** By exercise, the system in which a live diagram runs the learner's code. */
 const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
   'raft/grant-vote': (learnerExports, onFallback) =>
-    clusterOf(servers, () => voterWith(learnerExports, onFallback, slowTiming)),
+    checkedRaftCluster(servers, () => voterWith(learnerExports, onFallback, slowTiming)),
   'raft/append-entries': (learnerExports, onFallback) =>
-    clusterOf(servers, () => followerWith(learnerExports, onFallback, slowTiming)),
+    checkedRaftCluster(servers, () => followerWith(learnerExports, onFallback, slowTiming)),
   'total-ordering/in-order-delivery': (learnerExports, onFallback): System => ({
-    ...sequencedCounter(withReferenceFallback(learnerExports, receiverSolution, onFallback)),
-    always: (world) => deliveryOrderViolation(replicas, world),
+    ...sequencedCounterSystem(withReferenceFallback(learnerExports, receiverSolution, onFallback)),
+    always: (world) => deliveryOrderViolation(replicaIds, world),
   }),
 };
 

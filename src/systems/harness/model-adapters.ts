@@ -35,7 +35,7 @@ export interface RequestMessage<Command = unknown> {
 }
 
 /** Sends all its requests when it starts. */
-export const requestSender = <Command>(
+export const requestSenderProgram = <Command>(
   to: NodeId,
   ...commands: readonly Command[]
 ): Program<null, RequestMessage<Command>> => ({
@@ -93,5 +93,5 @@ export const withInitialDisk = <State, Message, Command, Reply>(
 });
 
 /** Adapts a global state for a system's invariants. The result supports only `state`. */
-export const asWorld = ({ nodes }: GlobalState): World =>
+export const globalStateAsWorld = ({ nodes }: GlobalState): World =>
   ({ state: (name: NodeId) => nodes[name]!.state }) as World;

@@ -2,16 +2,19 @@
  * Explicit-state model checking of a learner's solution: a breadth-first search of every interleaving in a
  * few small, bounded models.
  */
-import { findCounterexampleInSteps, type CounterexampleSearchResult } from '../../sim/model-check/bfs.ts';
+import {
+  findCounterexampleIncrementally,
+  type CounterexampleSearchResult,
+} from '../../sim/model-check/bfs.ts';
 import type { ModelAction, Packet, GlobalState } from '../../sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../../sim/model-check/state-space.ts';
-import { indexPaths } from '../../sim/model-check/count-paths.ts';
+import { createPathCounter } from '../../sim/model-check/count-paths.ts';
 import { runToCompletion, type Script, type Steps, type Time, type Trace } from '../../sim/index.ts';
 import { modelCheckSpecs } from './registry.generated.ts';
 import { dedupeFallbackReports } from './reference-fallback.ts';
 import type { ModelInstance, ModelCheckSpec } from './model-spec.ts';
 import type { LearnerExports } from './exercise-system.ts';
-import { replayScript, replayPath } from './replay-counterexample.ts';
+import { replayScript, replayStateSpacePath } from './replay-counterexample.ts';
 import { catchLearnerErrors } from './catch-learner-errors.ts';
 
 export { modelCheckSpecs };
@@ -95,7 +98,7 @@ export function* modelCheckInSteps(
   );
   for (const [index, world] of all.entries()) {
     const space = stateSpaceOf(catchLearnerErrors(world));
-    const { counterexample: path, ...found } = yield* findCounterexampleInSteps(space, maxStates);
+    const { counterexample: path, ...found } = yield* findCounterexampleIncrementally(space, maxStates);
     situations += found.situations;
     isComplete &&= found.isComplete;
     if (path)
@@ -135,10 +138,10 @@ function* buildCounterexample(
   const { damage } = world;
   const damageSpace = stateSpaceOf(catchLearnerErrors({ ...world, broken: damage ?? (() => null) }));
   const damagePath =
-    damage && (yield* findCounterexampleInSteps(damageSpace, maxDamageStates)).counterexample;
+    damage && (yield* findCounterexampleIncrementally(damageSpace, maxDamageStates)).counterexample;
   const space = damagePath ? damageSpace : stateSpaceOf(catchLearnerErrors(world));
   const { moves, broken: sentence } = damagePath ?? first;
-  const { trace, broke } = replayPath(world.nodes, space, moves);
+  const { trace, broke } = replayStateSpacePath(world.nodes, space, moves);
   const ways = countInterleavings(space);
   const again = { world: index, script: trace.script, until: trace.events.at(-1)?.at ?? 0 };
   return { sentence: broke ?? sentence, trace, again, ...(ways && { ways }) };
@@ -156,7 +159,7 @@ function countInterleavings(space: StateSpace): Counterexample['ways'] {
     },
   };
   try {
-    const { all, broken } = indexPaths(counting).count(space.start);
+    const { all, broken } = createPathCounter(counting).count(space.start);
     return { all, broken };
   } catch (error) {
     if (error === tooMany || error instanceof RangeError) return undefined;

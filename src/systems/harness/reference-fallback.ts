@@ -2,7 +2,7 @@
  * Lets a partly written solution run: whatever it doesn't implement yet falls back to the reference solution.
  */
 import { deepFreeze, NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
 import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import { sameState } from '../../lib/data/deep-equal.ts';
@@ -174,7 +174,7 @@ export const blameLastResult =
       if (lastReturned === undefined || error instanceof WorldError) throw error;
       const { name, result } = lastReturned;
       throw new WorldError(
-        `${name} returned ${describeValue(result, 80)}, which the simulation can’t use. Check it against the return type of ${name}: an “any” can hide a mismatch.`,
+        `${name} returned ${formatValueCompactly(result, 80)}, which the simulation can’t use. Check it against the return type of ${name}: an “any” can hide a mismatch.`,
         undefined,
         error,
       );

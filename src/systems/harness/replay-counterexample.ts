@@ -35,7 +35,7 @@ export interface PathReplay {
 }
 
 /** Runs a path through a state space in the simulator, and returns its trace. */
-export const replayPath = (
+export const replayStateSpacePath = (
   nodes: ModelSpec['nodes'],
   space: StateSpace,
   moves: readonly ModelAction[],

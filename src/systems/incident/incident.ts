@@ -105,14 +105,14 @@ export type IncidentDecision =
   | UntargetedAction
   | `${Exclude<IncidentAction, UntargetedAction>} ${ServerName}`;
 
-export const actionOf = (decision: IncidentDecision): IncidentAction =>
+export const actionOfDecision = (decision: IncidentDecision): IncidentAction =>
   decision.split(' ')[0] as IncidentAction;
 export const needsTargetServer = (
   action: IncidentAction,
 ): action is Exclude<IncidentAction, UntargetedAction> => incidentActions[action].told.includes('…');
 
 /** Every possible decision, in the order of the buttons. */
-export const allDecisions: readonly IncidentDecision[] = (
+export const possibleDecisions: readonly IncidentDecision[] = (
   Object.keys(incidentActions) as IncidentAction[]
 ).flatMap((action): IncidentDecision[] =>
   needsTargetServer(action) ? servers.map((server): IncidentDecision => `${action} ${server}`) : [action],
@@ -120,7 +120,7 @@ export const allDecisions: readonly IncidentDecision[] = (
 
 /** Describes decisions that share an action, to follow “You …”: `restarted n2, n4 or n5`. */
 export const describeDecisions = (...same: readonly IncidentDecision[]): string =>
-  incidentActions[actionOf(same[0]!)].told.replace(
+  incidentActions[actionOfDecision(same[0]!)].told.replace(
     '…',
     formatList(
       same.map((decision) => decision.split(' ')[1] ?? ''),

@@ -2,11 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { isAdminCommand } from './admin-commands.ts';
 import { parseScenario, startScenario } from '../../sim/index.ts';
 import { raftSystem } from './cluster.ts';
-import { leaderWith, logOf, serverWith, requestVote, createStepper, appendSucceeded } from './testing.ts';
+import {
+  testLeaderWith,
+  logWithTerms,
+  testServerWith,
+  requestVote,
+  createStepper,
+  successfulAppendReply,
+} from './testing.ts';
 
 const { receive, submit, fire } = createStepper();
 const committed = { commitIndex: 1, lastApplied: 1, machine: ['c1'] };
-const leader = leaderWith({ log: logOf(1), ...committed });
+const leader = testLeaderWith({ log: logWithTerms(1), ...committed });
 const add = { kind: 'add-server', server: 'n4' } as const;
 const remove = (server: string) => ({ kind: 'remove-server', server }) as const;
 
@@ -22,9 +29,9 @@ describe('a membership change', () => {
     expect(pending.server.members).toEqual(['n1', 'n2', 'n3', 'n4']);
     expect(pending.sent.map(([to]) => to)).toEqual(['n2', 'n3', 'n4']);
     // With four members, three are a majority.
-    const one = receive(pending.server, 'n2', appendSucceeded(1, 2));
+    const one = receive(pending.server, 'n2', successfulAppendReply(1, 2));
     expect(one.replies).toEqual([]);
-    const two = receive(one.server, 'n4', appendSucceeded(1, 2));
+    const two = receive(one.server, 'n4', successfulAppendReply(1, 2));
     expect(two.replies).toEqual([{ kind: 'done', output: ['n1', 'n2', 'n3', 'n4'] }]);
   });
 
@@ -37,7 +44,7 @@ describe('a membership change', () => {
   });
 
   it('waits for an entry of the leader’s own term (the correction of 2015)', () => {
-    const fresh = leaderWith({ log: logOf(1, 2), ...committed });
+    const fresh = testLeaderWith({ log: logWithTerms(1, 2), ...committed });
     const { server, replies } = submit(fresh, add);
     expect(replies).toEqual([
       { kind: 'refused', why: 'This leader has committed nothing in its term yet. Retry in a moment.' },
@@ -51,23 +58,28 @@ describe('a membership change', () => {
     expect(submit(pending, add, 'adm', 1).effects).toEqual([]);
     expect(submit(pending, add, 'bo', 1).replies).toMatchObject([{ kind: 'refused' }]);
     const done = receive(
-      receive(pending, 'n2', appendSucceeded(1, 2)).server,
+      receive(pending, 'n2', successfulAppendReply(1, 2)).server,
       'n3',
-      appendSucceeded(1, 2),
+      successfulAppendReply(1, 2),
     ).server;
     const retried = submit(done, add, 'adm', 1);
     expect(retried.replies).toEqual([]);
     expect(retried.server.log).toBe(done.log);
     const confirmed = receive(
-      receive(retried.server, 'n2', appendSucceeded(1, 2, 2)).server,
+      receive(retried.server, 'n2', successfulAppendReply(1, 2, 2)).server,
       'n3',
-      appendSucceeded(1, 2, 2),
+      successfulAppendReply(1, 2, 2),
     );
     expect(confirmed.replies).toEqual([{ kind: 'done', output: ['n1', 'n2', 'n3', 'n4'] }]);
   });
 
   it('does not remove the last member', () => {
-    const alone = leaderWith({ log: logOf(1), ...committed, members: ['n1'], initialMembers: ['n1'] });
+    const alone = testLeaderWith({
+      log: logWithTerms(1),
+      ...committed,
+      members: ['n1'],
+      initialMembers: ['n1'],
+    });
     expect(submit(alone, remove('n1')).replies).toEqual([
       { kind: 'refused', why: 'n1 is the only member. Add another first.' },
     ]);
@@ -77,9 +89,9 @@ describe('a membership change', () => {
     const pending = submit(leader, remove('n1'), 'adm').server;
     expect(pending.role.kind).toBe('leader');
     // The leader’s own log no longer counts, so both n2 and n3 are needed.
-    const half = receive(pending, 'n2', appendSucceeded(1, 2)).server;
+    const half = receive(pending, 'n2', successfulAppendReply(1, 2)).server;
     expect(half.commitIndex).toBe(1);
-    const { server, replies } = receive(half, 'n3', appendSucceeded(1, 2));
+    const { server, replies } = receive(half, 'n3', successfulAppendReply(1, 2));
     expect(replies).toEqual([{ kind: 'done', output: ['n2', 'n3'] }]);
     expect(server).toMatchObject({ commitIndex: 2, role: { kind: 'follower' } });
   });
@@ -97,7 +109,7 @@ describe('a leadership transfer', () => {
       refused,
     ]);
     expect(submit(pending.server, add, 'adm', 2).replies).toEqual(refused);
-    const complete = receive(pending.server, 'n2', appendSucceeded(1, 1));
+    const complete = receive(pending.server, 'n2', successfulAppendReply(1, 1));
     expect(complete.sent).toEqual([['n2', { kind: 'TimeoutNow', term: 1 }]]);
   });
 
@@ -111,7 +123,7 @@ describe('a leadership transfer', () => {
 
   it('is abandoned after an election timeout, and the leader accepts requests again', () => {
     const pending = submit(leader, to('n2'), 'adm').server;
-    const { server, replies } = fire(receive(pending, 'n3', appendSucceeded(1, 1)).server, 'election');
+    const { server, replies } = fire(receive(pending, 'n3', successfulAppendReply(1, 1)).server, 'election');
     expect(replies).toEqual([
       { kind: 'refused', why: 'n2 did not take over within an election timeout, so n1 still leads.' },
     ]);
@@ -120,7 +132,7 @@ describe('a leadership transfer', () => {
 
   it('makes the target request votes without pre-votes', () => {
     const { receive: receiveWithPreVote } = createStepper({ preVote: true });
-    const follower = serverWith({ currentTerm: 1, role: { kind: 'follower', leader: 'n2' } });
+    const follower = testServerWith({ currentTerm: 1, role: { kind: 'follower', leader: 'n2' } });
     const { server, sent } = receiveWithPreVote(follower, 'n2', { kind: 'TimeoutNow', term: 1 });
     expect(server).toMatchObject({ currentTerm: 2, role: { kind: 'candidate' } });
     expect(sent.map(([, { kind }]) => kind)).toEqual(['RequestVote', 'RequestVote']);
@@ -159,7 +171,11 @@ describe('a leadership transfer', () => {
 
 describe('an admin command', () => {
   it('is accepted only by the leader, except for a snapshot, which each server takes for itself', () => {
-    const follower = serverWith({ log: logOf(1), ...committed, role: { kind: 'follower', leader: 'n2' } });
+    const follower = testServerWith({
+      log: logWithTerms(1),
+      ...committed,
+      role: { kind: 'follower', leader: 'n2' },
+    });
     expect(submit(follower, add).replies).toEqual([{ kind: 'not-leader', leader: 'n2' }]);
     expect(submit(follower, { kind: 'take-snapshot' }).replies).toEqual([{ kind: 'done', output: 1 }]);
   });

@@ -1,11 +1,11 @@
 import { reply, type NodeId, type Request } from '../../sim/index.ts';
 import { transferLeadership } from './leadership-transfer.ts';
-import { appendEntry, trackFollowers } from './leader.ts';
+import { appendEntry, withProgressForFollowers } from './leader.ts';
 import { lastIndex } from './log.ts';
 import { takeSnapshot } from './apply.ts';
-import { changeUnderWay } from './membership.ts';
+import { uncommittedConfigurationEntry } from './membership.ts';
 import { confirmedRound, onRead } from './reads.ts';
-import { done, notLeader, refused } from './server.ts';
+import { doneReply, notLeaderReply, refusedReply } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { AdminCommand, Leader, Reply, Server } from './types.ts';
 
@@ -33,9 +33,9 @@ export function onAdminCommand<State, Command>(
   const { command } = adminRequest;
   if (command.kind === 'take-snapshot') {
     takeSnapshot(server);
-    effects.push(reply(adminRequest, done(server.lastApplied)));
+    effects.push(reply(adminRequest, doneReply(server.lastApplied)));
   } else if (role.kind !== 'leader' || role.handover) {
-    effects.push(reply(adminRequest, notLeader(role)));
+    effects.push(reply(adminRequest, notLeaderReply(role)));
   } else if (command.kind === 'transfer-leadership') {
     transferLeadership(context, role, { ...adminRequest, command });
   } else {
@@ -59,7 +59,7 @@ function changeMembers<State, Command>(
   const { raft, server, effects } = context;
   const { self, log, commitIndex, currentTerm: term } = server;
   const members = membersWith(server.members, adminRequest.command);
-  const pendingChange = changeUnderWay(log, commitIndex);
+  const pendingChange = uncommittedConfigurationEntry(log, commitIndex);
   // This is a retry. The response is sent when its entry is committed.
   if (pendingChange?.client === adminRequest.client && pendingChange.request === adminRequest.request) return;
   const respond = (response: Reply) => void effects.push(reply(adminRequest, response));
@@ -68,11 +68,15 @@ function changeMembers<State, Command>(
   if (pendingChange === undefined && members.length === server.members.length)
     return onRead(context, role, { client, request, command: adminRequest.command, members });
   if (members.length === 0)
-    return respond(refused(`${adminRequest.command.server} is the only member. Add another first.`));
+    return respond(refusedReply(`${adminRequest.command.server} is the only member. Add another first.`));
   const reason = raft.rules.refuseChange(log, commitIndex, term);
-  if (reason !== null) return respond(refused(reason));
+  if (reason !== null) return respond(refusedReply(reason));
   const others = members.filter((member) => member !== self);
-  const tracking = keepQuorumCheckPassed(server, role, trackFollowers(role, others, lastIndex(log) + 1));
+  const tracking = keepQuorumCheckPassed(
+    server,
+    role,
+    withProgressForFollowers(role, others, lastIndex(log) + 1),
+  );
   appendEntry(context, tracking, { term, kind: 'configuration', members, client, request });
 }
 

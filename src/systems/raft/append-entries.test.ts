@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { appendEntries, conflictAt, followerCommit } from './append-entries.ts';
 import { discardUpTo, entriesFrom, lastIndex, termAt } from './log.ts';
-import { command, logOf } from './testing.ts';
+import { command, logWithTerms } from './testing.ts';
 import type { AppendEntries, Log } from './types.ts';
 
 const request = (
@@ -21,14 +21,14 @@ const request = (
 
 describe('appendEntries', () => {
   it('returns the same log object when there is nothing to change', () => {
-    const log = logOf(1, 1, 1);
+    const log = logWithTerms(1, 1, 1);
     expect(appendEntries(log, request(1, 1, command(1, 2)))).toEqual({ success: true, log, matchIndex: 2 });
     const again = appendEntries(log, request(1, 1, command(1, 2)));
     expect(again.success && again.log).toBe(log);
   });
 
   it('treats entries that a snapshot covers as stored, and later ones as new', () => {
-    const log = discardUpTo(logOf(1, 1, 2), { index: 3, term: 2 });
+    const log = discardUpTo(logWithTerms(1, 1, 2), { index: 3, term: 2 });
     const old = appendEntries(log, request(0, 0, command(1, 1)));
     expect(old).toEqual({ success: true, log, matchIndex: 1 });
     const beyond = appendEntries(log, request(1, 1, command(1, 2), command(2, 3), command(2, 4)));
@@ -39,10 +39,10 @@ describe('appendEntries', () => {
     const terms = fc.array(fc.integer({ min: 1, max: 3 }), { maxLength: 6 }).map((all) => all.toSorted());
     fc.assert(
       fc.property(terms, terms, fc.nat(6), (own, leaders, start) => {
-        const leader = logOf(...leaders);
+        const leader = logWithTerms(...leaders);
         const prev = Math.min(start, leaders.length);
         const message = request(prev, termAt(leader, prev)!, ...entriesFrom(leader, prev + 1, 3));
-        const before = logOf(...own);
+        const before = logWithTerms(...own);
         const after = appendEntries(before, message);
         if (!after.success) {
           expect(termAt(before, prev)).not.toBe(termAt(leader, prev));
@@ -60,11 +60,11 @@ describe('appendEntries', () => {
 
 describe('conflictAt', () => {
   it('returns the term at the index, and its first entry', () => {
-    expect(conflictAt(logOf(1, 2, 2, 2), 4)).toEqual({ term: 2, index: 2 });
+    expect(conflictAt(logWithTerms(1, 2, 2, 2), 4)).toEqual({ term: 2, index: 2 });
   });
 
   it('returns the end of a log that is too short', () => {
-    expect(conflictAt(logOf(1, 2), 7)).toEqual({ term: null, index: 3 });
+    expect(conflictAt(logWithTerms(1, 2), 7)).toEqual({ term: null, index: 3 });
   });
 });
 

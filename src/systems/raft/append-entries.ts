@@ -1,4 +1,4 @@
-import { entryAt, firstIndexOfTermAt, lastIndex, replaceFrom, termAt } from './log.ts';
+import { entryAt, firstIndexOfTermAt, lastIndex, replaceEntriesAfter, termAt } from './log.ts';
 import type { AppendEntries, Conflict, Log, LogIndex } from './types.ts';
 
 /** The result of AppendEntries on a follower's log. */
@@ -31,7 +31,7 @@ function store<Command>(
 ): Log<Command> {
   let known = Math.max(0, log.after.index - prevLogIndex);
   while (known < entries.length && termAt(log, prevLogIndex + known + 1) === entries[known]!.term) known += 1;
-  return known < entries.length ? replaceFrom(log, prevLogIndex + known, entries.slice(known)) : log;
+  return known < entries.length ? replaceEntriesAfter(log, prevLogIndex + known, entries.slice(known)) : log;
 }
 
 /**

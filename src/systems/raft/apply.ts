@@ -2,7 +2,7 @@ import { apply, reply } from '../../sim/index.ts';
 import { discardUpTo, entryAt } from './log.ts';
 import { snapshotOf } from './snapshot.ts';
 import type { ReplicatedState } from './sessions.ts';
-import type { MutableServer } from './server.ts';
+import type { MutableDraft } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { LogIndex, Server } from './types.ts';
 
@@ -39,7 +39,7 @@ export function applyUpTo<State, Command>(
  * Compacts the log up to `lastApplied` (§7). Each server does this independently, because applied entries are
  * committed and can't change.
  */
-export function takeSnapshot<State, Command>(server: MutableServer<Server<State, Command>>): void {
+export function takeSnapshot<State, Command>(server: MutableDraft<Server<State, Command>>): void {
   if (server.lastApplied === server.log.after.index) return;
   server.snapshot = snapshotOf(server);
   server.log = discardUpTo(server.log, server.snapshot.last);

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import {
   appendEntries,
-  leaderWith,
-  logOf,
-  serverWith,
+  testLeaderWith,
+  logWithTerms,
+  testServerWith,
   requestVote,
   createStepper,
-  type ListMessage,
+  type TestRaftMessage,
 } from './testing.ts';
 
 const { receive, fire } = createStepper({ preVote: true });
-const preVote = (term: number, lastLogIndex = 0, lastLogTerm = 0): ListMessage => ({
+const preVote = (term: number, lastLogIndex = 0, lastLogTerm = 0): TestRaftMessage => ({
   kind: 'PreVote',
   term,
   lastLogIndex,
   lastLogTerm,
 });
-const reply = (voteGranted: boolean, term: number): ListMessage => ({
+const reply = (voteGranted: boolean, term: number): TestRaftMessage => ({
   kind: 'PreVoteReply',
   term,
   voteGranted,
@@ -25,7 +25,7 @@ const reply = (voteGranted: boolean, term: number): ListMessage => ({
 describe('a pre-vote', () => {
   it('comes before an election, and does not start a term', () => {
     const { server, sent, effects } = fire(
-      serverWith({ log: logOf(1, 2), currentTerm: 2, votedFor: 'n2' }),
+      testServerWith({ log: logWithTerms(1, 2), currentTerm: 2, votedFor: 'n2' }),
       'election',
     );
     expect(server).toMatchObject({
@@ -41,20 +41,26 @@ describe('a pre-vote', () => {
   });
 
   it('is granted without a change of the voter’s term, vote or timer', () => {
-    const voter = serverWith({ currentTerm: 2, votedFor: 'n3' });
+    const voter = testServerWith({ currentTerm: 2, votedFor: 'n3' });
     const { server, effects } = receive(voter, 'n2', preVote(9));
     expect(server).toBe(voter);
     expect(effects).toEqual([{ kind: 'send', to: 'n2', message: reply(true, 2) }]);
   });
 
   it('is rejected if the sender’s log could not win, or if the term has already started', () => {
-    expect(receive(serverWith({ log: logOf(1) }), 'n2', preVote(2)).sent).toEqual([['n2', reply(false, 1)]]);
-    expect(receive(serverWith({ currentTerm: 2 }), 'n2', preVote(2)).sent).toEqual([['n2', reply(false, 2)]]);
+    expect(receive(testServerWith({ log: logWithTerms(1) }), 'n2', preVote(2)).sent).toEqual([
+      ['n2', reply(false, 1)],
+    ]);
+    expect(receive(testServerWith({ currentTerm: 2 }), 'n2', preVote(2)).sent).toEqual([
+      ['n2', reply(false, 2)],
+    ]);
   });
 
   it('is rejected by a leader, and by a voter that had contact with one within the shortest timeout, by its own clock', () => {
-    expect(receive(leaderWith({ currentTerm: 1 }), 'n2', preVote(2)).sent).toEqual([['n2', reply(false, 1)]]);
-    const { server } = receive(serverWith({ currentTerm: 1 }), 'n3', appendEntries(), 5_000);
+    expect(receive(testLeaderWith({ currentTerm: 1 }), 'n2', preVote(2)).sent).toEqual([
+      ['n2', reply(false, 1)],
+    ]);
+    const { server } = receive(testServerWith({ currentTerm: 1 }), 'n3', appendEntries(), 5_000);
     expect(receive(server, 'n2', preVote(2), 5_149).sent).toEqual([['n2', reply(false, 1)]]);
     expect(receive(server, 'n2', preVote(2), 5_150).sent).toEqual([['n2', reply(true, 1)]]);
     // After its clock was set back, a server can't measure the elapsed time.
@@ -62,7 +68,7 @@ describe('a pre-vote', () => {
   });
 
   it('starts the election when a majority has granted it', () => {
-    const preCandidate = fire(serverWith({ currentTerm: 4 }), 'election').server;
+    const preCandidate = fire(testServerWith({ currentTerm: 4 }), 'election').server;
     expect(receive(preCandidate, 'n2', reply(false, 4)).server).toBe(preCandidate);
     // A voter can still be in an earlier term.
     const { server, sent } = receive(preCandidate, 'n2', reply(true, 2));
@@ -76,7 +82,7 @@ describe('a pre-vote', () => {
   });
 
   it('ends when a leader appears, or when a candidate gets the server’s vote', () => {
-    const preCandidate = fire(serverWith({ currentTerm: 1 }), 'election').server;
+    const preCandidate = fire(testServerWith({ currentTerm: 1 }), 'election').server;
     expect(receive(preCandidate, 'n2', appendEntries()).server.role).toEqual({
       kind: 'follower',
       leader: 'n2',
@@ -88,7 +94,7 @@ describe('a pre-vote', () => {
   });
 
   it('tells the sender about a later term when it is rejected', () => {
-    const preCandidate = fire(serverWith({ currentTerm: 1 }), 'election').server;
+    const preCandidate = fire(testServerWith({ currentTerm: 1 }), 'election').server;
     expect(receive(preCandidate, 'n2', reply(false, 6)).server).toMatchObject({
       currentTerm: 6,
       role: { kind: 'follower' },
@@ -98,19 +104,19 @@ describe('a pre-vote', () => {
 
 describe('an election timeout', () => {
   it('makes a server immediately the leader if it is the only member', () => {
-    const { server } = fire(serverWith({ members: ['n1'], initialMembers: ['n1'] }), 'election');
+    const { server } = fire(testServerWith({ members: ['n1'], initialMembers: ['n1'] }), 'election');
     expect(server).toMatchObject({ currentTerm: 1, commitIndex: 1, role: { kind: 'leader' } });
   });
 
   it('does not make a server a candidate before it is added to the cluster', () => {
-    const nonMember = serverWith({ members: ['n2', 'n3'], initialMembers: ['n2', 'n3'] });
+    const nonMember = testServerWith({ members: ['n2', 'n3'], initialMembers: ['n2', 'n3'] });
     expect(fire(nonMember, 'election')).toMatchObject({ server: nonMember, effects: [] });
   });
 
   it('makes a removed server a candidate until the change is committed, because it may be the only one that can win', () => {
     const change = { term: 1, kind: 'configuration', members: ['n2'], client: 'adm', request: 1 } as const;
     const log = { after: { index: 0, term: 0 }, entries: [change] };
-    const removed = serverWith({ log, members: ['n2'], initialMembers: ['n1', 'n2'] });
+    const removed = testServerWith({ log, members: ['n2'], initialMembers: ['n1', 'n2'] });
     const preCandidate = fire(removed, 'election');
     expect(preCandidate.sent).toEqual([['n2', preVote(2, 1, 1)]]);
     const elected = receive(receive(preCandidate.server, 'n2', reply(true, 1)).server, 'n2', { kind: 'RequestVoteReply', term: 2, voteGranted: true }); // oxfmt-ignore

@@ -1,8 +1,8 @@
 import { sendAll, type NodeId } from '../../sim/index.ts';
 import { becomeLeader, checkQuorum } from './leader.ts';
 import { lastIndex, lastTerm } from './log.ts';
-import { hasLeft } from './membership.ts';
-import { othersOf } from './server.ts';
+import { hasLeftCluster } from './membership.ts';
+import { otherMembers } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { Candidacy, Server, Term, VoteReply } from './types.ts';
 
@@ -13,7 +13,7 @@ import type { Candidacy, Server, Term, VoteReply } from './types.ts';
 export function onElectionTimeout<State, Command>(context: StepContext<State, Command>): void {
   const { raft, server } = context;
   if (server.role.kind === 'leader') checkQuorum(context, server.role);
-  else if (hasLeft(server)) server.role = { kind: 'follower', leader: null };
+  else if (hasLeftCluster(server)) server.role = { kind: 'follower', leader: null };
   else if (raft.preVote) startPreVote(context);
   else startElection(context);
 }
@@ -24,7 +24,7 @@ export function onElectionTimeout<State, Command>(context: StepContext<State, Co
  */
 export function onTimeoutNow<State, Command>(context: StepContext<State, Command>, term: Term): void {
   const { raft, server } = context;
-  const isFollower = server.role.kind === 'follower' && !hasLeft(server);
+  const isFollower = server.role.kind === 'follower' && !hasLeftCluster(server);
   if (isFollower && !raft.rules.isStale(term, server.currentTerm)) startElection(context);
 }
 
@@ -33,7 +33,7 @@ function startPreVote<State, Command>(context: StepContext<State, Command>): voi
   const { raft, server, effects } = context;
   server.role = { kind: 'pre-candidate', votes: [] };
   const request = { kind: 'PreVote', ...candidacyOf(server, server.currentTerm + 1) } as const;
-  effects.push(raft.electionTimer, ...sendAll(othersOf(server), request));
+  effects.push(raft.electionTimer, ...sendAll(otherMembers(server), request));
   recordVote(context, server.self);
 }
 
@@ -47,7 +47,7 @@ export function startElection<State, Command>(context: StepContext<State, Comman
   server.votedFor = server.self;
   server.role = { kind: 'candidate', votes: [] };
   const request = { kind: 'RequestVote', ...candidacyOf(server, server.currentTerm) } as const;
-  effects.push(raft.electionTimer, ...sendAll(othersOf(server), request));
+  effects.push(raft.electionTimer, ...sendAll(otherMembers(server), request));
   recordVote(context, server.self);
 }
 

@@ -29,7 +29,7 @@ export type Cluster = System<
  * after every event, and linearizability at the end of the run.
  */
 export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: RaftClusterOptions = {}): Cluster &
-  Pick<RaftProperties, 'committedIn'> {
+  Pick<RaftSafetyChecks, 'committedIn'> {
   return {
     nodes: servers,
     program: () => raftServer(keyValues, { ...options, isRead }),
@@ -51,13 +51,13 @@ export const retryingClients: NonNullable<Cluster['clients']> = {
 };
 
 /** The checks of a Raft cluster, and access to what they have recorded. */
-export interface RaftProperties extends Required<Pick<System, 'always' | 'inTheEnd'>> {
+export interface RaftSafetyChecks extends Required<Pick<System, 'always' | 'inTheEnd'>> {
   /** The highest index that any server has known to be committed so far. */
   committedIn(world: World): LogIndex;
 }
 
 /** The invariants of every Raft cluster with a key-value machine, including one whose servers a learner wrote. */
-export function raftProperties(): RaftProperties {
+export function raftProperties(): RaftSafetyChecks {
   const monitors = new WeakMap<
     World,
     { readonly look: () => InvariantViolation | undefined; readonly checker: InvariantChecker }

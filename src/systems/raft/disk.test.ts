@@ -4,15 +4,21 @@ import { createWorld, type Disk, type Effect, type Script } from '../../sim/inde
 import { restore, writes } from './disk.ts';
 import { newServer } from './server.ts';
 import { raftServer } from './step.ts';
-import { command, listMachine, logOf, serverWith, type ListServer } from './testing.ts';
+import {
+  command,
+  commandListMachine,
+  logWithTerms,
+  testServerWith,
+  type TestServerState,
+} from './testing.ts';
 
-const persistent = ({ currentTerm, votedFor, log, snapshot }: ListServer) => ({
+const persistent = ({ currentTerm, votedFor, log, snapshot }: TestServerState) => ({
   currentTerm,
   votedFor,
   log,
   snapshot,
 });
-const fresh = newServer('n1', ['n1', 'n2', 'n3'], listMachine.initial);
+const fresh = newServer('n1', ['n1', 'n2', 'n3'], commandListMachine.initial);
 
 /** The content of a disk after these writes. */
 function applyWrites(disk: Disk, effects: readonly Effect<unknown>[]): Disk {
@@ -32,28 +38,28 @@ const snapshot = {
 
 describe('writes', () => {
   it('are empty if no persistent state has changed', () => {
-    const before = serverWith({ log: logOf(1, 1) });
-    const after: ListServer = { ...before, commitIndex: 2, role: { kind: 'follower', leader: 'n2' } };
+    const before = testServerWith({ log: logWithTerms(1, 1) });
+    const after: TestServerState = { ...before, commitIndex: 2, role: { kind: 'follower', leader: 'n2' } };
     expect(writes(before, after)).toEqual([]);
   });
 
   it('append the new entries of a log, and sync once', () => {
-    const before = serverWith({ log: logOf(1) });
-    expect(writes(before, { ...before, log: logOf(1, 1, 1) })).toEqual([
+    const before = testServerWith({ log: logWithTerms(1) });
+    expect(writes(before, { ...before, log: logWithTerms(1, 1, 1) })).toEqual([
       { kind: 'append', key: 'log', record: { kind: 'entry', index: 2, entry: command(1, 2) }, sync: false },
       { kind: 'append', key: 'log', record: { kind: 'entry', index: 3, entry: command(1, 3) }, sync: true },
     ]);
   });
 
   it('start at the first entry that has changed', () => {
-    const before = serverWith({ log: logOf(1, 1, 1, 1) });
+    const before = testServerWith({ log: logWithTerms(1, 1, 1, 1) });
     const [first, second] = before.log.entries;
     const log = { ...before.log, entries: [first!, second!, command(2, 3)] };
     expect(writes(before, { ...before, log })).toMatchObject([{ kind: 'append', record: { index: 3 } }]);
   });
 
   it('put a snapshot and the remaining log in one write, so that no crash can separate them', () => {
-    const before = serverWith({ log: logOf(1, 1, 2) });
+    const before = testServerWith({ log: logWithTerms(1, 1, 2) });
     const log = { after: snapshot.last, entries: [command(2, 3)] };
     const records = [
       { kind: 'snapshot', snapshot },
@@ -73,13 +79,13 @@ describe('restore', () => {
   it('skips a torn record, and reads the records after it', () => {
     const record = (index: number, term: number) => ({ kind: 'entry', index, entry: command(term, index) });
     const log = [record(1, 1), record(2, 1), { torn: true }, record(3, 2)];
-    expect(restore(fresh, { log }).log).toEqual(logOf(1, 1, 2));
+    expect(restore(fresh, { log }).log).toEqual(logWithTerms(1, 1, 2));
   });
 
   it('lets a record replace the entry at its index, and all entries after it', () => {
     const record = (index: number, term: number) => ({ kind: 'entry', index, entry: command(term, index) });
     expect(restore(fresh, { log: [record(1, 1), record(2, 1), record(3, 1), record(2, 3)] }).log).toEqual(
-      logOf(1, 3),
+      logWithTerms(1, 3),
     );
   });
 
@@ -103,12 +109,12 @@ describe('restore', () => {
   });
 
   it('keeps an entry that was stored after a snapshot from another server replaced a log that did not match', () => {
-    const { step } = raftServer<readonly string[], string>(listMachine);
-    const old = serverWith({ log: logOf(1, 1, 1, 1, 1), currentTerm: 2 });
+    const { step } = raftServer<readonly string[], string>(commandListMachine);
+    const old = testServerWith({ log: logWithTerms(1, 1, 1, 1, 1), currentTerm: 2 });
     let disk = applyWrites({}, writes(fresh, old));
     const of = { ...snapshot, last: { index: 3, term: 2 } };
     const next = { prevLogIndex: 3, prevLogTerm: 2, entries: [command(2, 4)], leaderCommit: 4 };
-    let state: ListServer = old;
+    let state: TestServerState = old;
     for (const message of [
       { kind: 'InstallSnapshot', term: 2, snapshot: of, round: 1 },
       { kind: 'AppendEntries', term: 2, round: 1, ...next },
@@ -126,7 +132,7 @@ describe('the disk', () => {
     const names = ['n1', 'n2', 'n3'];
     fc.assert(
       fc.property(fc.integer(), fc.constantFrom(3, 7, 1_000), (seed, snapshotAfter) => {
-        const program = raftServer<readonly string[], string>(listMachine, {
+        const program = raftServer<readonly string[], string>(commandListMachine, {
           snapshotAfter,
           entriesPerMessage: 3,
         });

@@ -1,5 +1,5 @@
 import { isTorn, persist, type Append, type Disk, type Persist } from '../../sim/index.ts';
-import { entryAt, extendsLog, lastIndex, origin } from './log.ts';
+import { entryAt, extendsLog, lastIndex, positionBeforeFirstEntry } from './log.ts';
 import { membersAt } from './membership.ts';
 import type { Entry, Log, LogIndex, Server, RaftSnapshot } from './types.ts';
 
@@ -84,7 +84,7 @@ export function restore<State, Command>(fresh: Server<State, Command>, disk: Dis
   const records = (disk['log'] ?? []) as readonly RaftDiskRecord<State, Command>[];
   const [first] = records;
   const snapshot = first?.kind === 'snapshot' ? first.snapshot : null;
-  const log = replay(records, snapshot?.last ?? origin);
+  const log = replay(records, snapshot?.last ?? positionBeforeFirstEntry);
   const applied = snapshot?.last.index ?? 0;
   return {
     ...fresh,

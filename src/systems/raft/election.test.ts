@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { countVote, grantPreVote, grantVote, hasWon, isUpToDate } from './election.ts';
-import { logOf, serverWith } from './testing.ts';
+import { logWithTerms, testServerWith } from './testing.ts';
 
 const candidacy = (term: number, lastLogIndex: number, lastLogTerm: number) => ({
   term,
@@ -10,7 +10,7 @@ const candidacy = (term: number, lastLogIndex: number, lastLogTerm: number) => (
 
 describe('isUpToDate', () => {
   it('compares the terms of the last entries first, and then the lengths', () => {
-    const log = logOf(1, 2, 2);
+    const log = logWithTerms(1, 2, 2);
     expect(isUpToDate(candidacy(9, 1, 3), log)).toBe(true);
     expect(isUpToDate(candidacy(9, 3, 2), log)).toBe(true);
     expect(isUpToDate(candidacy(9, 2, 2), log)).toBe(false);
@@ -18,21 +18,21 @@ describe('isUpToDate', () => {
   });
 
   it('ignores the commit index: the voter may have committed more than the candidate knows', () => {
-    const voter = serverWith({ log: logOf(1, 1), commitIndex: 2, currentTerm: 2 });
+    const voter = testServerWith({ log: logWithTerms(1, 1), commitIndex: 2, currentTerm: 2 });
     expect(grantVote(voter, 'n2', candidacy(2, 2, 1))).toBe(true);
   });
 });
 
 describe('grantVote', () => {
   it('grants one vote in a term, and repeats it for the same candidate', () => {
-    const voter = serverWith({ currentTerm: 2, votedFor: 'n2' });
+    const voter = testServerWith({ currentTerm: 2, votedFor: 'n2' });
     expect(grantVote(voter, 'n2', candidacy(2, 0, 0))).toBe(true);
     expect(grantVote(voter, 'n3', candidacy(2, 0, 0))).toBe(false);
   });
 });
 
 describe('grantPreVote', () => {
-  const voter = serverWith({ log: logOf(1), currentTerm: 3, votedFor: 'n3' });
+  const voter = testServerWith({ log: logWithTerms(1), currentTerm: 3, votedFor: 'n3' });
 
   it('is for a term that the voter has not started, so its vote in the current term does not matter', () => {
     expect(grantPreVote(voter, candidacy(4, 1, 1), false)).toBe(true);

@@ -27,7 +27,7 @@ export const labHashPrefix = '#lab=';
  * itself creates shorter links.
  */
 export const labHash = (link: LabLink): string =>
-  `${labHashPrefix}${uncompressedPrefix}${encodeURIComponent(JSON.stringify(link))}`;
+  `${labHashPrefix}${uncompressedLinkPrefix}${encodeURIComponent(JSON.stringify(link))}`;
 
 /** The prefix of uncompressed JSON in a link. A test that prints a link cannot wait for compression. */
-export const uncompressedPrefix = '0.';
+export const uncompressedLinkPrefix = '0.';

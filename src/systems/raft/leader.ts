@@ -4,11 +4,11 @@ import { continueTransfer } from './leadership-transfer.ts';
 import { append, lastIndex } from './log.ts';
 import { applyUpTo } from './apply.ts';
 import { valuesOfMembers } from './majority.ts';
-import { hasLeft } from './membership.ts';
+import { hasLeftCluster } from './membership.ts';
 import type { ReplicationResult } from './progress.ts';
 import { serveReads, confirmedRound } from './reads.ts';
-import { beginRound, sendLastEntry, sendTo } from './replication.ts';
-import { draftLeader, othersOf, refused, setLog, withValue } from './server.ts';
+import { beginHeartbeatRound, sendLastEntry, replicateToFollower } from './replication.ts';
+import { mutableLeaderCopy, otherMembers, refusedReply, setLog, withNodeValue } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { Entry, Leader, LogIndex } from './types.ts';
 
@@ -19,7 +19,7 @@ import type { Entry, Leader, LogIndex } from './types.ts';
 export function becomeLeader<State, Command>(context: StepContext<State, Command>): void {
   const { raft, server, effects } = context;
   effects.push(raft.electionTimer, raft.heartbeatTimer);
-  const role = trackFollowers(newLeader, othersOf(server), lastIndex(server.log) + 1);
+  const role = withProgressForFollowers(newLeader, otherMembers(server), lastIndex(server.log) + 1);
   appendEntry(context, role, { term: server.currentTerm, kind: 'no-op' });
 }
 
@@ -38,10 +38,14 @@ const newLeader: Leader = {
  * Limits the leader's per-follower state to `others`. Existing members keep theirs, and new ones start at
  * `nextIndex`.
  */
-export function trackFollowers(before: Leader, others: readonly NodeId[], nextIndex: LogIndex): Leader {
+export function withProgressForFollowers(
+  before: Leader,
+  others: readonly NodeId[],
+  nextIndex: LogIndex,
+): Leader {
   const known = (values: Readonly<Record<NodeId, number>>, fallback: number) =>
     Object.fromEntries(others.map((member) => [member, values[member] ?? fallback]));
-  const role = draftLeader(before);
+  const role = mutableLeaderCopy(before);
   role.nextIndex = known(before.nextIndex, nextIndex);
   role.matchIndex = known(before.matchIndex, 0);
   role.acknowledged = known(before.acknowledged, 0);
@@ -60,19 +64,19 @@ export function appendEntry<State, Command>(
   const { server } = context;
   setLog(server, append(server.log, entry));
   sendLastEntry(context, role);
-  if (isAlone(context)) advance(context);
+  if (isAlone(context)) commitAndServeReads(context);
 }
 
 /** A single member is a majority by itself, and gets no reply that could trigger the commit. */
 const isAlone = <State, Command>({ server }: StepContext<State, Command>): boolean =>
-  othersOf(server).length === 0;
+  otherMembers(server).length === 0;
 
 /** Sends a heartbeat, which also resends lost entries. */
 export function onHeartbeatTimeout<State, Command>(context: StepContext<State, Command>): void {
   const { raft, server, effects } = context;
   if (server.role.kind !== 'leader') return;
   effects.push(raft.heartbeatTimer);
-  beginRound(context, server.role);
+  beginHeartbeatRound(context, server.role);
 }
 
 /** Handles a follower's reply to AppendEntries or InstallSnapshot. */
@@ -89,10 +93,10 @@ export function onReplicationReply<State, Command>(
   // The sender is no longer a member.
   if (nextIndex === undefined || matchIndex === undefined) return;
   const progress = raft.rules.progressAfter(log, { nextIndex, matchIndex }, response);
-  const role = draftLeader(before);
-  role.nextIndex = withValue(before.nextIndex, from, progress.nextIndex);
-  role.matchIndex = withValue(before.matchIndex, from, progress.matchIndex);
-  role.acknowledged = withValue(
+  const role = mutableLeaderCopy(before);
+  role.nextIndex = withNodeValue(before.nextIndex, from, progress.nextIndex);
+  role.matchIndex = withNodeValue(before.matchIndex, from, progress.matchIndex);
+  role.acknowledged = withNodeValue(
     before.acknowledged,
     from,
     Math.max(before.acknowledged[from]!, response.round),
@@ -100,9 +104,10 @@ export function onReplicationReply<State, Command>(
   server.role = role;
   // After a lost message, the follower rejects every later one. Only the first rejection lowers `nextIndex`,
   // so the entries are resent only once.
-  if (progress.nextIndex !== nextIndex && progress.nextIndex <= lastIndex(log)) sendTo(context, role, from);
+  if (progress.nextIndex !== nextIndex && progress.nextIndex <= lastIndex(log))
+    replicateToFollower(context, role, from);
   // A reply about committed entries changes nothing, unless a read is waiting for its round.
-  if (progress.matchIndex > server.commitIndex || role.reads.length > 0) advance(context);
+  if (progress.matchIndex > server.commitIndex || role.reads.length > 0) commitAndServeReads(context);
   continueTransfer(context);
 }
 
@@ -110,14 +115,14 @@ export function onReplicationReply<State, Command>(
  * Commits and applies entries, serves the reads that are ready, and steps down if the leader's removal is
  * committed.
  */
-export function advance<State, Command>(context: StepContext<State, Command>): void {
+export function commitAndServeReads<State, Command>(context: StepContext<State, Command>): void {
   const { raft, server } = context;
   const { role, log, commitIndex, currentTerm } = server;
   if (role.kind !== 'leader') return;
   const matchIndexes = valuesOfMembers(server, role.matchIndex, lastIndex(log));
   applyUpTo(context, raft.rules.advanceCommit(log, commitIndex, currentTerm, matchIndexes));
   serveReads(context);
-  if (hasLeft(server)) becomeFollower(context, currentTerm, null);
+  if (hasLeftCluster(server)) becomeFollower(context, currentTerm, null);
 }
 
 /**
@@ -131,11 +136,11 @@ export function checkQuorum<State, Command>(context: StepContext<State, Command>
   if (confirmedRound(server, before) <= before.checkedRound)
     return becomeFollower(context, server.currentTerm, null);
   effects.push(raft.electionTimer);
-  const role = draftLeader(before);
+  const role = mutableLeaderCopy(before);
   role.checkedRound = role.round;
   role.handover = null;
   server.role = role;
   if (!before.handover) return;
   const reason = `${before.handover.to} did not take over within an election timeout, so ${server.self} still leads.`;
-  effects.push(reply(before.handover, refused(reason)));
+  effects.push(reply(before.handover, refusedReply(reason)));
 }

@@ -1,6 +1,6 @@
 import { reply, send, type Request } from '../../sim/index.ts';
 import { lastIndex } from './log.ts';
-import { done, draftLeader, refused } from './server.ts';
+import { doneReply, mutableLeaderCopy, refusedReply } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { AdminCommand, Leader } from './types.ts';
 
@@ -16,12 +16,12 @@ export function transferLeadership<State, Command>(
   const { raft, server, effects } = context;
   const { client, request, command } = adminRequest;
   const to = command.server;
-  if (to === server.self) return void effects.push(reply(adminRequest, done(to)));
+  if (to === server.self) return void effects.push(reply(adminRequest, doneReply(to)));
   if (!server.members.includes(to)) {
     const reason = `${to} is not a member. The members are ${server.members.join(', ')}.`;
-    return void effects.push(reply(adminRequest, refused(reason)));
+    return void effects.push(reply(adminRequest, refusedReply(reason)));
   }
-  const role = draftLeader(before);
+  const role = mutableLeaderCopy(before);
   role.handover = { client, request, to };
   server.role = role;
   effects.push(raft.electionTimer);

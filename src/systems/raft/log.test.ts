@@ -9,38 +9,40 @@ import {
   lastIndex,
   lastIndexOfTerm,
   lastTerm,
-  replaceFrom,
+  replaceEntriesAfter,
   termAt,
 } from './log.ts';
-import { command, logOf } from './testing.ts';
+import { command, logWithTerms } from './testing.ts';
 
-const compacted = discardUpTo(logOf(1, 1, 2, 3, 3), { index: 2, term: 1 });
+const compacted = discardUpTo(logWithTerms(1, 1, 2, 3, 3), { index: 2, term: 1 });
 
 describe('a log', () => {
   it('numbers its entries from 1, even if the first ones were discarded', () => {
-    expect([lastIndex(logOf()), lastIndex(logOf(1, 1)), lastIndex(compacted)]).toEqual([0, 2, 5]);
-    expect(entryAt(logOf(1, 1), 1)).toEqual(command(1, 1));
+    expect([lastIndex(logWithTerms()), lastIndex(logWithTerms(1, 1)), lastIndex(compacted)]).toEqual([
+      0, 2, 5,
+    ]);
+    expect(entryAt(logWithTerms(1, 1), 1)).toEqual(command(1, 1));
     expect(entryAt(compacted, 3)).toEqual(command(2, 3));
   });
 
   it('has no entry at 0, after its end, or in its snapshot', () => {
-    expect([0, 3].map((index) => entryAt(logOf(1, 1), index))).toEqual([undefined, undefined]);
+    expect([0, 3].map((index) => entryAt(logWithTerms(1, 1), index))).toEqual([undefined, undefined]);
     expect([1, 2, 6].map((index) => entryAt(compacted, index))).toEqual([undefined, undefined, undefined]);
   });
 
   it('knows the term of the position before its first entry', () => {
-    expect([0, 1, 2].map((index) => termAt(logOf(4), index))).toEqual([0, 4, undefined]);
+    expect([0, 1, 2].map((index) => termAt(logWithTerms(4), index))).toEqual([0, 4, undefined]);
     expect([1, 2, 3].map((index) => termAt(compacted, index))).toEqual([undefined, 1, 2]);
-    expect([lastTerm(logOf()), lastTerm(compacted)]).toEqual([0, 3]);
-    expect(lastTerm(discardUpTo(logOf(1, 2), { index: 2, term: 2 }))).toBe(2);
+    expect([lastTerm(logWithTerms()), lastTerm(compacted)]).toEqual([0, 3]);
+    expect(lastTerm(discardUpTo(logWithTerms(1, 2), { index: 2, term: 2 }))).toBe(2);
   });
 
   it('grows and shrinks without a change to the original log', () => {
-    const log = logOf(1, 1, 2);
-    expect(append(log, command(2, 4))).toEqual(logOf(1, 1, 2, 2));
-    expect(replaceFrom(log, 1, [command(3, 2)])).toEqual(logOf(1, 3));
-    expect(replaceFrom(compacted, 3, []).entries).toEqual([command(2, 3)]);
-    expect(log).toEqual(logOf(1, 1, 2));
+    const log = logWithTerms(1, 1, 2);
+    expect(append(log, command(2, 4))).toEqual(logWithTerms(1, 1, 2, 2));
+    expect(replaceEntriesAfter(log, 1, [command(3, 2)])).toEqual(logWithTerms(1, 3));
+    expect(replaceEntriesAfter(compacted, 3, []).entries).toEqual([command(2, 3)]);
+    expect(log).toEqual(logWithTerms(1, 1, 2));
   });
 
   it('returns at most the requested number of entries', () => {
@@ -50,23 +52,23 @@ describe('a log', () => {
   });
 
   it('extends another log if it contains the last entry of that log', () => {
-    expect(extendsLog(logOf(1, 2, 2), logOf(1, 2))).toBe(true);
-    expect(extendsLog(logOf(1, 2), logOf(1, 2))).toBe(true);
-    expect(extendsLog(logOf(1, 3, 3), logOf(1, 2))).toBe(false);
-    expect(extendsLog(logOf(1), logOf(1, 2))).toBe(false);
-    expect(extendsLog(compacted, logOf(1, 1, 2))).toBe(true);
+    expect(extendsLog(logWithTerms(1, 2, 2), logWithTerms(1, 2))).toBe(true);
+    expect(extendsLog(logWithTerms(1, 2), logWithTerms(1, 2))).toBe(true);
+    expect(extendsLog(logWithTerms(1, 3, 3), logWithTerms(1, 2))).toBe(false);
+    expect(extendsLog(logWithTerms(1), logWithTerms(1, 2))).toBe(false);
+    expect(extendsLog(compacted, logWithTerms(1, 1, 2))).toBe(true);
   });
 
   it('finds the first and last entry of a term', () => {
-    expect(firstIndexOfTermAt(logOf(1, 2, 2, 2, 3), 4)).toBe(2);
+    expect(firstIndexOfTermAt(logWithTerms(1, 2, 2, 2, 3), 4)).toBe(2);
     expect(firstIndexOfTermAt(compacted, 5)).toBe(4);
-    expect([1, 2, 3, 4].map((term) => lastIndexOfTerm(logOf(1, 2, 2, 4), term))).toEqual([
+    expect([1, 2, 3, 4].map((term) => lastIndexOfTerm(logWithTerms(1, 2, 2, 4), term))).toEqual([
       1,
       3,
       undefined,
       4,
     ]);
     expect([1, 2].map((term) => lastIndexOfTerm(compacted, term))).toEqual([2, 3]);
-    expect(lastIndexOfTerm(discardUpTo(logOf(1, 3), { index: 2, term: 3 }), 1)).toBeUndefined();
+    expect(lastIndexOfTerm(discardUpTo(logWithTerms(1, 3), { index: 2, term: 3 }), 1)).toBeUndefined();
   });
 });

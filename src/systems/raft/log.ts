@@ -1,9 +1,9 @@
 import type { Entry, Log, LogIndex, Position, Term } from './types.ts';
 
 /** The position before the first entry. */
-export const origin: Position = { index: 0, term: 0 };
+export const positionBeforeFirstEntry: Position = { index: 0, term: 0 };
 
-export const emptyLog: Log<never> = { after: origin, entries: [] };
+export const emptyLog: Log<never> = { after: positionBeforeFirstEntry, entries: [] };
 
 export const lastIndex = (log: Log<unknown>): LogIndex => log.after.index + log.entries.length;
 
@@ -30,7 +30,7 @@ export function entriesFrom<Command>(
 }
 
 /** Replaces all entries after `index` with `tail`. */
-export const replaceFrom = <Command>(
+export const replaceEntriesAfter = <Command>(
   { after, entries }: Log<Command>,
   index: LogIndex,
   tail: readonly Entry<Command>[],

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { valuesOfMembers, quorumValue } from './majority.ts';
-import { serverWith } from './testing.ts';
+import { testServerWith } from './testing.ts';
 
 describe('quorumValue', () => {
   it('is the highest value that more than half of the members have reached', () => {
@@ -22,7 +22,7 @@ describe('quorumValue', () => {
 
 describe('valuesOfMembers', () => {
   it('counts the server itself only while it is a member', () => {
-    expect(valuesOfMembers(serverWith(), { n2: 4, n3: 5 }, 9)).toEqual([9, 4, 5]);
-    expect(valuesOfMembers(serverWith({ members: ['n2', 'n3'] }), { n2: 4, n3: 5 }, 9)).toEqual([4, 5]);
+    expect(valuesOfMembers(testServerWith(), { n2: 4, n3: 5 }, 9)).toEqual([9, 4, 5]);
+    expect(valuesOfMembers(testServerWith({ members: ['n2', 'n3'] }), { n2: 4, n3: 5 }, 9)).toEqual([4, 5]);
   });
 });

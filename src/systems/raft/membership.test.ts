@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { discardUpTo } from './log.ts';
-import { changeUnderWay, hasLeft, membersAfter, membersAt, refuseChange } from './membership.ts';
-import { command, logOf, serverWith } from './testing.ts';
+import {
+  uncommittedConfigurationEntry,
+  hasLeftCluster,
+  membersAfter,
+  membersAt,
+  refuseChange,
+} from './membership.ts';
+import { command, logWithTerms, testServerWith } from './testing.ts';
 import type { Entry, Log } from './types.ts';
 
 const change = (term: number, ...members: string[]): Entry<string> => ({
@@ -14,7 +20,7 @@ const change = (term: number, ...members: string[]): Entry<string> => ({
 const log = (...entries: Entry<string>[]): Log<string> => ({ after: { index: 0, term: 0 }, entries });
 
 describe('membersAt', () => {
-  const server = serverWith({ log: log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)) });
+  const server = testServerWith({ log: log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)) });
 
   it('returns the latest configuration up to an index, or the initial members', () => {
     expect(membersAt(server, 1)).toEqual(['n1', 'n2', 'n3']);
@@ -30,47 +36,49 @@ describe('membersAt', () => {
 });
 
 describe('membersAfter', () => {
-  const before = serverWith({ log: logOf(1) });
+  const before = testServerWith({ log: logWithTerms(1) });
 
   it('applies a configuration as soon as it is stored', () => {
     expect(membersAfter(before, log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)))).toEqual([
       'n1',
       'n2',
     ]);
-    expect(membersAfter(before, logOf(1, 1, 1))).toBe(before.members);
+    expect(membersAfter(before, logWithTerms(1, 1, 1))).toBe(before.members);
   });
 
   it('returns to the previous configuration if the new one is overwritten', () => {
-    const changed = serverWith({ log: log(command(1, 1), change(1, 'n1', 'n2')), members: ['n1', 'n2'] });
-    expect(membersAfter(changed, logOf(1, 2))).toEqual(['n1', 'n2', 'n3']);
+    const changed = testServerWith({ log: log(command(1, 1), change(1, 'n1', 'n2')), members: ['n1', 'n2'] });
+    expect(membersAfter(changed, logWithTerms(1, 2))).toEqual(['n1', 'n2', 'n3']);
   });
 });
 
-describe('hasLeft', () => {
+describe('hasLeftCluster', () => {
   const out = log(command(1, 1), change(1, 'n2', 'n3'));
 
   it('is true once the configuration without the server is committed, and not before', () => {
-    expect(hasLeft(serverWith({ log: out, members: ['n2', 'n3'], commitIndex: 1 }))).toBe(false);
-    expect(hasLeft(serverWith({ log: out, members: ['n2', 'n3'], commitIndex: 2 }))).toBe(true);
-    expect(hasLeft(serverWith())).toBe(false);
+    expect(hasLeftCluster(testServerWith({ log: out, members: ['n2', 'n3'], commitIndex: 1 }))).toBe(false);
+    expect(hasLeftCluster(testServerWith({ log: out, members: ['n2', 'n3'], commitIndex: 2 }))).toBe(true);
+    expect(hasLeftCluster(testServerWith())).toBe(false);
   });
 
   it('is true for a server that has not been added yet', () => {
-    expect(hasLeft(serverWith({ members: ['n2', 'n3'], initialMembers: ['n2', 'n3'] }))).toBe(true);
+    expect(hasLeftCluster(testServerWith({ members: ['n2', 'n3'], initialMembers: ['n2', 'n3'] }))).toBe(
+      true,
+    );
   });
 });
 
 describe('refuseChange', () => {
   it('requires a committed entry from the leader’s own term (the correction of 2015)', () => {
-    expect(refuseChange(logOf(1, 2), 1, 2)).toMatch(/committed nothing in its term yet/);
-    expect(refuseChange(logOf(1, 2), 2, 2)).toBeNull();
+    expect(refuseChange(logWithTerms(1, 2), 1, 2)).toMatch(/committed nothing in its term yet/);
+    expect(refuseChange(logWithTerms(1, 2), 2, 2)).toBeNull();
   });
 
   it('requires that the previous change is committed', () => {
     const changing = log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3));
     expect(refuseChange(changing, 1, 1)).toMatch(/not committed yet/);
-    expect(changeUnderWay(changing, 1)).toMatchObject({ members: ['n1', 'n2'] });
+    expect(uncommittedConfigurationEntry(changing, 1)).toMatchObject({ members: ['n1', 'n2'] });
     expect(refuseChange(changing, 2, 1)).toBeNull();
-    expect(changeUnderWay(changing, 2)).toBeUndefined();
+    expect(uncommittedConfigurationEntry(changing, 2)).toBeUndefined();
   });
 });

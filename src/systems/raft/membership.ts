@@ -30,7 +30,7 @@ export function membersAfter(before: MembershipState, log: Log<unknown>): readon
  * leads n1 and n2, stores a configuration that contains only n2, and crashes before n2 receives it. n2 can't
  * win, because it needs n1's vote and has the shorter log (dissertation §4.2.2).
  */
-export function hasLeft(
+export function hasLeftCluster(
   server: MembershipState & Pick<Server<unknown, unknown>, 'self' | 'commitIndex'>,
 ): boolean {
   const { self, members, log, commitIndex } = server;
@@ -55,8 +55,10 @@ function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): Configura
  * The latest configuration entry after `commitIndex`. A leader that has committed an entry in its term has at
  * most one.
  */
-export const changeUnderWay = (log: Log<unknown>, commitIndex: LogIndex): ConfigurationEntry | undefined =>
-  latestIn(log, commitIndex, lastIndex(log));
+export const uncommittedConfigurationEntry = (
+  log: Log<unknown>,
+  commitIndex: LogIndex,
+): ConfigurationEntry | undefined => latestIn(log, commitIndex, lastIndex(log));
 
 /**
  * The reason why a leader must not change the members now, or null if it may. Only one server is added or removed at a
@@ -70,7 +72,7 @@ export const changeUnderWay = (log: Log<unknown>, commitIndex: LogIndex): Config
 export function refuseChange(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): string | null {
   if (termAt(log, commitIndex) !== currentTerm)
     return 'This leader has committed nothing in its term yet. Retry in a moment.';
-  if (changeUnderWay(log, commitIndex) !== undefined)
+  if (uncommittedConfigurationEntry(log, commitIndex) !== undefined)
     return 'Another membership change is not committed yet. Retry when it is.';
   return null;
 }

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { command, leaderWith, logOf, serverWith, createStepper, type ListMessage } from './testing.ts';
+import {
+  command,
+  testLeaderWith,
+  logWithTerms,
+  testServerWith,
+  createStepper,
+  type TestRaftMessage,
+} from './testing.ts';
 import type { Log, RaftSnapshot } from './types.ts';
 
 /**
@@ -14,7 +21,7 @@ const snapshot: RaftSnapshot<readonly string[]> = {
   machine: ['c1', 'c2', 'c3'],
   sessions: [{ client: 'ana', request: 3, output: 3 }],
 };
-const install = (term = 2, of = snapshot): ListMessage => ({
+const install = (term = 2, of = snapshot): TestRaftMessage => ({
   kind: 'InstallSnapshot',
   term,
   snapshot: of,
@@ -27,7 +34,7 @@ const afterSnapshot = (...entries: Log<string>['entries']): Log<string> => ({
 
 describe('InstallSnapshot', () => {
   it('is sent to a follower that needs what the leader has discarded (Figure 13, §7)', () => {
-    const leader = leaderWith(
+    const leader = testLeaderWith(
       { log: afterSnapshot(command(2, 4)), snapshot },
       { nextIndex: { n2: 3, n3: 4 }, round: 6 },
     );
@@ -37,25 +44,25 @@ describe('InstallSnapshot', () => {
   });
 
   it('gets a reply with the term of the follower (Figure 13, results)', () => {
-    expect(receive(serverWith({ currentTerm: 5 }), 'n2', install()).sent).toMatchObject([
+    expect(receive(testServerWith({ currentTerm: 5 }), 'n2', install()).sent).toMatchObject([
       ['n2', { term: 5 }],
     ]);
   });
 
   it('is rejected if its term is old (Figure 13, receiver 1)', () => {
-    const follower = serverWith({ currentTerm: 5 });
+    const follower = testServerWith({ currentTerm: 5 });
     expect(receive(follower, 'n2', install(4)).server).toBe(follower);
   });
 
   it('is written to the disk, and replaces an older one, before the reply (Figure 13, receiver 5)', () => {
-    const { server, effects } = receive(serverWith({ currentTerm: 2 }), 'n2', install());
+    const { server, effects } = receive(testServerWith({ currentTerm: 2 }), 'n2', install());
     expect(server.snapshot).toBe(snapshot);
     expect(effects.map(({ kind }) => kind)).toEqual(['persist', 'send', 'setTimer']);
   });
 
   it('changes nothing if the follower has committed as much, because a follower never goes back (Figure 13, receiver 5)', () => {
-    const follower = serverWith({
-      log: logOf(1, 2, 2, 2),
+    const follower = testServerWith({
+      log: logWithTerms(1, 2, 2, 2),
       commitIndex: 4,
       lastApplied: 4,
       machine: ['newer'],
@@ -66,19 +73,19 @@ describe('InstallSnapshot', () => {
   });
 
   it('keeps the entries after it if the log contains its last one (Figure 13, receiver 6)', () => {
-    const follower = serverWith({ log: logOf(1, 2, 2, 2), commitIndex: 1, lastApplied: 1 });
+    const follower = testServerWith({ log: logWithTerms(1, 2, 2, 2), commitIndex: 1, lastApplied: 1 });
     expect(receive(follower, 'n2', install()).server.log).toEqual(afterSnapshot(command(2, 4)));
   });
 
   it('replaces the whole log if it does not (Figure 13, receiver 7)', () => {
-    for (const log of [logOf(1), logOf(1, 1, 1, 1)])
-      expect(receive(serverWith({ log, currentTerm: 2 }), 'n2', install()).server.log).toEqual(
+    for (const log of [logWithTerms(1), logWithTerms(1, 1, 1, 1)])
+      expect(receive(testServerWith({ log, currentTerm: 2 }), 'n2', install()).server.log).toEqual(
         afterSnapshot(),
       );
   });
 
   it('restores the machine, the sessions and the members (Figure 13, receiver 8)', () => {
-    const { server } = receive(serverWith({ currentTerm: 2 }), 'n2', install());
+    const { server } = receive(testServerWith({ currentTerm: 2 }), 'n2', install());
     const { machine, sessions, members } = snapshot;
     expect(server).toMatchObject({ machine, sessions, members, commitIndex: 3, lastApplied: 3 });
   });
@@ -87,22 +94,27 @@ describe('InstallSnapshot', () => {
 describe('a snapshot', () => {
   it('is taken by each server independently, of the entries that it has applied (§7)', () => {
     const { submit: submitWithSnapshots } = createStepper({ snapshotAfter: 3 });
-    const applied = { log: logOf(1, 1), commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] };
-    const alone = leaderWith({ ...applied, members: ['n1'], initialMembers: ['n1'] });
+    const applied = { log: logWithTerms(1, 1), commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] };
+    const alone = testLeaderWith({ ...applied, members: ['n1'], initialMembers: ['n1'] });
     const { server } = submitWithSnapshots(alone, 'x');
     expect(server.log).toEqual({ after: { index: 3, term: 1 }, entries: [] });
     expect(server.snapshot).toMatchObject({ last: { index: 3, term: 1 }, machine: ['c1', 'c2', 'x'] });
   });
 
   it('is not taken again until more entries are applied (§7)', () => {
-    const follower = serverWith({ log: logOf(1), commitIndex: 1, lastApplied: 1, machine: ['c1'] });
+    const follower = testServerWith({
+      log: logWithTerms(1),
+      commitIndex: 1,
+      lastApplied: 1,
+      machine: ['c1'],
+    });
     const { server } = submit(follower, { kind: 'take-snapshot' });
     expect(submit(server, { kind: 'take-snapshot' }).server).toBe(server);
   });
 
   it('leaves uncommitted entries in the log (§7)', () => {
-    const follower = serverWith({
-      log: logOf(1, 1, 2),
+    const follower = testServerWith({
+      log: logWithTerms(1, 1, 2),
       commitIndex: 2,
       lastApplied: 2,
       machine: ['c1', 'c2'],
@@ -122,7 +134,7 @@ describe('a snapshot', () => {
       request: 1,
     } as const;
     const log = { after: { index: 0, term: 0 }, entries: [command(1, 1), change] };
-    const follower = serverWith({
+    const follower = testServerWith({
       log,
       members: ['n1', 'n2'],
       commitIndex: 1,

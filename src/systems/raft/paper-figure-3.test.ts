@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createWorld, type Script } from '../../sim/index.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { raftServer } from './step.ts';
-import { listMachine, type ListServer } from './testing.ts';
+import { commandListMachine, type TestServerState } from './testing.ts';
 
 /**
  * Figure 3 of the paper: the properties that always hold. They are checked after every event of runs in which servers
@@ -10,8 +10,8 @@ import { listMachine, type ListServer } from './testing.ts';
  */
 interface StateChange {
   readonly name: string;
-  readonly before: ListServer | undefined;
-  readonly server: ListServer;
+  readonly before: TestServerState | undefined;
+  readonly server: TestServerState;
 }
 
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -29,7 +29,9 @@ const script: Script<string> = [
 
 /** Each server, after each change of its state. */
 function recordRun(seed: number): readonly StateChange[] {
-  const program = raftServer<readonly string[], string>(listMachine, { snapshotAfter: seed % 2 ? 8 : 1_000 });
+  const program = raftServer<readonly string[], string>(commandListMachine, {
+    snapshotAfter: seed % 2 ? 8 : 1_000,
+  });
   const world = createWorld({
     seed,
     nodes: Object.fromEntries(names.map((name) => [name, program])),
@@ -38,7 +40,7 @@ function recordRun(seed: number): readonly StateChange[] {
     script,
     trace: false,
   });
-  const known = new Map<string, ListServer>();
+  const known = new Map<string, TestServerState>();
   const changes: StateChange[] = [];
   const recordChanges = () => {
     for (const name of names) {

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import {
   appendEntries,
   command,
-  leaderWith,
-  logOf,
-  serverWith,
+  testLeaderWith,
+  logWithTerms,
+  testServerWith,
   requestVote,
   createStepper,
-  appendSucceeded,
+  successfulAppendReply,
 } from './testing.ts';
 
 /** Figure 2 of the paper (Ongaro and Ousterhout, extended version), paraphrased sentence by sentence. */
@@ -19,7 +19,7 @@ const vote = (voteGranted: boolean, term: number) =>
 describe('State', () => {
   it('has no term, no vote and no entry when a server starts for the first time (Figure 2, State)', () => {
     const { currentTerm, votedFor, log } = program.init('n1', ['n1', 'n2']);
-    expect({ currentTerm, votedFor, log }).toEqual({ currentTerm: 0, votedFor: null, log: logOf() });
+    expect({ currentTerm, votedFor, log }).toEqual({ currentTerm: 0, votedFor: null, log: logWithTerms() });
   });
 
   it('has no committed or applied entry at that time (Figure 2, State)', () => {
@@ -27,10 +27,10 @@ describe('State', () => {
   });
 
   it('is written to the disk before the server replies, with its term, vote and entries (Figure 2, State)', () => {
-    const voted = receive(serverWith(), 'n2', requestVote(1, 0, 0)).effects;
+    const voted = receive(testServerWith(), 'n2', requestVote(1, 0, 0)).effects;
     expect(voted.map(({ kind }) => kind)).toEqual(['persist', 'send', 'setTimer']);
     const followed = receive(
-      serverWith({ currentTerm: 1 }),
+      testServerWith({ currentTerm: 1 }),
       'n2',
       appendEntries({ entries: [command(1, 1)] }),
     ).effects;
@@ -38,21 +38,23 @@ describe('State', () => {
   });
 
   it('never lowers the term (Figure 2, State)', () => {
-    expect(receive(serverWith({ currentTerm: 5 }), 'n2', appendEntries({ term: 3 })).server.currentTerm).toBe(
+    expect(
+      receive(testServerWith({ currentTerm: 5 }), 'n2', appendEntries({ term: 3 })).server.currentTerm,
+    ).toBe(5);
+    expect(receive(testServerWith({ currentTerm: 5 }), 'n2', requestVote(3, 9, 3)).server.currentTerm).toBe(
       5,
     );
-    expect(receive(serverWith({ currentTerm: 5 }), 'n2', requestVote(3, 9, 3)).server.currentTerm).toBe(5);
   });
 
   it('never lowers the commit index (Figure 2, State)', () => {
-    const server = serverWith({ log: logOf(1, 1, 1), commitIndex: 3, lastApplied: 3 });
+    const server = testServerWith({ log: logWithTerms(1, 1, 1), commitIndex: 3, lastApplied: 3 });
     expect(receive(server, 'n2', appendEntries({ leaderCommit: 1 })).server.commitIndex).toBe(3);
   });
 
   it('starts a leader with the guess that all have its log, and with no entry that any is known to have (Figure 2, State)', () => {
-    const candidate = serverWith({
+    const candidate = testServerWith({
       currentTerm: 3,
-      log: logOf(1, 2),
+      log: logWithTerms(1, 2),
       role: { kind: 'candidate', votes: ['n1'] },
     });
     // Its no-op is entry 3, and has already been sent.
@@ -63,25 +65,27 @@ describe('State', () => {
 
 describe('AppendEntries', () => {
   it('tells a follower which server leads, so that it can send clients there (Figure 2, AppendEntries, arguments)', () => {
-    const { server } = receive(serverWith({ currentTerm: 1 }), 'n2', appendEntries());
+    const { server } = receive(testServerWith({ currentTerm: 1 }), 'n2', appendEntries());
     expect(submit(server, 'x').replies).toEqual([{ kind: 'not-leader', leader: 'n2' }]);
   });
 
   it('can carry more than one entry, or none (Figure 2, AppendEntries, arguments)', () => {
     const entries = [command(1, 1), command(1, 2)];
-    expect(receive(serverWith({ currentTerm: 1 }), 'n2', appendEntries({ entries })).server.log).toEqual(
-      logOf(1, 1),
+    expect(receive(testServerWith({ currentTerm: 1 }), 'n2', appendEntries({ entries })).server.log).toEqual(
+      logWithTerms(1, 1),
     );
-    expect(receive(serverWith({ currentTerm: 1 }), 'n2', appendEntries()).server.log).toEqual(logOf());
+    expect(receive(testServerWith({ currentTerm: 1 }), 'n2', appendEntries()).server.log).toEqual(
+      logWithTerms(),
+    );
   });
 
   it('gets a reply with the term of the follower (Figure 2, AppendEntries, results)', () => {
-    const { sent } = receive(serverWith({ currentTerm: 4 }), 'n2', appendEntries({ term: 2 }));
+    const { sent } = receive(testServerWith({ currentTerm: 4 }), 'n2', appendEntries({ term: 2 }));
     expect(sent).toMatchObject([['n2', { kind: 'AppendEntriesReply', term: 4 }]]);
   });
 
   it('is rejected if its term is old (Figure 2, AppendEntries, receiver 1, §5.1)', () => {
-    const follower = serverWith({ currentTerm: 2 });
+    const follower = testServerWith({ currentTerm: 2 });
     const { server, sent } = receive(follower, 'n2', appendEntries({ term: 1, entries: [command(1, 1)] }));
     expect(sent).toMatchObject([['n2', { success: false, term: 2 }]]);
     expect(server).toBe(follower);
@@ -89,8 +93,8 @@ describe('AppendEntries', () => {
 
   it('is rejected if the follower has no entry before it, or a different one (Figure 2, AppendEntries, receiver 2, §5.3)', () => {
     const message = appendEntries({ term: 3, prevLogIndex: 2, prevLogTerm: 2, entries: [command(3, 3)] });
-    for (const log of [logOf(1), logOf(1, 1)]) {
-      const { server, sent } = receive(serverWith({ log, currentTerm: 3 }), 'n2', message);
+    for (const log of [logWithTerms(1), logWithTerms(1, 1)]) {
+      const { server, sent } = receive(testServerWith({ log, currentTerm: 3 }), 'n2', message);
       expect(sent).toMatchObject([['n2', { success: false }]]);
       expect(server.log).toBe(log);
     }
@@ -98,47 +102,49 @@ describe('AppendEntries', () => {
 
   it('deletes an entry that conflicts with a new one, and all after it (Figure 2, AppendEntries, receiver 3, §5.3)', () => {
     const message = appendEntries({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: [command(3, 2)] });
-    expect(receive(serverWith({ log: logOf(1, 2, 2, 2) }), 'n2', message).server.log).toEqual(logOf(1, 3));
+    expect(receive(testServerWith({ log: logWithTerms(1, 2, 2, 2) }), 'n2', message).server.log).toEqual(
+      logWithTerms(1, 3),
+    );
   });
 
   it('deletes nothing if nothing conflicts, no matter how old the message is (Figure 2, AppendEntries, receiver 3, §5.3)', () => {
     const message = appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries: [command(1, 2)] });
-    expect(receive(serverWith({ log: logOf(1, 1, 1, 1) }), 'n2', message).server.log).toEqual(
-      logOf(1, 1, 1, 1),
+    expect(receive(testServerWith({ log: logWithTerms(1, 1, 1, 1) }), 'n2', message).server.log).toEqual(
+      logWithTerms(1, 1, 1, 1),
     );
   });
 
   it('appends only the entries that the log lacks (Figure 2, AppendEntries, receiver 4)', () => {
     const message = appendEntries({ entries: [command(1, 1), command(1, 2), command(1, 3)] });
-    const { server, effects } = receive(serverWith({ log: logOf(1, 1) }), 'n2', message);
-    expect(server.log).toEqual(logOf(1, 1, 1));
+    const { server, effects } = receive(testServerWith({ log: logWithTerms(1, 1) }), 'n2', message);
+    expect(server.log).toEqual(logWithTerms(1, 1, 1));
     expect(effects.filter(({ kind }) => kind === 'append')).toHaveLength(1);
   });
 
   it('commits entries up to the last one that it contains (Figure 2, AppendEntries, receiver 5)', () => {
     const whole = appendEntries({ entries: [command(1, 1), command(1, 2)], leaderCommit: 1 });
-    expect(receive(serverWith({ currentTerm: 1 }), 'n2', whole).server.commitIndex).toBe(1);
+    expect(receive(testServerWith({ currentTerm: 1 }), 'n2', whole).server.commitIndex).toBe(1);
     // This leader never sent entry 2 of this follower. It may come from another leader, and may still be deleted.
     const half = appendEntries({ term: 2, entries: [command(1, 1)], leaderCommit: 2 });
-    expect(receive(serverWith({ log: logOf(1, 1) }), 'n2', half).server.commitIndex).toBe(1);
+    expect(receive(testServerWith({ log: logWithTerms(1, 1) }), 'n2', half).server.commitIndex).toBe(1);
   });
 });
 
 describe('RequestVote', () => {
   it('gets a reply with the term of the voter (Figure 2, RequestVote, results)', () => {
-    const { sent } = receive(serverWith({ currentTerm: 4 }), 'n2', requestVote(2, 0, 0));
+    const { sent } = receive(testServerWith({ currentTerm: 4 }), 'n2', requestVote(2, 0, 0));
     expect(sent).toEqual([['n2', vote(false, 4)]]);
   });
 
   it('is rejected if its term is old (Figure 2, RequestVote, receiver 1, §5.1)', () => {
-    const voter = serverWith({ currentTerm: 4, votedFor: null });
+    const voter = testServerWith({ currentTerm: 4, votedFor: null });
     const { server, sent } = receive(voter, 'n2', requestVote(3, 9, 3));
     expect(sent).toEqual([['n2', vote(false, 4)]]);
     expect(server).toBe(voter);
   });
 
   it('gets the only vote of a term, and gets it again if it is repeated (Figure 2, RequestVote, receiver 2, §5.2)', () => {
-    const first = receive(serverWith(), 'n2', requestVote(1, 0, 0));
+    const first = receive(testServerWith(), 'n2', requestVote(1, 0, 0));
     expect(first.sent).toEqual([['n2', vote(true, 1)]]);
     expect(receive(first.server, 'n3', requestVote(1, 0, 0)).sent).toEqual([['n3', vote(false, 1)]]);
     expect(receive(first.server, 'n2', requestVote(1, 0, 0)).sent).toEqual([['n2', vote(true, 1)]]);
@@ -146,7 +152,7 @@ describe('RequestVote', () => {
   });
 
   it('requires a log at least as up to date as the voter’s: a later last term, or the same and at least the same length (Figure 2, RequestVote, receiver 2, §5.4)', () => {
-    const voter = serverWith({ log: logOf(1, 2, 2), currentTerm: 2 });
+    const voter = testServerWith({ log: logWithTerms(1, 2, 2), currentTerm: 2 });
     const grants = (index: number, term: number) => {
       const [, reply] = receive(voter, 'n2', requestVote(3, index, term)).sent[0]!;
       return reply.kind === 'RequestVoteReply' && reply.voteGranted;
@@ -163,7 +169,7 @@ describe('RequestVote', () => {
 
 describe('Rules for all servers', () => {
   it('apply committed entries in order (Figure 2, Rules for Servers, all, §5.3)', () => {
-    const { server, effects } = receive(serverWith({ log: logOf(1, 1, 1) }), 'n2', appendEntries({ prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 })); // oxfmt-ignore
+    const { server, effects } = receive(testServerWith({ log: logWithTerms(1, 1, 1) }), 'n2', appendEntries({ prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 })); // oxfmt-ignore
     expect(server).toMatchObject({ lastApplied: 3, machine: ['c1', 'c2', 'c3'] });
     expect(effects.filter(({ kind }) => kind === 'apply')).toMatchObject([
       { position: 1 },
@@ -175,7 +181,7 @@ describe('Rules for all servers', () => {
   it('apply them even if the message with the commit index contains no entries (Figure 2, Rules for Servers, all, §5.3)', () => {
     const heartbeat = (leaderCommit: number) =>
       appendEntries({ prevLogIndex: 1, prevLogTerm: 1, leaderCommit });
-    const before = receive(serverWith({ log: logOf(1) }), 'n2', heartbeat(0), 1_000).server;
+    const before = receive(testServerWith({ log: logWithTerms(1) }), 'n2', heartbeat(0), 1_000).server;
     expect(receive(before, 'n2', heartbeat(1), 1_000).server).toMatchObject({
       commitIndex: 1,
       machine: ['c1'],
@@ -183,11 +189,11 @@ describe('Rules for all servers', () => {
   });
 
   it('make a server a follower when any request or reply has a newer term (Figure 2, Rules for Servers, all, §5.1)', () => {
-    const leader = leaderWith({ log: logOf(1), currentTerm: 1 });
+    const leader = testLeaderWith({ log: logWithTerms(1), currentTerm: 1 });
     for (const message of [
       appendEntries({ term: 7 }),
       requestVote(7, 0, 0),
-      appendSucceeded(7, 0),
+      successfulAppendReply(7, 0),
       vote(false, 7),
     ]) {
       const { server } = receive(leader, 'n2', message);
@@ -199,30 +205,33 @@ describe('Rules for all servers', () => {
 
 describe('Rules for followers', () => {
   it('start an election when the election timeout passes without a leader’s message (Figure 2, Rules for Servers, followers, §5.2)', () => {
-    const { server } = fire(serverWith(), 'election');
+    const { server } = fire(testServerWith(), 'election');
     expect(server).toMatchObject({ currentTerm: 1, votedFor: 'n1', role: { kind: 'candidate' } });
   });
 
   it('restart the timer only when the leader’s message arrives or a vote is granted (Figure 2, Rules for Servers, followers, §5.2)', () => {
-    const waits = (message: Parameters<typeof receive>[2], server = serverWith({ currentTerm: 2, votedFor: 'n3' })) =>
+    const waits = (message: Parameters<typeof receive>[2], server = testServerWith({ currentTerm: 2, votedFor: 'n3' })) =>
       receive(server, 'n2', message).effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'election'); // oxfmt-ignore
     expect(waits(appendEntries({ term: 2 }))).toBe(true);
     expect(waits(requestVote(3, 0, 0))).toBe(true);
     expect(waits(appendEntries({ term: 1 }))).toBe(false);
     expect(waits(requestVote(2, 0, 0))).toBe(false);
-    expect(waits(requestVote(3, 0, 0), serverWith({ log: logOf(1) }))).toBe(false);
+    expect(waits(requestVote(3, 0, 0), testServerWith({ log: logWithTerms(1) }))).toBe(false);
   });
 });
 
 describe('Rules for candidates', () => {
-  const candidate = serverWith({
+  const candidate = testServerWith({
     currentTerm: 1,
     votedFor: 'n1',
     role: { kind: 'candidate', votes: ['n1'] },
   });
 
   it('start a term, vote for themselves, restart the timer and request all votes (Figure 2, Rules for Servers, candidates, §5.2)', () => {
-    const { server, effects, sent } = fire(serverWith({ log: logOf(1), currentTerm: 1 }), 'election');
+    const { server, effects, sent } = fire(
+      testServerWith({ log: logWithTerms(1), currentTerm: 1 }),
+      'election',
+    );
     expect(server).toMatchObject({ currentTerm: 2, votedFor: 'n1', role: { votes: ['n1'] } });
     expect(effects).toContainEqual({ kind: 'setTimer', timer: 'election', after: [150, 300] });
     expect(sent).toEqual([
@@ -259,7 +268,7 @@ describe('Rules for candidates', () => {
 
 describe('Rules for leaders', () => {
   it('send heartbeats immediately, and then regularly (Figure 2, Rules for Servers, leaders, §5.2)', () => {
-    const candidate = serverWith({ currentTerm: 1, role: { kind: 'candidate', votes: ['n1'] } });
+    const candidate = testServerWith({ currentTerm: 1, role: { kind: 'candidate', votes: ['n1'] } });
     const elected = receive(candidate, 'n2', vote(true, 1));
     expect(elected.sent.map(([to, { kind }]) => `${to} ${kind}`)).toEqual(['n2 AppendEntries', 'n3 AppendEntries']); // oxfmt-ignore
     expect(elected.effects).toContainEqual({ kind: 'setTimer', timer: 'heartbeat', after: 50 });
@@ -269,16 +278,16 @@ describe('Rules for leaders', () => {
   });
 
   it('append a client’s command, and respond when it is applied (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const pending = submit(leaderWith({ currentTerm: 1 }), 'x');
+    const pending = submit(testLeaderWith({ currentTerm: 1 }), 'x');
     expect(pending.server.log.entries).toMatchObject([{ term: 1, command: 'x', client: 'bo', request: 1 }]);
     expect(pending.replies).toEqual([]);
-    const acknowledged = receive(pending.server, 'n2', appendSucceeded(1, 1));
+    const acknowledged = receive(pending.server, 'n2', successfulAppendReply(1, 1));
     expect(acknowledged.server.machine).toEqual(['x']);
     expect(acknowledged.replies).toEqual([{ kind: 'done', output: 1 }]);
   });
 
   it('send a follower all entries from its next index on (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const leader = leaderWith({ log: logOf(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
+    const leader = testLeaderWith({ log: logWithTerms(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
     const entries = [command(1, 2), command(1, 3)];
     expect(fire(leader, 'heartbeat').sent).toMatchObject([
       ['n2', { prevLogIndex: 1, prevLogTerm: 1, entries }],
@@ -287,13 +296,13 @@ describe('Rules for leaders', () => {
   });
 
   it('remember which entries a follower has stored (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const leader = leaderWith({ log: logOf(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
-    const { role } = receive(leader, 'n2', appendSucceeded(1, 3)).server;
+    const leader = testLeaderWith({ log: logWithTerms(1, 1, 1) }, { nextIndex: { n2: 2, n3: 4 } });
+    const { role } = receive(leader, 'n2', successfulAppendReply(1, 3)).server;
     expect(role).toMatchObject({ nextIndex: { n2: 4, n3: 4 }, matchIndex: { n2: 3, n3: 0 } });
   });
 
   it('go back and try again if the logs differ (Figure 2, Rules for Servers, leaders, §5.3)', () => {
-    const leader = leaderWith({ log: logOf(1, 1, 3), currentTerm: 3 });
+    const leader = testLeaderWith({ log: logWithTerms(1, 1, 3), currentTerm: 3 });
     const conflict = { term: null, index: 2 };
     const refused = { kind: 'AppendEntriesReply', term: 3, round: 1, success: false, conflict } as const;
     const { server, sent } = receive(leader, 'n2', refused);
@@ -302,8 +311,8 @@ describe('Rules for leaders', () => {
   });
 
   it('commit an entry that a majority has stored, if it is from their own term (Figure 2, Rules for Servers, leaders, §5.3, §5.4)', () => {
-    const leader = leaderWith({ log: logOf(1, 2, 4), currentTerm: 4 });
-    expect(receive(leader, 'n2', appendSucceeded(4, 2)).server.commitIndex).toBe(0);
-    expect(receive(leader, 'n2', appendSucceeded(4, 3)).server.commitIndex).toBe(3);
+    const leader = testLeaderWith({ log: logWithTerms(1, 2, 4), currentTerm: 4 });
+    expect(receive(leader, 'n2', successfulAppendReply(4, 2)).server.commitIndex).toBe(0);
+    expect(receive(leader, 'n2', successfulAppendReply(4, 3)).server.commitIndex).toBe(3);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { progressAfter } from './progress.ts';
-import { logOf } from './testing.ts';
+import { logWithTerms } from './testing.ts';
 
-const log = logOf(1, 1, 4, 4, 5, 5, 6, 6, 6);
+const log = logWithTerms(1, 1, 4, 4, 5, 5, 6, 6, 6);
 const rejection = (term: number | null, index: number) =>
   ({ success: false, conflict: { term, index } }) as const;
 
@@ -37,7 +37,7 @@ describe('progressAfter', () => {
   });
 
   it('finds the point at which two logs diverge with one round for each term, not for each entry (§5.3)', () => {
-    const follower = logOf(1, 1, 2, 2, 2, 3, 3, 3, 3, 3);
+    const follower = logWithTerms(1, 1, 2, 2, 2, 3, 3, 3, 3, 3);
     let progress = { nextIndex: 10, matchIndex: 0 };
     let rounds = 0;
     for (; ; rounds++) {

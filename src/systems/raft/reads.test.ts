@@ -2,27 +2,27 @@ import { describe, expect, it } from 'vitest';
 import { isReadReady, readIndex } from './reads.ts';
 import {
   appendEntries,
-  leaderWith,
-  listMachine,
-  logOf,
+  testLeaderWith,
+  commandListMachine,
+  logWithTerms,
   members,
-  serverWith,
+  testServerWith,
   createStepper,
-  appendSucceeded,
-  type ListMessage,
+  successfulAppendReply,
+  type TestRaftMessage,
 } from './testing.ts';
 
 const { receive, submit, fire } = createStepper();
 const applied = { commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] };
-const leader = leaderWith({ log: logOf(1, 1), ...applied });
+const leader = testLeaderWith({ log: logWithTerms(1, 1), ...applied });
 
 describe('readIndex', () => {
   it('is the commit index if the leader has committed an entry from its term', () => {
-    expect(readIndex(logOf(1, 2, 2), 2, 2)).toBe(2);
+    expect(readIndex(logWithTerms(1, 2, 2), 2, 2)).toBe(2);
   });
 
   it('is otherwise the first entry of its term, because it does not know which earlier ones are committed', () => {
-    expect(readIndex(logOf(1, 1, 1, 3, 3), 1, 3)).toBe(4);
+    expect(readIndex(logWithTerms(1, 1, 1, 3, 3), 1, 3)).toBe(4);
   });
 });
 
@@ -48,11 +48,11 @@ describe('a read', () => {
 
   it('is served when a majority has acknowledged a message that was sent after it arrived, and not an earlier one', () => {
     const pending = submit(leader, 'look').server;
-    const early = receive(pending, 'n2', appendSucceeded(1, 2, 1));
+    const early = receive(pending, 'n2', successfulAppendReply(1, 2, 1));
     expect(early.replies).toEqual([]);
-    const late = receive(early.server, 'n3', appendSucceeded(1, 2, 2));
+    const late = receive(early.server, 'n3', successfulAppendReply(1, 2, 2));
     expect(late.replies).toEqual([{ kind: 'done', output: 2 }]);
-    expect(receive(late.server, 'n2', appendSucceeded(1, 2, 2)).replies).toEqual([]);
+    expect(receive(late.server, 'n2', successfulAppendReply(1, 2, 2)).replies).toEqual([]);
   });
 
   it('counts a rejection as an acknowledgment, because it contains no later term', () => {
@@ -64,7 +64,7 @@ describe('a read', () => {
   });
 
   const snapshot = { last: { index: 2, term: 1 }, members, machine: [], sessions: [] };
-  it.each<ListMessage>([
+  it.each<TestRaftMessage>([
     {
       kind: 'AppendEntries',
       term: 1,
@@ -76,39 +76,46 @@ describe('a read', () => {
     },
     { kind: 'InstallSnapshot', term: 1, snapshot, round: 2 },
   ])('is not confirmed by the reply to an $kind that the leader sent in an earlier term', (delayed) => {
-    const reelected = leaderWith({ currentTerm: 2, log: logOf(1, 2), ...applied });
-    const [, reply] = receive(serverWith({ self: 'n2', currentTerm: 2 }), 'n1', delayed).sent[0]!;
+    const reelected = testLeaderWith({ currentTerm: 2, log: logWithTerms(1, 2), ...applied });
+    const [, reply] = receive(testServerWith({ self: 'n2', currentTerm: 2 }), 'n1', delayed).sent[0]!;
     const waiting = submit(reelected, 'look').server;
     expect(reply).toMatchObject({ term: 2 });
     expect(receive(waiting, 'n2', reply).replies).toEqual([]);
-    expect(receive(waiting, 'n2', appendSucceeded(2, 2, 2)).replies).toEqual([{ kind: 'done', output: 2 }]);
+    expect(receive(waiting, 'n2', successfulAppendReply(2, 2, 2)).replies).toEqual([
+      { kind: 'done', output: 2 },
+    ]);
   });
 
   it('waits at a new leader until an entry of its term is committed', () => {
-    const fresh = leaderWith({
-      log: logOf(1, 1, 2),
+    const fresh = testLeaderWith({
+      log: logWithTerms(1, 1, 2),
       ...applied,
       commitIndex: 1,
       lastApplied: 1,
       machine: ['c1'],
     });
-    const confirmed = receive(submit(fresh, 'look').server, 'n2', appendSucceeded(2, 2, 2));
+    const confirmed = receive(submit(fresh, 'look').server, 'n2', successfulAppendReply(2, 2, 2));
     expect(confirmed.replies).toEqual([]);
-    expect(receive(confirmed.server, 'n2', appendSucceeded(2, 3, 2)).replies.at(-1)).toEqual({
+    expect(receive(confirmed.server, 'n2', successfulAppendReply(2, 3, 2)).replies.at(-1)).toEqual({
       kind: 'done',
       output: 3,
     });
   });
 
   it('is served immediately if there is no other member', () => {
-    const alone = leaderWith({ log: logOf(1, 1), ...applied, members: ['n1'], initialMembers: ['n1'] });
+    const alone = testLeaderWith({
+      log: logWithTerms(1, 1),
+      ...applied,
+      members: ['n1'],
+      initialMembers: ['n1'],
+    });
     expect(submit(alone, 'look').replies).toEqual([{ kind: 'done', output: 2 }]);
   });
 
   it('is redirected, not forgotten, when the leader steps down', () => {
     const pending = submit(leader, 'look').server;
     const redirect = { kind: 'not-leader', leader: null };
-    expect(receive(pending, 'n2', appendSucceeded(5, 0, 1)).replies).toEqual([redirect]);
+    expect(receive(pending, 'n2', successfulAppendReply(5, 0, 1)).replies).toEqual([redirect]);
     expect(receive(pending, 'n3', appendEntries({ term: 5 })).replies).toEqual([redirect]);
     expect(fire(pending, 'election').replies).toEqual([redirect]);
   });
@@ -119,8 +126,8 @@ describe('a read', () => {
   });
 
   it('is redirected to the leader by all other servers', () => {
-    const follower = serverWith({ role: { kind: 'follower', leader: 'n3' } });
+    const follower = testServerWith({ role: { kind: 'follower', leader: 'n3' } });
     expect(submit(follower, 'look').replies).toEqual([{ kind: 'not-leader', leader: 'n3' }]);
-    expect(listMachine.apply(['x'], 'look').state).toEqual(['x']);
+    expect(commandListMachine.apply(['x'], 'look').state).toEqual(['x']);
   });
 });

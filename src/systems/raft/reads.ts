@@ -1,8 +1,8 @@
 import { reply } from '../../sim/index.ts';
 import { lastIndex, termAt } from './log.ts';
 import { valuesOfMembers, quorumValue } from './majority.ts';
-import { beginRound } from './replication.ts';
-import { draftLeader } from './server.ts';
+import { beginHeartbeatRound } from './replication.ts';
+import { mutableLeaderCopy } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { Leader, Log, LogIndex, PendingRead, Server, Term } from './types.ts';
 
@@ -44,9 +44,9 @@ export function onRead<State, Command>(
   const { raft, server } = context;
   const { log, commitIndex, currentTerm } = server;
   const index = raft.rules.readIndex(log, commitIndex, currentTerm);
-  const role = draftLeader(before);
+  const role = mutableLeaderCopy(before);
   role.reads = [...before.reads, { ...read, index, round: before.round + 1 }];
-  beginRound(context, role);
+  beginHeartbeatRound(context, role);
   serveReads(context);
 }
 
@@ -62,7 +62,7 @@ export function serveReads<State, Command>({ raft, server, effects }: StepContex
       effects.push(reply(read, { kind: 'done', output }));
     } else waiting.push(read);
   }
-  const role = draftLeader(before);
+  const role = mutableLeaderCopy(before);
   role.reads = waiting;
   server.role = role;
 }

@@ -1,6 +1,6 @@
 import { send, type NodeId } from '../../sim/index.ts';
 import { entriesFrom, lastIndex, termAt } from './log.ts';
-import { draftLeader, othersOf } from './server.ts';
+import { mutableLeaderCopy, otherMembers } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { Leader, LogIndex, Message } from './types.ts';
 
@@ -26,7 +26,11 @@ function messageFrom<State, Command>(
   };
 }
 
-export function sendTo<State, Command>(context: StepContext<State, Command>, role: Leader, to: NodeId): void {
+export function replicateToFollower<State, Command>(
+  context: StepContext<State, Command>,
+  role: Leader,
+  to: NodeId,
+): void {
   context.effects.push(send(to, messageFrom(context, role, role.nextIndex[to]!)));
 }
 
@@ -46,7 +50,7 @@ export function sendLastEntry<State, Command>(context: StepContext<State, Comman
     effects.push(send(to, message));
     nextIndex[to] = index + 1;
   }
-  const role = draftLeader(before);
+  const role = mutableLeaderCopy(before);
   role.nextIndex = nextIndex;
   server.role = role;
 }
@@ -55,9 +59,12 @@ export function sendLastEntry<State, Command>(context: StepContext<State, Comman
  * Starts a heartbeat round: sends a message to every other member, even if there's nothing new. A reply with
  * this round's number proves that its sender was still in this term after now.
  */
-export function beginRound<State, Command>(context: StepContext<State, Command>, before: Leader): void {
-  const role = draftLeader(before);
+export function beginHeartbeatRound<State, Command>(
+  context: StepContext<State, Command>,
+  before: Leader,
+): void {
+  const role = mutableLeaderCopy(before);
   role.round += 1;
   context.server.role = role;
-  for (const to of othersOf(context.server)) sendTo(context, role, to);
+  for (const to of otherMembers(context.server)) replicateToFollower(context, role, to);
 }

@@ -2,7 +2,7 @@ import { reply, type Request } from '../../sim/index.ts';
 import { isAdminCommand, onAdminCommand } from './admin-commands.ts';
 import { appendEntry } from './leader.ts';
 import { onRead } from './reads.ts';
-import { notLeader } from './server.ts';
+import { notLeaderReply } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { AdminCommand } from './types.ts';
 
@@ -17,7 +17,7 @@ export function onRequest<State, Command>(
   const { role, currentTerm: term } = server;
   const { client, request, command } = input;
   if (isAdminCommand(command)) onAdminCommand(context, { ...input, command });
-  else if (role.kind !== 'leader' || role.handover) effects.push(reply(input, notLeader(role)));
+  else if (role.kind !== 'leader' || role.handover) effects.push(reply(input, notLeaderReply(role)));
   else if (raft.reads === 'read-index' && raft.isRead(command))
     onRead(context, role, { client, request, command });
   else appendEntry(context, role, { term, kind: 'command', client, request, command });

@@ -1,6 +1,6 @@
-import { describeValue } from '../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { origin } from './log.ts';
+import { positionBeforeFirstEntry } from './log.ts';
 import type { Entry, Log, LogIndex, RaftRole, Server, Term } from './types.ts';
 
 /**
@@ -50,7 +50,7 @@ function kindOf(role: unknown): RaftRole['kind'] | null {
 }
 
 function logOf(log: unknown): Log<unknown> | null {
-  if (Array.isArray(log)) return { after: origin, entries: log as Entry<unknown>[] };
+  if (Array.isArray(log)) return { after: positionBeforeFirstEntry, entries: log as Entry<unknown>[] };
   const isLog =
     typeof log === 'object' &&
     log !== null &&
@@ -69,14 +69,14 @@ export function formatEntry(entry: Entry<unknown>): string {
   const { term: _, ...content } = entry;
   switch (content.kind) {
     case 'command':
-      return describeValue(content.command);
+      return formatValueCompactly(content.command);
     case 'no-op':
       return 'no-op';
     case 'configuration':
       return `members ${content.members.join(' ')}`;
     default:
       // A learner's entry may have any shape.
-      return describeValue(
+      return formatValueCompactly(
         'command' in (content as object) ? (content as { command: unknown }).command : content,
       );
   }

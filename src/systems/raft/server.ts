@@ -4,7 +4,7 @@ import { membersAfter } from './membership.ts';
 import type { Leader, Log, Reply, RaftRole, Server } from './types.ts';
 
 /** A mutable copy that only the current step can see. */
-export type MutableServer<Data> = { -readonly [Field in keyof Data]: Data[Field] };
+export type MutableDraft<Data> = { -readonly [Field in keyof Data]: Data[Field] };
 
 /** The state of a server that has never run. */
 export const newServer = <State>(
@@ -28,9 +28,9 @@ export const newServer = <State>(
 });
 
 /** Copies field by field, because `{ ...server }` takes V8 about fifty times longer. */
-export const draftServer = <State, Command>(
+export const mutableServerCopy = <State, Command>(
   server: Server<State, Command>,
-): MutableServer<Server<State, Command>> => ({
+): MutableDraft<Server<State, Command>> => ({
   self: server.self,
   currentTerm: server.currentTerm,
   votedFor: server.votedFor,
@@ -46,7 +46,7 @@ export const draftServer = <State, Command>(
   heardAt: server.heardAt,
 });
 
-export const draftLeader = (leader: Leader): MutableServer<Leader> => ({
+export const mutableLeaderCopy = (leader: Leader): MutableDraft<Leader> => ({
   kind: 'leader',
   nextIndex: leader.nextIndex,
   matchIndex: leader.matchIndex,
@@ -61,7 +61,7 @@ export const draftLeader = (leader: Leader): MutableServer<Leader> => ({
  * Whether a step has changed nothing. The fields that change most often come first. The other fields need no
  * comparison: a new snapshot always comes with a new log, and a new machine with a new commit index.
  */
-export const isUnchanged = (one: Server<unknown, unknown>, other: Server<unknown, unknown>): boolean =>
+export const isServerUnchanged = (one: Server<unknown, unknown>, other: Server<unknown, unknown>): boolean =>
   one.role === other.role &&
   one.log === other.log &&
   one.heardAt === other.heardAt &&
@@ -71,13 +71,13 @@ export const isUnchanged = (one: Server<unknown, unknown>, other: Server<unknown
   one.members === other.members;
 
 /** Replaces the log, and updates the members, which depend on it. */
-export function setLog<Command>(server: MutableServer<Server<unknown, Command>>, log: Log<Command>): void {
+export function setLog<Command>(server: MutableDraft<Server<unknown, Command>>, log: Log<Command>): void {
   server.members = membersAfter(server, log);
   server.log = log;
 }
 
 /** A copy of the record with one value changed, or the same record if it already has that value. */
-export function withValue(
+export function withNodeValue(
   record: Readonly<Record<NodeId, number>>,
   key: NodeId,
   value: number,
@@ -88,14 +88,14 @@ export function withValue(
   return copy;
 }
 
-export const othersOf = ({ members, self }: Pick<Server<unknown, unknown>, 'members' | 'self'>) =>
+export const otherMembers = ({ members, self }: Pick<Server<unknown, unknown>, 'members' | 'self'>) =>
   members.filter((member) => member !== self);
 
 /** The reply to a request that needs the leader. It names the leader if this server knows it. */
-export const notLeader = (role: RaftRole): Reply => ({
+export const notLeaderReply = (role: RaftRole): Reply => ({
   kind: 'not-leader',
   leader: role.kind === 'follower' ? role.leader : null,
 });
 
-export const done = (output: unknown): Reply => ({ kind: 'done', output });
-export const refused = (why: string): Reply => ({ kind: 'refused', why });
+export const doneReply = (output: unknown): Reply => ({ kind: 'done', output });
+export const refusedReply = (why: string): Reply => ({ kind: 'refused', why });

@@ -1,6 +1,6 @@
 import type { Effect, Time } from '../../sim/index.ts';
 import type { RaftConfig } from './options.ts';
-import type { MutableServer } from './server.ts';
+import type { MutableDraft } from './server.ts';
 import type { Message, Reply, Server } from './types.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { Message, Reply, Server } from './types.ts';
  */
 export interface StepContext<State, Command> {
   readonly raft: RaftConfig<State, Command>;
-  readonly server: MutableServer<Server<State, Command>>;
+  readonly server: MutableDraft<Server<State, Command>>;
   readonly effects: Effects<State, Command>;
   /** The time on the server's own clock. */
   readonly clock: Time;

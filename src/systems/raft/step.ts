@@ -6,7 +6,7 @@ import { becomeFollower, onAppendEntries, onInstallSnapshot } from './follower.t
 import { onReplicationReply, onHeartbeatTimeout } from './leader.ts';
 import { resolveOptions, type RaftOptions } from './options.ts';
 import { onRequest } from './requests.ts';
-import { draftServer, isUnchanged, newServer } from './server.ts';
+import { mutableServerCopy, isServerUnchanged, newServer } from './server.ts';
 import type { StepContext } from './step-context.ts';
 import type { AdminCommand, Message, Reply, Server } from './types.ts';
 import { onPreVote, onRequestVote } from './voter.ts';
@@ -31,12 +31,12 @@ export function raftServer<State, Command>(
         return { state: restore(before, input.disk), effects: [raft.electionTimer] };
       const context: StepContext<State, Command> = {
         raft,
-        server: draftServer(before),
+        server: mutableServerCopy(before),
         effects: [],
         clock: input.clock,
       };
       handle(context, input);
-      const after = isUnchanged(before, context.server) ? before : context.server;
+      const after = isServerUnchanged(before, context.server) ? before : context.server;
       return { state: after, effects: raft.rules.persistFirst(before, after, context.effects) };
     },
   };

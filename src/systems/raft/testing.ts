@@ -11,7 +11,7 @@ import type { AdminCommand, Entry, Leader, Log, Message, Reply, Server, Term } f
  */
 
 /** A state machine that stores its commands and returns their count. `look` is a read. */
-export const listMachine: StateMachine<readonly string[], string, number> = {
+export const commandListMachine: StateMachine<readonly string[], string, number> = {
   initial: [],
   apply: (commands, command) =>
     command === 'look'
@@ -19,8 +19,8 @@ export const listMachine: StateMachine<readonly string[], string, number> = {
       : { state: [...commands, command], output: commands.length + 1 },
 };
 
-export type ListServer = Server<readonly string[], string>;
-export type ListMessage = Message<readonly string[], string>;
+export type TestServerState = Server<readonly string[], string>;
+export type TestRaftMessage = Message<readonly string[], string>;
 
 /** The command at index n is `cn`, from client ana, with request number n. */
 export const command = (term: Term, index: number): Entry<string> => ({
@@ -32,7 +32,7 @@ export const command = (term: Term, index: number): Entry<string> => ({
 });
 
 /** A log with one entry for each of these terms. */
-export const logOf = (...terms: readonly Term[]): Log<string> => ({
+export const logWithTerms = (...terms: readonly Term[]): Log<string> => ({
   after: { index: 0, term: 0 },
   entries: terms.map((term, n) => command(term, n + 1)),
 });
@@ -40,14 +40,17 @@ export const logOf = (...terms: readonly Term[]): Log<string> => ({
 export const members = ['n1', 'n2', 'n3'];
 
 /** By default, the server is in the term of its last entry. */
-export function serverWith(changes: Partial<ListServer> = {}): ListServer {
+export function testServerWith(changes: Partial<TestServerState> = {}): TestServerState {
   const currentTerm = changes.log?.entries.at(-1)?.term ?? 0;
-  return { ...newServer('n1', members, listMachine.initial), currentTerm, ...changes };
+  return { ...newServer('n1', members, commandListMachine.initial), currentTerm, ...changes };
 }
 
 /** A leader that knows nothing about the other members, and has sent them its whole log. */
-export function leaderWith(changes: Partial<ListServer> = {}, role: Partial<Leader> = {}): ListServer {
-  const server = serverWith({ votedFor: 'n1', ...changes });
+export function testLeaderWith(
+  changes: Partial<TestServerState> = {},
+  role: Partial<Leader> = {},
+): TestServerState {
+  const server = testServerWith({ votedFor: 'n1', ...changes });
   const others = server.members.filter((member) => member !== 'n1');
   const each = (value: number) => Object.fromEntries(others.map((member) => [member, value]));
   const next = server.log.after.index + server.log.entries.length + 1;
@@ -62,10 +65,10 @@ export function leaderWith(changes: Partial<ListServer> = {}, role: Partial<Lead
 }
 
 export interface ObservedStep {
-  readonly server: ListServer;
-  readonly effects: readonly Effect<ListMessage, Reply>[];
+  readonly server: TestServerState;
+  readonly effects: readonly Effect<TestRaftMessage, Reply>[];
   /** The sent messages, each with its receiver. */
-  readonly sent: readonly (readonly [to: NodeId, message: ListMessage])[];
+  readonly sent: readonly (readonly [to: NodeId, message: TestRaftMessage])[];
   readonly replies: readonly Reply[];
 }
 
@@ -74,8 +77,12 @@ export interface ObservedStep {
  * has none.
  */
 export function createStepper(options: RaftOptions<string> = {}) {
-  const program = raftServer(listMachine, { preVote: false, isRead: (text) => text === 'look', ...options });
-  const runStep = (server: ListServer, input: Parameters<typeof program.step>[1]): ObservedStep => {
+  const program = raftServer(commandListMachine, {
+    preVote: false,
+    isRead: (text) => text === 'look',
+    ...options,
+  });
+  const runStep = (server: TestServerState, input: Parameters<typeof program.step>[1]): ObservedStep => {
     const { state, effects } = program.step(server, input);
     const sent = effects.flatMap((effect) =>
       effect.kind === 'send' ? [[effect.to, effect.message] as const] : [],
@@ -85,19 +92,19 @@ export function createStepper(options: RaftOptions<string> = {}) {
   };
   return {
     program,
-    receive: (server: ListServer, from: NodeId, message: ListMessage, clock = 1_000) =>
+    receive: (server: TestServerState, from: NodeId, message: TestRaftMessage, clock = 1_000) =>
       runStep(server, { kind: 'message', clock, from, message }),
-    fire: (server: ListServer, timer: 'election' | 'heartbeat', clock = 1_000) =>
+    fire: (server: TestServerState, timer: 'election' | 'heartbeat', clock = 1_000) =>
       runStep(server, { kind: 'timer', clock, timer }),
-    submit: (server: ListServer, command: string | AdminCommand, client = 'bo', request = 1) =>
+    submit: (server: TestServerState, command: string | AdminCommand, client = 'bo', request = 1) =>
       runStep(server, { kind: 'request', clock: 1_000, client, request, command }),
   };
 }
 
 /** By default, a message without entries from a leader of term 1. */
 export const appendEntries = (
-  changes: Partial<ListMessage & { kind: 'AppendEntries' }> = {},
-): ListMessage => ({
+  changes: Partial<TestRaftMessage & { kind: 'AppendEntries' }> = {},
+): TestRaftMessage => ({
   kind: 'AppendEntries',
   term: 1,
   prevLogIndex: 0,
@@ -109,7 +116,7 @@ export const appendEntries = (
 });
 
 /** A successful reply to AppendEntries. */
-export const appendSucceeded = (term: Term, matchIndex: number, round = 1): ListMessage => ({
+export const successfulAppendReply = (term: Term, matchIndex: number, round = 1): TestRaftMessage => ({
   kind: 'AppendEntriesReply',
   term,
   round,
@@ -117,7 +124,7 @@ export const appendSucceeded = (term: Term, matchIndex: number, round = 1): List
   matchIndex,
 });
 
-export const requestVote = (term: Term, lastLogIndex: number, lastLogTerm: Term): ListMessage => ({
+export const requestVote = (term: Term, lastLogIndex: number, lastLogTerm: Term): TestRaftMessage => ({
   kind: 'RequestVote',
   term,
   lastLogIndex,

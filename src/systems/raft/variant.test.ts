@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { standardVariant, readSystemName, serversOf, systemName, type RaftVariant } from './variant.ts';
+import {
+  standardVariant,
+  parseVariantName,
+  serverIdsForCount,
+  systemName,
+  type RaftVariant,
+} from './variant.ts';
 import { systemFor } from './systems.ts';
 
 const variants: readonly RaftVariant[] = [2, 3, null].flatMap((members) =>
@@ -30,14 +36,14 @@ describe('the name of a system', () => {
     expect(systemName({ ...standardVariant, commitRule: false, members: 3 })).toBe(
       'raft-of-3-without-commit-rule',
     );
-    for (const variant of variants) expect(readSystemName(systemName(variant))).toEqual(variant);
+    for (const variant of variants) expect(parseVariantName(systemName(variant))).toEqual(variant);
     expect(new Set(variants.map(systemName)).size).toBe(variants.length);
   });
 
   it.each(['quorum', 'raft2', 'raft-without', 'raft-without-commit-rules', 'raft-of-', 'raft-'])(
     'is not %s',
     (system) => {
-      expect(readSystemName(system)).toBeUndefined();
+      expect(parseVariantName(system)).toBeUndefined();
       expect(() => systemFor({ system, nodes: [] })).toThrow(`There is no Raft system called “${system}”.`);
     },
   );
@@ -46,6 +52,6 @@ describe('the name of a system', () => {
 describe('the system of a scenario', () => {
   it('has the servers of the scenario, or three by default', () => {
     expect(systemFor({ system: 'raft', nodes: [] }).nodes).toEqual(['n1', 'n2', 'n3']);
-    expect(systemFor({ system: '', nodes: serversOf(5) }).nodes).toHaveLength(5);
+    expect(systemFor({ system: '', nodes: serverIdsForCount(5) }).nodes).toHaveLength(5);
   });
 });

@@ -40,7 +40,7 @@ export const standardVariant: RaftVariant = {
 export const minServers = 3;
 export const maxServers = 7;
 
-export const serversOf = (count: number): readonly NodeId[] =>
+export const serverIdsForCount = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, index) => `n${index + 1}`);
 
 /** For example, `raft-without-commit-rule-without-pre-vote`. */
@@ -81,7 +81,7 @@ function flagSegment(
 }
 
 /** Parses a system name. Returns undefined if it isn't the name of a Raft system. */
-export function readSystemName(name: string): RaftVariant | undefined {
+export function parseVariantName(name: string): RaftVariant | undefined {
   if (!name.startsWith('raft')) return undefined;
   let variant = standardVariant;
   let rest = name.slice('raft'.length);
@@ -100,10 +100,10 @@ export function readSystemName(name: string): RaftVariant | undefined {
  * @throws Error if there's no system with this name
  */
 export function clusterOptionsFor({ system, nodes }: Pick<Scenario, 'system' | 'nodes'>): RaftClusterOptions {
-  const variant = system === '' ? standardVariant : readSystemName(system);
+  const variant = system === '' ? standardVariant : parseVariantName(system);
   if (variant === undefined)
     throw new Error(`There is no Raft system called “${system}”. Write: system raft, or leave the line out.`);
-  const servers = nodes.length > 0 ? nodes : serversOf(minServers);
+  const servers = nodes.length > 0 ? nodes : serverIdsForCount(minServers);
   const { members, preVote, reads, oneByOne } = variant;
   return {
     servers,
@@ -132,7 +132,10 @@ const rulesOf = ({ commitRule, reads, disk, changeRule }: RaftVariant): Partial<
 });
 
 /** The part of a scenario that changes when the same run is repeated with another setup. */
-export const withVariant = (variant: RaftVariant, servers: number): Pick<Scenario, 'system' | 'nodes'> => ({
+export const scenarioFieldsForVariant = (
+  variant: RaftVariant,
+  servers: number,
+): Pick<Scenario, 'system' | 'nodes'> => ({
   system: systemName(variant),
-  nodes: serversOf(servers),
+  nodes: serverIdsForCount(servers),
 });

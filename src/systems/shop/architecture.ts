@@ -22,10 +22,10 @@ export interface ShopArchitecture {
   /** Which node a request goes to. */
   route(request: ShopRequest): NodeId;
   /** The stores of a node in readable form, from its state in a trace. Empty while the node is down. */
-  stores(node: NodeId, state: unknown): readonly StoreView[];
+  stores(node: NodeId, state: unknown): readonly StoreDisplayContents[];
   /** The users and orders that their owners know, from the state of `users` and of `orders` in a trace. */
-  users(state: unknown): readonly KnownUser[];
-  orders(state: unknown): readonly KnownOrder[];
+  users(state: unknown): readonly ShopUserRecord[];
+  orders(state: unknown): readonly ShopOrderRecord[];
   /** All nodes that can serve the query, not only the one to which `route` sends it. */
   readers(query: ShopQuery): readonly NodeId[];
   /**
@@ -40,14 +40,14 @@ export interface ShopArchitecture {
   correlationOf(message: unknown): string | undefined;
 }
 
-export interface KnownUser {
+export interface ShopUserRecord {
   readonly user: string;
   readonly address: string;
   readonly country: Country;
   readonly deleted: boolean;
 }
 
-export interface KnownOrder {
+export interface ShopOrderRecord {
   readonly order: number;
   readonly item: string;
   readonly user: string;
@@ -87,7 +87,7 @@ export type StoreKind =
   /** Messages and requests that wait to be delivered or answered. */
   | 'queue';
 
-export interface StoreView {
+export interface StoreDisplayContents {
   readonly name: string;
   readonly kind: StoreKind;
   readonly rows: readonly string[];

@@ -2,16 +2,16 @@ import type { ClientOptions, NodeId, Program, SomeFaults } from '../../sim/index
 import type {
   ShopArchitecture,
   ArchitectureName,
-  KnownOrder,
-  KnownUser,
+  ShopOrderRecord,
+  ShopUserRecord,
   ShopSystem,
-  StoreView,
+  StoreDisplayContents,
 } from './architecture.ts';
 import { ownerByRequestKind } from './domain/routing-and-rejections.ts';
 import { queryResultLines, taxRateRows, type ShopRow } from './domain/rows.ts';
-import { runService, type ServiceNodeState, type Service } from './service-runtime.ts';
+import { serviceProgram, type ServiceNodeState, type Service } from './service-runtime.ts';
 import type { Release, ShopReply, ShopRequest } from './protocol.ts';
-import { printRequest, readRequest } from './request-syntax.ts';
+import { printRequest, parseShopRequest } from './request-syntax.ts';
 
 // oxlint-disable-next-line @typescript-eslint/no-explicit-any -- each service has a state and messages of its own
 type AnyService = Service<any, any>;
@@ -25,7 +25,7 @@ interface ArchitectureSpec {
   /** Nodes that are not services, such as a bus. */
   readonly others?: ShopPrograms;
   /** The stores of a node in readable form. */
-  stores(node: NodeId, state: unknown): readonly StoreView[];
+  stores(node: NodeId, state: unknown): readonly StoreDisplayContents[];
 }
 
 /** Builds an architecture in which the owner of each row serves the queries about it. */
@@ -53,8 +53,8 @@ export function buildArchitecture({
         ...(rows.length > 0 ? [{ name: 'waiting', kind: 'queue', rows } as const] : []),
       ];
     },
-    users: (state) => rowsOf('users', state) as readonly KnownUser[],
-    orders: (state) => rowsOf('orders', state) as readonly KnownOrder[],
+    users: (state) => rowsOf('users', state) as readonly ShopUserRecord[],
+    orders: (state) => rowsOf('orders', state) as readonly ShopOrderRecord[],
     answer: (query, node, state) =>
       state !== null && node === ownerByRequestKind[query.kind]
         ? queryResultLines(query, rowsOf(node, state))
@@ -77,9 +77,9 @@ export function createShopSystem({ services, others, faults }: Nodes): ShopSyste
   const nodes = Object.keys({ ...services, ...others });
   return {
     nodes,
-    program: (node) => others?.[node] ?? runService(node, services[node]!),
+    program: (node) => others?.[node] ?? serviceProgram(node, services[node]!),
     clients: clientOptions,
-    readCommand: readRequest,
+    readCommand: parseShopRequest,
     ...(faults && { faults }),
   };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { carriedState } from './carried-state.ts';
 import { notification } from './notification.ts';
 import type { BusServiceState } from './bus-service.ts';
-import { lastStates } from './outcome/state-history.ts';
+import { lastStateByNode } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import { parseWorkload } from './workloads.ts';
@@ -66,7 +66,7 @@ describe('Copies', () => {
       const faults = [
         { kind: 'network', loss: 0.2, duplication: 0.3, reordering: 0.5, until: 2000 },
       ] as const;
-      const states = lastStates(runShop(carriedState, { seed, faults }).trace);
+      const states = lastStateByNode(runShop(carriedState, { seed, faults }).trace);
       const { kept } = (states.get('users') as ServiceNodeState<BusServiceState>).state;
       for (const node of ['orders', 'shipping', 'invoicing']) {
         const { copies } = (states.get(node) as ServiceNodeState<BusServiceState>).state.kept;

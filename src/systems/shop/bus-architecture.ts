@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
 import { bus, type BusOptions, type BusState } from '../events/bus/bus.ts';
-import type { ShopArchitecture, ArchitectureName, StoreView } from './architecture.ts';
+import type { ShopArchitecture, ArchitectureName, StoreDisplayContents } from './architecture.ts';
 import { buildArchitecture, taxService } from './build-architecture.ts';
 import { sendParcel, invoiceFor, parcelFor, sendInvoice } from './domain/external-effects.ts';
 import { sortByOrderNumber, taxRateRows, formatRecord } from './domain/rows.ts';
@@ -8,15 +8,15 @@ import { orderTable, userTable } from './domain/tables.ts';
 import {
   busService,
   topics,
-  type EventDetail,
+  type EventPayloadStyle,
   type BusServiceState,
   type BusShopEvent,
-  type OrderWork,
+  type PaidOrderHandler,
 } from './bus-service.ts';
 
 interface BusArchitectureSpec {
   readonly name: ArchitectureName;
-  readonly events: EventDetail;
+  readonly events: EventPayloadStyle;
   /** By node, the topics to which it subscribes. */
   readonly subscribers: NonNullable<BusOptions['subscribers']>;
 }
@@ -38,14 +38,14 @@ export const busArchitecture = ({ name, events, subscribers }: BusArchitectureSp
   });
 
 /** Sends the parcel for a paid order, once the order and its user are known. */
-export const shipPaidOrder: OrderWork = (about, lookUp) => {
+export const shipPaidOrder: PaidOrderHandler = (about, lookUp) => {
   const order = lookUp(about);
   if (!order) return about;
   const user = lookUp(`user ${order.user}`);
   return user ? sendParcel(parcelFor(order, user)) : `user ${order.user}`;
 };
 
-const invoicePaidOrder: OrderWork = (about, lookUp) => {
+const invoicePaidOrder: PaidOrderHandler = (about, lookUp) => {
   const order = lookUp(about);
   if (!order) return about;
   const user = lookUp(`user ${order.user}`);
@@ -54,7 +54,7 @@ const invoicePaidOrder: OrderWork = (about, lookUp) => {
   return rate ? sendInvoice(invoiceFor(order, rate)) : `tax ${user.country}`;
 };
 
-function stores(node: NodeId, state: unknown): readonly StoreView[] {
+function stores(node: NodeId, state: unknown): readonly StoreDisplayContents[] {
   if (node === 'bus')
     return Object.entries((state as BusState).queues).map(([name, { waiting }]) => ({
       name: `for ${name}`,

@@ -2,11 +2,11 @@ import { note, persist, send, type Append, type NodeId } from '../../sim/index.t
 import type { BusMessage } from '../events/bus/messages.ts';
 import type { DomainEvent, NewEvent } from '../events/event.ts';
 import type { Invoice, Parcel } from './domain/external-effects.ts';
-import { customerOf } from './domain/orders.ts';
+import { customerFromUserRow } from './domain/orders.ts';
 import { rowKeyOf, type RowKey, type ShopRow, type RowOf, type TaxRate } from './domain/rows.ts';
-import type { Rows, Table, UserRow } from './domain/tables.ts';
+import type { Rows, TableWriteRules, UserRow } from './domain/tables.ts';
 import {
-  queryRow,
+  rowQueryMessage,
   isRowResponse,
   type ServiceCommand,
   type Service,
@@ -19,7 +19,7 @@ import type { ShopReply } from './protocol.ts';
  * more queries the owner every time. A fat event contains the new version of the row: its consumers keep a
  * copy, and query no other service.
  */
-export type EventDetail = 'thin' | 'fat';
+export type EventPayloadStyle = 'thin' | 'fat';
 
 export type BusShopEvent = DomainEvent<Topic, { readonly about: RowKey; readonly copy?: RowCopy }>;
 
@@ -75,17 +75,17 @@ type Sent = Parcel | Invoice;
 
 interface BusServiceRole {
   /** For an owner. */
-  readonly table?: Table<object, ServiceCommand>;
+  readonly table?: TableWriteRules<object, ServiceCommand>;
   /** The rows that exist from the start. */
   readonly first?: readonly TaxRate[];
   /** For a service that works on paid orders. */
-  readonly work?: OrderWork;
+  readonly work?: PaidOrderHandler;
   /** The event to publish when the work is done. */
   readonly publishes?: Topic;
 }
 
 /** The external effect for a paid order, or the first row that is missing for it. */
-export type OrderWork = (
+export type PaidOrderHandler = (
   order: `order ${number}`,
   lookUp: <About extends RowKey>(about: About) => RowOf<About> | undefined,
 ) => Append | RowKey;
@@ -106,7 +106,7 @@ const emptyState: StoredState = {
  */
 export function busService(
   self: NodeId,
-  detail: EventDetail,
+  detail: EventPayloadStyle,
   { table, first = [], work, publishes: completionTopic }: BusServiceRole,
 ): Service<BusServiceState, BusMessage<BusShopEvent>> {
   const toPublicRow = (row: object): ShopRow => table?.toPublicRow(row) ?? (row as ShopRow);
@@ -191,7 +191,8 @@ export function busService(
       work ? (sent as readonly Invoice[]) : Object.values(kept.rows).map(toPublicRow),
 
     ...(detail === 'fat' && {
-      customer: ({ kept }, user) => customerOf(kept.copies[`user ${user}`]?.row as UserRow | undefined),
+      customer: ({ kept }, user) =>
+        customerFromUserRow(kept.copies[`user ${user}`]?.row as UserRow | undefined),
     }),
     replyTo: ({ kept }, id) => kept.replies[id],
     handle(state, command, id) {
@@ -236,7 +237,7 @@ export function busService(
       ...(detail === 'thin' ? kept.tasks : []).flatMap((task) => {
         const missing = workOn(kept, task);
         return typeof missing === 'string'
-          ? [queryRow(`${task.id} ${missing}`, missing, requestOf(task.id))]
+          ? [rowQueryMessage(`${task.id} ${missing}`, missing, requestOf(task.id))]
           : [];
       }),
     ],

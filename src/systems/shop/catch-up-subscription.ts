@@ -38,7 +38,7 @@ export interface EventBatch<Event extends DomainEvent = DomainEvent> {
  * the followers would receive nothing more, and couldn't distinguish that from a quiet period. The positions
  * aren't. Each follower reports its own, so that its checkpoint is stored in only one place.
  */
-export type Followers = Readonly<Record<NodeId, number | null>>;
+export type FollowerPositions = Readonly<Record<NodeId, number | null>>;
 
 /** A source of records that others follow. */
 export interface Feed<Message> {
@@ -48,17 +48,19 @@ export interface Feed<Message> {
 }
 
 /** The feed of a store that never deletes events. */
-export const feedOf = <Event extends DomainEvent>(store: EventStore<Event>): Feed<EventBatch<Event>> => ({
+export const eventStoreFeed = <Event extends DomainEvent>(
+  store: EventStore<Event>,
+): Feed<EventBatch<Event>> => ({
   last: store.events.length,
   messageAfter: (after) => ({ kind: 'facts', events: readAll(store, { after }) }),
 });
 
-export const restoreFollowers = (disk: Disk): Followers =>
+export const restoreFollowers = (disk: Disk): FollowerPositions =>
   Object.fromEntries(((disk['followers'] ?? []) as readonly NodeId[]).map((name) => [name, null]));
 
 /** For the owner's outbox: the events that each follower is missing, or a request for its position. */
 export const pendingFeedMessages = <Message>(
-  followers: Followers,
+  followers: FollowerPositions,
   { last, messageAfter: lackedBy }: Feed<Message>,
 ): readonly UnacknowledgedMessage<Message | EventBatch<never>>[] =>
   Object.entries(followers).flatMap(([to, after]): UnacknowledgedMessage<Message | EventBatch<never>>[] => {
@@ -68,7 +70,7 @@ export const pendingFeedMessages = <Message>(
 
 /** Records the position that a follower reports. An old report that arrives after a newer one changes nothing. */
 export function recordFollowerPosition<Message>(
-  followers: Followers,
+  followers: FollowerPositions,
   follower: NodeId,
   message: SubscribeMessage | FeedAck,
   { last, messageAfter: lackedBy }: Feed<Message>,

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../events/command-journal.ts';
 import { commandSourcing } from './command-sourcing.ts';
-import { orderRuleBook, type EntitiesByKey, type OrderRequest } from './command-sourcing/rules.ts';
+import { orderRuleBook, type EntitiesByKey, type OrderJournalCommand } from './command-sourcing/rules.ts';
 import { recoverFromJournal, type JournaledState } from './command-sourcing/service.ts';
 import type { OrderState } from './domain/orders.ts';
 import { recordedJournal } from './replay/recorded-logs.ts';
-import { lastStates } from './outcome/state-history.ts';
+import { lastStateByNode } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import { parseWorkload } from './workloads.ts';
@@ -13,9 +13,9 @@ import { violationsOf, shortWorkload, randomFaultScript } from './testing.ts';
 
 const { nodes } = commandSourcing.system();
 
-const ordersIn = (trace: Parameters<typeof lastStates>[0]) =>
-  lastStates(trace).get('orders') as ServiceNodeState<
-    JournaledState<EntitiesByKey<OrderState>, OrderRequest>
+const ordersIn = (trace: Parameters<typeof lastStateByNode>[0]) =>
+  lastStateByNode(trace).get('orders') as ServiceNodeState<
+    JournaledState<EntitiesByKey<OrderState>, OrderJournalCommand>
   > | null;
 
 describe('a shop with command sourcing', () => {
@@ -34,7 +34,7 @@ describe('a shop with command sourcing', () => {
       });
       const liveState = ordersIn(trace);
       if (liveState === null) continue;
-      const { entries } = recordedJournal<OrderRequest>(trace, 'orders');
+      const { entries } = recordedJournal<OrderJournalCommand>(trace, 'orders');
       expect(recoverFromJournal(orderRuleBook, { journal: entries }), `seed ${seed}`).toEqual(
         liveState.state,
       );
@@ -49,14 +49,14 @@ describe('a shop with command sourcing', () => {
 
   it('keeps rejected commands, and rejects them again', () => {
     const { trace } = runShop(commandSourcing);
-    const { outcomes } = replay(orderRuleBook, recordedJournal<OrderRequest>(trace, 'orders'));
+    const { outcomes } = replay(orderRuleBook, recordedJournal<OrderJournalCommand>(trace, 'orders'));
     const refused = outcomes.flatMap(({ outcome }) => (outcome.kind === 'refused' ? [outcome.sentence] : []));
     expect(refused).toEqual(['There is no user zoe.', 'Order 3 is already paid.', 'There is no order 9.']);
   });
 
   it('records every external response as one command', () => {
     const { trace } = runShop(commandSourcing);
-    const kinds = recordedJournal<OrderRequest>(trace, 'orders').entries.map(
+    const kinds = recordedJournal<OrderJournalCommand>(trace, 'orders').entries.map(
       ({ command }) => command.command.kind,
     );
     const count = (kind: string) => kinds.filter((each) => each === kind).length;
@@ -78,7 +78,7 @@ describe('a shop with command sourcing', () => {
       .flatMap((event) =>
         event.kind === 'send' && event.node === 'orders' && event.at === 400 ? [event] : [],
       );
-    const { entries } = recordedJournal<OrderRequest>(trace, 'orders', 399);
+    const { entries } = recordedJournal<OrderJournalCommand>(trace, 'orders', 399);
     const { outcomes } = replay(orderRuleBook, { entries });
     const requests = outcomes.flatMap(({ outcome }) => (outcome.kind === 'done' ? outcome.effects : []));
     const answered = new Set(entries.map(({ command }) => command.id));
@@ -101,9 +101,9 @@ describe('a shop with command sourcing', () => {
         { at: 350, do: { kind: 'restart', node: 'orders' } },
       ],
     });
-    const totals = architecture.orders(lastStates(trace).get('orders')).map(({ total }) => total);
+    const totals = architecture.orders(lastStateByNode(trace).get('orders')).map(({ total }) => total);
     expect(totals).toEqual([10_000, 9_000]);
-    const rules = recordedJournal<OrderRequest>(trace, 'orders').entries.map((entry) => entry.rules);
+    const rules = recordedJournal<OrderJournalCommand>(trace, 'orders').entries.map((entry) => entry.rules);
     expect(rules).toEqual([1, 2]);
   });
 
@@ -119,6 +119,8 @@ describe('a shop with command sourcing', () => {
         { at: 150, do: { kind: 'restart', node: 'orders' } },
       ],
     });
-    expect(recordedJournal<OrderRequest>(trace, 'orders').entries.map((entry) => entry.rules)).toEqual([2]);
+    expect(recordedJournal<OrderJournalCommand>(trace, 'orders').entries.map((entry) => entry.rules)).toEqual(
+      [2],
+    );
   });
 });

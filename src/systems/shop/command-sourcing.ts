@@ -1,14 +1,14 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { JournalEntry } from '../events/command-journal.ts';
 import type { Envelope } from '../events/handle-command.ts';
-import type { ShopArchitecture, KnownUser, StoreView } from './architecture.ts';
+import type { ShopArchitecture, ShopUserRecord, StoreDisplayContents } from './architecture.ts';
 import { buildArchitecture, taxService } from './build-architecture.ts';
 import { invoicing, shipping, type ShippingState } from './command-sourcing/shipping-and-invoicing.ts';
 import {
   orderRuleBook,
   userRuleBook,
-  type DirectedMessage,
-  type OrderRequest,
+  type FulfillmentMessage,
+  type OrderJournalCommand,
 } from './command-sourcing/rules.ts';
 import {
   journaledService,
@@ -48,9 +48,9 @@ export const commandSourcing: ShopArchitecture = buildArchitecture({
  * request, and so does the command.
  */
 function toJournalCommand(
-  message: DirectedMessage | RowResponse,
+  message: FulfillmentMessage | RowResponse,
   open: readonly PendingOutgoingRequest[],
-): Envelope<OrderRequest> | undefined {
+): Envelope<OrderJournalCommand> | undefined {
   const { id, correlationId } = message;
   if (message.kind === 'report') return { id, correlationId, command: message.command };
   const { wanted } = open.find((each) => each.wanted.id === id) ?? {};
@@ -58,11 +58,11 @@ function toJournalCommand(
   const { order } = wanted;
   if ('percent' in message.row)
     return { id, correlationId, command: { kind: 'learn-rate', order, percent: message.row.percent } };
-  const { address, country } = message.row as KnownUser;
+  const { address, country } = message.row as ShopUserRecord;
   return { id, correlationId, command: { kind: 'learn-address', order, address, country } };
 }
 
-function stores(node: NodeId, state: unknown): readonly StoreView[] {
+function stores(node: NodeId, state: unknown): readonly StoreDisplayContents[] {
   if (node === 'taxes') return [];
   if (node === 'invoicing')
     return [{ name: 'invoices', kind: 'table', rows: (state as readonly Invoice[]).map(formatRecord) }];

@@ -5,7 +5,7 @@ import { cqrs, cqrsWithStandbyReader } from './cqrs.ts';
 import type { ReaderState } from './cqrs/reader.ts';
 import type { WriteSideState } from './cqrs/write-side.ts';
 import type { OrderRow, UserRow } from './domain/tables.ts';
-import { lastStates } from './outcome/state-history.ts';
+import { lastStateByNode } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import { violationsOf } from './testing.ts';
@@ -17,7 +17,7 @@ const play = (...lines: readonly string[]) => {
     parseScenario(['latency 10ms', ...lines].join('\n'), system),
   );
   expect(failure).toBeNull();
-  const states = lastStates(trace);
+  const states = lastStateByNode(trace);
   const reader = (node: string): Projected<unknown> =>
     Object.values((states.get(node) as ServiceNodeState<ReaderState>).state.following.sources)[0]!;
   const responses = trace.events.flatMap((event) =>

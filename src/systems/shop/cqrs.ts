@@ -1,17 +1,17 @@
 import type { NodeId } from '../../sim/index.ts';
-import type { ShopArchitecture, ShopOptions, ShopSystem, StoreView } from './architecture.ts';
+import type { ShopArchitecture, ShopOptions, ShopSystem, StoreDisplayContents } from './architecture.ts';
 import { buildArchitecture, createShopSystem, taxService } from './build-architecture.ts';
-import { reader, type ReaderState } from './cqrs/reader.ts';
-import { orderList, revenue, userList } from './cqrs/read-models.ts';
+import { readModelService, type ReaderState } from './cqrs/reader.ts';
+import { shippedOrdersReadModel, revenueReadModel, userListReadModel } from './cqrs/read-models.ts';
 import { invoicing, shipping, type WorkerState } from './cqrs/fulfillment-workers.ts';
-import { writeSide, type RowChange, type WriteSideState } from './cqrs/write-side.ts';
+import { writeSide, type RecordedRowChange, type WriteSideState } from './cqrs/write-side.ts';
 import { ownerByRequestKind } from './domain/routing-and-rejections.ts';
 import { formatRecord } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import type { Release, ShopRequest } from './protocol.ts';
 
-const list = { model: orderList, sourceNode: 'orders', serves: 'list-shipped' } as const;
+const list = { model: shippedOrdersReadModel, sourceNode: 'orders', serves: 'list-shipped' } as const;
 
 const servicesOf = (release: Release) => ({
   users: writeSide(userTable),
@@ -19,9 +19,9 @@ const servicesOf = (release: Release) => ({
   shipping,
   invoicing,
   taxes: taxService,
-  'user-list': reader({ model: userList, sourceNode: 'users', serves: 'list-users' }),
-  'order-list': reader(list),
-  revenue: reader({ model: revenue, sourceNode: 'orders', serves: 'show-revenue' }),
+  'user-list': readModelService({ model: userListReadModel, sourceNode: 'users', serves: 'list-users' }),
+  'order-list': readModelService(list),
+  revenue: readModelService({ model: revenueReadModel, sourceNode: 'orders', serves: 'show-revenue' }),
 });
 
 const nodeFor: Readonly<Record<ShopRequest['kind'], NodeId>> = {
@@ -48,17 +48,17 @@ export const cqrs: ShopArchitecture = {
 /** Includes a second `order-list` on standby. `fire join of order-list-2` starts it. */
 export const cqrsWithStandbyReader = ({ release = 1, faults }: ShopOptions = {}): ShopSystem =>
   createShopSystem({
-    services: { ...servicesOf(release), 'order-list-2': reader({ ...list, joins: false }) },
+    services: { ...servicesOf(release), 'order-list-2': readModelService({ ...list, joins: false }) },
     faults,
   });
 
 function linesOf(node: NodeId, { following }: ReaderState): readonly string[] {
   const view = Object.values(following.sources)[0]!.view as never;
-  if (node === 'user-list') return userList.lines(view);
-  return node === 'revenue' ? revenue.lines(view) : orderList.lines(view);
+  if (node === 'user-list') return userListReadModel.lines(view);
+  return node === 'revenue' ? revenueReadModel.lines(view) : shippedOrdersReadModel.lines(view);
 }
 
-function stores(node: NodeId, state: unknown): readonly StoreView[] {
+function stores(node: NodeId, state: unknown): readonly StoreDisplayContents[] {
   switch (node) {
     case 'taxes':
       return [];
@@ -87,5 +87,5 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
   }
 }
 
-const changeLine = ({ position, event }: RowChange<object>): string =>
+const changeLine = ({ position, event }: RecordedRowChange<object>): string =>
   `${position}: ${formatRecord(event.data)}`;

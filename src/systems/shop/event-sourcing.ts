@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
 import type { RecordedEvent } from '../events/event.ts';
-import type { ShopArchitecture, StoreView } from './architecture.ts';
+import type { ShopArchitecture, StoreDisplayContents } from './architecture.ts';
 import { buildArchitecture, taxService } from './build-architecture.ts';
 import { sendParcel, parcelFor, sendInvoice } from './domain/external-effects.ts';
 import {
@@ -99,7 +99,7 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
   stores,
 });
 
-function stores(node: NodeId, state: unknown): readonly StoreView[] {
+function stores(node: NodeId, state: unknown): readonly StoreDisplayContents[] {
   if (node === 'taxes') return [];
   const { log, following } = state as EventSourcedState;
   const snapshots = Object.entries(log.snapshots).map(
@@ -108,7 +108,7 @@ function stores(node: NodeId, state: unknown): readonly StoreView[] {
   return [
     { name: 'events', kind: 'events', rows: log.store.events.map(eventLine) },
     ...(snapshots.length > 0 ? [{ name: 'snapshots', kind: 'copy', rows: snapshots } as const] : []),
-    ...Object.entries(following.sources).map(([source, { view, checkpoint }]): StoreView => ({
+    ...Object.entries(following.sources).map(([source, { view, checkpoint }]): StoreDisplayContents => ({
       name: source === 'users' ? 'addresses' : `read of ${source}`,
       kind: 'copy',
       rows: Object.entries(view).map(([user, home]) => `${user}: ${home?.address}, ${home?.country}`),

@@ -1,30 +1,34 @@
 import { describe, expect, it } from 'vitest';
 import { standardWorkload } from './workloads.ts';
-import { printRequest, readRequest } from './request-syntax.ts';
+import { printRequest, parseShopRequest } from './request-syntax.ts';
 
 describe('The request texts of a workload', () => {
   it('are read as requests', () => {
-    expect(readRequest('create ana in Berlin, DE')).toEqual({
+    expect(parseShopRequest('create ana in Berlin, DE')).toEqual({
       kind: 'create-user',
       user: 'ana',
       address: 'Berlin',
       country: 'DE',
     });
-    expect(readRequest('move ana to Bad Homburg')).toMatchObject({ user: 'ana', address: 'Bad Homburg' });
-    expect(readRequest('delete ana by an administrator')).toMatchObject({ by: 'an administrator' });
-    expect(readRequest('order 7: desk lamp for 100.05 by ana')).toEqual({
+    expect(parseShopRequest('move ana to Bad Homburg')).toMatchObject({
+      user: 'ana',
+      address: 'Bad Homburg',
+    });
+    expect(parseShopRequest('delete ana by an administrator')).toMatchObject({ by: 'an administrator' });
+    expect(parseShopRequest('order 7: desk lamp for 100.05 by ana')).toEqual({
       kind: 'place-order',
       order: 7,
       item: 'desk lamp',
       cents: 10005,
       user: 'ana',
     });
-    expect(readRequest('  pay   7 ')).toEqual({ kind: 'pay-order', order: 7 });
-    expect(readRequest('show revenue')).toEqual({ kind: 'show-revenue' });
+    expect(parseShopRequest('  pay   7 ')).toEqual({ kind: 'pay-order', order: 7 });
+    expect(parseShopRequest('show revenue')).toEqual({ kind: 'show-revenue' });
   });
 
   it('are printed as they are read', () => {
-    for (const { request } of standardWorkload) expect(readRequest(printRequest(request))).toEqual(request);
+    for (const { request } of standardWorkload)
+      expect(parseShopRequest(printRequest(request))).toEqual(request);
   });
 
   it.each([
@@ -53,6 +57,6 @@ describe('The request texts of a workload', () => {
     ['list orders', '“list orders” is not a valid list request. Write: list users, or: list shipped'],
     ['', '“” is not a request. Requests begin with create, move, delete, order, pay, list, show.'],
   ])('are rejected with a message that says what to write: %s', (words, sentence) => {
-    expect(() => readRequest(words)).toThrow(new Error(sentence));
+    expect(() => parseShopRequest(words)).toThrow(new Error(sentence));
   });
 });

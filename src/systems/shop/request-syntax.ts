@@ -80,7 +80,7 @@ function readPrice(source: string): number {
  *
  * @throws Error with a message that says what's wrong, and what to write
  */
-export function readRequest(source: string): ShopRequest {
+export function parseShopRequest(source: string): ShopRequest {
   const text = source.trim();
   for (const { pattern, read } of forms) {
     const match = pattern.exec(text);
@@ -105,7 +105,7 @@ function syntaxErrorFor(text: string): string {
   return `${wrong} Write: ${exampleOf(near)}`;
 }
 
-/** Writes a request in the form that `readRequest` reads. */
+/** Writes a request in the form that `parseShopRequest` reads. */
 export function printRequest(request: ShopRequest): string {
   switch (request.kind) {
     case 'create-user':

@@ -8,7 +8,7 @@ import {
   type Trace,
 } from '../../sim/index.ts';
 import type { ShopArchitecture, ShopFault } from './architecture.ts';
-import { outcomeOf, type Outcome } from './outcome/outcome.ts';
+import { outcomeFromTrace, type Outcome } from './outcome/outcome.ts';
 import { standardWorkload } from './workloads.ts';
 import type { Release, ShopWorkload } from './protocol.ts';
 
@@ -39,7 +39,7 @@ export function runShop(architecture: ShopArchitecture, options: ShopRunOptions 
     architecture.system({ release }),
     shopScenario(architecture, options),
   );
-  return { architecture, story, trace, outcome: outcomeOf(architecture, trace), failure };
+  return { architecture, story, trace, outcome: outcomeFromTrace(architecture, trace), failure };
 }
 
 /** The same run as a scenario, which the page runs step by step. */

@@ -9,15 +9,15 @@ import {
   type Program,
   type Request,
 } from '../../sim/index.ts';
-import { requestId, type KnownUser } from './architecture.ts';
-import { customerOf, type Customer, type OrderCommand } from './domain/orders.ts';
+import { requestId, type ShopUserRecord } from './architecture.ts';
+import { customerFromUserRow, type Customer, type OrderCommand } from './domain/orders.ts';
 import { isQuery, wrongServiceMessage, ownerByRequestKind } from './domain/routing-and-rejections.ts';
 import { queryResultLines, rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
 import type { UserCommand } from './domain/users.ts';
 import type { ShopCommand, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
 /**
- * A service defines what it stores, and what it derives from that. The runtime around it (`runService`) is
+ * A service defines what it stores, and what it derives from that. The runtime around it (`serviceProgram`) is
  * the same in all shops. A crash between any two effects loses nothing and repeats nothing, for three
  * reasons. In each step, writes come before messages. Each message in the outbox is resent until it's
  * acknowledged. And every command and row query has an ID, by which duplicates are detected.
@@ -40,7 +40,7 @@ export interface Service<State, Message = never> {
    * handles an order.
    */
   customer?(state: State, user: string): Customer;
-  handle?(state: State, command: ServiceCommand, id: string): CommandStep<State, Message>;
+  handle?(state: State, command: ServiceCommand, id: string): ServiceStepWithReply<State, Message>;
 
   receive?(state: State, message: Message | RowResponse, from: NodeId): ServiceStep<State, Message>;
   /**
@@ -61,7 +61,7 @@ export interface ServiceStep<State, Message = never> {
   readonly effects: readonly Effect<Message, ShopReply>[];
 }
 
-export interface CommandStep<State, Message = never> extends ServiceStep<State, Message> {
+export interface ServiceStepWithReply<State, Message = never> extends ServiceStep<State, Message> {
   readonly reply: ShopReply;
 }
 
@@ -109,7 +109,7 @@ const retryIntervalMs = 120;
 const jobDurationMs = 40;
 const retryTimer = 'ask again';
 
-export function runService<State, Message extends { readonly kind: string }>(
+export function serviceProgram<State, Message extends { readonly kind: string }>(
   self: NodeId,
   service: Service<State, Message>,
 ): Program<ServiceNodeState<State>, Message | RowQuery | RowResponse, ShopRequest, ShopReply> {
@@ -118,7 +118,7 @@ export function runService<State, Message extends { readonly kind: string }>(
 
   const jobsOf = ({ state }: NodeState) => service.jobs?.(state) ?? [];
   const outboxOf = ({ state, waiting }: NodeState) => [
-    ...waiting.map((each) => queryRow(requestId(each), `user ${each.command.user}`, requestId(each))),
+    ...waiting.map((each) => rowQueryMessage(requestId(each), `user ${each.command.user}`, requestId(each))),
     ...(service.outbox?.(state) ?? []),
   ];
 
@@ -185,7 +185,7 @@ export function runService<State, Message extends { readonly kind: string }>(
       return service.receive
         ? applyStep(node, service.receive(node.state, received, from))
         : { state: node, effects: [] };
-    const customer = customerOf((received as RowResponse).row as KnownUser | null);
+    const customer = customerFromUserRow((received as RowResponse).row as ShopUserRecord | null);
     const others = node.waiting.filter((each) => each !== order);
     return handle(node, others, order, { ...order.command, customer });
   }
@@ -214,7 +214,7 @@ export function runService<State, Message extends { readonly kind: string }>(
 }
 
 /** A row query as an outbox message, so that it's retried: the owner may be down. */
-export const queryRow = (
+export const rowQueryMessage = (
   id: string,
   about: RowKey,
   correlationId: string,

@@ -1,10 +1,10 @@
 import type { ShopWorkload } from './protocol.ts';
-import { readRequest } from './request-syntax.ts';
+import { parseShopRequest } from './request-syntax.ts';
 
 /** Parses a workload. Each line has the time in milliseconds, the client, and the request's text. */
 export const parseWorkload = (
   ...lines: readonly (readonly [at: number, client: string, words: string])[]
-): ShopWorkload => lines.map(([at, client, text]) => ({ at, client, request: readRequest(text) }));
+): ShopWorkload => lines.map(([at, client, text]) => ({ at, client, request: parseShopRequest(text) }));
 
 /**
  * The workload that runs on all five architectures. Each line either shows a difference between two of them,

@@ -5,7 +5,7 @@ import type { Cluster, ClusteredService, ExclusivePublication, Image } from '../
 import { auction } from '../services/auction.ts';
 import { echo, echoProtocol, EchoService } from '../services/echo.ts';
 import { runCluster } from '../testing.ts';
-import { appendPositionMessage, readyLeader } from './testing.ts';
+import { appendPositionMessage, leaderWithCommittedTerm } from './testing.ts';
 
 const bids = [
   'at 450ms client ana sends "bid 110 by 7" to client',
@@ -35,7 +35,7 @@ describe('a snapshot', () => {
   });
 
   it('is not requested again while a request is in progress', () => {
-    const member = readyLeader();
+    const member = leaderWithCommittedTerm();
     member.fire('snapshot');
     member.fire('snapshot');
     expect(member.notes).toEqual(['ignores SNAPSHOT: SNAPSHOT is in progress']);
@@ -252,7 +252,7 @@ describe('a message that a service offers to the cluster', () => {
 
 describe('entries that are committed together', () => {
   it('are each applied once, even if the service offers a message during the first one', () => {
-    const member = readyLeader(relay);
+    const member = leaderWithCommittedTerm(relay);
     const isAppended = () =>
       member.receive('m1', appendPositionMessage(0, member.state.log.at(-1)!.position));
     member.receive('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
@@ -300,7 +300,7 @@ describe('back pressure', () => {
       },
       protocol: echoProtocol,
     };
-    const member = readyLeader(withBackPressure, { refusals: 1 });
+    const member = leaderWithCommittedTerm(withBackPressure, { refusals: 1 });
     member.receive('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
     const commit = () =>
       member.receive('m1', {

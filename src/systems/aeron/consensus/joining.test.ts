@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AeronLog } from '../log.ts';
 import type { ClusterMessageOf } from '../messages.ts';
-import { createTestMember, diskOf, logOf, term, tick } from '../testing.ts';
+import { createTestMember, memberDiskWith, logOf, term, tick } from '../testing.ts';
 import { quick } from '../timings.ts';
 
 type NewTerm = ClusterMessageOf<'NewLeadershipTerm'>;
@@ -26,7 +26,7 @@ function started(
   candidateTermId = 5,
 ) {
   const member = createTestMember();
-  member.start(diskOf(log, recordingLog, candidateTermId));
+  member.start(memberDiskWith(log, recordingLog, candidateTermId));
   return member;
 }
 

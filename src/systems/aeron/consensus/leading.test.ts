@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMessage } from '../messages.ts';
-import { createTestMember, diskOf, logOf, term, tick } from '../testing.ts';
+import { createTestMember, memberDiskWith, logOf, term, tick } from '../testing.ts';
 import { quick } from '../timings.ts';
 import {
   appendPositionMessage,
-  canvassPosition,
+  canvassPositionMessage,
   candidateInBallot,
   electedLeader,
   voteMessage,
-  writesAndSends,
+  lastWritesAndSends,
 } from './testing.ts';
 
 describe('a leader', () => {
@@ -16,7 +16,7 @@ describe('a leader', () => {
     const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.receive('m2', voteMessage(true));
-    expect(writesAndSends(member)[0]).toBe('append recording-log');
+    expect(lastWritesAndSends(member)[0]).toBe('append recording-log');
     expect(member.sent.map(([, { kind }]) => kind)).toContain('NewLeadershipTerm');
   });
 
@@ -24,7 +24,7 @@ describe('a leader', () => {
     const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.receive('m2', voteMessage(true));
-    member.receive('m1', canvassPosition());
+    member.receive('m1', canvassPositionMessage());
     expect(member.state.electionState).toBe('LEADER_LOG_REPLICATION');
     member.receive('m1', appendPositionMessage(0, 0));
     expect(member.state.electionState).toBe('CLOSED');
@@ -32,9 +32,9 @@ describe('a leader', () => {
 
   it('is not ready until a majority has its log up to the beginning of the term', () => {
     const member = createTestMember();
-    member.start(diskOf(logOf(tick(), tick()), [term(0, 0)]));
-    member.receive('m1', canvassPosition(0, 64));
-    member.receive('m2', canvassPosition(0, 64));
+    member.start(memberDiskWith(logOf(tick(), tick()), [term(0, 0)]));
+    member.receive('m1', canvassPositionMessage(0, 64));
+    member.receive('m2', canvassPositionMessage(0, 64));
     member.fire('election');
     member.receive('m1', voteMessage(true, 1));
     member.receive('m2', voteMessage(true, 1));

@@ -5,7 +5,7 @@ import { auction } from '../services/auction.ts';
 import { echo, echoProtocol, EchoService } from '../services/echo.ts';
 import { createTestMember, runCluster, type TestMember } from '../testing.ts';
 import { quick } from '../timings.ts';
-import { readyLeader } from './testing.ts';
+import { leaderWithCommittedTerm } from './testing.ts';
 
 const connectRequest = (correlationId: number): ClusterMessage => ({
   kind: 'SessionConnectRequest',
@@ -32,7 +32,7 @@ const commit = (member: TestMember, clock?: number) =>
   );
 
 function withSession(application = echo): TestMember {
-  const member = readyLeader(application);
+  const member = leaderWithCommittedTerm(application);
   member.receive('ana', connectRequest(7));
   commit(member);
   return member;
@@ -40,7 +40,7 @@ function withSession(application = echo): TestMember {
 
 describe('a client that connects', () => {
   it('gets its session when the event that opens it is committed', () => {
-    const member = readyLeader();
+    const member = leaderWithCommittedTerm();
     member.receive('ana', connectRequest(7));
     expect(events(member)).toEqual([]);
     commit(member);
@@ -49,7 +49,7 @@ describe('a client that connects', () => {
   });
 
   it('gets one session, even if it repeats its request', () => {
-    const member = readyLeader();
+    const member = leaderWithCommittedTerm();
     member.receive('ana', connectRequest(7));
     member.receive('ana', connectRequest(7));
     commit(member);
@@ -70,7 +70,7 @@ describe('a client that connects', () => {
   });
 
   it('is rejected when there are ten sessions', () => {
-    const member = readyLeader();
+    const member = leaderWithCommittedTerm();
     for (let index = 1; index <= 11; index++) member.receive(`c${index}`, connectRequest(1));
     expect(events(member)).toMatchObject([{ to: 'c11', code: 'ERROR', detail: 'concurrent session limit' }]);
     commit(member);

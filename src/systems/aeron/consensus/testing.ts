@@ -1,13 +1,13 @@
 import type { ClusterMessage } from '../messages.ts';
 import { createTestMember, type TestMember } from '../testing.ts';
 
-export const canvassPosition = (logLeadershipTermId = -1, logPosition = 0): ClusterMessage => ({
+export const canvassPositionMessage = (logLeadershipTermId = -1, logPosition = 0): ClusterMessage => ({
   kind: 'CanvassPosition',
   logLeadershipTermId,
   logPosition,
   leadershipTermId: logLeadershipTermId,
 });
-export const requestVote = (
+export const requestVoteMessage = (
   candidateTermId: number,
   logLeadershipTermId = -1,
   logPosition = 0,
@@ -33,8 +33,8 @@ export const appendPositionMessage = (leadershipTermId: number, logPosition: num
 /** A started member that has received canvass positions from both others, whose logs are empty. */
 function nominated(disk = {}, member = createTestMember()): TestMember {
   member.start(disk);
-  member.receive('m1', canvassPosition());
-  member.receive('m2', canvassPosition());
+  member.receive('m1', canvassPositionMessage());
+  member.receive('m2', canvassPositionMessage());
   return member;
 }
 
@@ -45,7 +45,7 @@ export function candidateInBallot(disk = {}, member = createTestMember()): TestM
 }
 
 /** What the member wrote and sent in its last step, in order. */
-export const writesAndSends = (member: TestMember): string[] =>
+export const lastWritesAndSends = (member: TestMember): string[] =>
   member.effects.flatMap((effect) => {
     if (effect.kind === 'persist') return [`persist ${effect.key}`];
     if (effect.kind === 'append') return [`append ${effect.key}`];
@@ -62,7 +62,7 @@ export function electedLeader(member = createTestMember()): TestMember {
 }
 
 /** The leader of term 0. Its log contains only the beginning of the term, which is committed. */
-export function readyLeader(...of: Parameters<typeof createTestMember>): TestMember {
+export function leaderWithCommittedTerm(...of: Parameters<typeof createTestMember>): TestMember {
   const member = electedLeader(createTestMember(...of));
   member.receive('m1', appendPositionMessage(0, 96));
   return member;

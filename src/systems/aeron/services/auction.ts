@@ -1,12 +1,12 @@
 import { AuctionClusteredService } from '#solution/aeron-cluster/auction-service';
-import type { Protocol } from '../client.ts';
+import type { ClientMessageCodec } from '../client.ts';
 import type { Application } from '../cluster.ts';
 
 /**
  * Requests as text: `bid 110 by 7`. Bids and responses are encoded as longs: correlation ID, customer and
  * price.
  */
-export const auctionProtocol: Protocol = {
+export const auctionProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [, price, customer] = /^bid (\d+) by (\d+)$/.exec(text) ?? [];
     if (price === undefined || customer === undefined)

@@ -1,5 +1,5 @@
 import type { DirectBuffer } from '../buffer.ts';
-import type { Protocol } from '../client.ts';
+import type { ClientMessageCodec } from '../client.ts';
 import type { Application } from '../cluster.ts';
 import type { ClientSession, Cluster, ClusteredService } from '../service.ts';
 
@@ -40,7 +40,7 @@ const CORRELATION_ID_OFFSET = 0;
 const TEXT_OFFSET = 8;
 
 /** A request is any ASCII text, such as `hello`. */
-export const echoProtocol: Protocol = {
+export const echoProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     buffer.putLong(CORRELATION_ID_OFFSET, correlationId);
     return TEXT_OFFSET + buffer.putStringAscii(TEXT_OFFSET, text);

@@ -1,6 +1,6 @@
 import { AuctionHouse } from '#solution/aeron-cluster/auction-timers';
 import type { DirectBuffer } from '../buffer.ts';
-import type { Protocol } from '../client.ts';
+import type { ClientMessageCodec } from '../client.ts';
 import type { Application } from '../cluster.ts';
 
 const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => readonly number[]])[] = [
@@ -10,7 +10,7 @@ const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => read
 ];
 
 /** Requests as text. In the log they are longs: correlation id, kind, auction, and up to two more. */
-export const timedAuctionProtocol: Protocol = {
+export const timedAuctionProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [form, longsOf] = forms.find(([form]) => form.test(text)) ?? [];
     if (!form)

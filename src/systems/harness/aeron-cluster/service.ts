@@ -2,7 +2,7 @@ import { clusterSystem, isMember, type Application, type AeronNodeState } from '
 import { clusterInvariants } from '../../aeron/invariants.ts';
 import { replay } from '../../aeron/replay.ts';
 import type { ClusteredService } from '../../aeron/index.ts';
-import type { Protocol } from '../../aeron/client.ts';
+import type { ClientMessageCodec } from '../../aeron/client.ts';
 import { keptUnless, WorldError, type System, type Trace, type World } from '../../../sim/index.ts';
 import { withReferenceMethods, dedupeFallbackReports } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
@@ -20,7 +20,7 @@ interface ServiceExercise<Service extends ClusteredService> {
   readonly Reference: new () => Service;
   /** The name of a field that holds an object whose methods the learner also implements. */
   readonly part?: string;
-  readonly protocol: Protocol;
+  readonly protocol: ClientMessageCodec;
   readonly checkFinalState?: FinalStateCheck;
 }
 

@@ -45,19 +45,19 @@ type ServerInput = Input<KeyValueRaftMessage, KeyValueCommand | AdminCommand>;
 /**
  * Adapts the types of an exercise, whose log entries hold strings, to entries that hold key-value commands.
  */
-export type WithCommands<Type> = Type extends (...inputs: infer Inputs) => infer Result
-  ? (...inputs: WithCommands<Inputs>) => WithCommands<Result>
+export type WithKeyValueEntries<Type> = Type extends (...inputs: infer Inputs) => infer Result
+  ? (...inputs: WithKeyValueEntries<Inputs>) => WithKeyValueEntries<Result>
   : Type extends readonly Entry[]
     ? KeyValueEntries
     : Type extends object
-      ? { [Name in keyof Type]: WithCommands<Type[Name]> }
+      ? { [Name in keyof Type]: WithKeyValueEntries<Type[Name]> }
       : Type;
 
 /**
  * The reference Raft server with some rules replaced. Pre-vote is off, so that a server with a stale log
  * really starts an election. Snapshots are off, so that the log is the plain array that the exercises use.
  */
-export const serverWith = (
+export const raftServerWithRules = (
   rules: Partial<Rules> = {},
   entriesPerMessage?: number,
   timing?: RaftTiming,
@@ -128,7 +128,7 @@ export const withInitialState = (
  * Builds a cluster that checks Raft's five safety properties after every event. At the end, every request
  * must have a response, and the history must be linearizable.
  */
-export function clusterOf(
+export function checkedRaftCluster(
   servers: readonly NodeId[],
   program: (node: NodeId) => KeyValueRaftProgram,
 ): System {
@@ -157,7 +157,7 @@ export function stepWithOverrides(
   reply: (message: KeyValueRaftMessage, to: NodeId, after: ExerciseRaftServer) => KeyValueRaftMessage,
   timing?: RaftTiming,
 ): ReturnType<KeyValueRaftProgram['step']> {
-  const { state, effects } = serverWith(
+  const { state, effects } = raftServerWithRules(
     { ...rules, persistFirst: (_before, _after, all) => all },
     undefined,
     timing,

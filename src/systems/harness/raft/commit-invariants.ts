@@ -64,7 +64,7 @@ const describeEntryAt = (log: Log<unknown>, index: number): string => {
 };
 
 /** Describes the first committed entry that was lost or replaced, or returns null. */
-export const commitViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
+export const committedEntryViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
   (past as CommitHistory).wrong;
 
 /**
@@ -86,7 +86,7 @@ function compareLogs({ nodes }: GlobalState, leader: NodeId, follower: NodeId) {
 }
 
 /** Reports a follower that lacks an entry that it has acknowledged. */
-export function lostEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
+export function findLostAcknowledgedEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
   const found = compareLogs(at, leader, follower);
   if (!found) return null;
   const { last, differs, confirmed } = found;
@@ -100,7 +100,7 @@ export function lostEntry(at: GlobalState, leader: NodeId, follower: NodeId): st
  * Reports a follower that lacks one of the leader's entries after all messages were delivered. Valid only
  * without message loss.
  */
-export function missingEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
+export function findUnreplicatedEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
   const differs = at.packets.length > 0 ? undefined : compareLogs(at, leader, follower)?.differs;
   return differs === undefined
     ? null

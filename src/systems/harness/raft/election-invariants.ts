@@ -90,15 +90,15 @@ const isElectionState = (state: unknown): state is ElectionState =>
   typeof state === 'object' && state !== null && 'currentTerm' in state;
 
 /** Describes the first violation of an election rule, or returns null. */
-export const electionViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
+export const electionRuleViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
   (past as ElectionHistory).wrong;
 
 /** Describes the first violation of Election Safety (two leaders in one term), or returns null. */
-export const twoLeaders = ({ past }: Pick<GlobalState, 'past'>): string | null =>
+export const electionSafetyViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
   (past as ElectionHistory).rivals;
 
 /** Returns the latest term with a vote, and its winner, which may have stepped down since. */
-export function latestElection({
+export function latestTermAndWinner({
   past,
 }: Pick<GlobalState, 'past'>): readonly [term: number, leader?: NodeId] {
   const { leaders, votes } = past as ElectionHistory;
@@ -110,8 +110,8 @@ export function latestElection({
  * Reports that no leader was elected after all messages were delivered. Valid only without message loss, when
  * two of three servers are candidates with up-to-date logs, so that the third breaks the tie.
  */
-export function noLeaderElected({ packets, past }: GlobalState): string | null {
-  const [latest, leader] = latestElection({ past });
+export function findLeaderlessTerm({ packets, past }: GlobalState): string | null {
+  const [latest, leader] = latestTermAndWinner({ past });
   const isQuiet = packets.length === 0 && latest > 0;
   return isQuiet && leader === undefined
     ? `All messages were delivered, but term ${latest} has no leader.`
@@ -119,8 +119,8 @@ export function noLeaderElected({ packets, past }: GlobalState): string | null {
 }
 
 /** Reports a server that doesn't recognize the leader after all messages were delivered. */
-export function unknownLeader({ nodes, packets, past }: GlobalState): string | null {
-  const [latest, leader] = latestElection({ past });
+export function findServerUnawareOfLeader({ nodes, packets, past }: GlobalState): string | null {
+  const [latest, leader] = latestTermAndWinner({ past });
   const unaware = Object.keys(nodes).find((name) => {
     const { role, currentTerm } = nodes[name]!.state as ElectionState;
     return name === leader ? role.kind !== 'leader' : role.leader !== leader || currentTerm !== latest;
@@ -134,7 +134,7 @@ export function unknownLeader({ nodes, packets, past }: GlobalState): string | n
  * Reports a leader that started a new election by itself. Only a message from another server can make it step
  * down.
  */
-export function leaderStartedElection({ nodes, past }: GlobalState): string | null {
+export function findLeaderThatStartedElection({ nodes, past }: GlobalState): string | null {
   const { leaders } = past as ElectionHistory;
   const name = Object.keys(nodes).find((name) => {
     const { role, currentTerm } = nodes[name]!.state as ElectionState;

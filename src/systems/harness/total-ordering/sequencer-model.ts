@@ -3,7 +3,12 @@ import type { ReplicaState, SequencerMessage, SequencerState } from '../../order
 import type { GlobalState } from '../../../sim/model-check/global-state.ts';
 import type { NodeId, Program, System } from '../../../sim/index.ts';
 import type { ModelInstance } from '../model-spec.ts';
-import { requestSender, withRequestMessages, withInitialDisk, asWorld } from '../model-adapters.ts';
+import {
+  requestSenderProgram,
+  withRequestMessages,
+  withInitialDisk,
+  globalStateAsWorld,
+} from '../model-adapters.ts';
 
 type SequencerProgram = Program<SequencerState, SequencerMessage, string, never>;
 
@@ -42,11 +47,11 @@ export function sequencerModel(
       ...Object.fromEntries(
         Object.entries(countsByClient).map(([name, count]) => [
           name,
-          requestSender('sequencer', ...commands.slice(0, count)),
+          requestSenderProgram('sequencer', ...commands.slice(0, count)),
         ]),
       ),
     },
-    broken: (at) => always!(asWorld(at)) ?? null,
+    broken: (at) => always!(globalStateAsWorld(at)) ?? null,
     ...rest,
   };
 }

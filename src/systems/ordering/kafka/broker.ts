@@ -11,16 +11,16 @@ import {
 import {
   advanceHighWatermark,
   becomeLeader,
-  rejectPending,
+  rejectPendingRequests,
   partitionDiskKey,
   onFetch,
   onProduce,
-  checkFollowers,
+  checkLaggingFollowers,
   appendRecord,
   type PartitionReplica,
   type PartitionUpdate,
 } from './partition-leader.ts';
-import type { FetchResponse, KafkaMessage, Leadership } from './messages.ts';
+import type { FetchResponse, KafkaMessage, PartitionLeaderAndIsr } from './messages.ts';
 import { endOfEpoch, type LogRecord } from './records.ts';
 import { fetchMaxWaitMs, heartbeatIntervalMs, type TopicConfig } from './topic-config.ts';
 
@@ -35,7 +35,7 @@ export interface BrokerState {
 type Effects = readonly Effect<KafkaMessage, never>[];
 type Result = { readonly state: BrokerState; readonly effects: Effects };
 
-const noLeader: Leadership = { leader: null, leaderEpoch: -1, isr: [], partitionEpoch: -1 };
+const noLeader: PartitionLeaderAndIsr = { leader: null, leaderEpoch: -1, isr: [], partitionEpoch: -1 };
 
 /** A broker like Kafka's. It leads some partitions and follows the leaders of the others, as the controller decides. */
 export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, unknown, never> {
@@ -94,7 +94,7 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
 
   function onLeadership(
     before: PartitionReplica,
-    leadership: Leadership,
+    leadership: PartitionLeaderAndIsr,
     self: NodeId,
     clock: number,
   ): PartitionUpdate {
@@ -104,7 +104,7 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
     const leading = before.leading && { ...before.leading, joining: [] };
     const replica = { ...before, leadership, leading };
     if (leadership.leaderEpoch === known.leaderEpoch) return advanceHighWatermark(replica, topic);
-    const rejections = rejectPending(replica);
+    const rejections = rejectPendingRequests(replica);
     if (leadership.leader === self) {
       const begun = becomeLeader(replica, topic, self, clock);
       const leaderNote = note(
@@ -188,7 +188,7 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
               ],
             };
           if (timer === 'tend') {
-            const checked = withAll(state, (replica) => checkFollowers(replica, topic, input.clock));
+            const checked = withAll(state, (replica) => checkLaggingFollowers(replica, topic, input.clock));
             const leads = checked.state.partitions.some(({ leading }) => leading !== null);
             return {
               state: checked.state,

@@ -13,13 +13,13 @@ import {
 import { sameRequest, type ClientRequest } from '../request.ts';
 
 /** Partition → the offset of the next record to read. */
-export type Offsets = Readonly<Record<number, number>>;
+export type OffsetsByPartition = Readonly<Record<number, number>>;
 
-export type GroupMessage =
+export type ConsumerGroupMessage =
   | { readonly kind: 'fetch'; readonly offset: number }
   | { readonly kind: 'record'; readonly partition: number; readonly offset: number; readonly value: string }
   | { readonly kind: 'heartbeat'; readonly partitions: readonly number[] }
-  | { readonly kind: 'assign'; readonly offsets: Offsets }
+  | { readonly kind: 'assign'; readonly offsets: OffsetsByPartition }
   | { readonly kind: 'commit' | 'committed'; readonly partition: number; readonly offset: number };
 
 export interface PartitionState {
@@ -29,14 +29,14 @@ export interface PartitionState {
 }
 
 export interface CoordinatorState {
-  readonly committed: Offsets;
+  readonly committed: OffsetsByPartition;
   readonly heardAt: Readonly<Record<NodeId, Time>>;
 }
 
 export interface GroupConsumerState {
   /** Has a key for each assigned partition. */
-  readonly positions: Offsets;
-  readonly committed: Offsets;
+  readonly positions: OffsetsByPartition;
+  readonly committed: OffsetsByPartition;
   readonly processed: readonly string[];
 }
 
@@ -44,10 +44,10 @@ const consumers = ['c1', 'c2'];
 const partitions = [0, 1];
 const [pollEvery, sessionTimeout] = [100, 150];
 
-export const partitionsIn = (offsets: Offsets): number[] => Object.keys(offsets).map(Number);
+export const partitionsIn = (offsets: OffsetsByPartition): number[] => Object.keys(offsets).map(Number);
 
 /** The leader of one partition. Producers are idempotent, so a retry isn't appended again. */
-function partitionLeader(partition: number): Program<PartitionState, GroupMessage, string, number> {
+function partitionLeader(partition: number): Program<PartitionState, ConsumerGroupMessage, string, number> {
   const record = (to: NodeId, offset: number, value: string) =>
     send(to, { kind: 'record', partition, offset, value } as const);
   return {
@@ -80,11 +80,11 @@ function partitionLeader(partition: number): Program<PartitionState, GroupMessag
 }
 
 /** Stores the committed offsets, and divides the partitions among the consumers whose session hasn't timed out. */
-const coordinator: Program<CoordinatorState, GroupMessage, never, never> = {
+const coordinator: Program<CoordinatorState, ConsumerGroupMessage, never, never> = {
   init: () => ({ committed: Object.fromEntries(partitions.map((each) => [each, 0])), heardAt: {} }),
   step(state, input) {
     if (input.kind === 'start') {
-      const committed = (input.disk['committed'] ?? state.committed) as Offsets;
+      const committed = (input.disk['committed'] ?? state.committed) as OffsetsByPartition;
       const heardAt = Object.fromEntries(consumers.map((id) => [id, input.clock]));
       return { state: { committed, heardAt }, effects: [] };
     }
@@ -116,7 +116,7 @@ const commit = (partition: number, offset: number) =>
   send('coordinator', { kind: 'commit', partition, offset } as const);
 
 /** Processes each record and then commits its offset, which is at-least-once delivery. It has no disk. */
-const groupConsumer: Program<GroupConsumerState, GroupMessage, never, never> = {
+const groupConsumer: Program<GroupConsumerState, ConsumerGroupMessage, never, never> = {
   init: () => ({ positions: {}, committed: {}, processed: [] }),
   step(state, input) {
     const { positions, committed, processed } = state;

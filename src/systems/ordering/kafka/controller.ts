@@ -8,13 +8,13 @@ import {
   type NodeId,
   type Program,
 } from '../../../sim/index.ts';
-import type { KafkaMessage, Leadership } from './messages.ts';
+import type { KafkaMessage, PartitionLeaderAndIsr } from './messages.ts';
 import type { TopicConfig } from './topic-config.ts';
 
 export interface ControllerState {
   /** The metadata version, which increases with every change. */
   readonly version: number;
-  readonly partitions: readonly Leadership[];
+  readonly partitions: readonly PartitionLeaderAndIsr[];
   /** Broker with a live session → the time of its last message. */
   readonly sessions: Readonly<Record<NodeId, number>>;
   /** Broker → the incarnation that last registered. */
@@ -34,7 +34,7 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
   /** Changes some partitions, and sends the new metadata to every broker. */
   function change(
     state: ControllerState,
-    changed: (leadership: Leadership, partition: number) => Leadership,
+    changed: (leadership: PartitionLeaderAndIsr, partition: number) => PartitionLeaderAndIsr,
     notes: Effects = [],
   ): Result {
     const partitions = state.partitions.map(changed);
@@ -51,7 +51,11 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
   }
 
   /** The leadership of a partition when only these brokers are alive. */
-  function elect(leadership: Leadership, partition: number, alive: readonly NodeId[]): Leadership {
+  function elect(
+    leadership: PartitionLeaderAndIsr,
+    partition: number,
+    alive: readonly NodeId[],
+  ): PartitionLeaderAndIsr {
     const inSync = leadership.isr.filter((broker) => alive.includes(broker));
     // The last in-sync broker stays in the ISR even when it is down, because only it has every committed record.
     const isr = inSync.length > 0 ? inSync : leadership.isr.slice(-1);
@@ -65,7 +69,11 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
     return next(leadership, leader, isr);
   }
 
-  const next = (before: Leadership, leader: NodeId | null, isr: readonly NodeId[]): Leadership => {
+  const next = (
+    before: PartitionLeaderAndIsr,
+    leader: NodeId | null,
+    isr: readonly NodeId[],
+  ): PartitionLeaderAndIsr => {
     const sameIsr = isr.length === before.isr.length && isr.every((broker) => before.isr.includes(broker));
     if (leader === before.leader && sameIsr) return before;
     return {

@@ -11,7 +11,7 @@ export type Acks = 0 | 1 | 'all';
  * The leader and the in-sync replicas of a partition. The controller decides them and sends them to every
  * broker.
  */
-export interface Leadership {
+export interface PartitionLeaderAndIsr {
   /** `null` while no broker may lead. */
   readonly leader: NodeId | null;
   /** Increases with every change of the leader. */
@@ -52,7 +52,11 @@ export type KafkaMessage =
   | { readonly kind: 'register'; readonly incarnation: number }
   /** The broker is alive, and knows this version of the metadata. */
   | { readonly kind: 'heartbeat'; readonly metadata: number }
-  | { readonly kind: 'metadata'; readonly version: number; readonly partitions: readonly Leadership[] }
+  | {
+      readonly kind: 'metadata';
+      readonly version: number;
+      readonly partitions: readonly PartitionLeaderAndIsr[];
+    }
   /** A leader asks the controller to change the set of in-sync replicas. */
   | {
       readonly kind: 'alter-isr';

@@ -1,12 +1,18 @@
 import { send, type Effect, type NodeId } from '../../../sim/index.ts';
-import type { FetchRequest, FetchResponse, KafkaMessage, Leadership, ProduceError } from './messages.ts';
+import type {
+  FetchRequest,
+  FetchResponse,
+  KafkaMessage,
+  PartitionLeaderAndIsr,
+  ProduceError,
+} from './messages.ts';
 import { endOfEpoch, deduplicatedOffset, type LogRecord } from './records.ts';
 import type { TopicConfig } from './topic-config.ts';
 
 /** One broker's replica of a partition. */
 export interface PartitionReplica {
   readonly partition: number;
-  readonly leadership: Leadership;
+  readonly leadership: PartitionLeaderAndIsr;
   /** Offset → record. The log end offset is the length of the list. */
   readonly records: readonly LogRecord[];
   /** Every in-sync replica has all records below this offset, and consumers may read them. */
@@ -158,7 +164,7 @@ export function onFetch(
  * Runs periodically. Requests the removal of lagging followers from the ISR, and responds to every parked
  * fetch.
  */
-export function checkFollowers(
+export function checkLaggingFollowers(
   replica: PartitionReplica,
   topic: TopicConfig,
   clock: number,
@@ -184,7 +190,7 @@ export function checkFollowers(
  * Rejects every waiting producer and fetch when this broker stops leading, so that they retry at another
  * broker.
  */
-export function rejectPending(replica: PartitionReplica): readonly Effect<KafkaMessage, never>[] {
+export function rejectPendingRequests(replica: PartitionReplica): readonly Effect<KafkaMessage, never>[] {
   const error = 'NOT_LEADER_OR_FOLLOWER';
   const { waiting = [], parked = [] } = replica.leading ?? {};
   return [
@@ -291,7 +297,7 @@ const produceResponse = (
 const alterIsr = (
   { controller }: TopicConfig,
   partition: number,
-  { leaderEpoch, partitionEpoch }: Leadership,
+  { leaderEpoch, partitionEpoch }: PartitionLeaderAndIsr,
   isr: readonly NodeId[],
 ): Effect<KafkaMessage, never> =>
   send(controller, { kind: 'alter-isr', partition, leaderEpoch, partitionEpoch, isr });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { endOfEpoch, deduplicatedOffset, type LogRecord, type ProducerStamp } from './records.ts';
+import { endOfEpoch, deduplicatedOffset, type LogRecord, type ProducerIdAndSequence } from './records.ts';
 
-const record = (producer: ProducerStamp | null, leaderEpoch = 0): LogRecord => ({
+const record = (producer: ProducerIdAndSequence | null, leaderEpoch = 0): LogRecord => ({
   key: 'k',
   value: { client: 'ana', request: 1, command: 'v' },
   leaderEpoch,

@@ -8,13 +8,13 @@ export interface LogRecord {
   /** The leader epoch in which it was appended. */
   readonly leaderEpoch: number;
   /** `null` for a producer that is not idempotent. */
-  readonly producer: ProducerStamp | null;
+  readonly producer: ProducerIdAndSequence | null;
 }
 
 /**
  * Identifies a record of an idempotent producer, for deduplication. The ID is new in each producer session.
  */
-export interface ProducerStamp {
+export interface ProducerIdAndSequence {
   readonly id: string;
   /** Counts this producer's records in this partition, from 0. */
   readonly sequence: number;
@@ -32,7 +32,7 @@ export const dedupWindowSize = 5;
  */
 export function deduplicatedOffset(
   records: readonly LogRecord[],
-  stamp: ProducerStamp | null,
+  stamp: ProducerIdAndSequence | null,
 ): number | null {
   if (stamp === null) return records.length;
   const recent = records

@@ -32,7 +32,7 @@ export interface QuorumOptions {
  * A member's replication state. It persists its term and its log before it sends messages that depend on
  * them.
  */
-export interface QuorumMemberCore<Command = string> {
+export interface QuorumReplicationState<Command = string> {
   readonly self: NodeId;
   readonly members: readonly NodeId[];
   /** The latest term in which the member leads or follows, or that it has promised to a candidate. */
@@ -51,10 +51,10 @@ export type QuorumRole<Command = string> =
   | { readonly kind: 'leader'; readonly counted: Leader };
 
 /** The log of a member that has promised to ignore earlier terms. */
-type PromisedLog<Command> = Pick<QuorumMemberCore<Command>, 'logTerm' | 'log'>;
+type PromisedLog<Command> = Pick<QuorumReplicationState<Command>, 'logTerm' | 'log'>;
 
 /** A member with its machine, which has applied the committed entries. */
-export interface QuorumMemberState<State, Command, Output> extends QuorumMemberCore<Command> {
+export interface QuorumMemberState<State, Command, Output> extends QuorumReplicationState<Command> {
   readonly machine: State;
   readonly outputs: readonly Output[];
 }
@@ -75,7 +75,7 @@ export function quorumMember<State, Output>(
     reply(log[position - 1]!, { position, output: outputs[position - 1]! });
 
   /** Applies the newly committed entries. A leader also responds to their clients. */
-  function applyCommitted(before: Replica, member: QuorumMemberCore) {
+  function applyCommitted(before: Replica, member: QuorumReplicationState) {
     const { log, commit, role } = member;
     const commands = log.slice(before.commit, commit).map(({ command }) => command);
     const results = run(machine, commands, before.machine);
@@ -122,7 +122,7 @@ export function quorumMember<State, Output>(
  * The commit position. A leader computes it from the acknowledgments, and a follower has it from its leader's
  * messages.
  */
-function committed({ role, log, commit }: QuorumMemberCore, needs: QuorumOptions['needs']): number {
+function committed({ role, log, commit }: QuorumReplicationState, needs: QuorumOptions['needs']): number {
   if (role.kind !== 'leader') return commit;
   const { counted } = role;
   const stored = needs === 'all' ? storedByAll(counted) : counted.commit;
@@ -133,21 +133,21 @@ const storedByAll = ({ self, members, end, acknowledged }: Leader): number =>
   Math.min(...members.map((member) => (member === self ? end : (acknowledged[member] ?? 0))));
 
 interface MemberUpdate {
-  readonly member: QuorumMemberCore;
+  readonly member: QuorumReplicationState;
   readonly effects: readonly Effect<QuorumMessage, RedirectReply>[];
 }
 
-const ignore = (member: QuorumMemberCore): MemberUpdate => ({ member, effects: [] });
+const ignore = (member: QuorumReplicationState): MemberUpdate => ({ member, effects: [] });
 
 function handleInput(
-  member: QuorumMemberCore,
+  member: QuorumReplicationState,
   input: Input<QuorumMessage, string>,
   counting: QuorumSolution,
 ): MemberUpdate {
   const isLeader = member.role.kind === 'leader';
   switch (input.kind) {
     case 'start': {
-      const saved = input.disk['log'] as Pick<QuorumMemberCore, 'term' | 'logTerm' | 'log'> | undefined;
+      const saved = input.disk['log'] as Pick<QuorumReplicationState, 'term' | 'logTerm' | 'log'> | undefined;
       if (saved)
         return { member: follow({ ...member, ...saved }, saved.term, null), effects: [resetElectionTimer()] };
       return member.self === member.members[0]
@@ -179,7 +179,7 @@ function handleInput(
 }
 
 function onRequest(
-  member: QuorumMemberCore,
+  member: QuorumReplicationState,
   request: ClientRequest<string>,
   { append }: QuorumSolution,
 ): MemberUpdate {
@@ -188,7 +188,7 @@ function onRequest(
     const elsewhere = role.kind === 'follower' ? role.leader : null;
     return { member, effects: elsewhere === null ? [] : [reply(request, { elsewhere })] };
   }
-  const extended: QuorumMemberCore = {
+  const extended: QuorumReplicationState = {
     ...member,
     log: [...log, request],
     role: { kind: 'leader', counted: append(role.counted, 1) },
@@ -199,7 +199,7 @@ function onRequest(
 }
 
 function onStore(
-  member: QuorumMemberCore,
+  member: QuorumReplicationState,
   from: NodeId,
   { term, start, entries, commit }: QuorumMessage & { kind: 'store' },
 ): MemberUpdate {
@@ -222,7 +222,7 @@ function onStore(
 }
 
 function onStored(
-  member: QuorumMemberCore,
+  member: QuorumReplicationState,
   from: NodeId,
   { term, position }: QuorumMessage & { kind: 'stored' },
   { acknowledge }: QuorumSolution,
@@ -234,10 +234,10 @@ function onStored(
 }
 
 /** Starts a new term in which this member tries to become the leader. */
-function campaign(member: QuorumMemberCore, counting: QuorumSolution): MemberUpdate {
+function campaign(member: QuorumReplicationState, counting: QuorumSolution): MemberUpdate {
   const { self, logTerm, log } = member;
   const term = member.term + 1;
-  const candidate: QuorumMemberCore = {
+  const candidate: QuorumReplicationState = {
     ...member,
     term,
     role: { kind: 'candidate', promises: { [self]: { logTerm, log } } },
@@ -253,7 +253,7 @@ function campaign(member: QuorumMemberCore, counting: QuorumSolution): MemberUpd
   };
 }
 
-function onPrepare(member: QuorumMemberCore, from: NodeId, term: number): MemberUpdate {
+function onPrepare(member: QuorumReplicationState, from: NodeId, term: number): MemberUpdate {
   if (term <= member.term) return ignore(member);
   const promised = follow(member, term, null);
   const { logTerm, log } = promised;
@@ -268,7 +268,7 @@ function onPrepare(member: QuorumMemberCore, from: NodeId, term: number): Member
 }
 
 function onPromise(
-  member: QuorumMemberCore,
+  member: QuorumReplicationState,
   from: NodeId,
   { term, logTerm, log }: QuorumMessage & { kind: 'promise' },
   counting: QuorumSolution,
@@ -282,12 +282,12 @@ function onPromise(
   return lead({ ...member, log: best!.log }, counting);
 }
 
-function lead(member: QuorumMemberCore, { newLeader, append }: QuorumSolution): MemberUpdate {
+function lead(member: QuorumReplicationState, { newLeader, append }: QuorumSolution): MemberUpdate {
   const { self, members, term, log, commit } = member;
   // Appending no entries recomputes the commit position, so that the leader of a one-member group commits its
   // log immediately.
   const counted = append(newLeader(self, members, log.length, commit), 0);
-  const leading: QuorumMemberCore = { ...member, logTerm: term, role: { kind: 'leader', counted } };
+  const leading: QuorumReplicationState = { ...member, logTerm: term, role: { kind: 'leader', counted } };
   return {
     member: leading,
     effects: [
@@ -300,16 +300,20 @@ function lead(member: QuorumMemberCore, { newLeader, append }: QuorumSolution): 
   };
 }
 
-const follow = (member: QuorumMemberCore, term: number, leader: NodeId | null): QuorumMemberCore => ({
+const follow = (
+  member: QuorumReplicationState,
+  term: number,
+  leader: NodeId | null,
+): QuorumReplicationState => ({
   ...member,
   term,
   role: { kind: 'follower', leader },
 });
 
-const others = ({ members, self }: QuorumMemberCore) => members.filter((member) => member !== self);
+const others = ({ members, self }: QuorumReplicationState) => members.filter((member) => member !== self);
 
 /** Sends every member the entries that it has not acknowledged. */
-function sendMissing(member: QuorumMemberCore) {
+function sendMissing(member: QuorumReplicationState) {
   const { role, term, log, commit } = member;
   if (role.kind !== 'leader') return [];
   return others(member).map((to) => {
@@ -318,7 +322,7 @@ function sendMissing(member: QuorumMemberCore) {
   });
 }
 
-const persistLog = ({ term, logTerm, log }: QuorumMemberCore) => persist('log', { term, logTerm, log });
+const persistLog = ({ term, logTerm, log }: QuorumReplicationState) => persist('log', { term, logTerm, log });
 
 /** Restarts the election timer, with a new random timeout each time. */
 const resetElectionTimer = () => setTimer('patience', [150, 300]);

@@ -4,18 +4,18 @@ import { sequencedReplica, type ReceiverSolution } from './replica.ts';
 import { sequencer } from './sequencer.ts';
 
 /** A number with two commands whose order matters. */
-export const counter: StateMachine<number, string, null> = {
+export const counterMachine: StateMachine<number, string, null> = {
   initial: 100,
   apply: (x, command) => ({ state: command === 'double' ? x * 2 : x + 10, output: null }),
 };
 
-export const replicas = ['r1', 'r2', 'r3'];
+export const replicaIds = ['r1', 'r2', 'r3'];
 
 /** A sequencer and three replicas of the counter. @param receiver the reference solution by default */
-export const sequencedCounter = (receiver?: ReceiverSolution): System => ({
-  nodes: ['sequencer', ...replicas],
+export const sequencedCounterSystem = (receiver?: ReceiverSolution): System => ({
+  nodes: ['sequencer', ...replicaIds],
   program: (node) =>
-    node === 'sequencer' ? sequencer({ receivers: replicas }) : sequencedReplica(counter, receiver),
+    node === 'sequencer' ? sequencer({ receivers: replicaIds }) : sequencedReplica(counterMachine, receiver),
   clients: { retryAfter: 150, insists: true, tries: 100 },
   readCommand: (text) => text,
 });

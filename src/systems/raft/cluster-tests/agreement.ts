@@ -2,8 +2,8 @@ import type { NodeId } from '../../../sim/index.ts';
 import {
   commands,
   submitAll,
-  except,
-  sampleServers,
+  serversExcept,
+  pickRandomServers,
   expectMessagesAtMost,
   expectNoResponse,
 } from './helpers.ts';
@@ -16,8 +16,8 @@ const evenSplit = (servers: number, sizeName: string): ClusterTestCase => ({
   drive(cluster, random) {
     cluster.agree();
     const leader = cluster.leader();
-    const leaderSide = sampleServers(random, except(cluster.servers, leader), servers / 2 - 1);
-    const others = except(cluster.servers, leader, ...leaderSide);
+    const leaderSide = pickRandomServers(random, serversExcept(cluster.servers, leader), servers / 2 - 1);
+    const others = serversExcept(cluster.servers, leader, ...leaderSide);
     cluster.do({ kind: 'partition', groups: [[leader, ...leaderSide], others] });
     const pending = cluster.ask('add x 1', { to: leader });
     cluster.wait(1_000);
@@ -62,12 +62,16 @@ export const agreementCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster, random) {
       cluster.agree();
-      const [disconnected] = sampleServers(random, except(cluster.servers, cluster.leader()), 1) as [NodeId];
+      const [disconnected] = pickRandomServers(
+        random,
+        serversExcept(cluster.servers, cluster.leader()),
+        1,
+      ) as [NodeId];
       cluster.cutOff(disconnected);
       cluster.agree();
       cluster.wait(300);
       cluster.agree();
-      cluster.cutOff(...except(cluster.servers, cluster.leader()));
+      cluster.cutOff(...serversExcept(cluster.servers, cluster.leader()));
       const pending = cluster.ask('add x 1');
       cluster.wait(1_000);
       expectNoResponse(cluster, [pending], 'no server could reach another one');
@@ -93,7 +97,11 @@ export const agreementCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster, random) {
       cluster.agree();
-      const [disconnected] = sampleServers(random, except(cluster.servers, cluster.leader()), 1) as [NodeId];
+      const [disconnected] = pickRandomServers(
+        random,
+        serversExcept(cluster.servers, cluster.leader()),
+        1,
+      ) as [NodeId];
       cluster.cutOff(disconnected);
       for (let n = 0; n < 4; n++) cluster.agree();
       cluster.rejoin(disconnected);
@@ -107,7 +115,7 @@ export const agreementCases: readonly ClusterTestCase[] = [
     drive(cluster, random) {
       cluster.agree();
       const leader = cluster.leader();
-      cluster.cutOff(...sampleServers(random, except(cluster.servers, leader), 3));
+      cluster.cutOff(...pickRandomServers(random, serversExcept(cluster.servers, leader), 3));
       const pending = cluster.ask('add x 1', { to: leader });
       cluster.wait(1_000);
       expectNoResponse(cluster, [pending], 'only two of five servers could reach each other');

@@ -10,8 +10,8 @@ import {
   type World,
 } from '../../../sim/index.ts';
 import { raftSystem } from '../cluster.ts';
-import { serversOf } from '../variant.ts';
-import { maxEvents, describeViolation, describeLivenessFailure } from './failure-message.ts';
+import { serverIdsForCount } from '../variant.ts';
+import { maxClusterTestEvents, describeViolation, describeLivenessFailure } from './failure-message.ts';
 import { createClusterTest, ClusterTestError, type ClusterTest } from './cluster-test.ts';
 
 export interface ClusterTestOptions {
@@ -53,7 +53,7 @@ export function* checkClusterInSteps(
   drive: (cluster: ClusterTest) => void,
 ): Steps<CheckResult<never>> {
   const { servers, seed, network, checks, again } = options;
-  const nodes = serversOf(servers);
+  const nodes = serverIdsForCount(servers);
   const cluster = raftSystem({ servers: nodes });
   const system = { ...cluster, program: () => program };
   const script = network ? [{ at: 0, do: { kind: 'network', faults: network } as const }] : [];
@@ -89,11 +89,11 @@ const tooManyEvents = 'flood';
  * @throws ViolationError, ClusterTestError or WorldError
  */
 function runChecked({ always }: System, world: World, until: number): void {
-  const stopIf = () => (world.events > maxEvents ? tooManyEvents : always?.(world));
+  const stopIf = () => (world.events > maxClusterTestEvents ? tooManyEvents : always?.(world));
   const sentence = world.run({ until, stopIf });
   if (sentence === tooManyEvents)
     throw new ClusterTestError(
-      `The run exceeded ${maxEvents} events by ${world.now} ms. Look for messages that trigger each other in a loop.`,
+      `The run exceeded ${maxClusterTestEvents} events by ${world.now} ms. Look for messages that trigger each other in a loop.`,
     );
   if (sentence !== undefined) throw new ViolationError('always', sentence);
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { except, sampleServers } from './helpers.ts';
+import { serversExcept, pickRandomServers } from './helpers.ts';
 import type { ClusterTestCase } from './cluster-test.ts';
 
 export const crashCases: readonly ClusterTestCase[] = [
@@ -14,7 +14,9 @@ export const crashCases: readonly ClusterTestCase[] = [
       for (const which of ['leader', 'follower']) {
         const leader = cluster.leader();
         const [server] =
-          which === 'leader' ? [leader] : sampleServers(random, except(cluster.servers, leader), 1);
+          which === 'leader'
+            ? [leader]
+            : pickRandomServers(random, serversExcept(cluster.servers, leader), 1);
         cluster.crash(server!);
         cluster.agree();
         cluster.restart(server!);
@@ -29,7 +31,12 @@ export const crashCases: readonly ClusterTestCase[] = [
       for (let round = 0; round < 2; round++) {
         cluster.agree();
         const leader = cluster.leader();
-        const [one, two, three, four] = except(cluster.servers, leader) as [NodeId, NodeId, NodeId, NodeId];
+        const [one, two, three, four] = serversExcept(cluster.servers, leader) as [
+          NodeId,
+          NodeId,
+          NodeId,
+          NodeId,
+        ];
         cluster.crash(one, two);
         cluster.agree();
         cluster.crash(leader, three, four);
@@ -48,7 +55,7 @@ export const crashCases: readonly ClusterTestCase[] = [
     drive(cluster) {
       cluster.agree();
       const leader = cluster.leader();
-      const [follower, disconnected] = except(cluster.servers, leader) as [NodeId, NodeId];
+      const [follower, disconnected] = serversExcept(cluster.servers, leader) as [NodeId, NodeId];
       cluster.cutOff(disconnected);
       cluster.agree();
       cluster.crash(leader, follower);

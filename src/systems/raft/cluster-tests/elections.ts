@@ -1,5 +1,11 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { except, sampleServers, expectMessagesAtMost, expectNoLeader, expectOneLeader } from './helpers.ts';
+import {
+  serversExcept,
+  pickRandomServers,
+  expectMessagesAtMost,
+  expectNoLeader,
+  expectOneLeader,
+} from './helpers.ts';
 import type { ClusterTestCase } from './cluster-test.ts';
 
 export const electionCases: readonly ClusterTestCase[] = [
@@ -30,7 +36,7 @@ export const electionCases: readonly ClusterTestCase[] = [
       cluster.wait(300);
       expectOneLeader(cluster);
       const last = cluster.leader();
-      const [other] = except(cluster.servers, last) as [NodeId, NodeId];
+      const [other] = serversExcept(cluster.servers, last) as [NodeId, NodeId];
       cluster.cutOff(last, other);
       cluster.wait(1_000);
       expectNoLeader(cluster);
@@ -47,7 +53,7 @@ export const electionCases: readonly ClusterTestCase[] = [
     drive(cluster, random) {
       cluster.leader();
       for (let round = 0; round < 5; round++) {
-        cluster.cutOff(...sampleServers(random, cluster.servers, 3));
+        cluster.cutOff(...pickRandomServers(random, cluster.servers, 3));
         cluster.leader();
         cluster.cutOff();
       }

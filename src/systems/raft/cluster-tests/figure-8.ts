@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { except } from './helpers.ts';
+import { serversExcept } from './helpers.ts';
 import type { ClusterTestCase, ClusterTest } from './cluster-test.ts';
 
 /** Fires the election timer of a server every 35 ms until it leads. Returns false if it cannot win. */
@@ -25,7 +25,7 @@ function elect(cluster: ClusterTest, node: NodeId): void {
  */
 function submitWithoutRetry(cluster: ClusterTest, client: NodeId, to: NodeId): void {
   cluster.ask('add x 1', { client, to });
-  for (const other of except(cluster.servers, to))
+  for (const other of serversExcept(cluster.servers, to))
     cluster.do({ kind: 'network', link: { from: client, to: other, ways: 'one' }, faults: { loss: 1 } });
 }
 
@@ -73,7 +73,7 @@ export const figure8Cases: readonly ClusterTestCase[] = [
         for (const to of leaders) cluster.ask(`set x ${round}`, { client: `c${round}`, to });
         cluster.wait(random.chance(0.1) ? random.integer(250) : random.integer(14));
         cluster.crash(...leaders);
-        const down = except(cluster.servers, ...cluster.connected());
+        const down = serversExcept(cluster.servers, ...cluster.connected());
         if (down.length > 2) cluster.restart(random.pick(down));
       }
       cluster.restart(...cluster.servers);

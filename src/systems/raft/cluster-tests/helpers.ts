@@ -14,13 +14,19 @@ export const submitAll = (
 ): readonly SubmittedRequest[] =>
   commandTexts.map((command, at) => cluster.ask(command, { client: `c${at + 1}`, to }));
 
-export const except = (servers: readonly NodeId[], ...excluded: readonly NodeId[]): readonly NodeId[] =>
-  servers.filter((server) => !excluded.includes(server));
+export const serversExcept = (
+  servers: readonly NodeId[],
+  ...excluded: readonly NodeId[]
+): readonly NodeId[] => servers.filter((server) => !excluded.includes(server));
 
 /** Picks `count` different servers at random. */
-export function sampleServers(random: Random, servers: readonly NodeId[], count: number): readonly NodeId[] {
+export function pickRandomServers(
+  random: Random,
+  servers: readonly NodeId[],
+  count: number,
+): readonly NodeId[] {
   const sample: NodeId[] = [];
-  while (sample.length < count) sample.push(random.pick(except(servers, ...sample)));
+  while (sample.length < count) sample.push(random.pick(serversExcept(servers, ...sample)));
   return sample;
 }
 

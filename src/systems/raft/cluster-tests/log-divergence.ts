@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { commands, submitAll, except, expectMessagesAtMost } from './helpers.ts';
+import { commands, submitAll, serversExcept, expectMessagesAtMost } from './helpers.ts';
 import type { ClusterTestCase } from './cluster-test.ts';
 
 export const logDivergenceCases: readonly ClusterTestCase[] = [
@@ -40,7 +40,7 @@ export const logDivergenceCases: readonly ClusterTestCase[] = [
     drive(cluster) {
       cluster.agree();
       const first = cluster.leader();
-      const [follower, ...others] = except(cluster.servers, first) as [NodeId, ...NodeId[]];
+      const [follower, ...others] = serversExcept(cluster.servers, first) as [NodeId, ...NodeId[]];
       // Entries that will never be committed, on two servers.
       cluster.do({ kind: 'partition', groups: [[first, follower], others] });
       for (let n = 0; n < 3; n++) {

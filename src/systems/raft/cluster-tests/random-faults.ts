@@ -1,6 +1,6 @@
 import type { NodeId, Random } from '../../../sim/index.ts';
 import { majorityOf } from '../../ordering/quorum/majority.ts';
-import { commands, submitAll, except } from './helpers.ts';
+import { commands, submitAll, serversExcept } from './helpers.ts';
 import type { SubmittedRequest, ClusterTestCase, ClusterTest } from './cluster-test.ts';
 
 export const lossyNetwork = { latency: { kind: 'uniform', from: 1, to: 26 }, loss: 0.1 } as const;
@@ -24,7 +24,7 @@ function churn(cluster: ClusterTest, random: Random): void {
     const server = random.pick(cluster.servers);
     const what = random.integer(3);
     if (what === 0 && disconnected.size < 2) cluster.cutOff(...disconnected.add(server));
-    if (what === 1 && except(cluster.connected(), server).length >= majorityOf(cluster.servers.length))
+    if (what === 1 && serversExcept(cluster.connected(), server).length >= majorityOf(cluster.servers.length))
       cluster.crash(server);
     if (what === 2) {
       cluster.restart(server);
@@ -56,7 +56,7 @@ export const randomFaultCases: readonly ClusterTestCase[] = [
         for (const to of leaders) cluster.ask(`set x ${round}`, { client: `c${round}`, to });
         cluster.wait(random.chance(0.2) ? random.integer(250) : random.integer(14));
         if (random.chance(0.5)) disconnected = [...new Set([...disconnected, ...leaders])];
-        if (disconnected.length > 2) disconnected = except(disconnected, random.pick(disconnected));
+        if (disconnected.length > 2) disconnected = serversExcept(disconnected, random.pick(disconnected));
         cluster.cutOff(...disconnected);
       }
       healAndAgree(cluster, []);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isRead, keyValues, raftServer, type RaftDiskRecord, type Rules } from '../index.ts';
-import { snapshotAfter, snapshotCases } from './snapshots.ts';
+import { snapshotThresholdEntries, snapshotCases } from './snapshots.ts';
 import { firstFailureMessage } from './testing.ts';
 
-const createServer = (rules: Partial<Rules> = {}, after = snapshotAfter) =>
+const createServer = (rules: Partial<Rules> = {}, after = snapshotThresholdEntries) =>
   raftServer(keyValues, { isRead, preVote: false, rules, snapshotAfter: after });
 type TestServer = ReturnType<typeof createServer>;
 type Records = readonly RaftDiskRecord<Readonly<Record<string, number>>, unknown>[];

@@ -1,21 +1,22 @@
 import type { Random } from '../../../sim/index.ts';
-import { submitAll, except, commands, sampleServers } from './helpers.ts';
+import { submitAll, serversExcept, commands, pickRandomServers } from './helpers.ts';
 import type { ClusterTestCase, ClusterTest } from './cluster-test.ts';
 import { lossyNetwork } from './random-faults.ts';
 
 /** The number of applied entries in the log at which the servers must take a snapshot. */
-export const snapshotAfter = 10;
+export const snapshotThresholdEntries = 10;
 
 /** Sometimes more commands than a snapshot needs, and sometimes fewer. */
-const someCommands = (random: Random) => commands(snapshotAfter / 2 + random.integer(snapshotAfter));
+const someCommands = (random: Random) =>
+  commands(snapshotThresholdEntries / 2 + random.integer(snapshotThresholdEntries));
 
 function expectShortLogs(cluster: ClusterTest): void {
-  const maxLength = 3 * snapshotAfter;
+  const maxLength = 3 * snapshotThresholdEntries;
   for (const server of cluster.servers) {
     const length = cluster.look(server)?.log.entries.length ?? 0;
     cluster.expect(
       length <= maxLength,
-      `${server}’s log has ${length} entries. With a snapshot every ${snapshotAfter} entries, it should have at most ${maxLength}.`,
+      `${server}’s log has ${length} entries. With a snapshot every ${snapshotThresholdEntries} entries, it should have at most ${maxLength}.`,
     );
   }
 }
@@ -28,7 +29,7 @@ const withLossyLinks =
   (drive: ClusterTestCase['drive']): ClusterTestCase['drive'] =>
   (cluster, random) => {
     for (const from of cluster.servers)
-      for (const to of except(cluster.servers, from))
+      for (const to of serversExcept(cluster.servers, from))
         cluster.do({ kind: 'network', link: { from, to, ways: 'one' }, faults: lossyNetwork });
     drive(cluster, random);
   };
@@ -41,7 +42,8 @@ function whileOneIsAway(leave: 'cutOff' | 'crash', comeBack: 'rejoin' | 'restart
   return (cluster, random) => {
     for (let round = 0; round < 4; round++) {
       const leader = cluster.leader();
-      const absent = round % 2 === 1 ? leader : sampleServers(random, except(cluster.servers, leader), 1)[0]!;
+      const absent =
+        round % 2 === 1 ? leader : pickRandomServers(random, serversExcept(cluster.servers, leader), 1)[0]!;
       cluster[leave](absent);
       for (let half = 0; half < 2; half++) cluster.agree(submitAll(cluster, someCommands(random)));
       expectShortLogs(cluster);
@@ -116,7 +118,7 @@ export const snapshotCases: readonly ClusterTestCase[] = [
     title: 'restores its snapshot after each of two crashes',
     servers: 3,
     drive(cluster) {
-      cluster.agree(submitAll(cluster, commands(snapshotAfter + 1)));
+      cluster.agree(submitAll(cluster, commands(snapshotThresholdEntries + 1)));
       for (let round = 0; round < 2; round++) {
         crashAll(cluster);
         // One entry after the snapshot, so that the disk contains both.

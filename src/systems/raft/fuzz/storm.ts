@@ -14,7 +14,7 @@ import { adminActions, clientRequests } from './workload.ts';
 /**
  * A storm is one run of the fuzzer: a cluster, a workload and a fault schedule, all generated from one seed.
  */
-export interface RaftStorm {
+export interface RaftFuzzCase {
   readonly cluster: RaftClusterOptions;
   readonly scenario: Scenario;
   /**
@@ -35,7 +35,7 @@ const recoveryDeadlineMs: Time = faultsEndMs + 10_000;
  * kind masks the bugs that another would find. Afterward, all faults are healed, and the cluster must
  * recover.
  */
-export function generateRaftScenario(seed: number): RaftStorm {
+export function generateRaftFuzzCase(seed: number): RaftFuzzCase {
   const random = randomStream(seed, 'raft storm');
   const size = random.pick([3, 3, 3, 4, 5, 5, 5, 6, 7]);
   const changesMembers = random.chance(0.5);

@@ -12,7 +12,7 @@ import { ticketOffice } from './ticket-office.ts';
 import { tideTable } from './tide-table.ts';
 import { tollBridge } from './toll-bridge.ts';
 import { warehouse } from './warehouse.ts';
-import { clusterWith } from './inject-bug.ts';
+import { clusterWithBug } from './inject-bug.ts';
 
 /** In order of difficulty. */
 export const hunts: readonly Hunt[] = [
@@ -53,17 +53,17 @@ export const huntSystemName = ({ name }: Hunt, isRepaired = false): string =>
 /** The system of a hunt by its name, or undefined if there is none. */
 export function huntSystem(name: string): System | undefined {
   const hunt = hunts.find((each) => [huntSystemName(each), huntSystemName(each, true)].includes(name));
-  return hunt && systemOf(hunt, name === huntSystemName(hunt, true));
+  return hunt && buildHuntSystem(hunt, name === huntSystemName(hunt, true));
 }
 
 /**
  * The cluster of a hunt. Every message takes 10 ms, so a learner can calculate when things happen. Pre-vote
  * is off, so a server whose election timer fires starts a new term.
  */
-export function systemOf({ cluster, bug }: Hunt, isRepaired = false): System {
+export function buildHuntSystem({ cluster, bug }: Hunt, isRepaired = false): System {
   const options = { preVote: false, maxSessions: maxHuntClients, ...cluster };
   return {
-    ...clusterWith(options, isRepaired ? {} : bug),
+    ...clusterWithBug(options, isRepaired ? {} : bug),
     faults: { network: { latency: { kind: 'constant', ms: 10 } } },
   };
 }

@@ -23,7 +23,7 @@ export interface InjectedBug {
 }
 
 /** A cluster whose servers have the given bug, if there is one. */
-export function clusterWith(
+export function clusterWithBug(
   options: RaftClusterOptions,
   { rules, around }: Partial<InjectedBug> = {},
 ): Cluster {
@@ -32,7 +32,7 @@ export function clusterWith(
 }
 
 /** A wrapper that transforms a server's inputs before the server handles them. */
-export const mapInputs =
+export const mapServerInputs =
   (change: (input: KeyValueInput, state: KeyValueState) => KeyValueInput) =>
   (server: KeyValueServer): KeyValueServer => ({
     ...server,

@@ -8,7 +8,7 @@ import {
 import { findViolation, labHash } from '../index.ts';
 import { labPath } from '../lab-link.ts';
 import type { Hunt } from './hunt.ts';
-import { huntSystemName, maxHuntClients, systemOf } from './hunts.ts';
+import { huntSystemName, maxHuntClients, buildHuntSystem } from './hunts.ts';
 import { huntLimits, parseHuntScenario, type HuntProblem } from './parse-scenario.ts';
 import { summarizeRun } from './summarize-run.ts';
 
@@ -46,7 +46,7 @@ export function runHunt(hunt: Hunt, text: string): HuntRuns | HuntProblem {
 
 function runOnCluster(hunt: Hunt, solution: Scenario, isRepaired: boolean): HuntRun {
   const scenario = { ...solution, system: huntSystemName(hunt, isRepaired) };
-  const run = runScenario(systemOf(hunt, isRepaired), scenario, { budget: huntLimits.events });
+  const run = runScenario(buildHuntSystem(hunt, isRepaired), scenario, { budget: huntLimits.events });
   return { scenario, run, judgement: judgementOf(run) };
 }
 

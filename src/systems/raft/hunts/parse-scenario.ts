@@ -1,6 +1,6 @@
 import { parseScenario, ScenarioError, type NodeId, type Scenario } from '../../../sim/index.ts';
 import type { Hunt } from './hunt.ts';
-import { huntSystemName, systemOf } from './hunts.ts';
+import { huntSystemName, buildHuntSystem } from './hunts.ts';
 
 /** Why a scenario isn't a solution, and the line that causes it, if there is one. */
 export interface HuntProblem {
@@ -18,7 +18,7 @@ export const huntLimits = { lines: 60, until: 10_000, events: 5_000 };
 /** Parses a learner's scenario. Returns the problem instead if it can't run on the hunt's cluster. */
 export function parseHuntScenario(hunt: Hunt, text: string): Scenario | HuntProblem {
   if (text.trim() === '') return { sentence: 'This file is empty. Reset restores the starter code.' };
-  const { nodes, readCommand } = systemOf(hunt);
+  const { nodes, readCommand } = buildHuntSystem(hunt);
   try {
     const scenario = parseScenario(text, { nodes, readCommand });
     return validate(hunt, scenario, nodes, text) ?? { ...scenario, system: huntSystemName(hunt) };

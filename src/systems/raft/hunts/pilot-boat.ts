@@ -1,10 +1,10 @@
 import type { KeyValues, RaftSnapshot } from '../index.ts';
 import type { Hunt } from './hunt.ts';
-import { mapInputs, type KeyValueInput } from './inject-bug.ts';
+import { mapServerInputs, type KeyValueInput } from './inject-bug.ts';
 
 /** Changes a snapshot that arrives from another server. */
 export const snapshotArrives = (change: (snapshot: RaftSnapshot<KeyValues>) => RaftSnapshot<KeyValues>) =>
-  mapInputs((input): KeyValueInput => {
+  mapServerInputs((input): KeyValueInput => {
     if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
     return { ...input, message: { ...input.message, snapshot: change(input.message.snapshot) } };
   });

@@ -1,7 +1,7 @@
 import type { NodeId, Time, World } from '../../../sim/index.ts';
 import { observe, type RaftServerView } from '../server-view.ts';
 import type { Entry, Leader } from '../types.ts';
-import { acknowledgedRounds } from './acknowledged-rounds.ts';
+import { onlyStartedRoundsAcknowledged } from './acknowledged-rounds.ts';
 import { diffServerState, type Invariant } from './state-change.ts';
 import { createCommitHistory, type CommitHistory } from './commit-history.ts';
 import { createEntryHistory } from './entry-history.ts';
@@ -86,8 +86,8 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Invaria
     { role }: RaftServerView,
   ): InvariantViolation | undefined {
     if (role !== 'leader') return undefined;
-    const sentence = acknowledgedRounds.check(node, state as { readonly role: Partial<Leader> });
-    return sentence === undefined ? undefined : report(acknowledgedRounds.name, sentence);
+    const sentence = onlyStartedRoundsAcknowledged.check(node, state as { readonly role: Partial<Leader> });
+    return sentence === undefined ? undefined : report(onlyStartedRoundsAcknowledged.name, sentence);
   }
 
   return {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { origin } from '../log.ts';
+import { positionBeforeFirstEntry } from '../log.ts';
 import type { Entry, LogIndex, Position, Term } from '../types.ts';
 
 /** An entry as it was first seen in a log, and the term of the entry before it. */
@@ -21,7 +21,7 @@ export interface EntryHistory {
 
 export function createEntryHistory(): EntryHistory {
   const all: ObservedEntry[][] = [];
-  let latest = origin;
+  let latest = positionBeforeFirstEntry;
   const at = (index: LogIndex, term: Term) => all[index]?.find(({ entry }) => entry.term === term);
   return {
     get latest() {

@@ -1,5 +1,5 @@
 import { sameState } from '../../voting/index.ts';
-import { describeValue } from '../../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../../lib/text/describe-value.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import type { LogIndex } from '../types.ts';
 import type { ServerStateChange, Invariant } from './state-change.ts';
@@ -31,7 +31,7 @@ const describeDifference = (
   lastApplied: LogIndex,
   machine: unknown,
 ): string => {
-  const shown = [first.machine, machine].map((state) => describeValue(state, 60));
+  const shown = [first.machine, machine].map((state) => formatValueCompactly(state, 60));
   return first.node === node
     ? `After applying entries 1 to ${lastApplied}, the state of ${node} was ${shown[0]} before, but is ${shown[1]} now.`
     : `After applying entries 1 to ${lastApplied}, the state of ${first.node} is ${shown[0]}, but the state of ${node} is ${shown[1]}.`;

@@ -9,7 +9,7 @@ import { userDecider, type User, type UserCommand } from '../domain/users.ts';
 import type { Country } from '../protocol.ts';
 
 /** The commands of the orders service: requests from clients, and responses from other services. */
-export type OrderRequest =
+export type OrderJournalCommand =
   | OrderCommand
   | {
       readonly kind: 'learn-address';
@@ -30,32 +30,33 @@ export type OutgoingRequest = { readonly id: string; readonly order: number } & 
   | { readonly kind: 'send-invoice'; readonly invoice: Invoice }
 );
 
-export type DirectedMessage = Directive | DirectiveResult;
+export type FulfillmentMessage = FulfillmentCommand | FulfillmentCommandResult;
 
 /**
  * A command to shipping or invoicing. It's resent until there's a response, and the receiver deduplicates it
  * by ID.
  */
-export type Directive = Exclude<OutgoingRequest, { readonly kind: 'ask' }> & {
+export type FulfillmentCommand = Exclude<OutgoingRequest, { readonly kind: 'ask' }> & {
   readonly correlationId: string;
 };
 
 /** The result of a directive. It is sent again when the directive arrives again. */
-export interface DirectiveResult {
+export interface FulfillmentCommandResult {
   readonly kind: 'report';
   readonly id: string;
   readonly correlationId: string;
-  readonly command: Extract<OrderRequest, { readonly kind: `note-${string}` }>;
+  readonly command: Extract<OrderJournalCommand, { readonly kind: `note-${string}` }>;
 }
 
 /** Orders by number, or users by name. */
 export type EntitiesByKey<Entry> = Readonly<Record<string, Entry>>;
 
 /** Contains both releases, because a replay needs all rules that were ever in force. */
-export const orderRuleBook: RuleBook<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest> = [
-  orderRules(orderDecider(1)),
-  orderRules(orderDecider(2)),
-];
+export const orderRuleBook: RuleBook<
+  EntitiesByKey<OrderState>,
+  Envelope<OrderJournalCommand>,
+  OutgoingRequest
+> = [orderRules(orderDecider(1)), orderRules(orderDecider(2))];
 
 export const userRuleBook: RuleBook<EntitiesByKey<User>, Envelope<UserCommand>, never> = [
   {
@@ -66,7 +67,7 @@ export const userRuleBook: RuleBook<EntitiesByKey<User>, Envelope<UserCommand>, 
 
 function orderRules(
   decider: Decider<OrderState, OrderCommand, OrderEvent>,
-): Rules<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest> {
+): Rules<EntitiesByKey<OrderState>, Envelope<OrderJournalCommand>, OutgoingRequest> {
   return {
     initialState: () => ({}),
 

@@ -11,14 +11,14 @@ import type { Envelope } from '../../events/handle-command.ts';
 import { runDeterministic } from '../../events/determinism-guard.ts';
 import type { ShopRow } from '../domain/rows.ts';
 import {
-  queryRow,
+  rowQueryMessage,
   type RowResponse,
   type UnacknowledgedMessage,
   type RowQuery,
   type Service,
 } from '../service-runtime.ts';
 import type { Release, ShopReply } from '../protocol.ts';
-import type { DirectedMessage, OutgoingRequest } from './rules.ts';
+import type { FulfillmentMessage, OutgoingRequest } from './rules.ts';
 
 export interface JournaledState<State, Command> {
   /** Stored. */
@@ -89,7 +89,7 @@ interface Owner<State, Command> {
   rowsOf(state: State): readonly ShopRow[];
   /** Translates a message from another service into a command for the journal. */
   toJournalCommand?(
-    message: DirectedMessage | RowResponse,
+    message: FulfillmentMessage | RowResponse,
     open: readonly PendingOutgoingRequest[],
   ): Envelope<Command> | undefined;
 }
@@ -102,7 +102,7 @@ export function journaledService<State, Command>(
   book: RuleBook<State, Envelope<Command>, OutgoingRequest>,
   release: Release,
   owner: Owner<State, Command>,
-): Service<JournaledState<State, Command>, DirectedMessage> {
+): Service<JournaledState<State, Command>, FulfillmentMessage> {
   type Node = JournaledState<State, Command>;
 
   function execute(node: Node, envelope: Envelope<Command>) {
@@ -146,8 +146,8 @@ export function journaledService<State, Command>(
 function outboxMessageOf({
   wanted,
   correlationId,
-}: PendingOutgoingRequest): UnacknowledgedMessage<DirectedMessage | RowQuery> {
-  if (wanted.kind === 'ask') return queryRow(wanted.id, wanted.about, correlationId);
+}: PendingOutgoingRequest): UnacknowledgedMessage<FulfillmentMessage | RowQuery> {
+  if (wanted.kind === 'ask') return rowQueryMessage(wanted.id, wanted.about, correlationId);
   const to = wanted.kind === 'ship-order' ? 'shipping' : 'invoicing';
   return { id: wanted.id, to, message: { ...wanted, correlationId } };
 }

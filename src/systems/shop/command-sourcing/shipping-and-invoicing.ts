@@ -1,26 +1,29 @@
 import { append, send } from '../../../sim/index.ts';
 import { sendParcel, sendInvoice, type Invoice, type Parcel } from '../domain/external-effects.ts';
 import type { Service } from '../service-runtime.ts';
-import type { DirectedMessage, Directive, DirectiveResult } from './rules.ts';
+import type { FulfillmentMessage, FulfillmentCommand, FulfillmentCommandResult } from './rules.ts';
 
 export interface ShippingState {
   /** Stored: the orders to be shipped. Those without a parcel are being packed. */
-  readonly asked: readonly Extract<Directive, { readonly kind: 'ship-order' }>[];
+  readonly asked: readonly Extract<FulfillmentCommand, { readonly kind: 'ship-order' }>[];
   /** Stored: the parcels that were sent. */
   readonly parcels: readonly Parcel[];
 }
 
-const report = (directive: Directive, command: DirectiveResult['command'], id = directive.id) =>
-  send('orders', { kind: 'report', id, correlationId: directive.correlationId, command } as const);
+const report = (
+  directive: FulfillmentCommand,
+  command: FulfillmentCommandResult['command'],
+  id = directive.id,
+) => send('orders', { kind: 'report', id, correlationId: directive.correlationId, command } as const);
 
-const parcelOf = ({ parcels }: ShippingState, { order }: Directive) =>
+const parcelOf = ({ parcels }: ShippingState, { order }: FulfillmentCommand) =>
   parcels.find((parcel) => parcel.order === order);
 
 /**
  * Reports the order's current shipping status. The report that packing has begun has its own ID, because it
  * doesn't complete the directive.
  */
-function statusReport(state: ShippingState, directive: Directive) {
+function statusReport(state: ShippingState, directive: FulfillmentCommand) {
   const { id, order } = directive;
   const parcel = parcelOf(state, directive);
   return parcel
@@ -28,7 +31,7 @@ function statusReport(state: ShippingState, directive: Directive) {
     : report(directive, { kind: 'note-shipping', order }, `${id}, begun`);
 }
 
-export const shipping: Service<ShippingState, DirectedMessage> = {
+export const shipping: Service<ShippingState, FulfillmentMessage> = {
   open: ({ asked = [], parcels = [] }) => ({ state: { asked, parcels } as ShippingState, effects: [] }),
   receive(state, message) {
     if (message.kind !== 'ship-order') return { state, effects: [] };
@@ -49,7 +52,7 @@ export const shipping: Service<ShippingState, DirectedMessage> = {
 };
 
 /** Stored: the invoices that were sent. */
-export const invoicing: Service<readonly Invoice[], DirectedMessage> = {
+export const invoicing: Service<readonly Invoice[], FulfillmentMessage> = {
   open: ({ invoices = [] }) => ({ state: invoices as readonly Invoice[], effects: [] }),
   rows: (invoices) => invoices,
   receive(invoices, message) {

@@ -1,6 +1,6 @@
 import { persist, send, type Append, type Disk } from '../../../sim/index.ts';
 import { unread, type Projected, type Projection } from '../../events/projection.ts';
-import type { KnownUser } from '../architecture.ts';
+import type { ShopUserRecord } from '../architecture.ts';
 import {
   sendParcel,
   invoiceFor,
@@ -13,7 +13,7 @@ import type { TaxRate } from '../domain/rows.ts';
 import type { OrderRow, FulfillmentProgress } from '../domain/tables.ts';
 import { pendingSubscribeMessages, type SubscriptionState } from '../catch-up-subscription.ts';
 import {
-  queryRow,
+  rowQueryMessage,
   isRowResponse,
   type RowResponse,
   type UnacknowledgedMessage,
@@ -40,7 +40,7 @@ export interface WorkerState<Sent = unknown> {
    * queries again.
    */
   readonly packed: readonly string[];
-  readonly homes: Readonly<Record<string, KnownUser>>;
+  readonly homes: Readonly<Record<string, ShopUserRecord>>;
 }
 
 /** The part that differs between workers. */
@@ -51,7 +51,7 @@ interface WorkerRole<Sent extends { readonly order: number }> {
   isOpen(row: OrderRow): boolean;
   /** The progress to report when the work begins, if it takes time. */
   readonly begun?: FulfillmentProgress;
-  finish(row: OrderRow, home: KnownUser, rate: TaxRate | undefined): Sent | undefined;
+  finish(row: OrderRow, home: ShopUserRecord, rate: TaxRate | undefined): Sent | undefined;
   effect(sent: Sent): Append;
   progressAfter(sent: Sent): FulfillmentProgress;
 }
@@ -100,7 +100,7 @@ function worker<Sent extends { readonly order: number }>(
     const about = node.homes[key]
       ? (`tax ${node.homes[key].country}` as const)
       : (`user ${job.row.user}` as const);
-    return [queryRow(`${key} ${about}`, about, job.correlationId)];
+    return [rowQueryMessage(`${key} ${about}`, about, job.correlationId)];
   }
 
   function onRowResponse(node: Node, { id, row }: RowResponse) {
@@ -108,7 +108,7 @@ function worker<Sent extends { readonly order: number }>(
     const job = jobsIn(node)[key];
     if (!job || row === null || sentFor(node, job)) return { state: node, effects: [] };
     const rate = 'percent' in row ? row : undefined;
-    const home = rate ? node.homes[key] : (row as KnownUser);
+    const home = rate ? node.homes[key] : (row as ShopUserRecord);
     const sent = home && role.finish(job.row, home, rate);
     if (sent) return { state: { ...node, sent: [...node.sent, sent] }, effects: [role.effect(sent)] };
     return { state: { ...node, homes: { ...node.homes, ...(home && { [key]: home }) } }, effects: [] };

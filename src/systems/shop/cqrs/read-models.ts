@@ -29,20 +29,20 @@ type UserAddress = Pick<UserRow, 'user' | 'address' | 'country'>;
 
 const addressOf = ({ user, address, country }: UserRow): UserAddress => ({ user, address, country });
 
-export const userList: ReadModel<UserAddresses, UserRow> = {
+export const userListReadModel: ReadModel<UserAddresses, UserRow> = {
   projection: keyedProjection((row) => (row.deleted ? undefined : addressOf(row))),
   lines: (view) => Object.values(view).map(formatUser),
 };
 
 /** Has a deliberate bug, which `simulateProjectionFix` corrects: deleted users stay in the list. */
 export const userListIgnoringDeletes: ReadModel<UserAddresses, UserRow> = {
-  ...userList,
+  ...userListReadModel,
   projection: keyedProjection(addressOf),
 };
 
 type Shipped = Pick<OrderRow, 'order' | 'item' | 'user'>;
 
-export const orderList: ReadModel<ByKey<Shipped>, OrderRow> = {
+export const shippedOrdersReadModel: ReadModel<ByKey<Shipped>, OrderRow> = {
   projection: keyedProjection(({ status, order, item, user }) =>
     status === 'shipped' ? { order, item, user } : undefined,
   ),
@@ -55,7 +55,7 @@ interface Billed {
   readonly tax: number;
 }
 
-export const revenue: ReadModel<ByKey<Billed>, OrderRow> = {
+export const revenueReadModel: ReadModel<ByKey<Billed>, OrderRow> = {
   projection: keyedProjection(({ order, total, tax }) => (tax === null ? undefined : { order, total, tax })),
   lines: (view) => formatRevenue(Object.values(view)),
 };

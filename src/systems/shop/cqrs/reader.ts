@@ -41,7 +41,7 @@ const timeoutTimerPrefix = 'give up on ';
  * The read side: a view of the changes of another node, with a checkpoint. `fire rebuild of order-list` deletes the
  * view, and reads everything again.
  */
-export function reader<View, Row extends AnyRow>({
+export function readModelService<View, Row extends AnyRow>({
   model,
   sourceNode,
   serves,

@@ -1,7 +1,7 @@
 import { persist, reply, type Disk } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { wrongServiceMessage } from '../domain/routing-and-rejections.ts';
-import type { OrderRow, FulfillmentProgress, Rows, Table, UserRow } from '../domain/tables.ts';
+import type { OrderRow, FulfillmentProgress, Rows, TableWriteRules, UserRow } from '../domain/tables.ts';
 import {
   recordFollowerPosition,
   restoreFollowers,
@@ -9,7 +9,7 @@ import {
   type EventBatch,
   type Feed,
   type FeedMessage,
-  type Followers,
+  type FollowerPositions,
 } from '../catch-up-subscription.ts';
 import type { ServiceCommand, Service } from '../service-runtime.ts';
 import type { ShopReply } from '../protocol.ts';
@@ -18,7 +18,7 @@ export type AnyRow = UserRow | OrderRow;
 
 /** Sends the new content of a row to the readers. It is not a domain event, and not a source of truth. */
 export type RowChanged<RowType> = DomainEvent<'RowChanged', RowType>;
-export type RowChange<RowType> = RecordedEvent<RowChanged<RowType>>;
+export type RecordedRowChange<RowType> = RecordedEvent<RowChanged<RowType>>;
 
 /** All rows at a position, for a reader that lacks changes that have been deleted. */
 export interface TableSnapshot<RowType = AnyRow> {
@@ -42,7 +42,7 @@ export interface WriteSideTables<RowType> {
   /** A row is overwritten: its old values are lost, and so is the reason for the change. */
   readonly rows: Rows<RowType>;
   /** The changes that some follower may still lack. Changes that all followers have processed are deleted. */
-  readonly outbox: readonly RowChange<RowType>[];
+  readonly outbox: readonly RecordedRowChange<RowType>[];
   /** The position of the last change. */
   readonly position: number;
   /** The replies to requests that changed something, by request. */
@@ -51,7 +51,7 @@ export interface WriteSideTables<RowType> {
 
 export interface WriteSideState<RowType = AnyRow> {
   readonly tables: WriteSideTables<RowType>;
-  readonly followers: Followers;
+  readonly followers: FollowerPositions;
 }
 
 /**
@@ -62,7 +62,7 @@ export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceComm
   write,
   applyProgress: note,
   toPublicRow: toPublic,
-}: Table<RowType, OwnCommand>): Service<WriteSideState<RowType>, CqrsMessage> {
+}: TableWriteRules<RowType, OwnCommand>): Service<WriteSideState<RowType>, CqrsMessage> {
   function change(
     { tables, followers }: WriteSideState<RowType>,
     key: string,
@@ -73,7 +73,7 @@ export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceComm
   ) {
     const position = tables.position + 1;
     const metadata = { id: `${id}.${position}`, causationId: id, correlationId };
-    const changed: RowChange<RowType> = {
+    const changed: RecordedRowChange<RowType> = {
       event: { type: 'RowChanged', data: row },
       metadata,
       stream: key,
@@ -136,9 +136,9 @@ export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceComm
 const emptyTables: WriteSideTables<never> = { rows: {}, outbox: [], position: 0, replies: {} };
 
 function unacknowledged<RowType>(
-  outbox: readonly RowChange<RowType>[],
-  followers: Followers,
-): readonly RowChange<RowType>[] {
+  outbox: readonly RecordedRowChange<RowType>[],
+  followers: FollowerPositions,
+): readonly RecordedRowChange<RowType>[] {
   const taken = Math.min(...Object.values(followers).map((after) => after ?? 0));
   return outbox.filter(({ position }) => position > taken);
 }

@@ -1,6 +1,6 @@
 import { Refused, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
-import type { KnownUser } from '../architecture.ts';
+import type { ShopUserRecord } from '../architecture.ts';
 import { totalOf, type Country, type Release, type ShopCommand } from '../protocol.ts';
 import {
   noSuchOrderMessage,
@@ -15,7 +15,7 @@ export type Customer =
   | { readonly kind: 'unknown' }
   | { readonly kind: 'active' | 'deleted'; readonly address: string; readonly country: Country };
 
-export const customerOf = (row: KnownUser | null | undefined): Customer =>
+export const customerFromUserRow = (row: ShopUserRecord | null | undefined): Customer =>
   row
     ? { kind: row.deleted ? 'deleted' : 'active', address: row.address, country: row.country }
     : { kind: 'unknown' };

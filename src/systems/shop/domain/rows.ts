@@ -1,11 +1,11 @@
-import type { KnownOrder, KnownUser } from '../architecture.ts';
+import type { ShopOrderRecord, ShopUserRecord } from '../architecture.ts';
 import { taxRates, type Country, type ShopQuery } from '../protocol.ts';
 import type { Invoice } from './external-effects.ts';
 import { printCents } from './money.ts';
 
 /** A row as its owner sends it to others, whatever the owner stores. */
-export type ShopRow = KnownUser | PublicOrderRow | TaxRate | Invoice;
-export type PublicOrderRow = KnownOrder & { readonly shipped: boolean };
+export type ShopRow = ShopUserRecord | PublicOrderRow | TaxRate | Invoice;
+export type PublicOrderRow = ShopOrderRecord & { readonly shipped: boolean };
 export interface TaxRate {
   readonly country: Country;
   readonly percent: number;
@@ -15,7 +15,7 @@ export interface TaxRate {
 export type RowKey = `user ${string}` | `order ${number}` | `tax ${Country}`;
 
 export type RowOf<About extends RowKey> = About extends `user ${string}`
-  ? KnownUser
+  ? ShopUserRecord
   : About extends `order ${number}`
     ? PublicOrderRow
     : TaxRate;
@@ -48,10 +48,13 @@ export function queryResultLines(
   }
 }
 
-export const formatUser = ({ user, address, country }: Pick<KnownUser, 'user' | 'address' | 'country'>) =>
-  `${user}: ${address}, ${country}`;
+export const formatUser = ({
+  user,
+  address,
+  country,
+}: Pick<ShopUserRecord, 'user' | 'address' | 'country'>) => `${user}: ${address}, ${country}`;
 
-export const formatShippedOrder = ({ order, item, user }: Pick<KnownOrder, 'order' | 'item' | 'user'>) =>
+export const formatShippedOrder = ({ order, item, user }: Pick<ShopOrderRecord, 'order' | 'item' | 'user'>) =>
   `order ${order}: ${item} for ${user}`;
 
 type Billed = Pick<Invoice, 'order' | 'total' | 'tax'>;

@@ -1,4 +1,4 @@
-import type { KnownUser } from '../architecture.ts';
+import type { ShopUserRecord } from '../architecture.ts';
 import type { ServiceCommand } from '../service-runtime.ts';
 import { totalOf, type Release } from '../protocol.ts';
 import {
@@ -15,7 +15,7 @@ import type { UserCommand } from './users.ts';
  * The rules of a table, for shops whose owners store rows. The old values of a row are lost, and so is the reason for a
  * change.
  */
-export interface Table<RowType, Own extends ServiceCommand> {
+export interface TableWriteRules<RowType, Own extends ServiceCommand> {
   /** The row to write, or the reason why the command is rejected. */
   write(rows: Rows<RowType>, command: Own): { readonly key: string; readonly row: RowType } | string;
   /** The row with the progress that shipping or invoicing reports; undefined if it is not new. */
@@ -26,7 +26,7 @@ export interface Table<RowType, Own extends ServiceCommand> {
 
 export type Rows<RowType> = Readonly<Record<string, RowType>>;
 
-export type UserRow = KnownUser;
+export type UserRow = ShopUserRecord;
 
 export interface OrderRow {
   readonly order: number;
@@ -42,7 +42,7 @@ export interface OrderRow {
 /** The progress of shipping or invoicing. */
 export type FulfillmentProgress = Pick<OrderRow, 'status'> | Pick<OrderRow, 'tax'>;
 
-export const userTable: Table<UserRow, UserCommand> = {
+export const userTable: TableWriteRules<UserRow, UserCommand> = {
   write(rows, command) {
     const { user: key } = command;
     const before = Object.hasOwn(rows, key) ? rows[key] : undefined;
@@ -59,7 +59,9 @@ export const userTable: Table<UserRow, UserCommand> = {
 
 const steps = ['placed', 'paid', 'shipping', 'shipped'];
 
-export const orderTable = (release: Release): Table<OrderRow, Exclude<ServiceCommand, UserCommand>> => ({
+export const orderTable = (
+  release: Release,
+): TableWriteRules<OrderRow, Exclude<ServiceCommand, UserCommand>> => ({
   write(rows, command) {
     const { order } = command;
     const key = String(order);

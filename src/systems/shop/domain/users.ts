@@ -1,6 +1,6 @@
 import { Refused, type Decider } from '../../events/decider.ts';
 import type { DomainEvent } from '../../events/event.ts';
-import type { KnownUser } from '../architecture.ts';
+import type { ShopUserRecord } from '../architecture.ts';
 import type { Country, DeletedBy, ShopCommand } from '../protocol.ts';
 import { nameTakenMessage, noSuchUserMessage } from './routing-and-rejections.ts';
 
@@ -59,7 +59,7 @@ export const userDecider: Decider<User, UserCommand, UserEvent> = {
   },
 };
 
-export const userRows = (all: readonly User[]): readonly KnownUser[] =>
+export const userRows = (all: readonly User[]): readonly ShopUserRecord[] =>
   all.flatMap((each) => {
     if (each.status === 'none') return [];
     const { user, address, country, status } = each;

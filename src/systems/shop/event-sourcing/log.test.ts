@@ -4,7 +4,7 @@ import { orderDecider, type OrderState, type OrderCommand, type OrderEvent } fro
 import {
   emptyLog,
   handleCommand,
-  openLog,
+  restoreLogFromDisk,
   streamStateAtVersion,
   streamState,
   allStreamStates,
@@ -39,8 +39,8 @@ function afterCommands(count = commands.length) {
 describe('a log', () => {
   it('is the same after it is restored from disk', () => {
     const { log, disk } = afterCommands();
-    expect(openLog(disk)).toEqual(log);
-    expect(allStreamStates(decider, openLog(disk))).toEqual(allStreamStates(decider, log));
+    expect(restoreLogFromDisk(disk)).toEqual(log);
+    expect(allStreamStates(decider, restoreLogFromDisk(disk))).toEqual(allStreamStates(decider, log));
   });
 
   it('takes a snapshot every three events, and gives the same state without it', () => {

@@ -27,7 +27,7 @@ export const emptyLog: EventLog<never, never> = { store: emptyStore, snapshots: 
  * Restores the log from disk. The events of one decision are one record there, so that a crash leaves all of them or
  * none.
  */
-export const openLog = <State, Event extends DomainEvent>(disk: Disk): EventLog<State, Event> => ({
+export const restoreLogFromDisk = <State, Event extends DomainEvent>(disk: Disk): EventLog<State, Event> => ({
   store: { events: ((disk['events'] ?? []) as RecordedEvent<Event>[][]).flat() },
   snapshots: (disk['snapshots'] ?? {}) as EventLog<State, Event>['snapshots'],
 });

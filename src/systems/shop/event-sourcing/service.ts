@@ -10,19 +10,19 @@ import type { RowKey, ShopRow, TaxRate } from '../domain/rows.ts';
 import type { ShipmentEvent } from '../domain/shipments.ts';
 import type { UserEvent } from '../domain/users.ts';
 import {
-  feedOf,
+  eventStoreFeed,
   recordFollowerPosition,
   restoreFollowers,
   pendingFeedMessages,
   pendingSubscribeMessages,
   onEventBatch,
   type FeedMessage,
-  type Followers,
+  type FollowerPositions,
   type SubscriptionState,
 } from '../catch-up-subscription.ts';
-import { queryRow, isRowResponse, type Service, type ServiceStep } from '../service-runtime.ts';
+import { rowQueryMessage, isRowResponse, type Service, type ServiceStep } from '../service-runtime.ts';
 import type { Country } from '../protocol.ts';
-import { handleCommand, openLog, streamState, allStreamStates, type EventLog } from './log.ts';
+import { handleCommand, restoreLogFromDisk, streamState, allStreamStates, type EventLog } from './log.ts';
 
 export type ShopEvent = UserEvent | OrderEvent | ShipmentEvent | InvoiceEvent;
 
@@ -30,7 +30,7 @@ export interface EventSourcedState<State = unknown, Event extends ShopEvent = Sh
   /** Stored: the events, and snapshots that can be deleted. */
   readonly log: EventLog<State, Event>;
   /** Stored: the services that follow this log. */
-  readonly followers: Followers;
+  readonly followers: FollowerPositions;
   /** Stored: its position in the log of each service that it follows, and the addresses that it has read there. */
   readonly following: SubscriptionState<UserAddresses>;
   /** The state of each stream, computed from its events. */
@@ -113,7 +113,7 @@ export function eventSourcedService<
 
   return {
     open(disk) {
-      const log = openLog<State, Event>(disk);
+      const log = restoreLogFromDisk<State, Event>(disk);
       const states = allStreamStates(decider, log);
       const unread = Object.fromEntries(follows.map((source) => [source, { view: {}, checkpoint: 0 }]));
       const sources = (disk['following'] ?? unread) as Node['following']['sources'];
@@ -152,7 +152,7 @@ export function eventSourcedService<
           node.followers,
           from,
           message,
-          feedOf(node.log.store),
+          eventStoreFeed(node.log.store),
         );
         return { state: { ...node, followers }, effects };
       }
@@ -172,12 +172,12 @@ export function eventSourcedService<
 
     outbox: (node) => [
       ...pendingSubscribeMessages(node.following),
-      ...pendingFeedMessages(node.followers, feedOf<ShopEvent>(node.log.store)),
+      ...pendingFeedMessages(node.followers, eventStoreFeed<ShopEvent>(node.log.store)),
       ...Object.keys(node.states).flatMap((stream) => {
         const question = next(node, stream);
         if (typeof question !== 'string') return [];
         const { id, correlationId = id } = lastIn(node, stream);
-        return [queryRow(stream, question, correlationId)];
+        return [rowQueryMessage(stream, question, correlationId)];
       }),
     ],
     jobs: (node) => Object.keys(node.states).filter((stream) => typeof next(node, stream) === 'object'),

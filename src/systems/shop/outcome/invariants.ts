@@ -1,11 +1,11 @@
-import type { KnownUser } from '../architecture.ts';
+import type { ShopUserRecord } from '../architecture.ts';
 import { percentOf, printCents } from '../domain/money.ts';
 import { queryResultLines } from '../domain/rows.ts';
 import type { ShopRun } from '../run.ts';
 import { taxRates, type ShopQuery, type ShopRequest } from '../protocol.ts';
 import type { OrderOutcome } from './orders.ts';
 import type { RequestOutcome } from './requests.ts';
-import { lastStates } from './state-history.ts';
+import { lastStateByNode } from './state-history.ts';
 
 /**
  * Checks what every architecture must guarantee once the faults are over and the system is idle. A parcel's
@@ -15,7 +15,7 @@ import { lastStates } from './state-history.ts';
  */
 export function findInvariantViolations({ architecture, trace, outcome, failure }: ShopRun): string[] {
   if (failure) return [failure.sentence];
-  const states = lastStates(trace);
+  const states = lastStateByNode(trace);
   const { orders, requests } = outcome;
   const end: FinalState = { users: architecture.users(states.get('users') ?? null), orders };
   const readers = queries.flatMap((query) =>
@@ -34,7 +34,7 @@ export function findInvariantViolations({ architecture, trace, outcome, failure 
 
 /** The users and orders that their owners know at the end of the run. */
 interface FinalState {
-  readonly users: readonly KnownUser[];
+  readonly users: readonly ShopUserRecord[];
   readonly orders: readonly OrderOutcome[];
 }
 

@@ -1,13 +1,13 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
-import type { ShopArchitecture, KnownOrder } from '../architecture.ts';
+import type { ShopArchitecture, ShopOrderRecord } from '../architecture.ts';
 import type { Invoice, Parcel } from '../domain/external-effects.ts';
 import { parseOrderNumber } from '../domain/rows.ts';
 import type { ShopQuery } from '../protocol.ts';
 import type { RequestOutcome } from './requests.ts';
-import { trueSince, stateHistory, type StateChange } from './state-history.ts';
+import { conditionHeldSince, stateHistory, type TimedNodeState } from './state-history.ts';
 
 /** An order that the orders service accepted. A rejected order appears only among the requests. */
-export interface OrderOutcome extends KnownOrder {
+export interface OrderOutcome extends ShopOrderRecord {
   /** Since when the orders service has known that the order is paid. */
   readonly paidAt: Time | null;
   readonly parcels: readonly ParcelOutcome[];
@@ -49,7 +49,7 @@ export function orderOutcomes(
   const visibleOrders = visibleOrdersOf(architecture, trace);
   return architecture.orders(owner.at(-1)?.state ?? null).map((known) => {
     const { order, item, user, total, paid } = known;
-    const paidAt = trueSince(owner, (state) =>
+    const paidAt = conditionHeldSince(owner, (state) =>
       architecture.orders(state).some((each) => each.order === order && each.paid),
     );
     return {
@@ -65,7 +65,7 @@ export function orderOutcomes(
         .filter(({ request }) => 'order' in request && request.order === order)
         .reduce((sum, { messages }) => sum + messages, 0),
       seen: visibleOrders.map(({ query, node, shows }) => {
-        const at = trueSince(shows, (shown) => (shown as ReadonlySet<number | null>).has(order));
+        const at = conditionHeldSince(shows, (shown) => (shown as ReadonlySet<number | null>).has(order));
         return { query, node, at, lag: at === null || paidAt === null ? null : Math.max(0, at - paidAt) };
       }),
     };
@@ -95,7 +95,7 @@ function visibleOrdersOf(architecture: ShopArchitecture, trace: Trace) {
     architecture.readers(query).map((node) => ({
       query: query.kind,
       node,
-      shows: stateHistory(trace, node).map(({ at, state }): StateChange => ({
+      shows: stateHistory(trace, node).map(({ at, state }): TimedNodeState => ({
         at,
         state: new Set(architecture.answer(query, node, state).map(parseOrderNumber)),
       })),

@@ -1,9 +1,9 @@
 import type { NodeId, Time, Trace } from '../../../sim/index.ts';
-import type { ShopArchitecture, StoreView } from '../architecture.ts';
+import type { ShopArchitecture, StoreDisplayContents } from '../architecture.ts';
 import type { DeletedBy } from '../protocol.ts';
 import { orderOutcomes, type OrderOutcome } from './orders.ts';
 import { requestOutcomes, type RequestOutcome } from './requests.ts';
-import { lastStates } from './state-history.ts';
+import { lastStateByNode } from './state-history.ts';
 
 /**
  * The outcome of a workload. All of it is read from the trace: from its writes, and from the final states.
@@ -22,10 +22,10 @@ export interface Outcome {
 interface NodeStores {
   readonly node: NodeId;
   readonly up: boolean;
-  readonly stores: readonly StoreView[];
+  readonly stores: readonly StoreDisplayContents[];
 }
 
-export function outcomeOf(architecture: ShopArchitecture, trace: Trace): Outcome {
+export function outcomeFromTrace(architecture: ShopArchitecture, trace: Trace): Outcome {
   const requests = requestOutcomes(architecture, trace);
   const orders = orderOutcomes(architecture, trace, requests);
   const stores = storesOf(architecture, trace);
@@ -46,7 +46,7 @@ export function outcomeOf(architecture: ShopArchitecture, trace: Trace): Outcome
 
 /** The stores of every node after the events of a trace. */
 function storesOf(architecture: ShopArchitecture, trace: Trace, upTo = trace.events.length): NodeStores[] {
-  const states = lastStates(trace, upTo);
+  const states = lastStateByNode(trace, upTo);
   return trace.nodes.map((node) => {
     const state = states.get(node) ?? null;
     return { node, up: state !== null, stores: state === null ? [] : architecture.stores(node, state) };

@@ -3,7 +3,7 @@ import type { Envelope } from '../../events/handle-command.ts';
 import {
   orderRuleBook,
   type EntitiesByKey,
-  type OrderRequest,
+  type OrderJournalCommand,
   type OutgoingRequest,
 } from '../command-sourcing/rules.ts';
 import { printCents } from '../domain/money.ts';
@@ -67,7 +67,7 @@ function refold({ trace, outcome }: FinishedRun): DeployFixResult {
 }
 
 function reexecute({ trace, outcome }: FinishedRun, gate: boolean): DeployFixResult {
-  const journal = recordedJournal<OrderRequest>(trace, 'orders');
+  const journal = recordedJournal<OrderJournalCommand>(trace, 'orders');
   const before = replay(orderRuleBook, journal);
   const after = replay(orderRuleBook, journal, gate ? 'recorded' : 2);
   return compareHistories(
@@ -81,7 +81,7 @@ function reexecute({ trace, outcome }: FinishedRun, gate: boolean): DeployFixRes
 
 const formatOutcomes = ({
   outcomes,
-}: JournalReplay<EntitiesByKey<OrderState>, Envelope<OrderRequest>, OutgoingRequest>) =>
+}: JournalReplay<EntitiesByKey<OrderState>, Envelope<OrderJournalCommand>, OutgoingRequest>) =>
   outcomes.map(
     ({
       entry: {

@@ -2,7 +2,7 @@ import type { Time, Trace } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { catchUp, unread, type Projected, type Projection } from '../../events/projection.ts';
 import { projectRows } from '../cqrs/reader.ts';
-import { userListIgnoringDeletes, userList, type UserAddresses } from '../cqrs/read-models.ts';
+import { userListIgnoringDeletes, userListReadModel, type UserAddresses } from '../cqrs/read-models.ts';
 import type { WriteSideTables } from '../cqrs/write-side.ts';
 import type { UserRow } from '../domain/tables.ts';
 import type { UserEvent } from '../domain/users.ts';
@@ -50,8 +50,14 @@ export function simulateProjectionFix({ architecture, trace }: FinishedRun, at: 
       const before = written.filter((each) => each.at <= at).length;
       const rows = written.at(-1)?.tables.rows ?? {};
       // Changes are deleted once every reader has processed them. A view can also be built from the rows alone.
-      const { view } = projectRows(userList.projection, rows).projected;
-      return compareFixes(userListIgnoringDeletes.projection, userList.projection, changes, before, view);
+      const { view } = projectRows(userListReadModel.projection, rows).projected;
+      return compareFixes(
+        userListIgnoringDeletes.projection,
+        userListReadModel.projection,
+        changes,
+        before,
+        view,
+      );
     }
     case 'notification':
     case 'carried-state':
@@ -73,9 +79,9 @@ function compareFixes<Event extends DomainEvent>(
   const stopped = { view: projectEvents(buggy, events.slice(0, before)), checkpoint: before };
   return {
     kind: 'mended',
-    wrong: userList.lines(projectEvents(buggy, events)),
-    readOn: userList.lines(projectEvents(fixed, events, stopped)),
-    rebuilt: userList.lines(rebuilt),
+    wrong: userListReadModel.lines(projectEvents(buggy, events)),
+    readOn: userListReadModel.lines(projectEvents(fixed, events, stopped)),
+    rebuilt: userListReadModel.lines(rebuilt),
   };
 }
 

@@ -8,7 +8,7 @@ import type { OrderState } from '../domain/orders.ts';
 import type { User } from '../domain/users.ts';
 import { eventSourcing } from '../event-sourcing.ts';
 import type { EventSourcedState } from '../event-sourcing/service.ts';
-import { lastStates } from '../outcome/state-history.ts';
+import { lastStateByNode } from '../outcome/state-history.ts';
 import { runShop, type ShopRun } from '../run.ts';
 import type { ServiceNodeState } from '../service-runtime.ts';
 import { allShops, shops } from '../shops.ts';
@@ -20,7 +20,7 @@ import { formatOrders, formatUsers } from './recorded-logs.ts';
 
 /** The users and orders that their owners knew, from the trace. Null while one of the owners was down. */
 function liveStateAt({ architecture, trace }: ShopRun, at: Time) {
-  const states = lastStates(trace, eventsUpTo(trace, at));
+  const states = lastStateByNode(trace, eventsUpTo(trace, at));
   const [ofUsers, ofOrders] = [states.get('users'), states.get('orders')];
   if (!ofUsers || !ofOrders) return null;
   if (architecture.name === 'event-sourcing')

@@ -1,6 +1,6 @@
 import type { Time } from '../../../sim/index.ts';
 import { replay } from '../../events/command-journal.ts';
-import { orderRuleBook, userRuleBook, type OrderRequest } from '../command-sourcing/rules.ts';
+import { orderRuleBook, userRuleBook, type OrderJournalCommand } from '../command-sourcing/rules.ts';
 import { orderDecider, type OrderEvent } from '../domain/orders.ts';
 import { userDecider, type UserCommand, type UserEvent } from '../domain/users.ts';
 import { allStreamStates } from '../event-sourcing/log.ts';
@@ -34,7 +34,7 @@ export function rebuild({ architecture, trace }: FinishedRun, upTo: Time): Rebui
     }
     case 'command-sourcing': {
       const userJournal = recordedJournal<UserCommand>(trace, 'users', upTo);
-      const orderJournal = recordedJournal<OrderRequest>(trace, 'orders', upTo);
+      const orderJournal = recordedJournal<OrderJournalCommand>(trace, 'orders', upTo);
       return {
         kind: 'rebuilt',
         users: formatUsers(Object.values(replay(userRuleBook, userJournal).state)),
