@@ -1,13 +1,13 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { readCached, ignoringFsErrors, writeCached } from '../../lib/node/cache-file.ts';
 import { hashSources } from './hash-sources.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 
 /**
  * Caches slow build results in `.lockstep/built`, keyed by a hash of their sources, the installed packages
  * and Node's version.
  */
-const folder = `${root}/.lockstep/built`;
+const folder = `${repoRoot}/.lockstep/built`;
 
 export interface BuildCache {
   /** Undefined on a cache miss. */

@@ -1,12 +1,12 @@
 /** Reads the list of chapters and exercises, and each exercise's files, from disk. */
 import { existsSync, readdirSync } from 'node:fs';
 import { load } from 'js-yaml';
-import { learnerFile, isScenario, referenceSolutionFile } from '../verdict/solution-paths.ts';
+import { learnerSolutionPath, isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
 import type { Hint } from '../verdict/hint.ts';
 import { dependencySpecifier, type AllowedImports } from '../verdict/exercise-dependencies.ts';
-import { generateScenarioStub, generateStub, addLessonComment } from '../verdict/generate-stub.ts';
+import { generateScenarioStub, generateStub, addLessonCommentToStub } from '../verdict/generate-stub.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
-import { readPatches } from './patch-format.ts';
+import { readPatchedSolutions } from './patch-format.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
 /**
@@ -16,7 +16,7 @@ import { readText } from '../../lib/node/read-text.ts';
 export function exerciseFilePaths(exercise: ExerciseId, root: string) {
   const folder = `${root}/test/exercises/${exercise}`;
   return {
-    answer: `${root}/exercises/${learnerFile(exercise)}`,
+    answer: `${root}/exercises/${learnerSolutionPath(exercise)}`,
     suite: `${folder}/suite.test.ts`,
     play: `${folder}/play.ts`,
     about: `${folder}/about.json`,
@@ -85,14 +85,14 @@ export function readCatalogue(root: string): CatalogueChapter[] {
 /** The allowed imports of an exercise's solution and of each transitive dependency. */
 export const allowedImportsOf = (exercise: ExerciseId, root: string): AllowedImports =>
   Object.fromEntries(
-    [exercise, ...dependenciesOf(exercise, root)].map((each) => {
+    [exercise, ...transitiveExerciseDependencies(exercise, root)].map((each) => {
       const { imports = [], parts = [] } = readExerciseMetadata(each, root);
       return [each, [...imports, ...parts.map(dependencySpecifier)]];
     }),
   );
 
 /** The exercises that this one depends on, directly or indirectly. */
-export function dependenciesOf(exercise: ExerciseId, root: string): readonly ExerciseId[] {
+export function transitiveExerciseDependencies(exercise: ExerciseId, root: string): readonly ExerciseId[] {
   const found = new Set([exercise]);
   for (const each of found) for (const part of readExerciseMetadata(each, root).parts ?? []) found.add(part);
   return [...found].slice(1);
@@ -134,7 +134,7 @@ export function readStubSource(exercise: ExerciseId, root: string): string {
   const solution = readReferenceSolution(exercise, root);
   const { start } = readExerciseMetadata(exercise, root);
   if (start === undefined) return solution;
-  const variants = readPatches(exercise, root, 'variants.diff', 'right because', solution);
+  const variants = readPatchedSolutions(exercise, root, 'variants.diff', 'right because', solution);
   const found = variants.find(({ name }) => name === start);
   if (!found) throw new Error(`test/exercises/${exercise}/variants.diff has no variant ${start}.`);
   return found.text;
@@ -143,10 +143,10 @@ export function readStubSource(exercise: ExerciseId, root: string): string {
 /** Generates the starter code. It names its lesson, for learners who work in their own editor. */
 export function readStub(exercise: ExerciseId, root: string): string {
   const lesson = lessonOf(exercise, root);
-  const stub = isScenario(exercise)
+  const stub = isScenarioExercise(exercise)
     ? generateScenarioStub(readReferenceSolution(exercise, root))
     : generateStub(readStubSource(exercise, root));
-  return lesson === undefined ? stub : addLessonComment(stub, lesson);
+  return lesson === undefined ? stub : addLessonCommentToStub(stub, lesson);
 }
 
 export function exerciseIds(root: string): ExerciseId[] {
@@ -215,7 +215,7 @@ function chapterTitle(root: string, chapter: string): string {
 }
 
 /** A live example's task: change one line. It's complete when a run prints a certain line. */
-export interface ExampleTask {
+export interface LiveExampleTask {
   /** The name of the file, without a folder. */
   readonly file: string;
   /** The line to change, or a part of it. It must occur once. */
@@ -237,7 +237,7 @@ export interface FrontMatter {
   /** Additional search terms. */
   readonly keywords?: readonly string[];
   /** The live example's task, with a correct replacement for `change` and some wrong ones. */
-  readonly task?: ExampleTask & { readonly answer: string; readonly wrong: readonly string[] };
+  readonly task?: LiveExampleTask & { readonly answer: string; readonly wrong: readonly string[] };
 }
 
 export const parseFrontMatter = (text: string) =>

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { defaultDevServerUrl } from '../verdict/dev-server-url.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 
 /** The content of `.lockstep/site.json`, which a running dev server writes. */
 interface DevServerRecord {
@@ -12,7 +12,7 @@ interface DevServerRecord {
 const recordPath = (folder: string) => `${folder}/site.json`;
 
 /** The URL of the running dev server, or the default URL if none is running. It has no trailing slash. */
-export function devServerUrl(folder = `${root}/.lockstep`): string {
+export function devServerUrl(folder = `${repoRoot}/.lockstep`): string {
   const { address, pid } = JSON.parse(readCached(recordPath(folder)) ?? '{}') as Partial<DevServerRecord>;
   if (address !== undefined && isRunning(pid!)) return address;
   return defaultDevServerUrl + (process.env['LOCKSTEP_BASE_URL'] ?? '/').replace(/\/$/, '');
@@ -23,7 +23,7 @@ export function devServerUrl(folder = `${root}/.lockstep`): string {
  *
  * @param address its URL, without a trailing slash
  */
-export function registerDevServer(address: string, folder = `${root}/.lockstep`): void {
+export function registerDevServer(address: string, folder = `${repoRoot}/.lockstep`): void {
   const record = JSON.stringify({ address, pid: process.pid } satisfies DevServerRecord);
   writeCached(recordPath(folder), record);
   process.once('exit', () => {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { formatScoreboard, type TerminalStyle } from './format-scoreboard.ts';
 import { withTypeProblems } from '../verdict/type-problems.ts';
-import { concludeVerdict, markSolved, type TestVerdict } from '../verdict/verdict.ts';
+import { verdictFromTests, markSolved, type TestVerdict } from '../verdict/verdict.ts';
 
 const plain = (text: string) => text;
 const style: TerminalStyle = { good: plain, bad: plain, doing: plain, quiet: plain, strong: plain };
 const row = (id: string, tests: TestVerdict[]) => ({
-  verdict: concludeVerdict(`state-machines/${id}`, tests),
+  verdict: verdictFromTests(`state-machines/${id}`, tests),
   total: tests.length,
 });
 
@@ -79,7 +79,7 @@ it('summarizes an untouched chapter in one line, and lists a started one', () =>
 it('names a type error, with its place, before the results of the tests', () => {
   const problem = { line: 4, column: 7, endLine: 4, endColumn: 8, code: 2322, severity: 'error' } as const;
   const verdict = withTypeProblems(
-    concludeVerdict('state-machines/majority-vote', [{ name: 'agrees', state: 'passed' }]),
+    verdictFromTests('state-machines/majority-vote', [{ name: 'agrees', state: 'passed' }]),
     [{ ...problem, message: "Type 'string' is not assignable to type 'number'." }],
     '\n\n\nconst n: number = "1";\n',
   );
@@ -158,7 +158,7 @@ it('offers no hint for a scenario that can’t be parsed', () => {
     message: '“restrt” is no command.',
     line: 3,
   } as const;
-  const verdict = concludeVerdict('hunts/sluice', [{ name: 'breaks', state: 'failed', failure }]);
+  const verdict = verdictFromTests('hunts/sluice', [{ name: 'breaks', state: 'failed', failure }]);
   expect(formatScoreboard([{ title: 'Hunts', exercises: [{ verdict, total: 1 }] }], style)).not.toContain(
     'hint',
   );

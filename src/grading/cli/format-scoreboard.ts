@@ -1,9 +1,9 @@
-import { learnerFile } from '../verdict/solution-paths.ts';
+import { learnerSolutionPath } from '../verdict/solution-paths.ts';
 import { didSolutionRun } from '../verdict/hint.ts';
 import type { ExerciseId, Failure, ExerciseOutcome, TestVerdict, Verdict } from '../verdict/verdict.ts';
-import { formatFallback } from '../verdict/reference-fallback.ts';
+import { formatReferenceFallback } from '../verdict/reference-fallback.ts';
 import { maxPrintedLines } from '../verdict/time-limits.ts';
-import { formatTestGroup, groupTests } from '../verdict/group-tests.ts';
+import { formatTestGroup, groupTestsForDisplay } from '../verdict/group-tests.ts';
 import { formatSerialized } from '../verdict/serialize-value.ts';
 import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
 import type { SerializedCall } from '../verdict/verdict.ts';
@@ -11,7 +11,7 @@ import { explainFailure } from '../verdict/explain-failure.ts';
 import {
   formatDifference,
   differencesNotInMessage,
-  extractLink,
+  splitTrailingLink,
   testStateSymbols,
   failureLabel,
 } from '../verdict/format-verdict.ts';
@@ -98,7 +98,7 @@ export function formatScoreboard(
       );
       if (exercise.lesson && ['failed', 'in-progress'].includes(verdict.outcome))
         out.push(style.quiet(`      Lesson: ${exercise.lesson}`));
-      for (const lent of verdict.lent ?? []) out.push(style.quiet(`      ${formatFallback(lent)}`));
+      for (const lent of verdict.lent ?? []) out.push(style.quiet(`      ${formatReferenceFallback(lent)}`));
       if (verdict.outcome === 'solved') out.push(...newRequirements(verdict, style));
       if (verdict.outcome === 'failed') out.push(...formatProblems(exercise, style, columns));
       else if (verdict.outcome === 'in-progress') out.push(...formatTodos(verdict.tests, style));
@@ -132,17 +132,17 @@ function formatNextStep(rows: readonly Row[], following: NextExercise | undefine
   if (open) {
     const { exercise, outcome } = open.verdict;
     const offersHint = outcome === 'failed' && didSolutionRun(open.verdict);
-    return `Next: exercises/${learnerFile(exercise)}${offersHint ? `\nFor a hint: npm test -- ${exercise} --hint` : ''}`;
+    return `Next: exercises/${learnerSolutionPath(exercise)}${offersHint ? `\nFor a hint: npm test -- ${exercise} --hint` : ''}`;
   }
   const fresh = find('not-started');
   const { id, lesson } = fresh ? { id: fresh.verdict.exercise, lesson: fresh.lesson } : (following ?? {});
   if (id === undefined) return 'You have solved all of them. Well done!';
-  return `Next: exercises/${learnerFile(id)}${lesson ? ` (lesson: ${lesson})` : ''}`;
+  return `Next: exercises/${learnerSolutionPath(id)}${lesson ? ` (lesson: ${lesson})` : ''}`;
 }
 
 /** What a stricter suite finds in a solution that keeps its solved mark. Empty if every test passes. */
 function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalStyle): string[] {
-  const { open } = groupTests(tests);
+  const { open } = groupTestsForDisplay(tests);
   if (!failure && open.length === 0) return [];
   return [
     '      This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
@@ -193,12 +193,12 @@ function formatProblems(
   columns: number,
 ): string[] {
   const { exercise, failure, tests, printed } = verdict;
-  const { open, folds } = groupTests(tests);
+  const { open, folds } = groupTestsForDisplay(tests);
   const out: string[] = [];
   const inSystem =
     run === undefined
       ? []
-      : ['', ...indent(extractLink({ message: run }).text), ...formatLink({ message: run }, style)];
+      : ['', ...indent(splitTrailingLink({ message: run }).text), ...formatLink({ message: run }, style)];
   if (failure) out.push(...formatFailure(failure, exercise, style, columns), ...formatLink(failure, style));
   out.push(...formatConsoleOutput(printed, style));
   if (failure) out.push(...inSystem);
@@ -228,9 +228,9 @@ function formatProblems(
 /** The details that watch mode shows, without indentation: the first failure, or else what's left to do. */
 export function formatFirstProblem(given: Verdict, style: TerminalStyle, columns: number): string[] {
   const verdict = escapeControlCharacters(given);
-  const [first, ...others] = groupTests(verdict.tests).open;
+  const [first, ...others] = groupTestsForDisplay(verdict.tests).open;
   const { failure, printed } = verdict.failure || !first ? verdict : first;
-  const lines = (verdict.lent ?? []).map((lent) => style.quiet(formatFallback(lent)));
+  const lines = (verdict.lent ?? []).map((lent) => style.quiet(formatReferenceFallback(lent)));
   if (verdict.outcome === 'solved') lines.push(...newRequirements(verdict, style));
   else if (!failure) lines.push(...formatTodos(verdict.tests, style));
   else {
@@ -259,7 +259,7 @@ function firstLine(failure: Failure): string {
 
 /** Prints a failure's link. It comes last, because the URL can take many lines. */
 function formatLink(failure: Pick<Failure, 'message'>, style: TerminalStyle): string[] {
-  const { link } = extractLink(failure);
+  const { link } = splitTrailingLink(failure);
   if (!link) return [];
   const url = `${style.site ?? defaultDevServerUrl}${link.to}`;
   const short = style.link?.(link.label, url);
@@ -292,7 +292,7 @@ function formatFailure(
     out.push(...differences.flatMap((difference) => indent(`  ${formatDifference(difference)}`)));
   if (moreDifferences > 0) out.push(...indent(`  … and ${moreDifferences} more`));
   if (line !== undefined) {
-    const place = `exercises/${learnerFile(exercise)}:${line}${column === undefined ? '' : `:${column}`}`;
+    const place = `exercises/${learnerSolutionPath(exercise)}:${line}${column === undefined ? '' : `:${column}`}`;
     out.push(`        ${style.quiet(place)}`);
   }
   // Truncate code instead of wrapping it, so that the column marker below it stays aligned.

@@ -2,34 +2,34 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { buildVerdict } from '../verdict/build-verdict.ts';
 import { toPrintedEvent, type TestEvent } from '../verdict/test-events.ts';
-import { editorPath, isScenario } from '../verdict/solution-paths.ts';
-import { openTypeCheck } from './load-type-checker.ts';
+import { solutionPathInEditor, isScenarioExercise } from '../verdict/solution-paths.ts';
+import { loadTypeChecker } from './load-type-checker.ts';
 import {
   exerciseFilePaths,
   allowedImportsOf,
-  dependenciesOf,
+  transitiveExerciseDependencies,
   readExerciseMetadata,
   readReferenceSolution,
   readStub,
 } from './catalogue.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import {
-  resolveDependencies,
+  chooseDependencySources,
   unsolvedReason,
-  withFallbacks,
+  withReferenceFallbacks,
   type DependencyCandidates,
   type ResolvedDependencies,
 } from '../verdict/reference-fallback.ts';
-import { dependencyFiles, type DependencySources } from '../verdict/exercise-dependencies.ts';
+import { dependencySourcesByPath, type DependencySources } from '../verdict/exercise-dependencies.ts';
 import { withTypeProblems, type TypeProblem } from '../verdict/type-problems.ts';
-import { concludeVerdict, type ExerciseId, type Failure, type Verdict } from '../verdict/verdict.ts';
+import { verdictFromTests, type ExerciseId, type Failure, type Verdict } from '../verdict/verdict.ts';
 import { compileSuite } from '../sandbox/compile-job.ts';
 import type { CompiledSuite } from '../sandbox/runner-types.ts';
-import { compileTimedOut } from '../sandbox/compile-timeout.ts';
+import { compileTimeoutFailure } from '../sandbox/compile-timeout.ts';
 import { readSuite } from './read-suite.ts';
 import { createVerdictStore, type GradingInputs } from './verdict-cache.ts';
-import { openWorkers, type WorkerPool } from '../sandbox/process/worker-pool.ts';
+import { openWorkerPool, type WorkerPool } from '../sandbox/process/worker-pool.ts';
 
 /** A solution to grade, given as a file or as source code. */
 export type Submission = {
@@ -60,7 +60,7 @@ export interface GradedSubmission {
 export interface GradeOptions {
   /** Whether to ignore cached verdicts. */
   readonly fresh?: boolean;
-  /** Whether the solutions are trusted, so that they can share processes. See `openWorkers`. */
+  /** Whether the solutions are trusted, so that they can share processes. See `openWorkerPool`. */
   readonly reuse?: boolean;
   /** Called before a solution is graded, but not for its dependencies. */
   readonly onStart?: (submission: Submission) => void;
@@ -73,7 +73,7 @@ export interface GradeOptions {
  */
 export async function gradeSubmissions(
   submissions: readonly Submission[],
-  course = root,
+  course = repoRoot,
   { fresh = 'LOCKSTEP_FRESH' in process.env, reuse = false, onStart }: GradeOptions = {},
 ): Promise<GradedSubmission[]> {
   const store = createVerdictStore();
@@ -85,15 +85,15 @@ export async function gradeSubmissions(
     onStart?: (submission: Submission) => void,
   ): Promise<Verdict> => {
     if ('path' in submission && !existsSync(submission.path))
-      return concludeVerdict(submission.exercise, [], missingFile(submission.exercise));
+      return verdictFromTests(submission.exercise, [], missingFile(submission.exercise));
     const { request, lent } = await requestFor(submission, course, grade);
     const key = store.keyOf(request);
     const cached = fresh || running.has(key) ? undefined : store.read(key);
-    if (cached) return withFallbacks(cached, lent);
+    if (cached) return withReferenceFallbacks(cached, lent);
     onStart?.(submission);
     const run = running.get(key) ?? gradeUncached(request, key);
     running.set(key, run);
-    return withFallbacks(await run, lent);
+    return withReferenceFallbacks(await run, lent);
   };
   const gradeUncached = async (request: GradingInputs, key: string): Promise<Verdict> => {
     const { exercise, suite: files, imports } = request;
@@ -120,9 +120,9 @@ export async function gradeSubmissions(
 export const resolveDependenciesOnDisk = (
   exercise: ExerciseId,
   text: string,
-  course = root,
+  course = repoRoot,
 ): Promise<ResolvedDependencies> =>
-  resolveDependencies(
+  chooseDependencySources(
     text,
     candidatesFor(exercise, readDependencies({ exercise, text }, course), course, async (submission) => {
       const [graded] = await gradeSubmissions([submission], course);
@@ -133,13 +133,13 @@ export const resolveDependenciesOnDisk = (
 /** Each pool is opened once, and lasts as long as this process. */
 const opened = new Map<boolean, Promise<WorkerPool>>();
 const workersFor = (reuse: boolean) =>
-  opened.get(reuse) ?? opened.set(reuse, openWorkers({ reuse })).get(reuse)!;
+  opened.get(reuse) ?? opened.set(reuse, openWorkerPool({ reuse })).get(reuse)!;
 
 /**
  * Builds and caches the type checker and the sandbox, which would otherwise add two seconds to the first
  * solution.
  */
-export const warmUpGrader = () => Promise.all([openTypeCheck(), workersFor(false)]);
+export const warmUpGrader = () => Promise.all([loadTypeChecker(), workersFor(false)]);
 
 /** Collects everything that a verdict depends on, apart from the course's code. */
 async function requestFor(
@@ -151,7 +151,7 @@ async function requestFor(
   const text = 'path' in submission ? readOrEmpty(submission.path) : submission.text;
   const own = ('parts' in submission && submission.parts) || readDependencies(submission, course);
   const { parts, lent } = readExerciseMetadata(exercise, course).lends
-    ? await resolveDependencies(text, candidatesFor(exercise, own, course, grade))
+    ? await chooseDependencySources(text, candidatesFor(exercise, own, course, grade))
     : { parts: own, lent: [] };
   const request: GradingInputs = {
     exercise,
@@ -173,7 +173,7 @@ function candidatesFor(
   grade: (submission: Submission) => Promise<Verdict>,
 ): DependencyCandidates {
   const sourcesFor = (id: ExerciseId, textOf: (part: ExerciseId) => string): DependencySources =>
-    Object.fromEntries(dependenciesOf(id, course).map((part) => [part, textOf(part)]));
+    Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, textOf(part)]));
   return {
     own,
     stubs: sourcesFor(exercise, (part) => readStub(part, course)),
@@ -188,7 +188,10 @@ function candidatesFor(
 function readDependencies(submission: Submission, course: string): DependencySources {
   const folder = ('partsIn' in submission && submission.partsIn) || `${course}/exercises`;
   return Object.fromEntries(
-    dependenciesOf(submission.exercise, course).map((part) => [part, readOrEmpty(`${folder}/${part}.ts`)]),
+    transitiveExerciseDependencies(submission.exercise, course).map((part) => [
+      part,
+      readOrEmpty(`${folder}/${part}.ts`),
+    ]),
   );
 }
 
@@ -213,13 +216,13 @@ async function gradeInSandbox(
     if (message.say === 'journal') events.push(message.entry);
     if (message.say === 'console') events.push(toPrintedEvent(message));
     if (message.say === 'refused' || message.say === 'failed')
-      rejected = concludeVerdict(exercise, [], message.failure);
+      rejected = verdictFromTests(exercise, [], message.failure);
   });
   // The sandbox is a separate process, so the type check runs in parallel with it.
   const problems = rejected || !checkTypes ? [] : await typeProblems(request);
   const ending = await run;
   const verdict = rejected ?? buildVerdict(exercise, answer, events, ending);
-  if (!problems) return concludeVerdict(exercise, verdict.tests, compileTimedOut);
+  if (!problems) return verdictFromTests(exercise, verdict.tests, compileTimeoutFailure);
   return withTypeProblems(verdict, problems, answer);
 }
 
@@ -229,8 +232,8 @@ async function typeProblems({
   answer,
   parts,
 }: GradingInputs): Promise<readonly TypeProblem[] | undefined> {
-  if (isScenario(exercise)) return [];
-  const path = editorPath(exercise);
-  const diagnose = await openTypeCheck();
-  return diagnose({ ...dependencyFiles(parts), [path]: answer }, path);
+  if (isScenarioExercise(exercise)) return [];
+  const path = solutionPathInEditor(exercise);
+  const diagnose = await loadTypeChecker();
+  return diagnose({ ...dependencySourcesByPath(parts), [path]: answer }, path);
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { filesUnder } from './catalogue.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
 /**
@@ -26,10 +26,10 @@ export function hashSources(sources: readonly string[], ...more: readonly string
 }
 
 const filesIn = (path: string): readonly string[] =>
-  statSync(`${root}/${path}`).isDirectory()
-    ? filesUnder(`${root}/${path}`, '')
+  statSync(`${repoRoot}/${path}`).isDirectory()
+    ? filesUnder(`${repoRoot}/${path}`, '')
         .map((file) => `${path}/${file}`)
-        .filter((file) => statSync(`${root}/${file}`).isFile())
+        .filter((file) => statSync(`${repoRoot}/${file}`).isFile())
     : [path];
 
 /** These files and their transitive imports, except packages and the learner's solutions. */
@@ -49,7 +49,7 @@ const fileCache = new Map<string, { readonly digest: string; readonly imports: r
 function analyzeFile(path: string) {
   let seen = fileCache.get(path);
   if (!seen) {
-    const text = readText(`${root}/${path}`);
+    const text = readText(`${repoRoot}/${path}`);
     const digest = createHash('sha256').update(text).digest('hex');
     fileCache.set(path, (seen = { digest, imports: /\.tsx?$/.test(path) ? resolveImports(text, path) : [] }));
   }
@@ -72,7 +72,7 @@ function resolveImport(specifier: string, importer: string): string | undefined 
     pathOfModule(specifier) ??
     (specifier.startsWith('.') ? new URL(specifier, `file:///${importer}`).pathname.slice(1) : undefined);
   if (path === undefined || path.startsWith('exercises/')) return undefined;
-  return existsSync(`${root}/${path}`) ? path : undefined;
+  return existsSync(`${repoRoot}/${path}`) ? path : undefined;
 }
 
 /**

@@ -1,21 +1,24 @@
 import { Script } from 'node:vm';
 import type { JSDocParsingMode } from 'typescript';
-import type { TypeChecker, createChecker } from '../typecheck/checker.ts';
-import { limits } from '../verdict/time-limits.ts';
+import type {
+  InMemoryLanguageService,
+  createInMemoryLanguageService,
+} from '../typecheck/language-service.ts';
+import { timeLimitsMs } from '../verdict/time-limits.ts';
 import { openBuildCache } from './build-cache.ts';
 import { readTypeLibrary } from './type-library.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { withTimeLimit } from './time-limit.ts';
 
-/** Returns undefined if the check took longer than `limits.total`, which some recursive types do. */
-export type TypeCheck = (
-  ...args: Parameters<TypeChecker['diagnose']>
-) => ReturnType<TypeChecker['diagnose']> | undefined;
+/** Returns undefined if the check took longer than `timeLimitsMs.total`, which some recursive types do. */
+export type TimeLimitedTypeCheck = (
+  ...args: Parameters<InMemoryLanguageService['diagnose']>
+) => ReturnType<InMemoryLanguageService['diagnose']> | undefined;
 
-let opened: Promise<TypeCheck> | undefined;
+let opened: Promise<TimeLimitedTypeCheck> | undefined;
 
 /** Loads the type checker once per process. It's the same code as in the browser. */
-export const openTypeCheck = (): Promise<TypeCheck> => (opened ??= open());
+export const loadTypeChecker = (): Promise<TimeLimitedTypeCheck> => (opened ??= open());
 
 /** Skips the comments, which only the editor shows. */
 const parseForTypeErrors: JSDocParsingMode.ParseForTypeErrors = 2;
@@ -24,8 +27,8 @@ const parseForTypeErrors: JSDocParsingMode.ParseForTypeErrors = 2;
  * Importing TypeScript takes longer than grading a solution, so it's bundled once and cached with V8's code
  * cache.
  */
-async function open(): Promise<TypeCheck> {
-  const sources = ['src/grading/cli/load-type-checker.ts', 'src/grading/typecheck/checker.ts'];
+async function open(): Promise<TimeLimitedTypeCheck> {
+  const sources = ['src/grading/cli/load-type-checker.ts', 'src/grading/typecheck/language-service.ts'];
   const bundled = openBuildCache('checker', sources);
   const compiled = openBuildCache('checker-compiled', sources);
   const code = compiled.read();
@@ -34,7 +37,7 @@ async function open(): Promise<TypeCheck> {
   });
   const library = await readTypeLibrary();
   const load = () =>
-    (script.runInThisContext() as typeof createChecker)(library, parseForTypeErrors).diagnose;
+    (script.runInThisContext() as typeof createInMemoryLanguageService)(library, parseForTypeErrors).diagnose;
   let diagnose = load();
   if (code === undefined) {
     // V8 compiles functions lazily, so run a check before saving the code cache.
@@ -42,7 +45,7 @@ async function open(): Promise<TypeCheck> {
     compiled.write(script.createCachedData().toString('base64'));
   }
   return (...args) => {
-    const problems = withTimeLimit(limits.total, () => diagnose(...args));
+    const problems = withTimeLimit(timeLimitsMs.total, () => diagnose(...args));
     // An interrupted check leaves TypeScript in an unknown state.
     if (!problems) diagnose = load();
     return problems;
@@ -52,13 +55,13 @@ async function open(): Promise<TypeCheck> {
 async function bundle(): Promise<string> {
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
-    entryPoints: [`${root}/src/grading/typecheck/checker.ts`],
+    entryPoints: [`${repoRoot}/src/grading/typecheck/language-service.ts`],
     bundle: true,
     write: false,
     minify: true,
     format: 'iife',
     globalName: 'lockstep',
-    footer: { js: 'lockstep.createChecker;' },
+    footer: { js: 'lockstep.createInMemoryLanguageService;' },
     target: 'es2022',
     // Keeps TypeScript from requiring Node's modules.
     define: { 'process.browser': 'true' },

@@ -42,12 +42,12 @@ export function findUnambiguousExercises(
 }
 
 function matchesOf(arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] {
-  const whole = exactMatchesOf(arg, ids);
+  const whole = exercisesMatchingExactly(arg, ids);
   return whole.length > 0 ? whole : ids.filter((id) => id.includes(nameIn(arg)));
 }
 
 /** The exercises with exactly this ID, name or chapter. */
-export const exactMatchesOf = (arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] =>
+export const exercisesMatchingExactly = (arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] =>
   ids.filter((id) => `/${id}/`.includes(`/${nameIn(arg)}/`));
 
 /** Extracts `chapter/exercise`, or a part of it, from an argument that can be a path or a URL. */

@@ -19,7 +19,7 @@ export interface PatchedSolution {
  *
  * @throws Error with the file, the entry, and the lines that no longer match the reference solution
  */
-export function readPatches(
+export function readPatchedSolutions(
   exercise: ExerciseId,
   root: string,
   file: string,
@@ -48,7 +48,7 @@ export function readPatches(
  * lines and indentation are ignored, and comments between two removed lines are removed too.
  */
 export function applyPatch(text: string, patch: readonly string[], fail: (problem: string) => never): string {
-  const code = codeLines(text);
+  const code = nonCommentLines(text);
   const removed = new Set<number>();
   /** Line number → the lines to insert before it. */
   const added = new Map<number, string[]>();
@@ -95,7 +95,7 @@ function hunksOf(patch: readonly string[]): string[][] {
 }
 
 /** The lines that contain code, trimmed, with their 0-based numbers. An empty statement doesn't count. */
-export function codeLines(text: string): { readonly text: string; readonly number: number }[] {
+export function nonCommentLines(text: string): { readonly text: string; readonly number: number }[] {
   let isComment = false;
   return text.split('\n').flatMap((line, number) => {
     const trimmed = line.trim();

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
-import { isScenario } from '../verdict/solution-paths.ts';
+import { isScenarioExercise } from '../verdict/solution-paths.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { SuiteFiles } from '../sandbox/compile-job.ts';
-import { exerciseFilePaths, dependenciesOf, readReferenceSolution } from './catalogue.ts';
+import { exerciseFilePaths, transitiveExerciseDependencies, readReferenceSolution } from './catalogue.ts';
 import { readVariants } from './solution-patches.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
 /** Reads an exercise's suite, stateful test and correct solutions. */
 export function readSuite(exercise: ExerciseId, root: string): SuiteFiles {
   const { suite, play, solution } = exerciseFilePaths(exercise, root);
-  const isCompared = !isScenario(exercise) && existsSync(solution);
+  const isCompared = !isScenarioExercise(exercise) && existsSync(solution);
   return {
     suite: readText(suite),
     ...(existsSync(play) && { play: readText(play) }),
@@ -18,7 +18,10 @@ export function readSuite(exercise: ExerciseId, root: string): SuiteFiles {
       : [],
     parts: isCompared
       ? Object.fromEntries(
-          dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+          transitiveExerciseDependencies(exercise, root).map((part) => [
+            part,
+            readReferenceSolution(part, root),
+          ]),
         )
       : {},
   };

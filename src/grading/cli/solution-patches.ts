@@ -1,6 +1,6 @@
 import type { ExerciseId } from '../verdict/verdict.ts';
 import { readReferenceSolution } from './catalogue.ts';
-import { codeLines, readPatches, type PatchedSolution } from './patch-format.ts';
+import { nonCommentLines, readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
 
 /** A plausible wrong solution, and the test that must catch it. */
 export interface BuggySolution extends PatchedSolution {
@@ -14,26 +14,34 @@ export interface SolutionVariant extends PatchedSolution {
 }
 
 export const readBuggySolutions = (exercise: ExerciseId, root: string): BuggySolution[] =>
-  readPatches(exercise, root, 'mistakes.diff', 'caught by', readReferenceSolution(exercise, root)).map(
-    ({ note, ...mistake }) => ({ ...mistake, caughtBy: note }),
-  );
+  readPatchedSolutions(
+    exercise,
+    root,
+    'mistakes.diff',
+    'caught by',
+    readReferenceSolution(exercise, root),
+  ).map(({ note, ...mistake }) => ({ ...mistake, caughtBy: note }));
 
 export const readVariants = (exercise: ExerciseId, root: string): SolutionVariant[] =>
-  readPatches(exercise, root, 'variants.diff', 'right because', readReferenceSolution(exercise, root)).map(
-    ({ note, ...variant }) => ({ ...variant, because: note }),
-  );
+  readPatchedSolutions(
+    exercise,
+    root,
+    'variants.diff',
+    'right because',
+    readReferenceSolution(exercise, root),
+  ).map(({ note, ...variant }) => ({ ...variant, because: note }));
 
 /**
  * Whether a variant only exercises a freedom that the task allows, and so isn't worth showing as another
  * approach.
  */
-export const isIncidentalVariant = ({ because }: SolutionVariant): boolean =>
+export const isTrivialSolutionVariant = ({ because }: SolutionVariant): boolean =>
   /the task|the text|your choice|may be named|outcome open|no difference|__proto__|constructor/.test(because);
 
 /** Whether two texts differ only in comments, white space, trailing commas and empty statements. */
 export const isSameCode = (one: string, other: string): boolean => codeOf(one) === codeOf(other);
 const codeOf = (text: string) =>
-  codeLines(text)
+  nonCommentLines(text)
     .map((line) => line.text)
     .join('')
     .replace(/\s+/g, '')

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { courseModulesIn } from '../compiler/course-modules.ts';
 import { readCached, ignoringFsErrors, writeCached } from '../../lib/node/cache-file.ts';
 import { hashSources } from './hash-sources.ts';
-import { root } from '../../lib/node/repo-root.ts';
-import { isReproducible, type ExerciseId, type Verdict } from '../verdict/verdict.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { isVerdictReproducible, type ExerciseId, type Verdict } from '../verdict/verdict.ts';
 import type { AllowedImports, DependencySources } from '../verdict/exercise-dependencies.ts';
 import type { SuiteFiles } from '../sandbox/compile-job.ts';
 
@@ -24,7 +24,7 @@ export interface GradingInputs {
 }
 
 /** Caches verdicts in `.lockstep/verdicts`, keyed by a hash of the solution, the suite and the grader. */
-const folder = `${root}/.lockstep/verdicts`;
+const folder = `${repoRoot}/.lockstep/verdicts`;
 
 /** Several times the number of the course's own solutions, variants and buggy solutions. */
 const maxEntries = 5_000;
@@ -58,7 +58,7 @@ export function createVerdictStore(): VerdictStore {
       return text === undefined ? undefined : (JSON.parse(text) as Verdict);
     },
     write(key, verdict) {
-      if (isReproducible(verdict)) writeCached(`${folder}/${key}.json`, JSON.stringify(verdict));
+      if (isVerdictReproducible(verdict)) writeCached(`${folder}/${key}.json`, JSON.stringify(verdict));
     },
   };
 }

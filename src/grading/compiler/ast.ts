@@ -49,17 +49,18 @@ export function* declaredNames(statement: Node | null | undefined): Iterable<str
 }
 
 /** The name of an import or export, which may be a string: `export { x as 'a name' }`. */
-export const specifierName = (node: Identifier | Literal): string =>
+export const importOrExportName = (node: Identifier | Literal): string =>
   node.type === 'Identifier' ? node.name : String(node.value);
 
 /** The names that a module exports; `*` means everything that another module exports. */
 export function exportedNames(program: Program): Set<string> {
   const names = new Set<string>();
   for (const node of program.body) {
-    if (node.type === 'ExportAllDeclaration') names.add(node.exported ? specifierName(node.exported) : '*');
+    if (node.type === 'ExportAllDeclaration')
+      names.add(node.exported ? importOrExportName(node.exported) : '*');
     if (node.type === 'ExportDefaultDeclaration') names.add('default');
     if (node.type !== 'ExportNamedDeclaration') continue;
-    for (const { exported } of node.specifiers) names.add(specifierName(exported));
+    for (const { exported } of node.specifiers) names.add(importOrExportName(exported));
     for (const name of declaredNames(node.declaration)) names.add(name);
   }
   return names;

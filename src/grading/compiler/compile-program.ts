@@ -2,7 +2,7 @@ import type { Program as Tree } from 'acorn';
 import { courseModules } from './course-modules.ts';
 import { compile, CompileError, wrapModule, type CompileOptions } from './compile.ts';
 import { resolveRelative } from './resolve-import.ts';
-import { exportedNames, specifierName } from './ast.ts';
+import { exportedNames, importOrExportName } from './ast.ts';
 
 /** Modules that any program may import. */
 export const builtinModuleNames: readonly string[] = [
@@ -90,7 +90,9 @@ const isPath = (specifier: string) => /^[./]/.test(specifier);
 function importedNames(program: Tree): { name: string; from: string }[] {
   const reexported = new Set(
     program.body.flatMap((node) =>
-      node.type === 'ExportNamedDeclaration' ? node.specifiers.map(({ local }) => specifierName(local)) : [],
+      node.type === 'ExportNamedDeclaration'
+        ? node.specifiers.map(({ local }) => importOrExportName(local))
+        : [],
     ),
   );
   return program.body.flatMap((node) =>
@@ -99,7 +101,8 @@ function importedNames(program: Tree): { name: string; from: string }[] {
       : node.specifiers.flatMap((specifier) => {
           if (specifier.type === 'ImportNamespaceSpecifier' || reexported.has(specifier.local.name))
             return [];
-          const name = specifier.type === 'ImportSpecifier' ? specifierName(specifier.imported) : 'default';
+          const name =
+            specifier.type === 'ImportSpecifier' ? importOrExportName(specifier.imported) : 'default';
           return { name, from: String(node.source.value) };
         }),
   );

@@ -3,12 +3,12 @@ import { transform } from 'sucrase';
 import { isStackOverflow } from '../../lib/text/normalize-js-errors.ts';
 import { codeFrame } from './code-frame.ts';
 import { applyEdits, createLineLookup, type TextEdit } from './text-edits.ts';
-import { unreportedLine } from './loop-guard.ts';
-import { wrapperNames, linkModule } from './link-module.ts';
+import { unreportedLineNumber } from './loop-guard.ts';
+import { moduleWrapperIdentifiers, linkModule } from './link-module.ts';
 import {
-  explainSyntax,
+  explainSyntaxError,
   findNamespaceWithCode,
-  findProblemBeforeParsing,
+  findMisleadingSourceText,
   findUnsupportedSyntax,
   tooComplexMessage,
   type SyntaxProblem,
@@ -94,14 +94,14 @@ function compileModule(source: string, path: string, options: CompileOptions): C
 
 /** @throws CompileError */
 export function stripTypes(source: string, path: string): string {
-  const unsupported = findProblemBeforeParsing(source);
+  const unsupported = findMisleadingSourceText(source);
   if (unsupported) throw compileError(unsupported, source, path);
   let code: string;
   try {
     code = withoutTypes(source);
   } catch (error) {
     const { message, pos } = furthestError(source) ?? (error as SyntaxError & Position);
-    throw compileError(explainSyntax(message, source, pos), source, path);
+    throw compileError(explainSyntaxError(message, source, pos), source, path);
   }
   const dropped = findNamespaceWithCode(source, containsCode);
   if (dropped) throw compileError(dropped, source, path);
@@ -172,7 +172,7 @@ const exportHelper = `(from,all)=>{for(const name in from)if(!all||name!=="defau
  */
 export function wrapModule({ code, awaits }: CompiledModule, path: string): string {
   const body = `${awaits ? 'async ' : ''}function(){${code}\n}`;
-  return `(function(${wrapperNames.require},__lockstep_exports,__lockstep){"use strict";const ${wrapperNames.share}=${exportHelper};return(${body})()})\n//# sourceURL=${path}`;
+  return `(function(${moduleWrapperIdentifiers.require},__lockstep_exports,__lockstep){"use strict";const ${moduleWrapperIdentifiers.share}=${exportHelper};return(${body})()})\n//# sourceURL=${path}`;
 }
 
 /**
@@ -196,7 +196,7 @@ export function parseModule(code: string, path: string, source = code): Program 
     program = parse(code, syntax);
   } catch (error) {
     const { message, pos } = error as SyntaxError & Position;
-    throw compileError(explainSyntax(message, code, pos), source, path, code);
+    throw compileError(explainSyntaxError(message, code, pos), source, path, code);
   }
   const unsupported = findUnsupportedSyntax(program);
   if (unsupported) throw compileError(unsupported, source, path, code);
@@ -229,7 +229,7 @@ function instrument(
       prependToBody(
         edits,
         node.body as AnyNode,
-        `__lockstep.loop(${options.isDependency ? unreportedLine : lineOf(node.start)});`,
+        `__lockstep.loop(${options.isDependency ? unreportedLineNumber : lineOf(node.start)});`,
       );
     if (!inFunction && (node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await)))
       awaits = true;

@@ -1,9 +1,9 @@
 import type { Program } from 'acorn';
 import type { TextEdit } from './text-edits.ts';
-import { boundNames, childNodes, declaredNames, specifierName, type AnyNode } from './ast.ts';
+import { boundNames, childNodes, declaredNames, importOrExportName, type AnyNode } from './ast.ts';
 
 /** The identifiers that a module's wrapper function provides. See `wrapModule`. */
-export const wrapperNames = { require: '__lockstep_require', share: '__lockstep_share' } as const;
+export const moduleWrapperIdentifiers = { require: '__lockstep_require', share: '__lockstep_share' } as const;
 
 export interface LinkedModule {
   /** The code to insert before the module, on its first line. */
@@ -32,7 +32,7 @@ export function linkModule(program: Program, code: string): LinkedModule {
   };
   const load = (specifier: string) => {
     const name = uniqueName(`_${/(\w*)(\.\w+)?$/.exec(specifier)![1]}`);
-    modules.push(`${name}=${wrapperNames.require}(${JSON.stringify(specifier)})`);
+    modules.push(`${name}=${moduleWrapperIdentifiers.require}(${JSON.stringify(specifier)})`);
     return name;
   };
   /** Removes a node. It leaves a semicolon, so that the neighboring statements don't merge. */
@@ -45,7 +45,7 @@ export function linkModule(program: Program, code: string): LinkedModule {
       for (const specifier of node.specifiers) {
         const of =
           specifier.type === 'ImportSpecifier'
-            ? member(module, specifierName(specifier.imported))
+            ? member(module, importOrExportName(specifier.imported))
             : specifier.type === 'ImportDefaultSpecifier'
               ? member(module, 'default')
               : module;
@@ -54,7 +54,7 @@ export function linkModule(program: Program, code: string): LinkedModule {
       drop(node);
     } else if (node.type === 'ExportAllDeclaration') {
       const module = load(String(node.source.value));
-      if (node.exported) exported.set(specifierName(node.exported), module);
+      if (node.exported) exported.set(importOrExportName(node.exported), module);
       else stars.push(module);
       drop(node);
     } else if (node.type === 'ExportNamedDeclaration' && node.declaration) {
@@ -64,8 +64,8 @@ export function linkModule(program: Program, code: string): LinkedModule {
       const module = node.source ? load(String(node.source.value)) : undefined;
       for (const { local, exported: as } of node.specifiers)
         exported.set(
-          specifierName(as),
-          module === undefined ? specifierName(local) : member(module, specifierName(local)),
+          importOrExportName(as),
+          module === undefined ? importOrExportName(local) : member(module, importOrExportName(local)),
         );
       drop(node);
     } else if (node.type === 'ExportDefaultDeclaration') {
@@ -83,8 +83,8 @@ export function linkModule(program: Program, code: string): LinkedModule {
   );
   const head = [
     modules.length > 0 ? `const ${modules.join()};` : '',
-    getters.length > 0 ? `${wrapperNames.share}({${getters.join()}});` : '',
-    ...stars.map((module) => `${wrapperNames.share}(${module},true);`),
+    getters.length > 0 ? `${moduleWrapperIdentifiers.share}({${getters.join()}});` : '',
+    ...stars.map((module) => `${moduleWrapperIdentifiers.share}(${module},true);`),
   ];
   return { head: head.join(''), edits };
 }

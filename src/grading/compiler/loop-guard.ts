@@ -208,9 +208,9 @@ function isError(value: unknown): boolean {
 }
 
 /** The line number for loops in files whose lines are not reported. */
-export const unreportedLine = 0;
+export const unreportedLineNumber = 0;
 
 export const endlessLoopMessage = (line: number, limitMs: number) =>
-  `${line === unreportedLine ? 'A loop in another file, which this one imports,' : `The loop on line ${line}`} ran for more than ${formatSeconds(limitMs)} without finishing.`;
+  `${line === unreportedLineNumber ? 'A loop in another file, which this one imports,' : `The loop on line ${line}`} ran for more than ${formatSeconds(limitMs)} without finishing.`;
 
 export const formatSeconds = (ms: number) => (ms === 1000 ? '1 second' : `${ms / 1000} seconds`);

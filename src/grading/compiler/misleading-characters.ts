@@ -47,7 +47,7 @@ export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
 
 /** Explains a misleading character and what to do about it; undefined for an ordinary one. */
-export function explainCharacter(character: string): string | undefined {
+export function explainMisleadingCharacter(character: string): string | undefined {
   const invisibleName =
     invisible[character] ?? (/\p{Cc}|\p{Cf}/u.test(character) ? 'a control character' : undefined);
   if (invisibleName !== undefined && !/[\t\n\r]/.test(character))
@@ -71,6 +71,6 @@ export function findMisleadingCharacter(
 ): { readonly character: string; readonly index: number } | undefined {
   const found = [...blankStringsAndComments(line).matchAll(/[^\x20-\x7e]/gu)]
     .map(({ 0: character, index }) => ({ character, index }))
-    .filter(({ character }) => explainCharacter(character) !== undefined);
+    .filter(({ character }) => explainMisleadingCharacter(character) !== undefined);
   return found.find(({ index }) => index === at) ?? found[0];
 }

@@ -1,6 +1,6 @@
 import type { Program } from 'acorn';
 import {
-  explainCharacter,
+  explainMisleadingCharacter,
   formatCodePoint,
   findMisleadingCharacter,
   blankStringsAndComments,
@@ -35,16 +35,18 @@ export interface SyntaxProblem {
 }
 
 /** Finds text that would parse, but wouldn't mean what its author intended. */
-export function findProblemBeforeParsing(source: string): SyntaxProblem | undefined {
+export function findMisleadingSourceText(source: string): SyntaxProblem | undefined {
   const fence = /^\s*```/.exec(source);
-  if (fence) return { message: markdownMessage, offset: fence[0].length };
+  if (fence) return { message: strayMarkdownMessage, offset: fence[0].length };
   // JavaScript treats these as line breaks but editors don't, so all later line numbers would disagree.
   const separator = /[\u2028\u2029]/.exec(source);
-  return separator ? { message: explainCharacter(separator[0])!, offset: separator.index } : undefined;
+  return separator
+    ? { message: explainMisleadingCharacter(separator[0])!, offset: separator.index }
+    : undefined;
 }
 
 /** Improves a parser's error message, if the source text reveals the cause. */
-export function explainSyntax(message: string, code: string, offset: number): SyntaxProblem {
+export function explainSyntaxError(message: string, code: string, offset: number): SyntaxProblem {
   const tag = findTag(code);
   if (tag !== undefined) return { message: unsupportedMessages.html, offset: tag };
   const before = code.slice(0, offset);
@@ -57,7 +59,7 @@ export function explainSyntax(message: string, code: string, offset: number): Sy
     return problem(
       'This line has a conflict marker from a merge. Keep one of the two versions, and delete the markers.',
     );
-  if (/^\s*```/.test(line)) return problem(markdownMessage);
+  if (/^\s*```/.test(line)) return problem(strayMarkdownMessage);
   if (after.startsWith('@')) return problem(unsupportedMessages.decorator);
   if (/\baccessor\s+$/.test(before)) return problem(unsupportedMessages.accessor);
   if (/\busing\s+$/.test(before)) return problem(unsupportedMessages.using);
@@ -68,7 +70,10 @@ export function explainSyntax(message: string, code: string, offset: number): Sy
 
   const misleading = findMisleadingCharacter(line, offset - lineStart);
   if (misleading)
-    return { message: explainCharacter(misleading.character)!, offset: lineStart + misleading.index };
+    return {
+      message: explainMisleadingCharacter(misleading.character)!,
+      offset: lineStart + misleading.index,
+    };
   const [character = ''] = /^./su.exec(after) ?? [];
   if (/^Unexpected character/.test(message))
     return problem(`Unexpected character ${character} (${formatCodePoint(character)}).`);
@@ -79,7 +84,7 @@ export function explainSyntax(message: string, code: string, offset: number): Sy
   return problem(message.replace('Unexpected token', `Unexpected token ${token}`.trimEnd()));
 }
 
-export const markdownMessage = 'This line is Markdown, not code. Delete it.';
+export const strayMarkdownMessage = 'This line is Markdown, not code. Delete it.';
 
 /** The start of an HTML tag that is closed later. */
 function findTag(code: string): number | undefined {

@@ -1,5 +1,5 @@
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
-import { explainCharacter, findMisleadingCharacter } from './misleading-characters.ts';
+import { explainMisleadingCharacter, findMisleadingCharacter } from './misleading-characters.ts';
 import type { LoopGuard } from './loop-guard.ts';
 import { unsupportedBuiltIns } from './restrict-globals.ts';
 import { inspectBriefly } from './inspect-value.ts';
@@ -81,5 +81,5 @@ function extraExplanation({ name, message }: Error): string | undefined {
     return 'It isn’t available in Node 20, the oldest version that this course supports.';
   // The name looks right, but one of its letters is a different character.
   const misleading = name === 'ReferenceError' ? findMisleadingCharacter(missing) : undefined;
-  return misleading && explainCharacter(misleading.character);
+  return misleading && explainMisleadingCharacter(misleading.character);
 }

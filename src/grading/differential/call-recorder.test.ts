@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import {
-  createSerializer,
-  originalLength,
+  createTruncatingSerializer,
+  lengthBeforeTruncation,
   placeholderKey,
   type SerializedValue,
 } from '../verdict/serialize-value.ts';
-import type { Callable, ExportedValues, ReferenceSet } from './oracle.ts';
+import type { Callable, ExportedValues, CorrectSolutionSet } from './oracle.ts';
 import { createCallRecorder, parseParameterNames } from './call-recorder.ts';
 
 const guard = {
@@ -52,7 +52,7 @@ describe('a recorder', () => {
     solution: Solution,
     reference: ExportedValues,
     exercise: (watched: Solution) => void,
-    more: Partial<ReferenceSet> = {},
+    more: Partial<CorrectSolutionSet> = {},
   ) {
     const recorder = createCallRecorder(guard);
     recorder.compareWith({ reference, variants: [], observables: {}, hasPureCallbacks: false, ...more });
@@ -287,7 +287,7 @@ it('reads the names of parameters, even with defaults, and omits destructured on
 });
 
 describe('a copy', () => {
-  const copy = (value: unknown) => createSerializer().copy(value);
+  const copy = (value: unknown) => createTruncatingSerializer().copy(value);
 
   it('is data that JSON preserves', () => {
     const circular: Record<string, unknown> = {
@@ -317,7 +317,9 @@ describe('a copy', () => {
       { [placeholderKey]: '4 more, ending with 1' },
     ]);
     expect(
-      [0, 1, 16, 17, 200].map((size) => originalLength(copy(Array(size).fill(1)) as SerializedValue[])),
+      [0, 1, 16, 17, 200].map((size) =>
+        lengthBeforeTruncation(copy(Array(size).fill(1)) as SerializedValue[]),
+      ),
     ).toEqual([0, 1, 16, 17, 200]);
   });
 

@@ -13,14 +13,14 @@ import {
   type Callable,
   type ExportedValues,
   type InvocationOutcome,
-  type ReferenceSet,
+  type CorrectSolutionSet,
   type MismatchedCall,
 } from './oracle.ts';
 import { shrinkWrongCall } from './shrink-wrong-call.ts';
-import type { PlainNames } from './shrink-call.ts';
+import type { OriginalNameByMutatedName } from './shrink-call.ts';
 import { deepCopy } from '../verdict/deep-values.ts';
 import { differencesBetween, type Differences } from '../verdict/differences.ts';
-import { createSerializer } from '../verdict/serialize-value.ts';
+import { createTruncatingSerializer } from '../verdict/serialize-value.ts';
 import type { SerializedCall } from '../verdict/verdict.ts';
 
 /** The call that caused a test to fail, and how its result differs from the expected one. */
@@ -74,7 +74,7 @@ export function createCallRecorder(
   const proxies = new WeakMap<object, unknown>();
   const parameters = new Map<string, ParameterNames>();
   const examples: RecordedCall[] = [];
-  let references: ReferenceSet | undefined;
+  let references: CorrectSolutionSet | undefined;
   let oracle: ReturnType<typeof createOracle> | undefined;
   let restarted: ExportedValues | undefined;
   let isRestarted = false;
@@ -156,7 +156,7 @@ export function createCallRecorder(
   }
 
   function callOf(recorded: RecordedCall): SerializedCall {
-    const copier = createSerializer();
+    const copier = createTruncatingSerializer();
     const given = namesFor(recorded).map((name, at) => ({
       ...(name !== undefined && { name }),
       value: copier.copy(recorded.given[at]),
@@ -191,7 +191,7 @@ export function createCallRecorder(
       ),
 
     /** Sets the correct solutions. Required before `beginComparison`. */
-    compareWith(referenceSet: ReferenceSet) {
+    compareWith(referenceSet: CorrectSolutionSet) {
       references = referenceSet;
     },
 
@@ -248,7 +248,7 @@ export function createCallRecorder(
      * @param found a result of `endComparison`
      * @param plainNames present if the call was generated
      */
-    *shrink(found: FirstWrongCall, plainNames?: PlainNames): Steps<FirstWrongCall> {
+    *shrink(found: FirstWrongCall, plainNames?: OriginalNameByMutatedName): Steps<FirstWrongCall> {
       const { wrong, solution } = sources.get(found)!;
       let simplest = found;
       isInSolution = true;
@@ -307,7 +307,7 @@ function describeWrongCall(
   callOf: (recorded: RecordedCall) => SerializedCall,
   line?: number,
 ): FirstWrongCall {
-  const copy = (value: unknown) => createSerializer().copy(value);
+  const copy = (value: unknown) => createTruncatingSerializer().copy(value);
   const copiedCall = callOf(recorded);
   const isMutated = (at: number) => at === changed && 'returned' in received;
   const call: SerializedCall = {

@@ -2,7 +2,7 @@
  * The test oracle for differential testing: decides whether a call's outcome is correct by making the same
  * call to the reference solution.
  */
-import { isFrozenError } from '../../lib/text/normalize-js-errors.ts';
+import { isFrozenMutationMessage } from '../../lib/text/normalize-js-errors.ts';
 import { deepCopy, deepFreeze, isSameData, mutabilityOf } from '../verdict/deep-values.ts';
 
 /** What a module exports: functions, values, and objects with functions. */
@@ -15,14 +15,16 @@ export type ExportedValues = Readonly<Record<string, unknown>>;
  * `own` means that only the solution itself reads the result, such as a snapshot in a format of its choice,
  * so it isn't compared.
  */
-export type Observables = Readonly<Record<string, 'own' | ((result: never, ...given: never[]) => unknown)>>;
+export type ObservableResultProjections = Readonly<
+  Record<string, 'own' | ((result: never, ...given: never[]) => unknown)>
+>;
 
 /** The correct solutions to an exercise, and the rules for comparing a solution with them. */
-export interface ReferenceSet {
+export interface CorrectSolutionSet {
   readonly reference: ExportedValues;
   /** Alternative correct solutions. Where they differ from the reference, either result is accepted. */
   readonly variants: readonly ExportedValues[];
-  readonly observables: Observables;
+  readonly observables: ObservableResultProjections;
   /** Whether functions passed as arguments are pure, so that the correct solutions can call them too. */
   readonly hasPureCallbacks: boolean;
 }
@@ -70,7 +72,7 @@ interface PastCall {
  * if all correct solutions agree, and the solution didn't crash on the input.
  */
 export function createOracle(
-  { reference, variants, observables, hasPureCallbacks }: ReferenceSet,
+  { reference, variants, observables, hasPureCallbacks }: CorrectSolutionSet,
   isGenerated = false,
 ) {
   const past: PastCall[] = [];
@@ -165,7 +167,7 @@ export function createOracle(
       const mutation = findMutatedArgument(invoke, given);
       if (mutation) return { outcome, wrong: { name, given, ...mutation } };
       // Only arguments get frozen, so the solution mutated an earlier result that was passed back in.
-      const earlier = isFrozenError(outcome.threw.message)
+      const earlier = isFrozenMutationMessage(outcome.threw.message)
         ? past.findLast((call) => call.name === name && 'returned' in call.outcome)
         : undefined;
       if (earlier) return { outcome, wrong: { name, given, outcome, received: outcome, expected, earlier } };

@@ -72,7 +72,7 @@ function noteListProperties(args: Arguments, isName: (key: string) => boolean, n
     if (typeof value === 'number' && !isNested) anchors.set(path, value);
     else if (Array.isArray(value)) visitList(value, path, isNested);
     else if (isPlainObject(value)) {
-      const isRows = isTable(value, isName);
+      const isRows = isDictionaryObject(value, isName);
       note(`${path} has items`, Object.keys(value).length > 0);
       if (isRows) note(`${path} is balanced`, isBalanced(Object.values(value)), true);
       else noteBounds(value, path, note);
@@ -103,7 +103,10 @@ function noteBounds(record: Readonly<Record<string, unknown>>, path: string, not
 }
 
 /** Whether an object maps names or numbers to values of one type, as opposed to a record with fixed fields. */
-export function isTable(value: Readonly<Record<string, unknown>>, isName: (key: string) => boolean): boolean {
+export function isDictionaryObject(
+  value: Readonly<Record<string, unknown>>,
+  isName: (key: string) => boolean,
+): boolean {
   const keys = Object.keys(value);
   const names = keys.filter((key) => isName(key) || /^\d+$/.test(key));
   return names.length * 2 > keys.length && keys.every((key) => typeof value[key] === typeof value[keys[0]!]);

@@ -13,21 +13,21 @@
 import type { Steps } from '../../lib/data/generator-task.ts';
 import { ddmin } from '../../sim/shrink/ddmin.ts';
 import { isPlainObject } from '../verdict/deep-values.ts';
-import { inferPreconditions, isTable } from './preconditions.ts';
+import { inferPreconditions, isDictionaryObject } from './preconditions.ts';
 
 type Arguments = readonly unknown[];
 type Path = readonly string[];
 
 /** Maps each unusual name that an input mutator introduced to the name in the test suite that it replaced. */
-export type PlainNames = ReadonlyMap<string, string>;
+export type OriginalNameByMutatedName = ReadonlyMap<string, string>;
 
 export interface CallShrinkOptions {
   /** The arguments of valid calls to the same function. */
   readonly validCalls: readonly Arguments[];
-  /** The shapes (see `shapeOf`) of the records that the reference solution builds. */
+  /** The shapes (see `joinedFieldNames`) of the records that the reference solution builds. */
   readonly builtShapes: ReadonlySet<string>;
   /** Present if the call was generated. The values of a handwritten test are never replaced, only removed. */
-  readonly plainNames?: PlainNames | undefined;
+  readonly plainNames?: OriginalNameByMutatedName | undefined;
   /** Whether the solution fails in the same way with these arguments. */
   readonly fails: (args: Arguments) => boolean;
 }
@@ -58,7 +58,7 @@ export function* shrinkCall(
   /** @param isEquivalent whether the candidate only has other names, so that it's as valid as `args` */
   function* accept(candidate: Arguments, isEquivalent = false): Steps<boolean> {
     if (work > maxWork) return false;
-    work += Math.max(minWorkPerCandidate, countValues(candidate));
+    work += Math.max(minWorkPerCandidate, countNestedValues(candidate));
     yield;
     if (!(isEquivalent || isValid(candidate)) || !fails(candidate)) return false;
     args = candidate;
@@ -82,15 +82,17 @@ export function* shrinkCall(
   }
 
   function* replaceArgument(index: number): Steps<void> {
-    const size = countValues(args[index]);
-    if (size <= maxReadableSize) return;
+    const size = countNestedValues(args[index]);
+    if (size <= maxReadableValueCount) return;
     const smaller = new Map(
       validCalls
         .map((call) => call[index])
-        .filter((value) => countValues(value) < size)
+        .filter((value) => countNestedValues(value) < size)
         .map((value) => [JSON.stringify(value), value]),
     );
-    const bySize = [...smaller.values()].sort((one, other) => countValues(one) - countValues(other));
+    const bySize = [...smaller.values()].sort(
+      (one, other) => countNestedValues(one) - countNestedValues(other),
+    );
     for (const value of bySize.slice(0, maxReplacements)) if (yield* accept(args.with(index, value))) return;
   }
 
@@ -98,8 +100,8 @@ export function* shrinkCall(
     const value = valueAt(args, path);
     if (!isContainer(value) || work > maxWork) return;
     const isList = Array.isArray(value);
-    const isCollection = isList || isTable(value, isName);
-    const isState = isInState || (!isList && builtShapes.has(shapeOf(value)));
+    const isCollection = isList || isDictionaryObject(value, isName);
+    const isState = isInState || (!isList && builtShapes.has(joinedFieldNames(value)));
     if (isCollection && (!isState || Object.keys(value).length > maxUntouchedItems)) {
       type Entries = readonly (readonly [string, unknown])[];
       const keep = (entries: Entries) =>
@@ -123,7 +125,7 @@ export function* shrinkCall(
     }
     for (const key of Object.keys(valueAt(args, path) as object)) yield* removeItems([...path, key], isState);
   }
-  const isBuilt = (item: unknown) => isPlainObject(item) && builtShapes.has(shapeOf(item));
+  const isBuilt = (item: unknown) => isPlainObject(item) && builtShapes.has(joinedFieldNames(item));
 
   if (plainNames) {
     yield* restoreNames();
@@ -139,23 +141,25 @@ export function* shrinkCall(
 }
 
 /** An argument with at most this many values is easy to read as it is. */
-export const maxReadableSize = 24;
+export const maxReadableValueCount = 24;
 
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Array.isArray(value) || isPlainObject(value);
 
 /** The number of values in a value, including itself. */
-export const countValues = (value: unknown): number =>
-  isContainer(value) ? Object.values(value).reduce((sum: number, inner) => sum + countValues(inner), 1) : 1;
+export const countNestedValues = (value: unknown): number =>
+  isContainer(value)
+    ? Object.values(value).reduce((sum: number, inner) => sum + countNestedValues(inner), 1)
+    : 1;
 
 /** A record's field names, sorted and joined: `cents,from,id,to`. */
-export const shapeOf = (record: object): string => Object.keys(record).sort().join();
+export const joinedFieldNames = (record: object): string => Object.keys(record).sort().join();
 
 /** Every list and record in a value, including itself. */
-export function containersIn(value: unknown, found = new Set<object>()): Set<object> {
+export function nestedArraysAndObjects(value: unknown, found = new Set<object>()): Set<object> {
   if (isContainer(value) && !found.has(value)) {
     found.add(value);
-    for (const inner of Object.values(value)) containersIn(inner, found);
+    for (const inner of Object.values(value)) nestedArraysAndObjects(inner, found);
   }
   return found;
 }
@@ -174,7 +178,7 @@ function differOnlyInText(one: unknown, other: unknown): boolean {
 
 /** The strings in a value, and the keys of objects that are too large to be records (or of all objects). */
 function namesIn(value: unknown, withAllKeys = false): string[] {
-  return [...containersIn(value)].flatMap((container) => {
+  return [...nestedArraysAndObjects(value)].flatMap((container) => {
     const keys = Array.isArray(container) ? [] : Object.keys(container);
     const strings = Object.values(container).filter((inner) => typeof inner === 'string');
     return withAllKeys || keys.length > 16 ? [...keys, ...strings] : strings;

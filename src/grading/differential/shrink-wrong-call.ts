@@ -7,16 +7,16 @@ import {
   createOracle,
   getExportedFunction,
   type Callable,
-  type ReferenceSet,
+  type CorrectSolutionSet,
   type MismatchedCall,
 } from './oracle.ts';
 import {
-  containersIn,
-  shapeOf,
+  nestedArraysAndObjects,
+  joinedFieldNames,
   shrinkCall,
-  countValues,
-  maxReadableSize,
-  type PlainNames,
+  countNestedValues,
+  maxReadableValueCount,
+  type OriginalNameByMutatedName,
 } from './shrink-call.ts';
 
 type Example = Pick<MismatchedCall, 'name' | 'given'>;
@@ -24,12 +24,12 @@ type Example = Pick<MismatchedCall, 'name' | 'given'>;
 interface WrongCallContext {
   /** The learner's function. */
   readonly solution: Callable;
-  readonly references: ReferenceSet;
+  readonly references: CorrectSolutionSet;
   /** The calls that the test suite has made, to any function. */
   readonly examples: readonly Example[];
   readonly guard: Pick<LoopGuard, 'turn' | 'begin' | 'endlessLine'>;
   /** Present if the call was generated. */
-  readonly plainNames: PlainNames | undefined;
+  readonly plainNames: OriginalNameByMutatedName | undefined;
   /** Called right after each simpler call that fails, while the guard still knows which lines ran. */
   readonly onSimpler: (wrong: MismatchedCall) => void;
 }
@@ -51,7 +51,7 @@ export function* shrinkWrongCall(
   if (
     original.earlier ||
     !isRepeatable(original) ||
-    (!plainNames && countValues(given) <= 2 * maxReadableSize)
+    (!plainNames && countNestedValues(given) <= 2 * maxReadableValueCount)
   )
     return;
 
@@ -117,7 +117,7 @@ function signatureOf({ changed, earlier, expected, received }: MismatchedCall, w
 
 /** The shapes of the records that the reference solution creates in these calls, and doesn't only pass through. */
 function* shapesBuiltBy(
-  { reference }: ReferenceSet,
+  { reference }: CorrectSolutionSet,
   calls: readonly Example[],
   guard: Pick<LoopGuard, 'turn'>,
 ): Steps<ReadonlySet<string>> {
@@ -128,10 +128,10 @@ function* shapesBuiltBy(
     const args = given.map((value) =>
       mutabilityOf(value) === 'fixed' ? deepFreeze(deepCopy(value)) : value,
     );
-    const passedIn = containersIn(args);
+    const passedIn = nestedArraysAndObjects(args);
     try {
-      for (const built of containersIn(getExportedFunction(reference, name)(...args)))
-        if (!passedIn.has(built) && !Array.isArray(built)) shapes.add(shapeOf(built));
+      for (const built of nestedArraysAndObjects(getExportedFunction(reference, name)(...args)))
+        if (!passedIn.has(built) && !Array.isArray(built)) shapes.add(joinedFieldNames(built));
     } catch {
       // The suite also makes calls that must throw.
     }

@@ -6,7 +6,7 @@ import { seededRandom, type Random } from '../../sim/random.ts';
 import { ddmin } from '../../sim/shrink/ddmin.ts';
 import type { Steps } from '../../lib/data/generator-task.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
-import type { ExportedValues, Observables } from './oracle.ts';
+import type { ExportedValues, ObservableResultProjections } from './oracle.ts';
 import { isSameData } from '../verdict/deep-values.ts';
 import { differencesBetween } from '../verdict/differences.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type RecordedCall,
   type CallRecorder,
 } from './call-recorder.ts';
-import type { PlainNames } from './shrink-call.ts';
+import type { OriginalNameByMutatedName } from './shrink-call.ts';
 import { formatDifference } from '../verdict/format-verdict.ts';
 
 /**
@@ -23,8 +23,8 @@ import { formatDifference } from '../verdict/format-verdict.ts';
  * because each call is compared with the reference solution.
  */
 export interface StatefulTest<Solution> {
-  /** The observable part of each function's result. See `Observables`. */
-  readonly observables?: Observables;
+  /** The observable part of each function's result. See `ObservableResultProjections`. */
+  readonly observables?: ObservableResultProjections;
   /** Whether functions passed as arguments are pure, so that the reference solution can call them too. */
   readonly hasPureCallbacks?: boolean;
   /**
@@ -64,9 +64,9 @@ type Step = (random: RandomSource) => void | readonly [description: string, obse
 export class StatefulTestFailure extends Error {
   override readonly name = 'AssertionError';
   readonly wrongCall: FirstWrongCall | undefined;
-  readonly plainNames: PlainNames;
+  readonly plainNames: OriginalNameByMutatedName;
   /** @param found the first wrong call, or a description of the failing steps */
-  constructor(found: FirstWrongCall | string, plainNames: PlainNames = new Map()) {
+  constructor(found: FirstWrongCall | string, plainNames: OriginalNameByMutatedName = new Map()) {
     super(typeof found === 'string' ? found : 'A call returned the wrong result.');
     this.wrongCall = typeof found === 'string' ? undefined : found;
     this.plainNames = plainNames;

@@ -1,11 +1,11 @@
 import frame from '@generated/lockstep-runtime/default/frame.lazy.json';
 import { createRunner } from './create-runner.ts';
-import { markRunning } from './crash-marker.ts';
+import { markPageAsRunningCode } from './crash-marker.ts';
 import type { ProgramModule } from '../compiler/compile-program.ts';
 
 /**
  * The page's API for running and grading code. src/plugins/sandbox-bundles.ts builds the scripts, which load
- * lazily. Their chunk names keep them out of the pages' initial bundles (src/plugins/bundling.ts).
+ * lazily. Their chunk names keep them out of the pages' initial bundles (src/plugins/bundler-config.ts).
  */
 const scriptLoaders = {
   frame: async () => ({ default: frame }),
@@ -34,7 +34,7 @@ export const { warmUp, isDebugging } = runner;
 
 export const run: typeof runner.run = (request, onEvent) => {
   // A precompiled program is one of the course's own examples, unchanged.
-  const onEnd = request.program ? undefined : markRunning();
+  const onEnd = request.program ? undefined : markPageAsRunningCode();
   return runner.run(request, (event) => {
     if (event.kind === 'ended') onEnd?.();
     onEvent(event);
@@ -42,7 +42,7 @@ export const run: typeof runner.run = (request, onEvent) => {
 };
 
 export const grade: typeof runner.grade = (request) => {
-  const onEnd = markRunning();
+  const onEnd = markPageAsRunningCode();
   const handle = runner.grade(request);
   handle.verdict.then(onEnd, onEnd);
   return handle;

@@ -1,15 +1,20 @@
-import { compiledSolutionPath, isScenario } from '../verdict/solution-paths.ts';
+import { compiledSolutionPath, isScenarioExercise } from '../verdict/solution-paths.ts';
 import {
   parseDependencySpecifier,
   compiledDependencyPath,
   statefulTestPath,
-  referencePath,
-  unfinishedModuleFor,
-  unfinishedPath,
+  referenceModulePath,
+  unfinishedModuleSource,
+  unfinishedModulePath,
   type AllowedImports,
   type DependencySources,
 } from '../verdict/exercise-dependencies.ts';
-import { allowedModules, moduleContractOf, precheck, type ModuleContract } from '../verdict/precheck.ts';
+import {
+  allowedModules,
+  moduleContractOf,
+  findStaticFailure,
+  type ModuleContract,
+} from '../verdict/static-checks.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { CompileError } from '../compiler/compile.ts';
 import {
@@ -34,7 +39,7 @@ export function prepareJob(job: SandboxJob): PreparedJob {
       const { files, entry } = job;
       return { job: { do: 'run', files, program: compileProgram(files, entry) } };
     }
-    const failure = precheck(job.exercise, job.answer, job.suite, job.parts);
+    const failure = findStaticFailure(job.exercise, job.answer, job.suite, job.parts);
     if (failure) return { response: { say: 'refused', failure } };
     const { exercise, suite, seed } = job;
     return {
@@ -85,7 +90,7 @@ export function compileSuite(
   };
   if (play !== undefined) modules[statefulTestPath] = compileModule(play, statefulTestPath, resolve, trusted);
   for (const [index, text] of references.entries()) {
-    const path = referencePath(index);
+    const path = referenceModulePath(index);
     modules[path] = compileModule(text, path, createResolver(exercise, { mayImport }), trusted);
     addDependencies(modules, modules[path], parts, { mayImport });
   }
@@ -116,7 +121,7 @@ export function compileSolutionProgram(
   contract: Pick<ModuleContract, 'mayImport'>,
 ): CompiledProgram {
   const entry = compiledSolutionPath(exercise);
-  if (isScenario(exercise)) return { entry, modules: { [entry]: textModule(answer) } };
+  if (isScenarioExercise(exercise)) return { entry, modules: { [entry]: textModule(answer) } };
   const compiled = compileModule(answer, entry, createResolver(exercise, contract), { stub });
   const modules = { [entry]: compiled };
   addDependencies(modules, compiled, parts, contract);
@@ -144,12 +149,12 @@ function addDependencies(
     modules[path] = compileModule(
       parts[part]!,
       path,
-      (specifier) => (specifier === '#course/unfinished' ? unfinishedPath(part) : resolve(specifier)),
+      (specifier) => (specifier === '#course/unfinished' ? unfinishedModulePath(part) : resolve(specifier)),
       { isDependency: true },
     );
-    modules[unfinishedPath(part)] = compileModule(
-      unfinishedModuleFor(part),
-      unfinishedPath(part),
+    modules[unfinishedModulePath(part)] = compileModule(
+      unfinishedModuleSource(part),
+      unfinishedModulePath(part),
       (specifier) => specifier,
       { guarded: false },
     );

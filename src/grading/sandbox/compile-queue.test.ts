@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openCompiler, type CompilerWorker } from './compile-queue.ts';
 import type { PreparedJob } from './compile-job.ts';
 import type { SandboxJob } from './protocol.ts';
-import { compileTimedOut } from './compile-timeout.ts';
+import { compileTimeoutFailure } from './compile-timeout.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -37,7 +37,7 @@ it('stops a compilation that takes too long, and gives the next job to a new wor
   expect(workers[0]!.terminate).toHaveBeenCalled();
   expect(workers[1]!.postMessage).toHaveBeenCalledExactlyOnceWith(job('/2.ts'));
   workers[0]!.reply();
-  expect(results).toEqual([[1, { response: { say: 'failed', failure: compileTimedOut } }]]);
+  expect(results).toEqual([[1, { response: { say: 'failed', failure: compileTimeoutFailure } }]]);
   workers[1]!.reply();
   expect(results[1]).toEqual([2, compiled]);
 });

@@ -1,6 +1,6 @@
 import type { PreparedJob } from './compile-job.ts';
 import type { SandboxJob } from './protocol.ts';
-import { compileTimedOut } from './compile-timeout.ts';
+import { compileTimeoutFailure } from './compile-timeout.ts';
 import { startWatchdog, type Watchdog } from './watchdog.ts';
 
 /** A worker that runs compiler.entry.ts. */
@@ -43,7 +43,7 @@ export function openCompiler(spawn: () => CompilerWorker, limitMs: number): Comp
       worker.terminate();
     }
     worker = undefined;
-    finish({ response: { say: 'failed', failure: compileTimedOut } });
+    finish({ response: { say: 'failed', failure: compileTimeoutFailure } });
   }
 
   function finish(prepared: PreparedJob) {

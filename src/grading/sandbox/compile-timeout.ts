@@ -1,6 +1,6 @@
 import type { Failure } from '../verdict/verdict.ts';
 
-export const compileTimedOut: Failure = {
+export const compileTimeoutFailure: Failure = {
   kind: 'timed-out',
   name: 'TimeoutError',
   message:

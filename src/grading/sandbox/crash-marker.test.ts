@@ -28,7 +28,7 @@ afterEach(() => {
 
 it('remembers a run that froze its page, until the learner runs the code again', async () => {
   const frozen = await visit();
-  frozen.markRunning();
+  frozen.markPageAsRunningCode();
   expect(frozen.hasUnfinishedRun()).toBe(false);
   expect((await visit('/exercises/raft/pre-vote/')).hasUnfinishedRun()).toBe(false);
   expect((await visit()).hasUnfinishedRun()).toBe(true);
@@ -40,32 +40,32 @@ it('remembers a run that froze its page, until the learner runs the code again',
 });
 
 it('remembers a run that ended, but froze the page with its result', async () => {
-  (await visit()).markRunning()();
+  (await visit()).markPageAsRunningCode()();
   expect((await visit()).hasUnfinishedRun()).toBe(true);
 });
 
 it('remembers one of two runs that overlap', async () => {
-  const { markRunning } = await visit();
-  markRunning();
-  markRunning()();
+  const { markPageAsRunningCode } = await visit();
+  markPageAsRunningCode();
+  markPageAsRunningCode()();
   vi.runAllTimers();
   expect((await visit()).hasUnfinishedRun()).toBe(true);
 });
 
 it('forgets a run after which the page still responded', async () => {
-  (await visit()).markRunning()();
+  (await visit()).markPageAsRunningCode()();
   vi.runAllTimers();
   expect((await visit()).hasUnfinishedRun()).toBe(false);
 });
 
 it('forgets a run that the learner left by reloading or closing the page', async () => {
-  (await visit()).markRunning();
+  (await visit()).markPageAsRunningCode();
   page.dispatchEvent(new Event('pagehide'));
   expect((await visit()).hasUnfinishedRun()).toBe(false);
 });
 
 it('lets code run without storage', async () => {
   vi.stubGlobal('localStorage', undefined);
-  (await visit()).markRunning();
+  (await visit()).markPageAsRunningCode();
   expect((await visit()).hasUnfinishedRun()).toBe(false);
 });

@@ -13,7 +13,7 @@ const settleMs = 2_000;
 const active = new Map<string, number>();
 
 /** Marks the current page as running code. @returns a function to call once, when the run has ended */
-export function markRunning(): () => void {
+export function markPageAsRunningCode(): () => void {
   const key = keyOfPage();
   active.set(key, (active.get(key) ?? 0) + 1);
   withStorage((storage) => storage.setItem(key, ''));

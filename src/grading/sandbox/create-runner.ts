@@ -1,20 +1,20 @@
 import { courseModules, courseModulesIn, type CourseModule } from '../compiler/course-modules.ts';
 import { buildVerdict, killedRunFailure } from '../verdict/build-verdict.ts';
 import { toPrintedEvent, type RunEnding, type TestEvent } from '../verdict/test-events.ts';
-import { limits } from '../verdict/time-limits.ts';
-import { concludeVerdict, type Verdict } from '../verdict/verdict.ts';
+import { timeLimitsMs } from '../verdict/time-limits.ts';
+import { verdictFromTests, type Verdict } from '../verdict/verdict.ts';
 import type { ProgramModule } from '../compiler/compile-program.ts';
 import type {
   FrameCommand,
   FrameMessage,
   SandboxJob,
   CompiledJob,
-  RuntimeKind,
-  RuntimePart,
+  RunWorkerScriptName,
+  WorkerScriptName,
 } from './protocol.ts';
 import type { GradeHandle, GradeRequest, RunEnd, RunEvent, RunHandle, RunRequest } from './runner-types.ts';
 import { createFrame, findFrame, frameLoaded } from './frame-element.ts';
-import { loadFailure } from './load-failure.ts';
+import { runnerLoadFailure } from './load-failure.ts';
 import { parseSandboxMessage, malformedMessageFailure } from './parse-message.ts';
 
 /**
@@ -23,15 +23,15 @@ import { parseSandboxMessage, malformedMessageFailure } from './parse-message.ts
  */
 export interface SandboxLoader {
   /** Loads the text of a script: `frame` for the hidden frame, the others for its workers. */
-  script(part: 'frame' | RuntimePart): Promise<string>;
+  script(part: 'frame' | WorkerScriptName): Promise<string>;
   courseModule(name: CourseModule): Promise<ProgramModule>;
 }
 
 /** Creates the page's side of the sandbox, which sends jobs to a hidden iframe and validates its messages. */
 export function createRunner(load: SandboxLoader) {
   const listeners = new Map<number, (data: unknown) => void>();
-  const provided = new Map<RuntimePart | CourseModule, Promise<void>>();
-  const loaded = new Set<RuntimePart | CourseModule>();
+  const provided = new Map<WorkerScriptName | CourseModule, Promise<void>>();
+  const loaded = new Set<WorkerScriptName | CourseModule>();
   const course: Record<string, ProgramModule> = {};
   let connecting: Promise<MessagePort> | undefined;
   let port: MessagePort | undefined;
@@ -49,7 +49,7 @@ export function createRunner(load: SandboxLoader) {
   const command = (message: FrameCommand) =>
     port ? port.postMessage(message) : void connect().then((port) => port.postMessage(message));
 
-  function provide(part: RuntimePart | CourseModule): Promise<void> {
+  function provide(part: WorkerScriptName | CourseModule): Promise<void> {
     let ready = provided.get(part);
     if (!ready) {
       ready = (isCourseModule(part) ? provideModule(part) : provideScript(part)).then(
@@ -61,9 +61,10 @@ export function createRunner(load: SandboxLoader) {
     return ready;
   }
 
-  const provideAll = (...parts: readonly (RuntimePart | CourseModule)[]) => Promise.all(parts.map(provide));
+  const provideAll = (...parts: readonly (WorkerScriptName | CourseModule)[]) =>
+    Promise.all(parts.map(provide));
 
-  async function provideScript(part: RuntimePart) {
+  async function provideScript(part: WorkerScriptName) {
     const [source] = await Promise.all([load.script(part), connect()]);
     command({ command: 'provide', part, source });
   }
@@ -76,7 +77,7 @@ export function createRunner(load: SandboxLoader) {
   }
 
   function start(
-    kind: RuntimeKind,
+    kind: RunWorkerScriptName,
     job: SandboxJob | CompiledJob,
     listener: (message: FrameMessage) => void,
   ): () => void {
@@ -107,7 +108,7 @@ export function createRunner(load: SandboxLoader) {
     if (parts.every((part) => loaded.has(part))) sendStart();
     else {
       provideAll(...parts).then(sendStart, (error: unknown) =>
-        onMessage({ say: 'failed', failure: loadFailure(error) }),
+        onMessage({ say: 'failed', failure: runnerLoadFailure(error) }),
       );
     }
     return () => {
@@ -175,7 +176,7 @@ export function createRunner(load: SandboxLoader) {
               return void events.push(toPrintedEvent(message));
             case 'refused':
             case 'failed':
-              return resolve(concludeVerdict(exercise, [], message.failure));
+              return resolve(verdictFromTests(exercise, [], message.failure));
             case 'finished':
               return close('completed');
             case 'killed':
@@ -199,6 +200,6 @@ async function openFrame(
   await frameLoaded(frame);
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = ({ data }) => onMessage(data);
-  frame.contentWindow!.postMessage({ limits }, '*', [port2]);
+  frame.contentWindow!.postMessage({ limits: timeLimitsMs }, '*', [port2]);
   return port1;
 }

@@ -8,13 +8,13 @@ import type {
   KillReason,
   SandboxLimits,
   CompiledJob,
-  RuntimeKind,
+  RunWorkerScriptName,
   WorkerMessage,
 } from './protocol.ts';
 import { startWatchdog, type Watchdog } from './watchdog.ts';
 
 interface Run {
-  readonly kind: RuntimeKind;
+  readonly kind: RunWorkerScriptName;
   readonly worker: Worker;
   readonly port: MessagePort;
   readonly watchdog: Watchdog;
@@ -28,16 +28,16 @@ interface Run {
  */
 export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
   let compiler: CompileQueue | undefined;
-  const sources: Partial<Record<RuntimeKind, string>> = {};
-  const spares: Partial<Record<RuntimeKind, Worker>> = {};
+  const sources: Partial<Record<RunWorkerScriptName, string>> = {};
+  const spares: Partial<Record<RunWorkerScriptName, Worker>> = {};
   const runs = new Map<number, Run>();
   const post = (id: number, message: FrameMessage) => parent.postMessage({ id, message });
 
-  function spawn(kind: RuntimeKind): Worker {
+  function spawn(kind: RunWorkerScriptName): Worker {
     return new Worker(sources[kind]!);
   }
 
-  function keepSpare(kind: RuntimeKind) {
+  function keepSpare(kind: RunWorkerScriptName) {
     spares[kind] ??= spawn(kind);
   }
 
@@ -53,7 +53,7 @@ export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
     else compiler!.compile(id, job, onPrepared);
   }
 
-  function dispatch(id: number, kind: RuntimeKind, compiledJob: CompiledJob) {
+  function dispatch(id: number, kind: RunWorkerScriptName, compiledJob: CompiledJob) {
     const worker = spares[kind] ?? spawn(kind);
     delete spares[kind];
     const { port1, port2 } = new MessageChannel();

@@ -1,7 +1,7 @@
 /**
  * The failure to show when part of the runner can't be loaded, for example offline before it has been cached.
  */
-export function loadFailure(error: unknown) {
+export function runnerLoadFailure(error: unknown) {
   const reason = error instanceof Error ? ` (${error.message})` : '';
   return {
     kind: 'threw' as const,

@@ -6,29 +6,36 @@ import type { Failure } from '../verdict/verdict.ts';
 import { truncate } from './limit-output.ts';
 import type { FrameMessage } from './protocol.ts';
 
-export const text = v.pipe(v.string(), v.transform(truncate));
-export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+export const truncatedStringSchema = v.pipe(v.string(), v.transform(truncate));
+export const nonNegativeIntegerSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const time = v.pipe(v.number(), v.finite());
 
 /** Checks the length first, so that nothing reads millions of items. */
-export const listOf = <Item extends v.GenericSchema>(item: Item, maxLength = 2_000) =>
+export const boundedArraySchema = <Item extends v.GenericSchema>(item: Item, maxLength = 2_000) =>
   v.pipe(
     v.custom<readonly unknown[]>((value) => Array.isArray(value) && value.length <= maxLength),
     v.array(item),
   );
 
-/** An argument or a result, as `createSerializer` copies it. */
+/** An argument or a result, as `createTruncatingSerializer` copies it. */
 const plain = v.custom<SerializedValue>((value) => createSizeEstimator(1_000)(value) < Infinity);
 
 const call = v.object({
-  name: text,
-  given: listOf(v.object({ name: v.optional(text), value: plain, after: v.optional(plain) }), 100),
+  name: truncatedStringSchema,
+  given: boundedArraySchema(
+    v.object({ name: v.optional(truncatedStringSchema), value: plain, after: v.optional(plain) }),
+    100,
+  ),
   result: v.optional(plain),
-  threw: v.optional(text),
+  threw: v.optional(truncatedStringSchema),
 });
 
-const differences = listOf(
-  v.object({ at: text, expected: v.optional(text), received: v.optional(text) }),
+const differences = boundedArraySchema(
+  v.object({
+    at: truncatedStringSchema,
+    expected: v.optional(truncatedStringSchema),
+    received: v.optional(truncatedStringSchema),
+  }),
   100,
 );
 
@@ -42,74 +49,84 @@ const failure = v.object({
     'tampered',
     'nondeterministic',
   ]),
-  name: text,
-  message: text,
+  name: truncatedStringSchema,
+  message: truncatedStringSchema,
   differences: v.optional(differences),
-  moreDifferences: v.optional(count),
-  calls: v.optional(listOf(call, 100)),
-  line: v.optional(count),
-  column: v.optional(count),
-  frame: v.optional(text),
-  file: v.optional(text),
+  moreDifferences: v.optional(nonNegativeIntegerSchema),
+  calls: v.optional(boundedArraySchema(call, 100)),
+  line: v.optional(nonNegativeIntegerSchema),
+  column: v.optional(nonNegativeIntegerSchema),
+  frame: v.optional(truncatedStringSchema),
+  file: v.optional(truncatedStringSchema),
 });
 
-const error = v.object({ name: text, message: text, stack: text });
+const error = v.object({
+  name: truncatedStringSchema,
+  message: truncatedStringSchema,
+  stack: truncatedStringSchema,
+});
 
 const result = v.object({
   state: v.picklist(['pass', 'fail', 'skip']),
   error: v.optional(error),
-  compared: v.optional(v.object({ about: v.optional(text), differences, more: count })),
+  compared: v.optional(
+    v.object({ about: v.optional(truncatedStringSchema), differences, more: nonNegativeIntegerSchema }),
+  ),
   wrongCall: v.optional(
     v.object({
       call,
       differences,
-      more: count,
-      sentence: v.optional(text),
-      line: v.optional(count),
-      lastReturn: v.optional(count),
-      stack: v.optional(text),
+      more: nonNegativeIntegerSchema,
+      sentence: v.optional(truncatedStringSchema),
+      line: v.optional(nonNegativeIntegerSchema),
+      lastReturn: v.optional(nonNegativeIntegerSchema),
+      stack: v.optional(truncatedStringSchema),
       earlier: v.optional(call),
     }),
   ),
   last: v.optional(call),
   waited: v.optional(time),
-  nondeterministicCall: v.optional(v.object({ what: text, line: count })),
+  nondeterministicCall: v.optional(v.object({ what: truncatedStringSchema, line: nonNegativeIntegerSchema })),
   isFlaky: v.optional(v.boolean()),
-  unfinished: v.optional(text),
+  unfinished: v.optional(truncatedStringSchema),
   endlessLine: v.optional(v.number()),
-  suspectLine: v.optional(count),
-  tampered: v.optional(text),
-  skipped: v.optional(text),
+  suspectLine: v.optional(nonNegativeIntegerSchema),
+  tampered: v.optional(truncatedStringSchema),
+  skipped: v.optional(truncatedStringSchema),
 });
 
 const entry = v.variant('at', [
   v.object({
     at: v.literal('collected'),
-    tests: listOf(text),
+    tests: boundedArraySchema(truncatedStringSchema),
     error: v.optional(error),
     waited: v.optional(time),
-    tampered: v.optional(text),
+    tampered: v.optional(truncatedStringSchema),
   }),
-  v.object({ at: v.literal('start'), test: text }),
-  v.object({ at: v.literal('printed'), lines: listOf(text), dropped: count }),
-  v.object({ at: v.literal('end'), test: text, result }),
+  v.object({ at: v.literal('start'), test: truncatedStringSchema }),
+  v.object({
+    at: v.literal('printed'),
+    lines: boundedArraySchema(truncatedStringSchema),
+    dropped: nonNegativeIntegerSchema,
+  }),
+  v.object({ at: v.literal('end'), test: truncatedStringSchema, result }),
 ]);
 
 const message = v.variant('say', [
   v.object({
     say: v.literal('console'),
-    entries: listOf(
+    entries: boundedArraySchema(
       v.object({
         id: v.number(),
         level: v.picklist(['log', 'info', 'warn', 'error', 'debug']),
-        depth: v.pipe(count, v.maxValue(100)),
+        depth: v.pipe(nonNegativeIntegerSchema, v.maxValue(100)),
         group: v.optional(v.boolean()),
-        text,
-        file: v.optional(text),
-        line: v.optional(count),
+        text: truncatedStringSchema,
+        file: v.optional(truncatedStringSchema),
+        line: v.optional(nonNegativeIntegerSchema),
       }),
     ),
-    dropped: count,
+    dropped: nonNegativeIntegerSchema,
   }),
   v.object({
     say: v.literal('trace'),

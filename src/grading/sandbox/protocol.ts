@@ -2,7 +2,7 @@
  * The messages between the page, the sandbox frame and its workers. `say` is a message's type, and `do` is a
  * job's.
  */
-import type { limits } from '../verdict/time-limits.ts';
+import type { timeLimitsMs } from '../verdict/time-limits.ts';
 import type { TestEvent } from '../verdict/test-events.ts';
 import type { ExerciseId, Failure } from '../verdict/verdict.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
@@ -62,26 +62,26 @@ export type KillReason = 'blocked' | 'overran' | 'crashed' | 'stopped';
 export type FrameMessage = WorkerMessage | { readonly say: 'killed'; readonly why: KillReason };
 
 /** The scripts of workers: `core` runs programs; `full` also contains Vitest. */
-export type RuntimeKind = 'core' | 'full';
+export type RunWorkerScriptName = 'core' | 'full';
 
 /** `compiler` runs in a worker of its own, which is reused between runs. */
-export type RuntimePart = RuntimeKind | 'compiler';
+export type WorkerScriptName = RunWorkerScriptName | 'compiler';
 
 export type FrameCommand =
   | {
       readonly command: 'start';
       readonly id: number;
-      readonly kind: RuntimeKind;
+      readonly kind: RunWorkerScriptName;
       readonly job: SandboxJob | CompiledJob;
       /** At least the course modules that the program imports. */
       readonly course: CompiledProgram['modules'];
     }
   | { readonly command: 'stop'; readonly id: number }
-  | { readonly command: 'provide'; readonly part: RuntimePart; readonly source: string };
+  | { readonly command: 'provide'; readonly part: WorkerScriptName; readonly source: string };
 
 /** The methods of a MessagePort that a worker needs; the port of a Node worker thread has them, too. */
 export interface WorkerPort {
   postMessage(message: unknown): void;
 }
 
-export type SandboxLimits = typeof limits;
+export type SandboxLimits = typeof timeLimitsMs;

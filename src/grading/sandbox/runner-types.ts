@@ -1,5 +1,5 @@
 import type { DependencySources } from '../verdict/exercise-dependencies.ts';
-import type { ModuleContract } from '../verdict/precheck.ts';
+import type { ModuleContract } from '../verdict/static-checks.ts';
 import type { SourceFiles, CompiledProgram, ProgramModule } from '../compiler/compile-program.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import type { ExerciseId, Failure, Verdict } from '../verdict/verdict.ts';
@@ -33,7 +33,7 @@ export type RunEvent =
       readonly entries: readonly ConsoleEntry[];
       /** Lines cut since the last event. */ readonly dropped: number;
     }
-  /** A simulation trace that the program printed, limited to `traceBounds`. The page shows the last one. */
+  /** A simulation trace that the program printed, limited to `defaultTraceSizeLimits`. The page shows the last one. */
   | { readonly kind: 'trace'; readonly trace: Trace }
   /** What the program has passed to `tell`, unchecked. */
   | { readonly kind: 'told'; readonly value: unknown }

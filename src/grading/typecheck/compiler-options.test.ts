@@ -1,11 +1,11 @@
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 
 it('checks learners’ code as strictly as tsconfig.json checks the course', () => {
-  const { config } = ts.readConfigFile(`${root}/tsconfig.json`, ts.sys.readFile);
-  const course = ts.parseJsonConfigFileContent(config, ts.sys, root).options;
+  const { config } = ts.readConfigFile(`${repoRoot}/tsconfig.json`, ts.sys.readFile);
+  const course = ts.parseJsonConfigFileContent(config, ts.sys, repoRoot).options;
   // Intended differences: a learner’s program has no DOM, no Node, no JSX, and only the lesson’s files beside it.
   const own: ts.CompilerOptions = { ...learnerCompilerOptions };
   for (const key of [

@@ -15,7 +15,7 @@ export const learnerCompilerOptions: ts.CompilerOptions = {
   noUncheckedIndexedAccess: true,
   noImplicitOverride: true,
   noFallthroughCasesInSwitch: true,
-  allowUnreachableCode: false, // `checker.ts` uses this error to find unreachable code
+  allowUnreachableCode: false, // `language-service.ts` uses this error to find unreachable code
   exactOptionalPropertyTypes: false,
   verbatimModuleSyntax: true,
   isolatedModules: true,

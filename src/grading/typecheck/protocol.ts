@@ -1,6 +1,11 @@
 import type { TypeProblem } from '../verdict/type-problems.ts';
 import type { SourceFiles } from '../compiler/compile-program.ts';
-import type { TypeChecker, Completions, DefinitionLocation, HoverInfo } from './checker.ts';
+import type {
+  InMemoryLanguageService,
+  Completions,
+  DefinitionLocation,
+  HoverInfo,
+} from './language-service.ts';
 
 interface CursorPosition {
   readonly files: SourceFiles;
@@ -48,8 +53,8 @@ export type LanguageWorkerMessage =
   | { readonly say: 'answer'; readonly id: number; readonly answer: LanguageResponses[LanguageRequestKind] }
   | { readonly say: 'failed'; readonly id: number; readonly message: string };
 
-export function handleRequest(
-  checker: TypeChecker,
+export function handleLanguageRequest(
+  checker: InMemoryLanguageService,
   request: LanguageRequest,
 ): LanguageResponses[LanguageRequestKind] {
   const { files } = request.question;

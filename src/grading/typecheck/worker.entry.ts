@@ -1,18 +1,18 @@
 import library from 'lockstep:library';
-import { createChecker } from './checker.ts';
-import { handleRequest, type LanguageRequest, type LanguageWorkerMessage } from './protocol.ts';
+import { createInMemoryLanguageService } from './language-service.ts';
+import { handleLanguageRequest, type LanguageRequest, type LanguageWorkerMessage } from './protocol.ts';
 
 /** The page's language worker, shared by all editors. Built by src/plugins/typecheck-worker.ts. */
 const send = (message: LanguageWorkerMessage) => postMessage(message);
 
-const checker = createChecker(library);
+const checker = createInMemoryLanguageService(library);
 // Parse and bind the libraries before the first request.
 checker.diagnose({ '/nothing.ts': '' }, '/nothing.ts');
 send({ say: 'ready' });
 
 addEventListener('message', ({ data }: MessageEvent<LanguageRequest>) => {
   try {
-    send({ say: 'answer', id: data.id, answer: handleRequest(checker, data) });
+    send({ say: 'answer', id: data.id, answer: handleLanguageRequest(checker, data) });
   } catch (error) {
     send({ say: 'failed', id: data.id, message: String(error) });
   }

@@ -1,7 +1,7 @@
 import { differencesBetween, type Differences } from './differences.ts';
 
 /** The differences that a failed equality assertion found. */
-export interface Comparison extends Differences {
+export interface AssertionDifferences extends Differences {
   /** The test's recorded steps and its custom message, if any: `expect(value, 'message')`. */
   readonly about?: string;
 }
@@ -14,7 +14,10 @@ const maxSteps = 8;
  *
  * @param steps sentences that describe what the test did before
  */
-export function comparisonFromError(error: Error, steps: readonly string[] = []): Comparison | undefined {
+export function differencesFromAssertionError(
+  error: Error,
+  steps: readonly string[] = [],
+): AssertionDifferences | undefined {
   if (!isAssertion(error)) return undefined;
   const [, about, match] =
     /^(?:([\s\S]+?): )?expected [\s\S]* to (deeply equal|strictly equal|match object|be [\s\S]*\/\/ Object\.is)/.exec(

@@ -3,12 +3,18 @@ import { formatDifference, formatMatcherMessage } from './format-verdict.ts';
 import { solutionLineInStack } from './solution-paths.ts';
 import { lineOfResult } from './line-of-result.ts';
 import { codeFrame } from '../compiler/code-frame.ts';
-import { unreportedLine, endlessLoopMessage, formatSeconds } from '../compiler/loop-guard.ts';
+import { unreportedLineNumber, endlessLoopMessage, formatSeconds } from '../compiler/loop-guard.ts';
 import { explainMissingGlobal } from './missing-globals.ts';
-import type { Comparison } from './assertion-differences.ts';
+import type { AssertionDifferences } from './assertion-differences.ts';
 import type { RunEnding, TestEvent, RawError, RawTestResult } from './test-events.ts';
-import { limits, maxPrintedLines } from './time-limits.ts';
-import { concludeVerdict, type ExerciseId, type Failure, type TestVerdict, type Verdict } from './verdict.ts';
+import { timeLimitsMs, maxPrintedLines } from './time-limits.ts';
+import {
+  verdictFromTests,
+  type ExerciseId,
+  type Failure,
+  type TestVerdict,
+  type Verdict,
+} from './verdict.ts';
 
 /**
  * Builds a verdict from the events of a test run, even if the run ended early. It's a pure function.
@@ -22,16 +28,16 @@ export function buildVerdict(
   ending: RunEnding,
 ): Verdict {
   const collected = events.find((event) => event.at === 'collected');
-  if (!collected) return concludeVerdict(exercise, [], loadingFailure(ending));
+  if (!collected) return verdictFromTests(exercise, [], loadingFailure(ending));
   if (collected.waited !== undefined)
-    return concludeVerdict(
+    return verdictFromTests(
       exercise,
       [],
       timedOut(`${formatWait('file', collected.waited)} Look for a top-level \`await\`.`),
     );
-  if (collected.error) return concludeVerdict(exercise, [], failureFromError(collected.error, solution));
+  if (collected.error) return verdictFromTests(exercise, [], failureFromError(collected.error, solution));
   if (collected.tampered !== undefined)
-    return concludeVerdict(exercise, [], tamperedFailure(collected.tampered));
+    return verdictFromTests(exercise, [], tamperedFailure(collected.tampered));
 
   const verdicts = new Map<string, TestVerdict>();
   for (const event of events) {
@@ -43,7 +49,7 @@ export function buildVerdict(
     const verdict = verdicts.get(name) ?? { name, state: 'not-run' };
     return { ...verdict, ...printed.get(name) };
   });
-  return { ...concludeVerdict(exercise, tests), ...printed.get(whileLoading) };
+  return { ...verdictFromTests(exercise, tests), ...printed.get(whileLoading) };
 }
 
 const whileLoading = '';
@@ -82,10 +88,10 @@ function testVerdict(name: string, result: RawTestResult, solution: string): Tes
   if (timeout) return { name, state: 'timed-out', failure: { ...timeout, ...(last && { calls: [last] }) } };
   if (state === 'pass') return { name, state: 'passed' };
   if (state === 'skip') return { name, state: 'not-run', ...(skipped !== undefined && { why: skipped }) };
-  return { name, state: 'failed', failure: testFailure(error, result, solution) };
+  return { name, state: 'failed', failure: failureFromTestResult(error, result, solution) };
 }
 
-export function testFailure(error: RawError, result: RawTestResult, solution: string): Failure {
+export function failureFromTestResult(error: RawError, result: RawTestResult, solution: string): Failure {
   const { wrongCall, nondeterministicCall, isFlaky = false } = result;
   if (nondeterministicCall)
     return nondeterministic(
@@ -154,7 +160,7 @@ export function failureFromError(
 
 const noError: RawError = { name: 'Error', message: 'The test failed without an error message.', stack: '' };
 
-function normalizeError(error: RawError, compared?: Comparison): { name: string; message: string } {
+function normalizeError(error: RawError, compared?: AssertionDifferences): { name: string; message: string } {
   const { name } = error;
   if (name === 'AssertionError' && compared) return { name, message: formatComparison(compared) };
   const message = normalizeErrorMessage(stripAnsi(error.message));
@@ -167,7 +173,7 @@ function normalizeError(error: RawError, compared?: Comparison): { name: string;
   return { name, message: name === 'AssertionError' ? formatMatcherMessage(message) : message };
 }
 
-function formatComparison({ about, differences, more }: Comparison): string {
+function formatComparison({ about, differences, more }: AssertionDifferences): string {
   if (about !== undefined) return /[.!?]$/.test(about) ? about : `${about}.`;
   const count = differences.length + more;
   return count === 1 ? `${formatDifference(differences[0]!)}.` : `${count} values differ.`;
@@ -177,7 +183,7 @@ function loadingFailure(ending: RunEnding): Failure {
   if (ending === 'crashed') return outOfMemory;
   if (ending === 'stopped') return timedOut('You stopped the check before the first test.');
   return timedOut(
-    `The file did not finish loading within ${formatSeconds(limits.blocked)}. Look for an infinite loop at the top level.`,
+    `The file did not finish loading within ${formatSeconds(timeLimitsMs.blocked)}. Look for an infinite loop at the top level.`,
   );
 }
 
@@ -204,8 +210,8 @@ export function killedRunFailure(ending: RunEnding, what = 'run', during = ''): 
   if (ending === 'crashed') return outOfMemory;
   return timedOut(
     ending === 'overran'
-      ? `The ${what} took more than ${formatSeconds(limits.total)} and was stopped${during}.`
-      : `Your code blocked for ${formatSeconds(limits.blocked)}. Look for endless recursion between promises, or a very large array. The run was stopped${during}.`,
+      ? `The ${what} took more than ${formatSeconds(timeLimitsMs.total)} and was stopped${during}.`
+      : `Your code blocked for ${formatSeconds(timeLimitsMs.blocked)}. Look for endless recursion between promises, or a very large array. The run was stopped${during}.`,
   );
 }
 
@@ -219,8 +225,8 @@ function endlessLoop(line: number, solution: string): Failure {
   return {
     kind: 'timed-out',
     name: 'EndlessLoopError',
-    message: endlessLoopMessage(line, limits.loop),
-    ...sourceLocation(line === unreportedLine ? undefined : line, solution),
+    message: endlessLoopMessage(line, timeLimitsMs.loop),
+    ...sourceLocation(line === unreportedLineNumber ? undefined : line, solution),
   };
 }
 

@@ -33,7 +33,7 @@ const sources = (
  * Patches the clock, random number and timer functions to detect a solution's calls to them. Suites and
  * libraries use them too, so only calls with the solution in their stack trace count.
  */
-export function detectNondeterminism() {
+export function installNondeterminismDetector() {
   const timers = new Map<unknown, NondeterministicCall>();
   let firstCall: NondeterministicCall | undefined;
 

@@ -24,26 +24,26 @@ export const parseDependencySpecifier = (specifier: string): ExerciseId | undefi
 export const compiledDependencyPath = (dependency: ExerciseId): string => `/exercises/${dependency}.part.js`;
 
 /** The path of a dependency's source file, for the type checker and the runner. */
-export const dependencyFile = (dependency: ExerciseId): string => `/${dependency}.ts`;
+export const dependencySourcePath = (dependency: ExerciseId): string => `/${dependency}.ts`;
 
-export const dependencyFiles = (dependencies: DependencySources): Readonly<Record<string, string>> =>
+export const dependencySourcesByPath = (dependencies: DependencySources): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    Object.entries(dependencies).map(([dependency, text]) => [dependencyFile(dependency), text]),
+    Object.entries(dependencies).map(([dependency, text]) => [dependencySourcePath(dependency), text]),
   );
 
 /**
  * The module that replaces `#course/unfinished` in a dependency, so that the message names the unfinished
  * exercise.
  */
-export const unfinishedPath = (dependency: ExerciseId): string =>
+export const unfinishedModulePath = (dependency: ExerciseId): string =>
   `${compiledDependencyPath(dependency)}.unfinished.js`;
-export const unfinishedModuleFor = (dependency: ExerciseId): string =>
+export const unfinishedModuleSource = (dependency: ExerciseId): string =>
   `import { unfinished as toDo } from '#course/unfinished';
 export const unfinished = (what) => toDo(${JSON.stringify(`${dependency}: `)} + what);`;
 
 /**
  * The module path of a correct solution. Index 0 is the reference solution, and the rest are its variants.
  */
-export const referencePath = (index: number): string => `/reference/${index}.js`;
+export const referenceModulePath = (index: number): string => `/reference/${index}.js`;
 /** The module path of the exercise's stateful test, `play.ts`. */
 export const statefulTestPath = '/reference/play.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createSerializer, type SerializedValue } from './serialize-value.ts';
+import { createTruncatingSerializer, type SerializedValue } from './serialize-value.ts';
 import type { SerializedCall } from './verdict.ts';
 import { explainFailure } from './explain-failure.ts';
 import type { ValueDifference, Failure } from './verdict.ts';
@@ -63,7 +63,9 @@ describe('the explanation of a failed test', () => {
   });
 
   it('shows the first items of a long list, and the last one', () => {
-    const names = createSerializer().copy(Array.from({ length: 50 }, (_, index) => `member ${index + 1}`));
+    const names = createTruncatingSerializer().copy(
+      Array.from({ length: 50 }, (_, index) => `member ${index + 1}`),
+    );
     expect(
       explainFailure(wrong([{ name: 'begin', given: [{ name: 'members', value: names }], result: 0 }], [])),
     ).toContain("`members: [ 'member 1', 'member 2', … 48 more, ending with 'member 50' ]`");

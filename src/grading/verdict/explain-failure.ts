@@ -7,10 +7,15 @@ import {
   type StateAndArguments,
   type LocatedDifference,
 } from './infer-state-and-arguments.ts';
-import { isList, isRecord, formatSerialized, type SerializedValue } from './serialize-value.ts';
+import {
+  isSerializedList,
+  isSerializedRecord,
+  formatSerialized,
+  type SerializedValue,
+} from './serialize-value.ts';
 import type { SerializedCall } from './verdict.ts';
 import type { ValueDifference, Failure } from './verdict.ts';
-import { formatDifference, extractLink } from './format-verdict.ts';
+import { formatDifference, splitTrailingLink } from './format-verdict.ts';
 
 /** Describes a failed test in a few short sentences. Identifiers and values are in backticks. */
 export function explainFailure(failure: Failure): string {
@@ -19,7 +24,7 @@ export function explainFailure(failure: Failure): string {
   if (call)
     return [
       calls.map(formatCall).join(' Then '),
-      ...(differences.length > 0 ? describeOutcome(call, differences) : [extractLink(failure).text]),
+      ...(differences.length > 0 ? describeOutcome(call, differences) : [splitTrailingLink(failure).text]),
     ].join(' ');
   const message = customMessageOf(failure);
   if (kind === 'wrong') return [message, ...differences.slice(0, 2).map(describeDifference)].join(' ').trim();
@@ -50,7 +55,7 @@ const truncate = (text: string): string => (text.length <= 32 ? text : `${text.s
 
 /** The suite's own message; empty if it only counts or repeats the differences. */
 function customMessageOf(failure: Failure): string {
-  const text = extractLink(failure).text;
+  const text = splitTrailingLink(failure).text;
   const [first] = failure.differences ?? [];
   const isGenerated = first && (/^\d+ values differ\.$/.test(text) || text === `${formatDifference(first)}.`);
   return isGenerated ? '' : text;
@@ -114,7 +119,7 @@ export function valueAt(value: SerializedValue, path: readonly string[]): Serial
   let found: SerializedValue | undefined = value;
   for (const name of path)
     found =
-      (isList(found) || isRecord(found)) && Object.hasOwn(found, name)
+      (isSerializedList(found) || isSerializedRecord(found)) && Object.hasOwn(found, name)
         ? (found as Readonly<Record<string, SerializedValue>>)[name]
         : undefined;
   return found;

@@ -2,10 +2,10 @@
 import { formatList } from '../../lib/text/format-list.ts';
 import { hasSimilarFields } from './infer-state-and-arguments.ts';
 import {
-  isList,
-  isRecord,
+  isSerializedList,
+  isSerializedRecord,
   isSameSerialized,
-  originalLength,
+  lengthBeforeTruncation,
   placeholderKey,
   formatSerialized,
   placeholderText,
@@ -37,7 +37,8 @@ export function formatCall({ name, given }: SerializedCall): string {
 function hasData(value: SerializedValue): boolean {
   if (placeholderText(value) !== undefined)
     return !['a function', 'undefined'].includes(placeholderText(value)!);
-  const parts = isList(value) || isRecord(value) ? Object.values<SerializedValue>(value) : [];
+  const parts =
+    isSerializedList(value) || isSerializedRecord(value) ? Object.values<SerializedValue>(value) : [];
   return parts.length === 0 || parts.some(hasData);
 }
 
@@ -48,7 +49,7 @@ function formatArgument(
   mentioned: ReadonlySet<string>,
 ): string {
   const base = earlier.find((other) => other.name !== undefined && hasSimilarFields(other.value, value));
-  if (base && isRecord(value) && isRecord(base.value)) {
+  if (base && isSerializedRecord(value) && isSerializedRecord(base.value)) {
     const before = base.value;
     const changed = Object.entries(value).filter(([field, inner]) => !isSameSerialized(inner, before[field]));
     const hasAllFields = Object.keys(before).every((field) => Object.hasOwn(value, field));
@@ -74,25 +75,27 @@ interface Abridgment {
 
 function abridge(value: SerializedValue, name: string, options: Abridgment): string {
   if (placeholderText(value) !== undefined) return formatSerialized(value);
-  if (isList(value)) return abridgeList(value, name, options);
-  return isRecord(value) ? abridgeRecord(value, options) : formatSerialized(value);
+  if (isSerializedList(value)) return abridgeList(value, name, options);
+  return isSerializedRecord(value) ? abridgeRecord(value, options) : formatSerialized(value);
 }
 
 function abridgeList(list: readonly SerializedValue[], name: string, options: Abridgment): string {
   const { maxItems, mentioned } = options;
-  const length = originalLength(list);
+  const length = lengthBeforeTruncation(list);
   if (length === 0) return '[]';
   const [isTruncated, ending = ''] = /^\d+ more(, .*)?$/s.exec(placeholderText(list.at(-1)!) ?? '') ?? [];
   const items = isTruncated ? list.slice(0, -1) : list;
   // The lessons draw a Raft log as the terms of its entries.
-  const terms = items.map((entry) => (isRecord(entry) && !('members' in entry) ? entry['term'] : undefined));
+  const terms = items.map((entry) =>
+    isSerializedRecord(entry) && !('members' in entry) ? entry['term'] : undefined,
+  );
   const isLog = name === 'log' && terms.every((term) => typeof term === 'number');
   if (isLog && maxItems !== Infinity && !isTruncated) return `[ terms ${terms.join(' ')} ]`;
   const shownFirst = isTruncated ? Math.min(maxItems, 2) : length <= maxItems + 2 ? length : maxItems;
   const texts: string[] = [];
   let omitted = 0;
   for (const [index, item] of items.entries()) {
-    const id = isRecord(item) ? item['id'] : item;
+    const id = isSerializedRecord(item) ? item['id'] : item;
     if (index < shownFirst || index === length - 1 || (typeof id === 'string' && mentioned.has(id))) {
       if (omitted > 0) texts.push(`… ${omitted} more`);
       texts.push(abridge(item, '', options));
@@ -121,8 +124,8 @@ function abridgeRecord(record: SerializedRecord, options: Abridgment): string {
 
 /** The strings and numbers in a value, outside of lists. */
 const scalarsIn = (value: SerializedValue): readonly string[] =>
-  isList(value)
+  isSerializedList(value)
     ? []
-    : isRecord(value)
+    : isSerializedRecord(value)
       ? Object.values<SerializedValue>(value).flatMap(scalarsIn)
       : [String(value)];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { extractLink } from './format-verdict.ts';
+import { splitTrailingLink } from './format-verdict.ts';
 
-const linkIn = (to: string) => extractLink({ message: `It failed.\nOpen the run: ${to}` }).link?.to;
+const linkIn = (to: string) => splitTrailingLink({ message: `It failed.\nOpen the run: ${to}` }).link?.to;
 
 it.each(['/lab/#run=1.abc', '/exercises/raft/grant-vote/#stage=1.abc'])(
   'links to %s from a failure',

@@ -35,7 +35,7 @@ export const testStateSymbols: Record<TestState, string> = {
  * Splits a message into its text and an optional trailing link to a page of the site: `Open in the cluster
  * lab: /lab/#…`.
  */
-export function extractLink({ message }: Pick<Failure, 'message'>): {
+export function splitTrailingLink({ message }: Pick<Failure, 'message'>): {
   readonly text: string;
   readonly link?: { readonly label: string; readonly to: string };
 } {

@@ -15,7 +15,7 @@ export const generateScenarioStub = (solution: string): string =>
   replaceSolutions(solution, '#', (todo) => `# To do: ${todo}`);
 
 /** Inserts a `Lesson:` comment after the stub's first comment, which describes the task. */
-export const addLessonComment = (stub: string, lesson: string): string =>
+export const addLessonCommentToStub = (stub: string, lesson: string): string =>
   stub.startsWith('#')
     ? stub.replace(/^(#.*\n)+/, `$&\n# Lesson: ${lesson}\n`)
     : stub.replace(/^\/\*\*[\s\S]*?\*\/\n/, `$&// Lesson: ${lesson}\n`);

@@ -2,7 +2,7 @@ import { testStateLabels } from './format-verdict.ts';
 import type { TestVerdict } from './verdict.ts';
 
 /** Tests with the same state, which are collapsed into one line with a count. */
-export interface TestGroup {
+export interface CollapsedTestGroup {
   readonly state: TestVerdict['state'];
   /** Why they did not run. */
   readonly why?: string;
@@ -13,13 +13,13 @@ export interface TestGroup {
  * Splits tests for display. Failures are listed individually in `open`. The others are grouped by state and
  * by skip reason.
  */
-export function groupTests(tests: readonly TestVerdict[]): {
+export function groupTestsForDisplay(tests: readonly TestVerdict[]): {
   readonly open: readonly TestVerdict[];
-  readonly folds: readonly TestGroup[];
+  readonly folds: readonly CollapsedTestGroup[];
 } {
   const isOpen = ({ failure }: TestVerdict) => failure !== undefined;
   const open = tests.filter(isOpen);
-  const folds = new Map<string, TestGroup>();
+  const folds = new Map<string, CollapsedTestGroup>();
   for (const state of ['todo', 'not-run', 'passed'] as const) {
     for (const test of tests) {
       if (test.state !== state || isOpen(test)) continue;
@@ -36,5 +36,5 @@ export function groupTests(tests: readonly TestVerdict[]): {
 }
 
 /** `passed: 10 tests` */
-export const formatTestGroup = ({ state, tests }: TestGroup): string =>
+export const formatTestGroup = ({ state, tests }: CollapsedTestGroup): string =>
   `${testStateLabels[state]}: ${tests.length === 1 ? '1 test' : `${tests.length} tests`}`;

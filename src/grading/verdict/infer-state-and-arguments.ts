@@ -1,4 +1,9 @@
-import { isList, isRecord, placeholderText, type SerializedValue } from './serialize-value.ts';
+import {
+  isSerializedList,
+  isSerializedRecord,
+  placeholderText,
+  type SerializedValue,
+} from './serialize-value.ts';
 import { formatPath, type PathSegment } from './value-path.ts';
 import type { CallArgument, SerializedCall } from './verdict.ts';
 import type { ValueDifference } from './verdict.ts';
@@ -37,8 +42,8 @@ export function inferStateAndArguments({ given, result }: SerializedCall): State
       args: otherArguments(whole),
     };
   for (const argument of given) {
-    const name = isRecord(result) ? fieldFor(argument, result) : undefined;
-    if (name === undefined || !isRecord(result)) continue;
+    const name = isSerializedRecord(result) ? fieldFor(argument, result) : undefined;
+    if (name === undefined || !isSerializedRecord(result)) continue;
     const { [name]: after, ...output } = result;
     return {
       state: { name, before: argument.value, after: after! },
@@ -57,15 +62,20 @@ function fieldFor(
   { name, value }: CallArgument,
   result: Readonly<Record<string, SerializedValue>>,
 ): string | undefined {
-  if (!isList(value) && !isRecord(value)) return undefined;
-  if (name !== undefined && Object.hasOwn(result, name) && isList(result[name]) === isList(value))
+  if (!isSerializedList(value) && !isSerializedRecord(value)) return undefined;
+  if (
+    name !== undefined &&
+    Object.hasOwn(result, name) &&
+    isSerializedList(result[name]) === isSerializedList(value)
+  )
     return name;
   return Object.keys(result).find((field) => hasSimilarFields(value, result[field]!));
 }
 
 /** Whether two records have most of their fields in common. */
 export function hasSimilarFields(one: SerializedValue, other: SerializedValue): boolean {
-  if (!isRecord(one) || !isRecord(other) || placeholderText(one) !== undefined) return false;
+  if (!isSerializedRecord(one) || !isSerializedRecord(other) || placeholderText(one) !== undefined)
+    return false;
   const [names, others] = [Object.keys(one), Object.keys(other)];
   const shared = names.filter((name) => others.includes(name)).length;
   return shared > 1 && shared * 2 > Math.max(names.length, others.length);
@@ -123,8 +133,9 @@ function* pathsIn(
 ): Iterable<readonly PathSegment[]> {
   yield path;
   if (placeholderText(value) !== undefined) return;
-  if (isList(value)) for (const [at, inside] of value.entries()) yield* pathsIn(inside, [...path, at]);
-  else if (isRecord(value))
+  if (isSerializedList(value))
+    for (const [at, inside] of value.entries()) yield* pathsIn(inside, [...path, at]);
+  else if (isSerializedRecord(value))
     for (const [name, inside] of Object.entries<SerializedValue>(value))
       yield* pathsIn(inside, [...path, name]);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { resolveDependencies } from './reference-fallback.ts';
+import { chooseDependencySources } from './reference-fallback.ts';
 
 const references = { 'bank/book': 'book', 'bank/coin': 'coin' };
 
@@ -14,7 +14,7 @@ async function resolve(solution: string, own: Readonly<Record<string, string>> =
     judged.push(part);
     return text.includes('own') ? undefined : 'fails 1 of its 2 tests';
   };
-  return { ...(await resolveDependencies(solution, { own, stubs, references, judge })), judged };
+  return { ...(await chooseDependencySources(solution, { own, stubs, references, judge })), judged };
 }
 
 it.each([

@@ -29,7 +29,7 @@ export interface DependencyCandidates {
  * Chooses the source code for each dependency: the learner's if it solves its own exercise, and otherwise the
  * reference solution, so that an earlier exercise can't block this one.
  */
-export async function resolveDependencies(
+export async function chooseDependencySources(
   solution: string,
   { own, stubs, references, judge }: DependencyCandidates,
 ): Promise<ResolvedDependencies> {
@@ -63,11 +63,11 @@ export async function resolveDependencies(
 }
 
 /** Tells the learner that a dependency fell back to the reference solution, and why. */
-export const formatFallback = ({ part, why }: ReferenceFallback): string =>
+export const formatReferenceFallback = ({ part, why }: ReferenceFallback): string =>
   `Using the reference solution for ${part}, because yours ${why}.`;
 
 /** Adds the list of reference fallbacks to a verdict, if there are any. */
-export const withFallbacks = (verdict: Verdict, lent: readonly ReferenceFallback[]): Verdict =>
+export const withReferenceFallbacks = (verdict: Verdict, lent: readonly ReferenceFallback[]): Verdict =>
   lent.length === 0 ? verdict : { ...verdict, lent };
 
 /** The exercises that a file imports. `runs` is false for type-only imports. */

@@ -22,7 +22,10 @@ const sizeLimits = { depth: 7, items: 16, fields: 24, characters: 120, parts: 30
  * Creates a serializer that makes truncated JSON copies for display. It never throws, and its work per value
  * is bounded. `parts` counts the values copied so far.
  */
-export function createSerializer(): { copy(value: unknown): SerializedValue; readonly parts: number } {
+export function createTruncatingSerializer(): {
+  copy(value: unknown): SerializedValue;
+  readonly parts: number;
+} {
   let parts = 0;
   let budget: number;
 
@@ -122,20 +125,20 @@ function placeholderFor(value: object): SerializedValue | undefined {
   return value instanceof Date ? { [placeholderKey]: String(value.getTime()) } : undefined;
 }
 
-export const isList = (value: SerializedValue | undefined): value is readonly SerializedValue[] =>
+export const isSerializedList = (value: SerializedValue | undefined): value is readonly SerializedValue[] =>
   Array.isArray(value);
 
-export const isRecord = (value: SerializedValue | undefined): value is SerializedRecord =>
-  typeof value === 'object' && value !== null && !isList(value);
+export const isSerializedRecord = (value: SerializedValue | undefined): value is SerializedRecord =>
+  typeof value === 'object' && value !== null && !isSerializedList(value);
 
 /** The description in a placeholder, or undefined if the value isn't one. */
 export const placeholderText = (value: SerializedValue): string | undefined =>
-  isRecord(value) && typeof value[placeholderKey] === 'string' && Object.keys(value).length === 1
+  isSerializedRecord(value) && typeof value[placeholderKey] === 'string' && Object.keys(value).length === 1
     ? value[placeholderKey]
     : undefined;
 
 /** How many items a list had before it was copied. */
-export function originalLength(list: readonly SerializedValue[]): number {
+export function lengthBeforeTruncation(list: readonly SerializedValue[]): number {
   const [, more] = /^(\d+) more\b/.exec(placeholderText(list.at(-1) ?? null) ?? '') ?? [];
   return more === undefined ? list.length : list.length - 1 + Number(more);
 }
@@ -145,13 +148,13 @@ export function isSameSerialized(
   other: SerializedValue | undefined,
 ): boolean {
   if (one === other) return true;
-  if (isList(one))
+  if (isSerializedList(one))
     return (
-      isList(other) &&
+      isSerializedList(other) &&
       one.length === other.length &&
       one.every((item, at) => isSameSerialized(item, other[at]))
     );
-  if (!isRecord(one) || !isRecord(other)) return false;
+  if (!isSerializedRecord(one) || !isSerializedRecord(other)) return false;
   const names = Object.keys(one);
   return (
     names.length === Object.keys(other).length &&
@@ -162,8 +165,9 @@ export function isSameSerialized(
 /** Prints a value on one line, in the format of compared values. */
 export function formatSerialized(value: SerializedValue): string {
   if (typeof value === 'string') return `'${value.replace(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'`;
-  if (isList(value)) return value.length === 0 ? '[]' : `[ ${value.map(formatSerialized).join(', ')} ]`;
-  if (!isRecord(value)) return String(value);
+  if (isSerializedList(value))
+    return value.length === 0 ? '[]' : `[ ${value.map(formatSerialized).join(', ')} ]`;
+  if (!isSerializedRecord(value)) return String(value);
   const fields = Object.entries(value).map(([name, each]) =>
     name === placeholderKey
       ? `… ${String(each)}`

@@ -3,15 +3,16 @@ import type { ExerciseId } from './verdict.ts';
 /**
  * Whether an exercise's solution is a scenario (a text description of a simulated run) instead of a program.
  */
-export const isScenario = (exercise: ExerciseId): boolean => exercise.startsWith('hunts/');
+export const isScenarioExercise = (exercise: ExerciseId): boolean => exercise.startsWith('hunts/');
 
-const extensionOf = (exercise: ExerciseId): string => (isScenario(exercise) ? 'scenario' : 'ts');
+const extensionOf = (exercise: ExerciseId): string => (isScenarioExercise(exercise) ? 'scenario' : 'ts');
 
 /** The path of the learner's file, relative to `exercises/`: `raft/grant-vote.ts`. */
-export const learnerFile = (exercise: ExerciseId): string => `${exercise}.${extensionOf(exercise)}`;
+export const learnerSolutionPath = (exercise: ExerciseId): string => `${exercise}.${extensionOf(exercise)}`;
 
 /** The path of the learner's file in the editor: `/grant-vote.ts`. */
-export const editorPath = (exercise: ExerciseId): string => `/${learnerFile(exercise).split('/')[1]}`;
+export const solutionPathInEditor = (exercise: ExerciseId): string =>
+  `/${learnerSolutionPath(exercise).split('/')[1]}`;
 
 /** The file name of the reference solution, in the exercise's test folder. */
 export const referenceSolutionFile = (exercise: ExerciseId): string => `solution.${extensionOf(exercise)}`;

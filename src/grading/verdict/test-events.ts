@@ -1,4 +1,4 @@
-import type { Comparison } from './assertion-differences.ts';
+import type { AssertionDifferences } from './assertion-differences.ts';
 import type { NondeterministicCall } from './detect-nondeterminism.ts';
 import type { FirstWrongCall } from '../differential/call-recorder.ts';
 import type { SerializedCall } from './verdict.ts';
@@ -24,7 +24,7 @@ export interface RawTestResult {
   readonly state: 'pass' | 'fail' | 'skip';
   readonly error?: RawError;
   /** The differences that an expectation found. */
-  readonly compared?: Comparison;
+  readonly compared?: AssertionDifferences;
   /** The first call that differed from the reference solution, if known. */
   readonly wrongCall?: FirstWrongCall;
   /** The last call, if the test hung in it or timed out. */
@@ -55,7 +55,7 @@ export interface RawError {
 }
 
 /**
- * How the run ended. `blocked` and `overran` mean that it exceeded `limits.blocked` or `limits.total`.
+ * How the run ended. `blocked` and `overran` mean that it exceeded `timeLimitsMs.blocked` or `timeLimitsMs.total`.
  * `crashed` means that the process or worker exited, most likely because it ran out of memory.
  */
 export type RunEnding = 'completed' | 'blocked' | 'overran' | 'crashed' | 'stopped';

@@ -1,5 +1,5 @@
 /** Time limits in milliseconds, for both the browser and the command line. */
-export const limits = {
+export const timeLimitsMs = {
   /** How long a loop in the learner's file can run without yielding before the loop guard throws. */
   loop: 1_000,
   /**

@@ -6,7 +6,7 @@ import {
   withTypeProblems,
   type TypeProblem,
 } from './type-problems.ts';
-import { concludeVerdict, type TestVerdict } from './verdict.ts';
+import { verdictFromTests, type TestVerdict } from './verdict.ts';
 import { verdictSentence } from './format-verdict.ts';
 
 const problem = (line: number, severity: TypeProblem['severity'] = 'error'): TypeProblem => ({
@@ -25,7 +25,7 @@ const failed: TestVerdict = {
   failure: { kind: 'wrong', name: 'AssertionError', message: 'expected 1 to be 2' },
 };
 const solution = 'one;\ntwo;\nconst n: number = "3";\n';
-const solved = concludeVerdict('c/e', [passed]);
+const solved = verdictFromTests('c/e', [passed]);
 
 describe('a type error', () => {
   it('fails an exercise whose tests all pass, with its line, its message and the code around it', () => {
@@ -44,7 +44,7 @@ describe('a type error', () => {
   });
 
   it('leaves every test in its state', () => {
-    const verdict = withTypeProblems(concludeVerdict('c/e', [passed, failed]), [problem(3)], solution);
+    const verdict = withTypeProblems(verdictFromTests('c/e', [passed, failed]), [problem(3)], solution);
     expect(verdict.tests).toEqual([passed, failed]);
     expect(verdict).toMatchObject({ passed: 1, total: 2 });
     expect(verdictSentence(verdict, 2)).toBe(
@@ -64,7 +64,7 @@ describe('a type error', () => {
   });
 
   it('does not replace an earlier failure: a file that never got to its tests', () => {
-    const broken = concludeVerdict('c/e', [], { kind: 'threw', name: 'Error', message: 'at once' });
+    const broken = verdictFromTests('c/e', [], { kind: 'threw', name: 'Error', message: 'at once' });
     expect(withTypeProblems(broken, [problem(3)], solution)).toBe(broken);
     expect(isTypeError(broken.failure!)).toBe(false);
   });
@@ -108,7 +108,7 @@ describe('tests and types, checked at the same time', () => {
   });
 
   it('do not wait for types that would change nothing', async () => {
-    const broken = concludeVerdict('c/e', [], { kind: 'threw', name: 'Error', message: 'at once' });
+    const broken = verdictFromTests('c/e', [], { kind: 'threw', name: 'Error', message: 'at once' });
     const never = new Promise<never>(() => {});
     expect(await combineTestsAndTypes(Promise.resolve(broken), never, solution).typed).toBe(broken);
   });

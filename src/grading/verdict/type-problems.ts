@@ -1,5 +1,5 @@
 import { codeFrame } from '../compiler/code-frame.ts';
-import { concludeVerdict, type Failure, type Verdict } from './verdict.ts';
+import { verdictFromTests, type Failure, type Verdict } from './verdict.ts';
 
 /** A problem that TypeScript finds in a file. Lines and columns are 1-based; the end is exclusive. */
 export interface TypeProblem {
@@ -34,10 +34,10 @@ export function withTypeProblems(
     column,
     frame: codeFrame(solution, line, column),
   };
-  return { ...verdict, ...concludeVerdict(verdict.exercise, verdict.tests, failure) };
+  return { ...verdict, ...verdictFromTests(verdict.exercise, verdict.tests, failure) };
 }
 
-export interface TypeCheckedVerdict {
+export interface PendingVerdicts {
   /** The tests' verdict, as soon as it is known; includes the type errors if they were found by then. */
   readonly verdict: Promise<Verdict>;
   /** The verdict including the type errors: the same object if they change nothing. Rejects if `types` does. */
@@ -52,7 +52,7 @@ export function combineTestsAndTypes(
   tests: Promise<Verdict>,
   types: Promise<readonly TypeProblem[]>,
   solution: string,
-): TypeCheckedVerdict {
+): PendingVerdicts {
   let known: readonly TypeProblem[] = [];
   types.then(
     (problems) => (known = problems),

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { concludeVerdict, type TestState } from './verdict.ts';
+import { verdictFromTests, type TestState } from './verdict.ts';
 
 const outcome = (...states: TestState[]) =>
-  concludeVerdict(
+  verdictFromTests(
     'c/e',
     states.map((state, index) => ({ name: `${index}`, state })),
   ).outcome;

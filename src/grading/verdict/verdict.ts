@@ -121,7 +121,7 @@ export interface Verdict {
 }
 
 /** Determines the outcome from the tests: never solved without tests, or with a test that did not run. */
-export function concludeVerdict(
+export function verdictFromTests(
   exercise: ExerciseId,
   tests: readonly TestVerdict[],
   failure?: Failure,
@@ -151,7 +151,7 @@ export const markSolved = (verdict: Verdict): Verdict => ({ ...verdict, outcome:
  * @param tests the names of all tests in the suite
  */
 export const notStartedVerdict = (exercise: ExerciseId, tests: readonly string[]): Verdict =>
-  concludeVerdict(
+  verdictFromTests(
     exercise,
     tests.map((name) => ({ name, state: 'todo' })),
   );
@@ -159,7 +159,7 @@ export const notStartedVerdict = (exercise: ExerciseId, tests: readonly string[]
 /**
  * Whether the same solution would get the same verdict again, on any machine. Only such verdicts are stored.
  */
-export const isReproducible = ({ failure, tests }: Verdict): boolean =>
+export const isVerdictReproducible = ({ failure, tests }: Verdict): boolean =>
   [failure, ...tests.map((test) => test.failure)].every(
     (each) => !each || !['timed-out', 'out-of-memory', 'nondeterministic'].includes(each.kind),
   );

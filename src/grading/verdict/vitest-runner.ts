@@ -1,18 +1,18 @@
 import { TestRunner } from 'vitest';
 import type { File, Task, Test } from '@vitest/runner';
 import { getNames, getTests } from '@vitest/runner/utils';
-import { stackFrames } from '../../lib/text/normalize-js-errors.ts';
+import { stackWithoutMessage } from '../../lib/text/normalize-js-errors.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
 import { truncateText, inspectBriefly } from '../compiler/inspect-value.ts';
 import { toError, toUncaughtError } from '../compiler/to-error.ts';
 import { onUncaught } from '../compiler/on-uncaught-error.ts';
 import { detectTampering } from './detect-tampering.ts';
-import { comparisonFromError, hasCustomMessage } from './assertion-differences.ts';
+import { differencesFromAssertionError, hasCustomMessage } from './assertion-differences.ts';
 import { StatefulTestFailure } from '../differential/stateful-test.ts';
 import type { TestEvent, RawError, RawTestResult } from './test-events.ts';
-import { limits } from './time-limits.ts';
-import { detectNondeterminism, type NondeterministicCall } from './detect-nondeterminism.ts';
-import type { PlainNames } from '../differential/shrink-call.ts';
+import { timeLimitsMs } from './time-limits.ts';
+import { installNondeterminismDetector, type NondeterministicCall } from './detect-nondeterminism.ts';
+import type { OriginalNameByMutatedName } from '../differential/shrink-call.ts';
 import type { FirstWrongCall, CallRecorder } from '../differential/call-recorder.ts';
 import { isUnfinished, takeUnfinished } from './unfinished.ts';
 
@@ -31,7 +31,7 @@ interface GradingRunnerOptions {
  * grade with it, and differ only in where the events go.
  */
 export function createGradingRunner({ guard, recorder, load, loadReferences, write }: GradingRunnerOptions) {
-  const nondeterminism = detectNondeterminism();
+  const nondeterminism = installNondeterminismDetector();
   const undoTampering = detectTampering();
   const flushTasks = createTaskFlusher();
   let tampered: string | undefined;
@@ -51,7 +51,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
 
     override async importFile() {
       try {
-        await withIdleTimeout(limits.test, guard, load);
+        await withIdleTimeout(timeLimitsMs.test, guard, load);
         nondeterminism.endTimers();
       } catch (thrown) {
         if (thrown instanceof OverdueError) found = { waited: thrown.ms };
@@ -98,7 +98,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     }
 
     async runTask(test: Test) {
-      const run = () => withIdleTimeout(limits.test, guard, TestRunner.getTestFn(test));
+      const run = () => withIdleTimeout(timeLimitsMs.test, guard, TestRunner.getTestFn(test));
       try {
         await run();
         tampered ??= undoTampering();
@@ -166,7 +166,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     const { nondeterministicCall } = nondeterminism;
     if (error instanceof OverdueError) return { waited: error.ms, ...(last && { last }) };
     if (endlessLine !== undefined) return last ? { last } : {};
-    const compared = comparisonFromError(error, steps);
+    const compared = differencesFromAssertionError(error, steps);
     const known = {
       ...(compared && { compared }),
       ...(suspectLine !== undefined && { suspectLine }),
@@ -192,7 +192,10 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
   }
 
   /** Shrinks a wrong call. It yields regularly, so that the watchdog doesn't consider the thread blocked. */
-  async function shrink(found: FirstWrongCall, plainNames?: PlainNames): Promise<FirstWrongCall> {
+  async function shrink(
+    found: FirstWrongCall,
+    plainNames?: OriginalNameByMutatedName,
+  ): Promise<FirstWrongCall> {
     if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return found;
     const steps = recorder.shrink(found, plainNames);
     try {
@@ -297,7 +300,7 @@ function rawError(error: SerializedError): RawError {
   return {
     name: truncateText(text(error.name) ?? 'Error', maxMessageLength),
     message: truncateMessage(text(error.message) ?? inspectBriefly(error)),
-    stack: truncateText(stackFrames(text(error.stack) ?? ''), maxMessageLength),
+    stack: truncateText(stackWithoutMessage(text(error.stack) ?? ''), maxMessageLength),
   };
 }
 

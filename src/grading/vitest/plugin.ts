@@ -2,11 +2,11 @@ import { existsSync } from 'node:fs';
 import { url as inspectorUrl } from 'node:inspector';
 import type { Plugin } from 'vitest/config';
 import { readText } from '../../lib/node/read-text.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import {
   exerciseIds,
   exerciseFilePaths,
-  dependenciesOf,
+  transitiveExerciseDependencies,
   readExerciseMetadata,
   readReferenceSolution,
   readStub,
@@ -15,9 +15,9 @@ import { readSuite } from '../cli/read-suite.ts';
 import { exportedNames } from '../compiler/ast.ts';
 import { compile, CompileError } from '../compiler/compile.ts';
 import { compileModule } from '../compiler/compile-program.ts';
-import { learnerFile, isScenario } from '../verdict/solution-paths.ts';
+import { learnerSolutionPath, isScenarioExercise } from '../verdict/solution-paths.ts';
 import { parseDependencySpecifier } from '../verdict/exercise-dependencies.ts';
-import { formatFallback, unsolvedReason } from '../verdict/reference-fallback.ts';
+import { formatReferenceFallback, unsolvedReason } from '../verdict/reference-fallback.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 
 /**
@@ -27,17 +27,17 @@ import type { ExerciseId } from '../verdict/verdict.ts';
  * @param folder absolute path of the learner's files, with forward slashes
  */
 export function exercisesPlugin(folder: string): Plugin {
-  const ids = exerciseIds(root);
-  const learnerPath = (exercise: ExerciseId) => `${folder}/${learnerFile(exercise)}`;
+  const ids = exerciseIds(repoRoot);
+  const learnerPath = (exercise: ExerciseId) => `${folder}/${learnerSolutionPath(exercise)}`;
   const exerciseOf = (id: string) => ids.find((exercise) => learnerPath(exercise) === id.split('?')[0]);
-  const isStub = (exercise: ExerciseId) => readText(learnerPath(exercise)) === readStub(exercise, root);
+  const isStub = (exercise: ExerciseId) => readText(learnerPath(exercise)) === readStub(exercise, repoRoot);
   let isDebugging = false;
 
   /** Why the learner's file can't stand in for the reference solution; undefined if it solves its exercise. */
   async function problemWith(exercise: ExerciseId): Promise<string | undefined> {
     const path = learnerPath(exercise);
     if (!existsSync(path) || isStub(exercise)) return 'is not finished';
-    if (readText(path) === readReferenceSolution(exercise, root)) return undefined;
+    if (readText(path) === readReferenceSolution(exercise, repoRoot)) return undefined;
     const { gradeSubmissions } = await import('../cli/grade.ts');
     const [graded] = await gradeSubmissions([{ exercise, path, partsIn: folder }]);
     return unsolvedReason(graded!.verdict);
@@ -51,8 +51,8 @@ export function exercisesPlugin(folder: string): Plugin {
         `${path} does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
       );
     const loader = (id: string) => `() => import(${JSON.stringify(id)})`;
-    const { suite, references, play } = readSuite(exercise, root);
-    const own = [exercise, ...dependenciesOf(exercise, root)]
+    const { suite, references, play } = readSuite(exercise, repoRoot);
+    const own = [exercise, ...transitiveExerciseDependencies(exercise, repoRoot)]
       .map(learnerPath)
       .filter(existsSync)
       .map(readText);
@@ -61,14 +61,14 @@ export function exercisesPlugin(folder: string): Plugin {
       specificationCode: [suite, references[0]].join('\n'),
       solutionsCode: [...references, own[0]].join('\n'),
     };
-    const names = isScenario(exercise)
+    const names = isScenarioExercise(exercise)
       ? ['default']
       : [...exportedNames(compile(references[0]!, path).program)];
     return `const watched = await globalThis.__lockstep_runner.loadSolution(${JSON.stringify(path)}, {
   solution: ${loader(path)},
-  restartedSolution: ${loader(isScenario(exercise) ? path : `${path}?restarted`)},
+  restartedSolution: ${loader(isScenarioExercise(exercise) ? path : `${path}?restarted`)},
   references: [${references.map((_, index) => loader(referenceId(exercise, index))).join()}],
-  statefulTest: ${play === undefined ? 'undefined' : loader(exerciseFilePaths(exercise, root).play)},
+  statefulTest: ${play === undefined ? 'undefined' : loader(exerciseFilePaths(exercise, repoRoot).play)},
   ...${JSON.stringify(code)},
 });
 ${names.map((name, index) => `const _${index} = watched.${name}; export { _${index} as ${name} };`).join('\n')}`;
@@ -81,7 +81,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
   function compileSolution(exercise: ExerciseId, source: string): string {
     const path = learnerPath(exercise);
     // Without the loop guard, stepping never leads into the course's code.
-    const options = isDebugging ? { guarded: false } : { stub: readStub(exercise, root) };
+    const options = isDebugging ? { guarded: false } : { stub: readStub(exercise, repoRoot) };
     const { body, imports } = compileModule(source, path, (specifier) => specifier, options);
     const modules = Object.keys(imports)
       .map((specifier) => JSON.stringify(specifier))
@@ -106,8 +106,10 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
         glob(
           filters.map((filter) => {
             const name = `/${filter.replaceAll('\\', '/')}`;
-            const named = ids.find((exercise) => name.endsWith(`/${learnerFile(exercise).split('/')[1]}`));
-            return named ? exerciseFilePaths(named, root).suite : filter;
+            const named = ids.find((exercise) =>
+              name.endsWith(`/${learnerSolutionPath(exercise).split('/')[1]}`),
+            );
+            return named ? exerciseFilePaths(named, repoRoot).suite : filter;
           }),
         );
     },
@@ -116,20 +118,21 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       if (specifier.startsWith(entryPrefix)) return specifier;
       const exercise = parseDependencySpecifier(specifier);
       if (exercise === undefined || !ids.includes(exercise)) return undefined;
-      if (importer === exerciseFilePaths(exercise, root).suite) return `${entryPrefix}${exercise}`;
+      if (importer === exerciseFilePaths(exercise, repoRoot).suite) return `${entryPrefix}${exercise}`;
       const importing = exerciseOf(importer);
-      if (importing !== undefined && !readExerciseMetadata(importing, root).lends)
+      if (importing !== undefined && !readExerciseMetadata(importing, repoRoot).lends)
         return learnerPath(exercise);
       const why = await problemWith(exercise);
       if (why === undefined) return learnerPath(exercise);
-      if (importing !== undefined && !isStub(importing)) console.log(formatFallback({ part: exercise, why }));
+      if (importing !== undefined && !isStub(importing))
+        console.log(formatReferenceFallback({ part: exercise, why }));
       return referenceId(exercise, 0);
     },
 
     load(id) {
       if (id.startsWith(entryPrefix)) return suiteEntry(id.slice(entryPrefix.length));
       const [, exercise, index] = /\/test\/exercises\/(.+)\/solution\.ts\?reference=(\d+)$/.exec(id) ?? [];
-      return exercise === undefined ? undefined : readSuite(exercise, root).references[Number(index)];
+      return exercise === undefined ? undefined : readSuite(exercise, repoRoot).references[Number(index)];
     },
 
     transform(_, id) {
@@ -137,9 +140,10 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       if (exercise === undefined) return undefined;
       const path = learnerPath(exercise);
       const source = readText(path);
-      if (isScenario(exercise)) return { code: `export default ${JSON.stringify(source)};`, map: null };
+      if (isScenarioExercise(exercise))
+        return { code: `export default ${JSON.stringify(source)};`, map: null };
       // Which file an import resolves to depends on whether that exercise is solved.
-      for (const part of readExerciseMetadata(exercise, root).parts ?? [])
+      for (const part of readExerciseMetadata(exercise, repoRoot).parts ?? [])
         this.addWatchFile(learnerPath(part));
       try {
         return { code: compileSolution(exercise, source), map: lineMap(path, source), moduleType: 'js' };
@@ -156,7 +160,7 @@ const entryPrefix = '\0lockstep-solution:';
 
 /** The reference solution (0) or one of its variants. Unlike the file on disk, it imports the learner's solutions. */
 const referenceId = (exercise: ExerciseId, index: number) =>
-  `${exerciseFilePaths(exercise, root).solution}?reference=${index}`;
+  `${exerciseFilePaths(exercise, repoRoot).solution}?reference=${index}`;
 
 /** A source map that maps each line to the start of the same line, so that debuggers show the TypeScript. */
 const lineMap = (path: string, source: string) => ({

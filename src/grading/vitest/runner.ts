@@ -3,13 +3,18 @@ import { relative } from 'node:path';
 import type { Test } from '@vitest/runner';
 import { TestRunner } from 'vitest';
 import { readText } from '../../lib/node/read-text.ts';
-import { root } from '../../lib/node/repo-root.ts';
-import { createLoopGuard, unreportedLine, EndlessLoopError, type LoopGuard } from '../compiler/loop-guard.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import {
+  createLoopGuard,
+  unreportedLineNumber,
+  EndlessLoopError,
+  type LoopGuard,
+} from '../compiler/loop-guard.ts';
 import { createCallRecorder } from '../differential/call-recorder.ts';
 import type { ExportedValues } from '../differential/oracle.ts';
 import { StatefulTestFailure } from '../differential/stateful-test.ts';
-import { createSuiteContext, type ExerciseModules } from '../sandbox/worker/suite-context.ts';
-import { testFailure } from '../verdict/build-verdict.ts';
+import { createSuiteContext, type ExerciseModuleLoaders } from '../sandbox/worker/suite-context.ts';
+import { failureFromTestResult } from '../verdict/build-verdict.ts';
 import { explainFailure } from '../verdict/explain-failure.ts';
 import { installPlainCopyMatchers } from '../verdict/plain-copy-matchers.ts';
 import { takeUnfinished } from '../verdict/unfinished.ts';
@@ -46,7 +51,7 @@ export default class ExerciseRunner extends TestRunner {
   }
 
   /** Called by the module that a suite imports. @returns the learner's exports, with every call recorded */
-  async loadSolution(path: string, modules: ExerciseModules): Promise<ExportedValues> {
+  async loadSolution(path: string, modules: ExerciseModuleLoaders): Promise<ExportedValues> {
     const { recorder, provided } = createSuiteContext(this.#guard, modules);
     this.#path = path;
     this.#recorder = recorder;
@@ -62,7 +67,7 @@ export default class ExerciseRunner extends TestRunner {
     const guard = this.#guard;
     const isUnderTest = () => path === this.#path;
     return {
-      loop: (line) => guard.loop(isUnderTest() ? line : unreportedLine),
+      loop: (line) => guard.loop(isUnderTest() ? line : unreportedLineNumber),
       enter: (line) => void (isUnderTest() && guard.enter(line)),
       at: (line, name) => void (isUnderTest() && guard.at(line, name)),
       threw: guard.threw,
@@ -95,7 +100,7 @@ export default class ExerciseRunner extends TestRunner {
     const { last, steps } = this.#recorder;
     const failure =
       wrongCall &&
-      testFailure(
+      failureFromTestResult(
         { name: error.name, message: '', stack: '' },
         { state: 'fail', wrongCall },
         readText(this.#path),
@@ -106,7 +111,7 @@ export default class ExerciseRunner extends TestRunner {
       failure ? explainFailure(failure) : error.message,
       steps.length > 0 && `Last steps: ${steps.slice(-8).join('. ')}.`,
       !(error instanceof StatefulTestFailure) && lastCall && `Last call: ${lastCall.trim()}`,
-      `Your solution: ${relative(root, this.#path)}${line === undefined ? '' : `:${line}`}`,
+      `Your solution: ${relative(repoRoot, this.#path)}${line === undefined ? '' : `:${line}`}`,
     ]
       .filter(Boolean)
       .join('\n');

@@ -1,7 +1,7 @@
 import { courseModules } from '../../compiler/course-modules.ts';
 import type { BuiltinModules } from '../worker/module-loader.ts';
 import { openBuildCache } from '../../cli/build-cache.ts';
-import { root } from '../../../lib/node/repo-root.ts';
+import { repoRoot } from '../../../lib/node/repo-root.ts';
 import { openSandbox, type SandboxCode } from './sandbox.ts';
 
 /**
@@ -45,10 +45,10 @@ async function compileAhead(source: string): Promise<string> {
 
 const entrySource = (entry: string) => `
   import open from './${entry}';
-  import { asModule } from './src/grading/sandbox/worker/module-loader.ts';
+  import { toModuleExports } from './src/grading/sandbox/worker/module-loader.ts';
   ${courseModules.map((name, index) => `import * as course${index} from '${name}';`).join('\n')}
   const course = {
-    ${courseModules.map((name, index) => `'${name}': () => asModule(course${index}),`).join('\n')}
+    ${courseModules.map((name, index) => `'${name}': () => toModuleExports(course${index}),`).join('\n')}
   };
   const { cpuUsage } = process;
   const workedMs = () => {
@@ -60,7 +60,7 @@ const entrySource = (entry: string) => `
 async function bundle(entry: string): Promise<string> {
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
-    stdin: { contents: entrySource(entry), resolveDir: root, loader: 'ts' },
+    stdin: { contents: entrySource(entry), resolveDir: repoRoot, loader: 'ts' },
     bundle: true,
     write: false,
     format: 'iife',

@@ -4,13 +4,13 @@ import { openSandbox } from './sandbox.ts';
 import { withTimeLimit } from '../../cli/time-limit.ts';
 import { killedRunFailure } from '../../verdict/build-verdict.ts';
 import type { RunEnding } from '../../verdict/test-events.ts';
-import { limits } from '../../verdict/time-limits.ts';
+import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { createOutputLimiter } from '../limit-output.ts';
 import { prepareJob } from '../compile-job.ts';
 import type { SandboxJob, WorkerMessage } from '../protocol.ts';
 import { parseSandboxMessage, malformedMessageFailure } from '../parse-message.ts';
 import type { SourceFiles } from '../runner-types.ts';
-import { compileTimedOut } from '../compile-timeout.ts';
+import { compileTimeoutFailure } from '../compile-timeout.ts';
 
 /**
  * A pool of sandbox processes that run and grade code in Node, with the same code as the browser's workers.
@@ -26,22 +26,22 @@ export interface WorkerPool {
  * @param reuse whether a process can grade several solutions, which is three times faster because its code is
  * warm. Use it only for the course's own solutions: one that changes a global could affect the next verdict.
  */
-export async function openWorkers({ reuse = false } = {}): Promise<WorkerPool> {
+export async function openWorkerPool({ reuse = false } = {}): Promise<WorkerPool> {
   const code = await buildSandboxCode('worker', 'src/grading/sandbox/worker/sandbox.entry.ts');
   const open = async () => (await openSandbox(code, reuse ? 3_600 : undefined)).sandbox;
   /** One process is always started in advance. */
   const idle = [open()];
   const work: WorkerPool['work'] = async (job, onMessage) => {
     const limit = createOutputLimiter();
-    const prepared = withTimeLimit(limits.compile, () => prepareJob(job)) ?? {
-      response: { say: 'failed', failure: compileTimedOut },
+    const prepared = withTimeLimit(timeLimitsMs.compile, () => prepareJob(job)) ?? {
+      response: { say: 'failed', failure: compileTimeoutFailure },
     };
     if ('response' in prepared) {
       onMessage(limit(prepared.response)[0]!);
       return 'completed';
     }
     const sandbox = await (idle.pop() ?? open());
-    const ending = await executeInSandbox(sandbox, prepared.job, limits, (data) => {
+    const ending = await executeInSandbox(sandbox, prepared.job, timeLimitsMs, (data) => {
       if ((data as Partial<WorkerMessage> | null)?.say === 'alive') return false;
       return limit(data as WorkerMessage).some((allowed) => {
         const message = parseMessage(allowed);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createWorld } from '../../../sim/index.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
-import { atStart, inputLogger } from '../../../sim/world/test-helpers.ts';
+import { emitEffectsOnStart, inputLoggingProgram } from '../../../sim/world/test-helpers.ts';
 import { send } from '../../../sim/effects.ts';
 import { isTracePlaceholder } from '../../compiler/trace-placeholder.ts';
 import type { ConsoleEntry } from '../runner-types.ts';
@@ -100,7 +100,7 @@ describe('the console', () => {
     const traceOf = (seed: number): Trace => {
       const world = createWorld({
         seed,
-        nodes: { a: inputLogger(atStart(send('b', 'hello'))), b: inputLogger() },
+        nodes: { a: inputLoggingProgram(emitEffectsOnStart(send('b', 'hello'))), b: inputLoggingProgram() },
       });
       world.run();
       return world.trace();

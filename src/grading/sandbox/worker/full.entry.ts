@@ -1,4 +1,4 @@
-import { grade, testBuiltins } from './grade.ts';
+import { grade, testSuiteBuiltinModules } from './grade.ts';
 import { listenForJob } from './listen-for-job.ts';
 
-listenForJob(testBuiltins, grade);
+listenForJob(testSuiteBuiltinModules, grade);

@@ -3,24 +3,24 @@ import { startTests } from '@vitest/runner';
 import * as vitest from 'vitest';
 import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import { createGradingRunner } from '../../verdict/vitest-runner.ts';
-import { limits } from '../../verdict/time-limits.ts';
+import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { installPlainCopyMatchers } from '../../verdict/plain-copy-matchers.ts';
 import {
   parseDependencySpecifier,
   statefulTestPath,
-  referencePath,
+  referenceModulePath,
 } from '../../verdict/exercise-dependencies.ts';
 import * as suite from '../../verdict/suite.ts';
-import { asModule, createModuleLoader, type BuiltinModules } from './module-loader.ts';
+import { toModuleExports, createModuleLoader, type BuiltinModules } from './module-loader.ts';
 import type { GradeJob } from './serve-job.ts';
 import { createSuiteContext } from './suite-context.ts';
 
 installPlainCopyMatchers();
 
 /** The modules that a suite may import besides those of the course. */
-export const testBuiltins: BuiltinModules = {
-  '#suite': () => asModule(suite),
-  vitest: () => asModule(vitest),
+export const testSuiteBuiltinModules: BuiltinModules = {
+  '#suite': () => toModuleExports(suite),
+  vitest: () => toModuleExports(vitest),
 };
 
 /** Grades one solution with Vitest's own runner and matchers, and the unmodified suite. */
@@ -40,13 +40,13 @@ export const grade: GradeJob = async (
       createModuleLoader(program, builtins, guard).load(compiledSolutionPath(exercise)),
     references: Array.from(
       { length: referenceCount },
-      (_, index) => () => modules.load(referencePath(index)),
+      (_, index) => () => modules.load(referenceModulePath(index)),
     ),
     statefulTest: Object.hasOwn(program.modules, statefulTestPath)
       ? () => modules.load(statefulTestPath)
       : undefined,
     learnerCode: codeOf((path) => /\.(answer|part)\.js$/.test(path)),
-    specificationCode: codeOf((path) => path === program.entry || path === referencePath(0)),
+    specificationCode: codeOf((path) => path === program.entry || path === referenceModulePath(0)),
     solutionsCode: codeOf((path) => path !== program.entry && path !== statefulTestPath),
   });
   const modules: ReturnType<typeof createModuleLoader> = createModuleLoader(
@@ -57,7 +57,7 @@ export const grade: GradeJob = async (
       parseDependencySpecifier(specifier) === undefined ? exports : recorder.watch(exports),
   );
   // The runner itself limits the time of tests.
-  Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : limits.test });
+  Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : timeLimitsMs.test });
   setCurrentTestFile(program.entry);
   provideTestContext({ seed, ...provided });
   const Runner = createGradingRunner({

@@ -9,7 +9,7 @@ export type ModuleExports = Record<string, unknown>;
  */
 export type BuiltinModules = Readonly<Record<string, () => ModuleExports | Promise<ModuleExports>>>;
 
-export const asModule = (namespace: object): ModuleExports => ({ ...namespace });
+export const toModuleExports = (namespace: object): ModuleExports => ({ ...namespace });
 
 type Require = (specifier: string) => ModuleExports;
 type Body = (require: Require, exports: ModuleExports, guard: LoopGuard) => unknown;

@@ -1,9 +1,9 @@
 import type { SandboxEntry } from '../process/bundle-sandbox-code.ts';
 import type { CompiledJob } from '../protocol.ts';
-import { grade, testBuiltins } from './grade.ts';
+import { grade, testSuiteBuiltinModules } from './grade.ts';
 import { serveJob } from './serve-job.ts';
 
 const open: SandboxEntry = (postMessage, course, cpuTimeMs) => (job: CompiledJob) =>
-  serveJob({ postMessage }, job, { ...testBuiltins, ...course }, grade, cpuTimeMs);
+  serveJob({ postMessage }, job, { ...testSuiteBuiltinModules, ...course }, grade, cpuTimeMs);
 
 export default open;

@@ -1,6 +1,6 @@
 import { readTrace } from '../../../sim/trace/validate-trace.ts';
 import { failureFromError } from '../../verdict/build-verdict.ts';
-import { limits } from '../../verdict/time-limits.ts';
+import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { unfinished } from '../../verdict/unfinished.ts';
 import { codeFrame } from '../../compiler/code-frame.ts';
 import { restrictGlobals } from '../../compiler/restrict-globals.ts';
@@ -10,7 +10,7 @@ import type { CompiledProgram } from '../../compiler/compile-program.ts';
 import { toError, toUncaughtError } from '../../compiler/to-error.ts';
 import { onUncaught } from '../../compiler/on-uncaught-error.ts';
 import { installConsole } from './console.ts';
-import { asModule, createModuleLoader, type BuiltinModules } from './module-loader.ts';
+import { toModuleExports, createModuleLoader, type BuiltinModules } from './module-loader.ts';
 
 export type SendMessage = (message: WorkerMessage) => void;
 export type GradeJob = (
@@ -35,9 +35,9 @@ export async function serveJob(
   // Bind it before any learner's code runs, so that replacing MessagePort.prototype.postMessage later has no effect.
   const send: SendMessage = port.postMessage.bind(port);
   const builtins = {
-    '#course/unfinished': () => asModule({ unfinished }),
+    '#course/unfinished': () => toModuleExports({ unfinished }),
     '#course/page': () =>
-      asModule({ tell: (value: unknown) => send({ say: 'told', value: withShortTrace(value) }) }),
+      toModuleExports({ tell: (value: unknown) => send({ say: 'told', value: withShortTrace(value) }) }),
     ...extraBuiltins,
   };
   const nativeSetInterval = setInterval;
@@ -45,8 +45,8 @@ export async function serveJob(
   const { clearInterval: stop } = globalThis;
   const heartbeat = nativeSetInterval(() => send({ say: 'alive' }), 200);
   restrictGlobals(globalThis);
-  const guard = createLoopGuard(limits.loop, {
-    slowLimitMs: limits.slowLoop,
+  const guard = createLoopGuard(timeLimitsMs.loop, {
+    slowLimitMs: timeLimitsMs.slowLoop,
     cpuTimeMs,
     ignoresPauses: job.isDebugging,
   });

@@ -13,7 +13,7 @@ import { withoutConsoleOutput } from '../../verdict/vitest-runner.ts';
 type Load = () => Promise<ExportedValues>;
 
 /** The modules of one exercise. Each loader evaluates its module only once. */
-export interface ExerciseModules {
+export interface ExerciseModuleLoaders {
   readonly solution: Load;
   /** A second instance of the learner's module, which shares no variables with the first. */
   readonly restartedSolution: Load;
@@ -33,7 +33,7 @@ const { setTimeout } = globalThis;
 const pause = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Sets up differential testing for one run of a suite, in the sandbox or under plain Vitest. */
-export function createSuiteContext(guard: LoopGuard, modules: ExerciseModules) {
+export function createSuiteContext(guard: LoopGuard, modules: ExerciseModuleLoaders) {
   const recorder = createCallRecorder(
     guard,
     createInstanceConverter(modules.learnerCode, modules.specificationCode),

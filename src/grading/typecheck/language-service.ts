@@ -1,6 +1,6 @@
 import ts from 'typescript';
 import { explainMissingGlobal } from '../verdict/missing-globals.ts';
-import { dependencyFile, parseDependencySpecifier } from '../verdict/exercise-dependencies.ts';
+import { dependencySourcePath, parseDependencySpecifier } from '../verdict/exercise-dependencies.ts';
 import type { TypeProblem } from '../verdict/type-problems.ts';
 import { tooComplexMessage } from '../compiler/syntax-errors.ts';
 import { resolveRelative } from '../compiler/resolve-import.ts';
@@ -8,7 +8,7 @@ import type { SourceFiles } from '../compiler/compile-program.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 
 /** The declarations against which programs are checked. ../cli/collect-declarations.ts collects them. */
-export interface TypeLibrary {
+export interface DeclarationLibrary {
   /** Path → text, below `/~lib/`. */
   readonly files: SourceFiles;
   /** Specifier → path, for example `#course/sim` → `/~lib/src/sim/index.d.ts`. */
@@ -46,7 +46,7 @@ export type DefinitionLocation =
   | { readonly in: 'library' };
 
 /** Every request includes all current files, so that no result is based on stale ones. */
-export interface TypeChecker {
+export interface InMemoryLanguageService {
   diagnose(files: SourceFiles, path: string): TypeProblem[];
   hover(files: SourceFiles, path: string, offset: number): HoverInfo | undefined;
   /**
@@ -68,7 +68,10 @@ export interface TypeChecker {
  * TypeScript's language service over files in memory. The page's worker and the command line both use this function,
  * so a type error has the same message and the same place in both.
  */
-export function createChecker(library: TypeLibrary, jsDocParsingMode?: ts.JSDocParsingMode): TypeChecker {
+export function createInMemoryLanguageService(
+  library: DeclarationLibrary,
+  jsDocParsingMode?: ts.JSDocParsingMode,
+): InMemoryLanguageService {
   const files = virtualFiles(library);
   const service = ts.createLanguageService({ ...languageHost(library, files), jsDocParsingMode });
 
@@ -163,7 +166,7 @@ interface VirtualFiles {
   version(path: string): string;
 }
 
-function virtualFiles(library: TypeLibrary): VirtualFiles {
+function virtualFiles(library: DeclarationLibrary): VirtualFiles {
   let own: SourceFiles = {};
   const known = new Map<string, { text: string; version: number }>();
   return {
@@ -181,7 +184,7 @@ function virtualFiles(library: TypeLibrary): VirtualFiles {
   };
 }
 
-function languageHost(library: TypeLibrary, files: VirtualFiles): ts.LanguageServiceHost {
+function languageHost(library: DeclarationLibrary, files: VirtualFiles): ts.LanguageServiceHost {
   const exists = (path: string) => files.read(path) !== undefined;
   return {
     getCompilationSettings: () => learnerCompilerOptions,
@@ -212,11 +215,11 @@ function resolveOwn(
   specifier: string,
   importer: string,
   has: (path: string) => boolean,
-  library: TypeLibrary,
+  library: DeclarationLibrary,
 ) {
   if (/^[./]/.test(specifier)) return resolveRelative(specifier, importer, has);
   const part = parseDependencySpecifier(specifier);
-  if (part !== undefined) return [dependencyFile(part)].find(has);
+  if (part !== undefined) return [dependencySourcePath(part)].find(has);
   const importable = specifier.startsWith('#course/') || specifier === 'vitest';
   return importable ? library.modules[specifier] : undefined;
 }
@@ -225,7 +228,7 @@ function resolveInLibrary(
   specifier: string,
   importer: string,
   has: (path: string) => boolean,
-  library: TypeLibrary,
+  library: DeclarationLibrary,
 ) {
   if (!specifier.startsWith('.')) return library.modules[specifier];
   return resolveRelative(specifier.replace(/(\.d)?\.[jt]s$/, '.d.ts'), importer, has);

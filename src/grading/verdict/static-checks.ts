@@ -3,8 +3,8 @@ import { formatList } from '../../lib/text/format-list.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { asCompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import { courseModules } from '../compiler/course-modules.ts';
-import { exportedNames, specifierName } from '../compiler/ast.ts';
-import { compiledSolutionPath, isScenario } from './solution-paths.ts';
+import { exportedNames, importOrExportName } from '../compiler/ast.ts';
+import { compiledSolutionPath, isScenarioExercise } from './solution-paths.ts';
 import {
   parseDependencySpecifier,
   type AllowedImports,
@@ -48,14 +48,14 @@ export const moduleContractOf = (
  *
  * @param importers the chain of exercises that import this one, to detect cycles
  */
-export function precheck(
+export function findStaticFailure(
   exercise: ExerciseId,
   solution: string,
   { requiredExports, mayImport }: ModuleContract,
   dependencies: DependencySources = {},
   importers: readonly ExerciseId[] = [],
 ): Failure | undefined {
-  if (isScenario(exercise)) return undefined;
+  if (isScenarioExercise(exercise)) return undefined;
   const fail = (message: string, line?: number): Failure => ({
     kind: 'does-not-compile',
     name: 'SyntaxError',
@@ -83,7 +83,7 @@ export function precheck(
     const chain = [...importers, exercise];
     if (chain.includes(dependency))
       return fail(circularImportMessage([...chain, dependency]), lineOf(offset));
-    const failure = precheck(
+    const failure = findStaticFailure(
       dependency,
       dependencies[dependency] ?? '',
       { requiredExports: [], mayImport },
@@ -143,7 +143,7 @@ function importedNames(program: Program, from: string): string[] {
     node.type === 'ImportDeclaration' && node.source.value === from
       ? node.specifiers.flatMap((specifier) =>
           specifier.type === 'ImportSpecifier'
-            ? [specifierName(specifier.imported)]
+            ? [importOrExportName(specifier.imported)]
             : specifier.type === 'ImportDefaultSpecifier'
               ? ['default']
               : [],

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { readTypeLibrary } from '../cli/type-library.ts';
 import { hostGlobals } from '../compiler/restrict-globals.ts';
-import { createChecker } from './checker.ts';
+import { createInMemoryLanguageService } from './language-service.ts';
 
-const checker = createChecker(await readTypeLibrary());
+const checker = createInMemoryLanguageService(await readTypeLibrary());
 const diagnose = (code: string) => checker.diagnose({ '/a.ts': code }, '/a.ts');
 const messages = (code: string) => diagnose(code).map(({ message }) => message);
 /** The offset of the `¦` in the code, and the code without it. */
