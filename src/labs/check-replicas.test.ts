@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ReplicaHistory } from './replica.ts';
-import { checkReplicas, summaryLine } from './check-replicas.ts';
+import { checkReplicas, formatLabSummaryLine } from './check-replicas.ts';
 
 /** The history of a replica that applied the commands with these IDs. Its state is the list of IDs so far. */
 const history = (
@@ -20,7 +20,9 @@ const history = (
 it('finds nothing when all replicas have applied every acknowledged command once', () => {
   const verdict = checkReplicas([0, 1, 2], [history([0, 2, 1]), history([0, 2, 1]), history([0, 2, 1])]);
   expect(verdict).toEqual({ lost: 0, doubled: 0, difference: undefined });
-  expect(summaryLine('etcd', 3, verdict)).toBe('etcd: 3 acknowledged, 0 lost, 0 doubled, replicas equal');
+  expect(formatLabSummaryLine('etcd', 3, verdict)).toBe(
+    'etcd: 3 acknowledged, 0 lost, 0 doubled, replicas equal',
+  );
 });
 
 it('counts a command as lost if one replica does not have it', () => {
@@ -30,7 +32,9 @@ it('counts a command as lost if one replica does not have it', () => {
     { replica: 1, step: { id: 2, position: 20 } },
     { replica: 2, step: undefined },
   ]);
-  expect(summaryLine('nats', 3, verdict)).toBe('nats: 3 acknowledged, 1 lost, 0 doubled, replicas differ');
+  expect(formatLabSummaryLine('nats', 3, verdict)).toBe(
+    'nats: 3 acknowledged, 1 lost, 0 doubled, replicas differ',
+  );
 });
 
 it('counts a command that was applied twice', () => {

@@ -59,7 +59,7 @@ const same = (one: AppliedEntry | undefined, other: AppliedEntry | undefined): b
   one.state === other.state;
 
 /** The last line that a lab prints. Scripts can parse it. */
-export const summaryLine = (
+export const formatLabSummaryLine = (
   engine: string,
   acknowledged: number,
   { lost, doubled, difference }: ReplicaCheckResult,

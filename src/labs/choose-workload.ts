@@ -3,14 +3,14 @@ import * as v from 'valibot';
 import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { exerciseFilePaths, readReferenceSolution } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { parseUntrusted, withSandboxedSolution, type CompiledSolution } from './sandboxed-solution.ts';
+import { validateSandboxOutput, withSandboxedSolution, type CompiledSolution } from './sandboxed-solution.ts';
 import type { AuditResult } from './bank/audit.ts';
 import { generateBankRequests, type BankRequest } from './bank/requests.ts';
 import { accountCommandOf, accountCommands } from './account-commands.ts';
 import { compileWithDependencies } from './compile-solution.ts';
-import { dryRun } from './sandboxed-state-machine.ts';
+import { dryRunSolution } from './sandboxed-state-machine.ts';
 import type { LabWorkload } from './workload.ts';
 
 /** How many commands the dry run applies before the servers start. */
@@ -65,7 +65,7 @@ export async function auditInSandbox(
   const response = await withSandboxedSolution(machine, (bank) =>
     bank.call('audit', log, 'Its audit takes', timeoutMs),
   );
-  return escapeControlCharacters(parseUntrusted(auditResultSchema, response));
+  return escapeControlCharacters(validateSandboxOutput(auditResultSchema, response));
 }
 
 /**
@@ -77,12 +77,12 @@ async function chooseSolution(
   exercise: ExerciseId,
   commands: readonly unknown[],
 ): Promise<Pick<LabWorkload, 'owner' | 'why' | 'machine'>> {
-  const { answer } = exerciseFilePaths(exercise, root);
+  const { answer } = exerciseFilePaths(exercise, repoRoot);
   const name = `exercises/${exercise}.ts`;
   const reference = async (reason: string) => {
     const { answer: machine, why } = await compileWithDependencies(
       exercise,
-      readReferenceSolution(exercise, root),
+      readReferenceSolution(exercise, repoRoot),
     );
     return { owner: 'reference' as const, machine, why: [`${name} ${reason}`, ...why] };
   };
@@ -92,7 +92,7 @@ async function chooseSolution(
     );
   try {
     const { answer: machine, why } = await compileWithDependencies(exercise, readText(answer));
-    if (await dryRun(machine, commands)) return { owner: 'own', machine, why };
+    if (await dryRunSolution(machine, commands)) return { owner: 'own', machine, why };
   } catch (error) {
     throw new Error(`${name} cannot run. ${(error as Error).message}`, { cause: error });
   }

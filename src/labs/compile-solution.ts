@@ -1,15 +1,15 @@
-import { formatFallback } from '../grading/verdict/reference-fallback.ts';
-import { limits } from '../grading/verdict/time-limits.ts';
+import { formatReferenceFallback } from '../grading/verdict/reference-fallback.ts';
+import { timeLimitsMs } from '../grading/verdict/time-limits.ts';
 import type { AllowedImports, DependencySources } from '../grading/verdict/exercise-dependencies.ts';
-import { precheck } from '../grading/verdict/precheck.ts';
+import { findStaticFailure } from '../grading/verdict/static-checks.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { allowedImportsOf } from '../grading/cli/catalogue.ts';
 import { resolveDependenciesOnDisk } from '../grading/cli/grade.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { withTimeLimit } from '../grading/cli/time-limit.ts';
 import { buildSandboxCode } from '../grading/sandbox/process/bundle-sandbox-code.ts';
 import { compileSolutionProgram } from '../grading/sandbox/compile-job.ts';
-import { compileTimedOut } from '../grading/sandbox/compile-timeout.ts';
+import { compileTimeoutFailure } from '../grading/sandbox/compile-timeout.ts';
 import type { CompiledSolution } from './sandboxed-solution.ts';
 
 /** The exports that the labs need from each solution. */
@@ -28,10 +28,10 @@ export async function compileSolution(
   exercise: ExerciseId,
   text: string,
   parts: DependencySources = {},
-  mayImport: AllowedImports = allowedImportsOf(exercise, root),
+  mayImport: AllowedImports = allowedImportsOf(exercise, repoRoot),
 ): Promise<CompiledSolution> {
-  const program = withTimeLimit(limits.compile, () => {
-    const failure = precheck(
+  const program = withTimeLimit(timeLimitsMs.compile, () => {
+    const failure = findStaticFailure(
       exercise,
       text,
       { requiredExports: requiredExports[exercise]!, mayImport },
@@ -41,7 +41,7 @@ export async function compileSolution(
       throw new Error(`${failure.line === undefined ? '' : `Line ${failure.line}: `}${failure.message}`);
     return compileSolutionProgram({ exercise, answer: text, parts }, { mayImport });
   });
-  if (!program) throw new Error(compileTimedOut.message);
+  if (!program) throw new Error(compileTimeoutFailure.message);
   return { exercise, program, code: await buildSandboxCode('lab', 'src/labs/sandbox.entry.ts') };
 }
 
@@ -56,5 +56,5 @@ export async function compileWithDependencies(
   text: string,
 ): Promise<{ readonly answer: CompiledSolution; readonly why: readonly string[] }> {
   const { parts, lent } = await resolveDependenciesOnDisk(exercise, text);
-  return { answer: await compileSolution(exercise, text, parts), why: lent.map(formatFallback) };
+  return { answer: await compileSolution(exercise, text, parts), why: lent.map(formatReferenceFallback) };
 }

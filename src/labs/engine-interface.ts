@@ -37,12 +37,12 @@ export interface LogEngine {
 export interface RunEnvironment {
   /** An empty folder for all files of the run. */
   readonly folder: string;
-  /** The first of 30 free ports, ten for each server. See `portOf`. */
+  /** The first of 30 free ports, ten for each server. See `serverPort`. */
   readonly firstPort: number;
 }
 
 /** One of a server's ten ports. `purpose` is a number from 0 to 9 that the engine assigns. */
-export const portOf = ({ firstPort }: RunEnvironment, server: number, purpose = 0): number =>
+export const serverPort = ({ firstPort }: RunEnvironment, server: number, purpose = 0): number =>
   firstPort + 10 * (server - 1) + purpose;
 
 export type OpenEngine = (environment: RunEnvironment, processes: ProcessSupervisor) => LogEngine;

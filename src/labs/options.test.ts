@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { readLabOptions } from './options.ts';
+import { parseLabArguments } from './options.ts';
 
-const read = (line: string) => readLabOptions(line.split(' ').filter(Boolean), ['nats', 'etcd']);
+const read = (line: string) => parseLabArguments(line.split(' ').filter(Boolean), ['nats', 'etcd']);
 
 it('kills the leader once within 10,000 commands, by default', () => {
   expect(read('nats')).toEqual({

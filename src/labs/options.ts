@@ -13,7 +13,7 @@ export interface LabOptions extends FaultPlan {
   readonly slowDisk: number | undefined;
 }
 
-export const labCommand = {
+export const labCliSpec = {
   usage: [
     ['npm run lab', 'lists the engines'],
     [
@@ -47,8 +47,8 @@ export const labCommand = {
  *
  * @throws Error with a message that shows the correct usage
  */
-export function readLabOptions(args: readonly string[], engines: readonly string[]): LabOptions {
-  const { values, positionals } = parseCliArguments(labCommand, args);
+export function parseLabArguments(args: readonly string[], engines: readonly string[]): LabOptions {
+  const { values, positionals } = parseCliArguments(labCliSpec, args);
   const [engine, ...more] = positionals.map((name) => name.toLowerCase());
   if (engine !== undefined && !engines.includes(engine))
     throw new Error(`There is no lab “${engine}”. Choose one of ${engines.join(', ')}.`);

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, dirname } from 'node:path';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 
 /** Software that an engine needs and that isn't in this repository. */
 export interface Prerequisite {
@@ -25,7 +25,7 @@ export const currentPlatform: Platform =
   process.platform === 'darwin' ? 'macOS' : process.platform === 'win32' ? 'Windows' : 'Linux';
 
 /** Where engines are installed for the labs only. Git ignores this folder. */
-const enginesFolder = `${root}/.lockstep/engines`;
+const enginesFolder = `${repoRoot}/.lockstep/engines`;
 
 export const natsServer: Prerequisite = {
   name: 'the NATS server',

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { pollUntil } from './wait.ts';
 
 /** Spawns a process that starts a server as a lab does, and then runs the code in `then`. */
@@ -21,7 +21,7 @@ function startLab(then: string) {
     console.log('running');
     ${then}`;
   const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', lab], {
-    cwd: root,
+    cwd: repoRoot,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   return { child, folder };

@@ -3,7 +3,7 @@ import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 
 /** How to start a server. It runs in its own folder, and its output goes to `server.log` there. */
-export interface ServerCommand {
+export interface ServerLaunchSpec {
   readonly name: string;
   readonly folder: string;
   readonly command: string;
@@ -13,7 +13,7 @@ export interface ServerCommand {
 
 /** The child processes of a run. All of them exit with the lab, even if the lab is killed. */
 export interface ProcessSupervisor {
-  server(command: ServerCommand): ServerProcess;
+  server(command: ServerLaunchSpec): ServerProcess;
   /** Registers a process that was spawned elsewhere, so that it also exits with the lab. */
   guard(child: ChildProcess): void;
   /** Kills all the processes, and deletes the run's folder. */
@@ -67,7 +67,7 @@ const watchdogSource = `
  */
 export function startProcessSupervisor(
   folder: string | undefined,
-  onEnd: (server: ServerCommand, exitReason: string) => void,
+  onEnd: (server: ServerLaunchSpec, exitReason: string) => void,
 ): ProcessSupervisor {
   // Detached, so that Ctrl+C in a terminal doesn't reach it.
   const watchdog = spawn(process.execPath, ['--eval', watchdogSource], {
@@ -120,7 +120,7 @@ export function startProcessSupervisor(
   };
 }
 
-function launch({ folder, command, args, env }: ServerCommand): ChildProcess {
+function launch({ folder, command, args, env }: ServerLaunchSpec): ChildProcess {
   mkdirSync(folder, { recursive: true });
   const log = openSync(`${folder}/server.log`, 'a');
   const child = spawn(command, args, {

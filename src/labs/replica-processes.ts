@@ -4,7 +4,7 @@ import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
 import type { ProcessSupervisor } from './process-supervisor.ts';
 import type { ReplicaMessage, ReplicaConfig } from './replica.entry.ts';
 import type { ReplicaHistory } from './replica.ts';
-import type { Replicas } from './run-with-faults.ts';
+import type { ReplicaHistoryReader } from './run-with-faults.ts';
 
 /**
  * Starts three replica processes, and waits until they've subscribed to the log.
@@ -18,7 +18,7 @@ export async function startReplicas(
   machine: string,
   processes: ProcessSupervisor,
   onFail: (message: string) => void,
-): Promise<Replicas> {
+): Promise<ReplicaHistoryReader> {
   const file = fileURLToPath(new URL('./replica.entry.ts', import.meta.url));
   const children = serverNumbers.map((replica) => {
     const config: ReplicaConfig = { engine, environment, replica, machine };

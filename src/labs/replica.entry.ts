@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { deserialize } from 'node:v8';
 import { startSandboxedSolution, type CompiledSolution } from './sandboxed-solution.ts';
 import type { EngineModule, RunEnvironment } from './engine-interface.ts';
-import { stateMachineOf } from './sandboxed-state-machine.ts';
+import { sandboxedStateMachine } from './sandboxed-state-machine.ts';
 import { createReplica, type ReplicaHistory } from './replica.ts';
 
 export interface ReplicaConfig {
@@ -33,7 +33,7 @@ process.on('uncaughtException', fail);
 
 const solution = await startSandboxedSolution(deserialize(readFileSync(machine)) as CompiledSolution);
 process.on('exit', solution.end);
-const { onEntry, upTo } = createReplica(stateMachineOf(solution));
+const { onEntry, upTo } = createReplica(sandboxedStateMachine(solution));
 process.on('message', async (message: { readonly upTo: number }) =>
   send({ kind: 'history', history: await upTo(message.upTo) }),
 );

@@ -1,7 +1,7 @@
 import { createBatcher } from './batcher.ts';
 import type { LogEntryHandler } from './engine-interface.ts';
 import type { CommandResult, BatchStateMachine } from './sandboxed-state-machine.ts';
-import { now } from './wait.ts';
+import { preciseUnixTimeMs } from './wait.ts';
 
 /** One entry that a replica has applied. */
 export interface AppliedEntry extends CommandResult {
@@ -39,7 +39,7 @@ export function createReplica(machine: BatchStateMachine) {
       return known;
     }
     const outcome = apply(command).then((applied) => {
-      steps.push({ id, position, at: now(), ...applied });
+      steps.push({ id, position, at: preciseUnixTimeMs(), ...applied });
       onApplied();
       return applied.outcome;
     });

@@ -1,5 +1,5 @@
 import type { LogEngine } from './engine-interface.ts';
-import { now, pause } from './wait.ts';
+import { preciseUnixTimeMs, pause } from './wait.ts';
 
 /** A command that the engine acknowledged. `sent` and `at` are fractional Unix milliseconds. */
 export interface AcknowledgedCommand {
@@ -25,20 +25,20 @@ export function createRetryingClient(
 
   async function send(id: number): Promise<void> {
     const command = commandOf(id);
-    const sent = now();
+    const sent = preciseUnixTimeMs();
     for (;;) {
       try {
         await append({ id, command });
         break;
       } catch (error) {
-        if (now() - sent > retryTimeoutMs)
+        if (preciseUnixTimeMs() - sent > retryTimeoutMs)
           throw new Error(`No server has acknowledged command ${id} for ${retryTimeoutMs / 1000} seconds.`, {
             cause: error,
           });
         await pause(50);
       }
     }
-    acknowledged.push({ id, command, sent, at: now() });
+    acknowledged.push({ id, command, sent, at: preciseUnixTimeMs() });
     for (const each of waiting) {
       if (acknowledged.length < each.count) continue;
       waiting.delete(each);

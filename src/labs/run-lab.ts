@@ -2,20 +2,20 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { ignoringFsErrors, writeAtomically } from '../lib/node/cache-file.ts';
 import { devServerUrl } from '../grading/cli/dev-server-registration.ts';
-import { workFolder } from '../lib/node/work-folder.ts';
+import { ensureWorkFolder } from '../lib/node/work-folder.ts';
 import type { AuditResult } from './bank/audit.ts';
 import { serverNumbers, type EngineModule, type RunEnvironment } from './engine-interface.ts';
 import type { EngineInfo } from './engine-registry.ts';
 import { labRunHashPrefix } from './run-link-prefix.ts';
-import { measureRun } from './measure.ts';
+import { measureDowntimeAndThroughput } from './downtime-and-throughput.ts';
 import { startProcessSupervisor } from './process-supervisor.ts';
-import { labRunToTrace } from './to-trace.ts';
+import { labRunToTrace } from './lab-run-to-trace.ts';
 import { startReplicas } from './replica-processes.ts';
 import type { LabReport } from './report.ts';
-import { runWithFaults, formatSeconds, type FaultPlan, type RunRecord } from './run-with-faults.ts';
+import { runWithFaults, formatSeconds, type FaultPlan, type LabRunHistory } from './run-with-faults.ts';
 import { createRunEnvironment } from './run-environment.ts';
 import type { LabWorkload } from './workload.ts';
-import { checkReplicas, summaryLine, type ReplicaCheckResult } from './check-replicas.ts';
+import { checkReplicas, formatLabSummaryLine, type ReplicaCheckResult } from './check-replicas.ts';
 
 export interface LabConfig {
   readonly engine: EngineInfo;
@@ -33,7 +33,7 @@ export interface LabConfig {
  */
 export async function runLab(lab: LabConfig, print: (line: string) => void): Promise<boolean> {
   const { engine, workload, plan, keep } = lab;
-  const folder = workFolder('labs');
+  const folder = ensureWorkFolder('labs');
   const environment = await createRunEnvironment(folder, engine.megabytes);
   if (keep) print(`The servers’ files are in ${environment.folder}.`);
   const finished = await runOn(environment, lab, print);
@@ -52,7 +52,7 @@ export async function runLab(lab: LabConfig, print: (line: string) => void): Pro
     doubled: verdict.doubled,
     repeated: Math.max(...finished.histories.map(({ repeated }) => repeated)),
     equal: verdict.difference === undefined,
-    ...measureRun(finished),
+    ...measureDowntimeAndThroughput(finished),
     trace: labRunToTrace(finished),
   };
   ignoringFsErrors(() => writeAtomically(`${folder}/${engine.name}.json`, JSON.stringify(report)));
@@ -67,7 +67,7 @@ async function runOn(
   environment: RunEnvironment,
   { engine, workload, plan, keep }: LabConfig,
   print: (line: string) => void,
-): Promise<RunRecord> {
+): Promise<LabRunHistory> {
   const startedAt = performance.now();
   let fail: (message: string) => void = () => {};
   const failure = new Promise<never>((_, reject) => (fail = (message) => reject(new Error(message))));
@@ -135,6 +135,6 @@ function formatResult(
       : []),
     ...(audit?.messages ?? []),
     `To see this run on a timeline (needs npm start): ${devServerUrl()}/in-production/which-engine-to-take/${labRunHashPrefix}${engine}`,
-    summaryLine(engine, acknowledged, verdict),
+    formatLabSummaryLine(engine, acknowledged, verdict),
   ];
 }

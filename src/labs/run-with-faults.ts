@@ -2,7 +2,7 @@ import { createRetryingClient, type AcknowledgedCommand } from './retrying-clien
 import { serverNumbers, type LogEngine } from './engine-interface.ts';
 import type { ReplicaHistory } from './replica.ts';
 import type { KillTarget } from './report.ts';
-import { now, pause, pollUntil } from './wait.ts';
+import { preciseUnixTimeMs, pause, pollUntil } from './wait.ts';
 
 export interface FaultPlan {
   readonly commands: number;
@@ -12,7 +12,7 @@ export interface FaultPlan {
 }
 
 /** The replicas of a run, in this process or in others. */
-export interface Replicas {
+export interface ReplicaHistoryReader {
   /** Waits until every replica has applied the command with this ID, and returns their histories up to it. */
   upTo(id: number): Promise<readonly ReplicaHistory[]>;
 }
@@ -25,7 +25,7 @@ export type ServerEvent =
   | { readonly kind: 'kill' | 'start' | 'level'; readonly servers: readonly number[]; readonly at: number }
   | { readonly kind: 'lead'; readonly server: number; readonly at: number };
 
-export interface RunRecord {
+export interface LabRunHistory {
   readonly acknowledged: readonly AcknowledgedCommand[];
   readonly histories: readonly ReplicaHistory[];
   readonly serverEvents: readonly ServerEvent[];
@@ -37,19 +37,19 @@ export interface RunRecord {
  */
 export async function runWithFaults(
   engine: LogEngine,
-  replicas: Replicas,
+  replicas: ReplicaHistoryReader,
   commandOf: (id: number) => unknown,
   { commands, kill, times }: FaultPlan,
   print: (line: string) => void,
   /** How long the servers stay down when there's no majority left. */
   outageMs = 5_000,
-): Promise<RunRecord> {
+): Promise<LabRunHistory> {
   const serverEvents: ServerEvent[] = [];
   const client = createRetryingClient(engine, commandOf);
   const leader = () => pollUntil('a leader', () => engine.leader());
   const record = (event: ServerEvent) => void serverEvents.push(event);
 
-  record({ kind: 'lead', server: await leader(), at: now() });
+  record({ kind: 'lead', server: await leader(), at: preciseUnixTimeMs() });
   await client.send(0, 1);
   await Promise.all([client.send(1, commands - 1), injectFaults()]);
   await client.send(commands - 1, commands);
@@ -70,7 +70,7 @@ export async function runWithFaults(
   async function killAndRestart(round: number): Promise<void> {
     const leading = await leader();
     const victims = serversToKill(kill, leading);
-    record({ kind: 'kill', servers: victims, at: now() });
+    record({ kind: 'kill', servers: victims, at: preciseUnixTimeMs() });
     const before = client.acknowledged.length;
     await Promise.all(victims.map(engine.kill));
     print(`${before} commands acknowledged so far. Killed ${formatServers(victims, leading)}.`);
@@ -80,22 +80,22 @@ export async function runWithFaults(
         watchElection(leading, victims),
         client.reached(Math.min(commandsBeforeKill(round + 0.5), commands - 1)),
       ]);
-    record({ kind: 'start', servers: victims, at: now() });
+    record({ kind: 'start', servers: victims, at: preciseUnixTimeMs() });
     await Promise.all(victims.map(engine.start));
-    record({ kind: 'level', servers: victims, at: now() });
+    record({ kind: 'level', servers: victims, at: preciseUnixTimeMs() });
     print(`Restarted ${formatServers(victims)}. ${victims.length === 1 ? 'It has' : 'They have'} caught up.`);
-    if (victims.length > 1) record({ kind: 'lead', server: await leader(), at: now() });
+    if (victims.length > 1) record({ kind: 'lead', server: await leader(), at: preciseUnixTimeMs() });
   }
 
   async function watchElection(old: number, victims: readonly number[]): Promise<void> {
     if (!victims.includes(old)) return;
-    const killed = now();
+    const killed = preciseUnixTimeMs();
     const server = await pollUntil('a new leader', async () => {
       const found = await engine.leader();
       return found !== old && found;
     });
-    record({ kind: 'lead', server, at: now() });
-    print(`n${server} became leader after ${formatSeconds(now() - killed)}.`);
+    record({ kind: 'lead', server, at: preciseUnixTimeMs() });
+    print(`n${server} became leader after ${formatSeconds(preciseUnixTimeMs() - killed)}.`);
   }
 
   async function watchOutage(victims: readonly number[]): Promise<void> {

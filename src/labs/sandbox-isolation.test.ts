@@ -3,12 +3,12 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { dependenciesOf, readReferenceSolution } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../grading/cli/catalogue.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
-import { dryRun } from './sandboxed-state-machine.ts';
-import { chooseRaft } from './raft-server/build.ts';
+import { dryRunSolution } from './sandboxed-state-machine.ts';
+import { compileAndSmokeTestRaft } from './raft-server/build.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-harm-'));
 const file = join(folder, 'written');
@@ -29,13 +29,16 @@ const attacks = {
 
 /** The lab's error message for a reference solution with `attack` inserted before `place`. */
 async function tryMachine(exercise: string, place: string, attack: string, commands: readonly unknown[]) {
-  const text = readReferenceSolution(exercise, root);
+  const text = readReferenceSolution(exercise, repoRoot);
   expect(text).toContain(place);
   const parts = Object.fromEntries(
-    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
+      part,
+      readReferenceSolution(part, repoRoot),
+    ]),
   );
   const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), parts);
-  return dryRun(answer, commands).then(String, ({ message }: Error) => message);
+  return dryRunSolution(answer, commands).then(String, ({ message }: Error) => message);
 }
 
 const labs: Readonly<Record<string, (attack: string) => Promise<string>>> = {
@@ -44,7 +47,7 @@ const labs: Readonly<Record<string, (attack: string) => Promise<string>>> = {
   'a whole bank': (attack) =>
     tryMachine('capstone/under-the-storm', 'export const parts', attack, ['a1 on day 1: open Ana']),
   'a Raft server': async (attack) =>
-    (await chooseRaft(`${attack};${readReferenceSolution('raft/raft-node', root)}`)).message,
+    (await compileAndSmokeTestRaft(`${attack};${readReferenceSolution('raft/raft-node', repoRoot)}`)).message,
 };
 
 describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
@@ -56,8 +59,8 @@ describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
 });
 
 it('says which modules a Raft server may import', async () => {
-  const { message, answer } = await chooseRaft(
-    `import 'node:fs';\n${readReferenceSolution('raft/raft-node', root)}`,
+  const { message, answer } = await compileAndSmokeTestRaft(
+    `import 'node:fs';\n${readReferenceSolution('raft/raft-node', repoRoot)}`,
   );
   expect(message).toMatch(
     /^Each server runs the course’s Raft, because exercises\/raft\/raft-node\.ts cannot run\. Line 1: This file imports 'node:fs', a Node module\./,

@@ -1,32 +1,40 @@
 /** The entry point of a lab's sandbox. It loads the learner's code and serves the RPC calls that run it. */
 
-import { limits } from '../grading/verdict/time-limits.ts';
+import { timeLimitsMs } from '../grading/verdict/time-limits.ts';
 import { isUnfinished, unfinished } from '../grading/verdict/unfinished.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import type { SandboxEntry } from '../grading/sandbox/process/bundle-sandbox-code.ts';
 import { restrictGlobals } from '../grading/compiler/restrict-globals.ts';
 import { createLoopGuard } from '../grading/compiler/loop-guard.ts';
 import { toError } from '../grading/compiler/to-error.ts';
-import { asModule, createModuleLoader } from '../grading/sandbox/worker/module-loader.ts';
-import { accountHandlers } from './account-handlers.ts';
-import type { CompiledSolution, LoadedSolution, RpcHandlers, SandboxResponse } from './sandboxed-solution.ts';
-import { bankHandlers } from './bank/sandbox-handlers.ts';
-import { raftHandlers } from './raft-server/sandbox-handlers.ts';
+import { toModuleExports, createModuleLoader } from '../grading/sandbox/worker/module-loader.ts';
+import { createAccountRpcHandlers } from './account-rpc-handlers.ts';
+import type {
+  CompiledSolution,
+  SolutionInsideSandbox,
+  RpcHandlers,
+  SandboxResponse,
+} from './sandboxed-solution.ts';
+import { createBankRpcHandlers } from './bank/sandbox-handlers.ts';
+import { createRaftRpcHandlers } from './raft-server/sandbox-handlers.ts';
 
-const handlersByExercise: Readonly<Record<ExerciseId, (solution: LoadedSolution) => RpcHandlers>> = {
-  'state-machines/bank-account': accountHandlers,
-  'capstone/under-the-storm': bankHandlers,
-  'raft/raft-node': raftHandlers,
+const handlersByExercise: Readonly<Record<ExerciseId, (solution: SolutionInsideSandbox) => RpcHandlers>> = {
+  'state-machines/bank-account': createAccountRpcHandlers,
+  'capstone/under-the-storm': createBankRpcHandlers,
+  'raft/raft-node': createRaftRpcHandlers,
 };
 
 const open: SandboxEntry = (send, course, workedMs) => {
-  const builtins = { ...course, '#course/unfinished': () => asModule({ unfinished }) };
-  const guard = createLoopGuard(limits.loop, { slowLimitMs: limits.slowLoop, cpuTimeMs: workedMs });
+  const builtins = { ...course, '#course/unfinished': () => toModuleExports({ unfinished }) };
+  const guard = createLoopGuard(timeLimitsMs.loop, {
+    slowLimitMs: timeLimitsMs.slowLoop,
+    cpuTimeMs: workedMs,
+  });
   const toLearnerError = (thrown: unknown, about = '') => {
     const { name, message, stack } = toError(thrown, guard);
     return new Error(`${locationIn(stack)}${name}: ${message.replace(/\.$/, '')}.${about}`);
   };
-  const guarded: LoadedSolution['guarded'] = (run, about = () => '') => {
+  const guarded: SolutionInsideSandbox['guarded'] = (run, about = () => '') => {
     guard.begin();
     try {
       return run();

@@ -16,13 +16,13 @@ export interface CompiledSolution {
 }
 
 /** A solution that's running in a sandbox. */
-export interface RunningSolution {
+export interface SandboxedSolutionClient {
   /**
    * Calls one of the RPC handlers in `sandbox.entry.ts`. Calls must not overlap.
    *
    * @param label starts the timeout message, such as `200 commands take`
    * @param timeoutMs catches hangs that the loop guard can't detect
-   * @returns an untrusted value. Check it with `parseUntrusted`.
+   * @returns an untrusted value. Check it with `validateSandboxOutput`.
    * @throws Error with a message for the learner, or `UnfinishedSolutionError` if the call reached unfinished
    * code
    */
@@ -38,14 +38,14 @@ const maxCpuSeconds = 900;
 /**
  * Loads a solution in a new sandbox.
  *
- * @throws the same errors as `RunningSolution.call`
+ * @throws the same errors as `SandboxedSolutionClient.call`
  */
 export async function startSandboxedSolution({
   code,
   ...solution
-}: CompiledSolution): Promise<RunningSolution> {
+}: CompiledSolution): Promise<SandboxedSolutionClient> {
   const { sandbox } = await openSandbox(code, maxCpuSeconds);
-  const call: RunningSolution['call'] = async (method, argument, label, timeoutMs = 30_000) => {
+  const call: SandboxedSolutionClient['call'] = async (method, argument, label, timeoutMs = 30_000) => {
     let response: unknown;
     const limits = { blocked: timeoutMs, total: timeoutMs };
     const ending = await executeInSandbox(sandbox, [method, argument], limits, (message) => {
@@ -55,7 +55,7 @@ export async function startSandboxedSolution({
     if (ending !== 'completed') sandbox.end();
     if (ending === 'crashed') throw new Error('It exited its process or ran out of memory.');
     if (ending !== 'completed') throw new Error(`${label} more than ${timeoutMs / 1000} seconds.`);
-    const { value, error, isUnfinished } = parseUntrusted(responseSchema, response);
+    const { value, error, isUnfinished } = validateSandboxOutput(responseSchema, response);
     if (isUnfinished)
       throw new UnfinishedSolutionError(
         escapeControlCharacters(error ?? 'Part of it isn’t implemented yet.'),
@@ -73,11 +73,11 @@ export async function startSandboxedSolution({
 /**
  * Runs a solution until `use` settles.
  *
- * @throws the same errors as `RunningSolution.call`
+ * @throws the same errors as `SandboxedSolutionClient.call`
  */
 export async function withSandboxedSolution<Value>(
   compiled: CompiledSolution,
-  use: (solution: RunningSolution) => Promise<Value>,
+  use: (solution: SandboxedSolutionClient) => Promise<Value>,
 ): Promise<Value> {
   const solution = await startSandboxedSolution(compiled);
   return use(solution).finally(solution.end);
@@ -97,7 +97,7 @@ export type SandboxResponse = v.InferOutput<typeof responseSchema>;
  *
  * @throws Error with a message for the learner
  */
-export function parseUntrusted<Schema extends v.GenericSchema>(
+export function validateSandboxOutput<Schema extends v.GenericSchema>(
   schema: Schema,
   value: unknown,
 ): v.InferOutput<Schema> {
@@ -107,7 +107,7 @@ export function parseUntrusted<Schema extends v.GenericSchema>(
 }
 
 /** A loaded solution, as seen from inside the sandbox. */
-export interface LoadedSolution {
+export interface SolutionInsideSandbox {
   readonly exports: Readonly<Record<string, unknown>>;
   /**
    * Calls the learner's code, and stops it if it loops forever.

@@ -1,21 +1,21 @@
 import { expect, it, vi } from 'vitest';
 import { exerciseFilePaths, readStub } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { withSandboxedSolution } from './sandboxed-solution.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
-import { stateMachineOf, dryRun as rehearseCompiled } from './sandboxed-state-machine.ts';
+import { sandboxedStateMachine, dryRunSolution as rehearseCompiled } from './sandboxed-state-machine.ts';
 
 const exercise = 'state-machines/bank-account';
-const solution = readText(exerciseFilePaths(exercise, root).solution);
+const solution = readText(exerciseFilePaths(exercise, repoRoot).solution);
 const commands = accountCommands(200);
 const dryRunText = async (text: string, timeoutMs?: number) =>
   rehearseCompiled(await compileSolution(exercise, text), commands, timeoutMs);
 /** Applies commands to a new account. */
 const apply = async (commands: readonly unknown[]) =>
   withSandboxedSolution(await compileSolution(exercise, solution), (answer) =>
-    stateMachineOf(answer)(commands),
+    sandboxedStateMachine(answer)(commands),
   );
 
 const first = "if (command.kind === 'open')";
@@ -29,7 +29,7 @@ it('applies commands to an account, and shows the outcome and the whole state', 
 
 it('distinguishes a finished solution from an unfinished one', async () => {
   expect(await dryRunText(solution)).toBe(true);
-  expect(await dryRunText(readStub(exercise, root))).toBe(false);
+  expect(await dryRunText(readStub(exercise, repoRoot))).toBe(false);
 });
 
 it('names the line that throws', async () => {

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import {
-  parseUntrusted,
+  validateSandboxOutput,
   UnfinishedSolutionError,
   withSandboxedSolution,
   type CompiledSolution,
-  type RunningSolution,
+  type SandboxedSolutionClient,
 } from './sandboxed-solution.ts';
 
 /** A running state machine. It applies one batch of commands at a time. */
@@ -19,14 +19,14 @@ export interface CommandResult {
 
 const commandResultSchema = v.object({ outcome: v.string(), state: v.string() });
 
-/** The state machine of a running solution. It throws the errors of `RunningSolution.call`. */
-export const stateMachineOf =
-  (solution: RunningSolution, timeoutMs?: number): BatchStateMachine =>
+/** The state machine of a running solution. It throws the errors of `SandboxedSolutionClient.call`. */
+export const sandboxedStateMachine =
+  (solution: SandboxedSolutionClient, timeoutMs?: number): BatchStateMachine =>
   async (commands) => {
     const label = commands.length === 1 ? 'One command takes' : `${commands.length} commands take`;
     const response = await solution.call('apply', commands, label, timeoutMs);
     return escapeControlCharacters(
-      parseUntrusted(v.pipe(v.array(commandResultSchema), v.length(commands.length)), response),
+      validateSandboxOutput(v.pipe(v.array(commandResultSchema), v.length(commands.length)), response),
     );
   };
 
@@ -36,13 +36,13 @@ export const stateMachineOf =
  * @returns false if it reaches unfinished code
  * @throws Error with a message for the learner
  */
-export async function dryRun(
+export async function dryRunSolution(
   compiled: CompiledSolution,
   commands: readonly unknown[],
   timeoutMs?: number,
 ): Promise<boolean> {
   try {
-    await withSandboxedSolution(compiled, (solution) => stateMachineOf(solution, timeoutMs)(commands));
+    await withSandboxedSolution(compiled, (solution) => sandboxedStateMachine(solution, timeoutMs)(commands));
     return true;
   } catch (error) {
     if (error instanceof UnfinishedSolutionError) return false;

@@ -1,5 +1,5 @@
 import { serverNumbers, type LogEngine, type RunEnvironment } from './engine-interface.ts';
-import type { ProcessSupervisor, ServerCommand } from './process-supervisor.ts';
+import type { ProcessSupervisor, ServerLaunchSpec } from './process-supervisor.ts';
 
 export const serverName = (server: number): string => `n${server}`;
 
@@ -15,7 +15,7 @@ export const serverFolder = ({ folder }: RunEnvironment, server: number): string
 export function createServerGroup(
   environment: RunEnvironment,
   processes: ProcessSupervisor,
-  commandOf: (server: number) => Pick<ServerCommand, 'command' | 'args'>,
+  commandOf: (server: number) => Pick<ServerLaunchSpec, 'command' | 'args'>,
 ): { start(server: number): void } & Pick<LogEngine, 'kill' | 'stop'> {
   const running = serverNumbers.map((server) =>
     processes.server({

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { workFolder } from '../lib/node/work-folder.ts';
+import { ensureWorkFolder } from '../lib/node/work-folder.ts';
 import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
 import { callEtcd, etcdCommandOf, leaderOf, type EtcdStatus } from './engines/etcd.ts';
 import { startProcessSupervisor } from './process-supervisor.ts';
@@ -37,7 +37,7 @@ export async function runSlowLeaderLab(
   megabytes: number,
   print: (line: string) => void,
 ): Promise<boolean> {
-  const environment = await createRunEnvironment(workFolder('labs'), megabytes);
+  const environment = await createRunEnvironment(ensureWorkFolder('labs'), megabytes);
   let fail: (error: Error) => void = () => {};
   const failure = new Promise<never>((_, reject) => (fail = reject));
   const processes = startProcessSupervisor(environment.folder, ({ name, folder }, exitReason) =>

@@ -28,4 +28,4 @@ export async function pollUntil<Value>(
 export { pause };
 
 /** Fractional Unix milliseconds, comparable across processes. */
-export const now = (): number => performance.timeOrigin + performance.now();
+export const preciseUnixTimeMs = (): number => performance.timeOrigin + performance.now();

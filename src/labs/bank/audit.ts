@@ -3,11 +3,11 @@ import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { feeRules, formatMoney, readLine } from '../../systems/bank/commands-and-fees.ts';
 import { toBankMachine } from '../../systems/bank/parts.ts';
 import { balanceOf, feesAccount, reference, total } from '../../systems/bank/reference.ts';
-import type { LoadedSolution } from '../sandboxed-solution.ts';
+import type { SolutionInsideSandbox } from '../sandboxed-solution.ts';
 import type { BankRequest } from './requests.ts';
 
 /** The learner's capstone bank, and its read model for statements. */
-export interface LoadedBank extends Pick<LoadedSolution, 'guarded'> {
+export interface LoadedBank extends Pick<SolutionInsideSandbox, 'guarded'> {
   readonly bank: BankMachine;
   readonly statements: Pick<BankParts, 'newView' | 'take' | 'statementOf'>;
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { dependenciesOf, readReferenceSolution } from '../../grading/cli/catalogue.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../../grading/cli/catalogue.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { withSandboxedSolution, type CompiledSolution } from '../sandboxed-solution.ts';
 import { auditInSandbox } from '../choose-workload.ts';
 import { compileSolution } from '../compile-solution.ts';
-import { stateMachineOf } from '../sandboxed-state-machine.ts';
+import { sandboxedStateMachine } from '../sandboxed-state-machine.ts';
 import { generateBankRequests } from './requests.ts';
 
 const exercise = 'capstone/under-the-storm';
@@ -13,16 +13,18 @@ const log = generateBankRequests(1_000);
 /** The reference bank, with a text replacement in one of its solutions. */
 async function bankWith(changed = exercise, from = '', to = '') {
   const textOf = (id: string) => {
-    const text = readReferenceSolution(id, root);
+    const text = readReferenceSolution(id, repoRoot);
     if (id === changed) expect(text).toContain(from);
     return id === changed ? text.replace(from, to) : text;
   };
-  const parts = Object.fromEntries(dependenciesOf(exercise, root).map((part) => [part, textOf(part)]));
+  const parts = Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [part, textOf(part)]),
+  );
   return compileSolution(exercise, textOf(exercise), parts);
 }
 
 const apply = (bank: CompiledSolution, ...lines: readonly string[]) =>
-  withSandboxedSolution(bank, (answer) => stateMachineOf(answer)(lines));
+  withSandboxedSolution(bank, (answer) => sandboxedStateMachine(answer)(lines));
 
 it('generates several days of orders, with a new fee rule and retries', () => {
   const texts = log.map(({ text }) => text);

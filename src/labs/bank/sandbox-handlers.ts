@@ -1,7 +1,7 @@
 import type { Bank, BankMachine, BankParts } from '../../systems/bank/index.ts';
 import { formatMoney } from '../../systems/bank/commands-and-fees.ts';
 import type { CommandResult } from '../sandboxed-state-machine.ts';
-import type { LoadedSolution, RpcHandlers } from '../sandboxed-solution.ts';
+import type { SolutionInsideSandbox, RpcHandlers } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
 import type { BankRequest } from './requests.ts';
 
@@ -9,7 +9,7 @@ import type { BankRequest } from './requests.ts';
  * The sandbox's RPC handlers for the capstone bank: `apply` applies a batch of commands, and `audit` checks a
  * whole log.
  */
-export function bankHandlers({ exports, guarded }: LoadedSolution): RpcHandlers {
+export function createBankRpcHandlers({ exports, guarded }: SolutionInsideSandbox): RpcHandlers {
   const { bank, parts } = exports as unknown as { readonly bank: BankMachine; readonly parts: BankParts };
   let state = bank.initial;
   const applyOne = (line: string): CommandResult =>

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import {
-  portOf,
+  serverPort,
   serverNumbers,
   type LabLogEntry,
   type OpenEngine,
@@ -15,7 +15,7 @@ import {
 } from '../engine-interface.ts';
 import { aeronJar, java, prerequisitePath } from '../prerequisites.ts';
 import { serverFolder, createServerGroup } from '../server-group.ts';
-import { now, pause, pollUntil } from '../wait.ts';
+import { preciseUnixTimeMs, pause, pollUntil } from '../wait.ts';
 
 const sources = ['Member.java', 'Client.java'].map((name) =>
   fileURLToPath(new URL(`aeron/${name}`, import.meta.url)),
@@ -71,7 +71,7 @@ export const open: OpenEngine = (environment, processes) => {
         createInterface({ input: client.stdout! }).on('line', onClientLine);
         await pollUntil('a leader', () => leader);
       } else {
-        await pause(Math.max(0, killedAt.get(server)! + restartDelayMs - now()));
+        await pause(Math.max(0, killedAt.get(server)! + restartDelayMs - preciseUnixTimeMs()));
         rmSync(positionFile(environment, server), { force: true });
         running.start(server);
         await pollUntil(
@@ -88,7 +88,7 @@ export const open: OpenEngine = (environment, processes) => {
     leader: async () => leader,
     async kill(server) {
       await running.kill(server);
-      killedAt.set(server, now());
+      killedAt.set(server, preciseUnixTimeMs());
       if (leader === server) leader = null;
     },
     async stop() {
@@ -117,7 +117,9 @@ export const subscribe: SubscribeToLog = async (environment, replica, onEntry) =
     });
   });
   setInterval(() => writeFileSync(positionFile(environment, replica), String(position)), 100);
-  await new Promise<void>((resolve) => server.listen(portOf(environment, replica, 9), '127.0.0.1', resolve));
+  await new Promise<void>((resolve) =>
+    server.listen(serverPort(environment, replica, 9), '127.0.0.1', resolve),
+  );
 };
 
 /** The file with the last log position that a member has passed to its replica. */
@@ -157,14 +159,14 @@ const jvmOptions = (
 ];
 
 const memberSettings = (environment: RunEnvironment, server: number) => ({
-  'lab.replica': portOf(environment, server, 9),
+  'lab.replica': serverPort(environment, server, 9),
   'aeron.dir': `${serverFolder(environment, server)}/media`,
   'aeron.dir.delete.on.start': 'true',
   'aeron.threading.mode': 'SHARED',
   'aeron.term.buffer.sparse.file': 'true',
   'aeron.archive.dir': `${serverFolder(environment, server)}/archive`,
   'aeron.archive.threading.mode': 'SHARED',
-  'aeron.archive.control.channel': `aeron:udp?endpoint=127.0.0.1:${portOf(environment, server, 5)}`,
+  'aeron.archive.control.channel': `aeron:udp?endpoint=127.0.0.1:${serverPort(environment, server, 5)}`,
   'aeron.archive.control.response.channel': anyPort,
   'aeron.archive.replication.channel': anyPort,
   'aeron.archive.recording.events.enabled': 'false',
@@ -172,7 +174,10 @@ const memberSettings = (environment: RunEnvironment, server: number) => ({
   'aeron.cluster.member.id': server,
   'aeron.cluster.members': serverNumbers
     .map((each) =>
-      [each, ...[1, 2, 3, 4, 5].map((purpose) => `127.0.0.1:${portOf(environment, each, purpose)}`)].join(),
+      [
+        each,
+        ...[1, 2, 3, 4, 5].map((purpose) => `127.0.0.1:${serverPort(environment, each, purpose)}`),
+      ].join(),
     )
     .join('|'),
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
@@ -188,7 +193,7 @@ const clientSettings = (environment: RunEnvironment) => ({
   'aeron.threading.mode': 'SHARED',
   'aeron.cluster.ingress.channel': 'aeron:udp?term-length=64k',
   'aeron.cluster.ingress.endpoints': serverNumbers
-    .map((each) => `${each}=127.0.0.1:${portOf(environment, each, 1)}`)
+    .map((each) => `${each}=127.0.0.1:${serverPort(environment, each, 1)}`)
     .join(),
   'aeron.cluster.egress.channel': anyPort,
 });

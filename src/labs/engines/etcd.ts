@@ -6,7 +6,7 @@ import { Agent, request, type IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import {
-  portOf,
+  serverPort,
   serverNumbers,
   type LabLogEntry,
   type OpenEngine,
@@ -170,9 +170,9 @@ const post = (
   });
 
 const clientUrl = (environment: RunEnvironment, server: number) =>
-  `http://127.0.0.1:${portOf(environment, server)}`;
+  `http://127.0.0.1:${serverPort(environment, server)}`;
 const peerUrl = (environment: RunEnvironment, server: number) =>
-  `http://127.0.0.1:${portOf(environment, server, 1)}`;
+  `http://127.0.0.1:${serverPort(environment, server, 1)}`;
 const nextServer = (server: number) => 1 + (server % serverNumbers.length);
 
 function base64(text: string): string {

@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import kafkajs, { type Admin, type Kafka, type Producer } from 'kafkajs';
 import {
-  portOf,
+  serverPort,
   serverNumbers,
   type LabLogEntry,
   type OpenEngine,
@@ -75,10 +75,10 @@ async function format(environment: RunEnvironment, server: number): Promise<void
     'process.roles': 'broker,controller',
     'node.id': server,
     'controller.quorum.voters': serverNumbers
-      .map((each) => `${each}@127.0.0.1:${portOf(environment, each, 1)}`)
+      .map((each) => `${each}@127.0.0.1:${serverPort(environment, each, 1)}`)
       .join(),
     'controller.listener.names': 'CONTROLLER',
-    listeners: `PLAINTEXT://127.0.0.1:${portOf(environment, server)},CONTROLLER://127.0.0.1:${portOf(environment, server, 1)}`,
+    listeners: `PLAINTEXT://127.0.0.1:${serverPort(environment, server)},CONTROLLER://127.0.0.1:${serverPort(environment, server, 1)}`,
     'log.dirs': 'data',
     // An acknowledged command is on at least two brokers.
     'min.insync.replicas': 2,
@@ -110,7 +110,7 @@ async function format(environment: RunEnvironment, server: number): Promise<void
 function clientOf(environment: RunEnvironment, first = 1) {
   const others = serverNumbers.filter((server) => server !== first);
   return new kafkajs.Kafka({
-    brokers: [first, ...others].map((server) => `127.0.0.1:${portOf(environment, server)}`),
+    brokers: [first, ...others].map((server) => `127.0.0.1:${serverPort(environment, server)}`),
     logLevel: kafkajs.logLevel.NOTHING,
     connectionTimeout: 1_000,
     requestTimeout: 5_000,

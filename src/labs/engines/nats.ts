@@ -2,7 +2,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import {
-  portOf,
+  serverPort,
   serverNumbers,
   type LabLogEntry,
   type OpenEngine,
@@ -21,7 +21,7 @@ export const open: OpenEngine = (environment, processes) => {
     const args = {
       name: serverName(server),
       addr: '127.0.0.1',
-      port: portOf(environment, server),
+      port: serverPort(environment, server),
       store_dir: serverFolder(environment, server),
       cluster_name: 'lab',
       cluster: routeTo(environment, server),
@@ -87,13 +87,13 @@ export const subscribe: SubscribeToLog = async (environment, replica, onEntry) =
 };
 
 const routeTo = (environment: RunEnvironment, server: number) =>
-  `nats://127.0.0.1:${portOf(environment, server, 1)}`;
+  `nats://127.0.0.1:${serverPort(environment, server, 1)}`;
 
 /** Connects to server `first`, and fails over to another one whenever the connection breaks. */
 const dial = (environment: RunEnvironment, first = 1): Promise<NatsConnection> =>
   connect({
     servers: serverNumbers.map(
-      (_, index) => `127.0.0.1:${portOf(environment, 1 + ((first - 1 + index) % serverNumbers.length))}`,
+      (_, index) => `127.0.0.1:${serverPort(environment, 1 + ((first - 1 + index) % serverNumbers.length))}`,
     ),
     noRandomize: true,
     maxReconnectAttempts: -1,

@@ -4,7 +4,7 @@
  */
 import { printLine } from '../../lib/node/terminal.ts';
 import {
-  portOf,
+  serverPort,
   serverNumbers,
   type LabLogEntry,
   type OpenEngine,
@@ -27,10 +27,10 @@ const noOp = 'null';
 
 export const open: OpenEngine = (environment, processes) => {
   const ports = Object.fromEntries(
-    serverNumbers.map((server) => [serverName(server), portOf(environment, server)]),
+    serverNumbers.map((server) => [serverName(server), serverPort(environment, server)]),
   );
   const client = openRaftClient(Object.entries(ports).map(([name, port]) => ({ name, port })));
-  const monitors = serverNumbers.map((server) => openMonitor(portOf(environment, server)));
+  const monitors = serverNumbers.map((server) => openMonitor(serverPort(environment, server)));
   // Imported lazily: the replicas load this module too, and don't need the compiler.
   const built = import('../raft-server/build.ts').then(({ buildServer }) => buildServer(environment.folder));
   const started = built.then(({ program, raft, message }) => {
@@ -117,7 +117,7 @@ export const subscribe: SubscribeToLog = (environment: RunEnvironment, replica, 
 
     /** Reads from one server until the connection breaks, and then fails over to the next. */
     function follow(at: number): void {
-      const link = openReconnectingLink(portOf(environment, serverNumbers[at]!), {
+      const link = openReconnectingLink(serverPort(environment, serverNumbers[at]!), {
         onUp: () => link.send({ kind: 'follow', after: texts } satisfies ServerInboundMessage),
         onValue: (value) => onMessage(value as ServerToClientMessage),
         onDown() {

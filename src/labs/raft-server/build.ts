@@ -3,10 +3,10 @@ import { serialize } from 'node:v8';
 import { build } from 'esbuild';
 import * as v from 'valibot';
 import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import {
-  parseUntrusted,
+  validateSandboxOutput,
   UnfinishedSolutionError,
   withSandboxedSolution,
   type CompiledSolution,
@@ -30,13 +30,13 @@ const file = `exercises/${exercise}.ts`;
  */
 export async function buildServer(folder: string): Promise<ServerBuild> {
   const program = `${folder}/server.mjs`;
-  const path = `${root}/${file}`;
-  const { answer, message } = await chooseRaft(existsSync(path) ? readText(path) : '');
+  const path = `${repoRoot}/${file}`;
+  const { answer, message } = await compileAndSmokeTestRaft(existsSync(path) ? readText(path) : '');
   const raft = answer && `${folder}/raft`;
   if (raft) writeFileSync(raft, serialize(answer));
   // A bundle starts in a tenth of the time that Node needs to compile and load a hundred modules.
   await build({
-    entryPoints: [`${root}/src/labs/raft-server/server.ts`],
+    entryPoints: [`${repoRoot}/src/labs/raft-server/server.ts`],
     outfile: program,
     bundle: true,
     format: 'esm',
@@ -53,7 +53,7 @@ export async function buildServer(folder: string): Promise<ServerBuild> {
  * @param text the source of `raft/raft-node`
  * @returns a message for the learner, and the compiled solution if it works
  */
-export async function chooseRaft(
+export async function compileAndSmokeTestRaft(
   text: string,
 ): Promise<{ readonly answer?: CompiledSolution; readonly message: string }> {
   let problem: string;
@@ -62,7 +62,7 @@ export async function chooseRaft(
     const response = await withSandboxedSolution(answer, (raft) =>
       raft.call('smokeTest', undefined, 'A simulated run takes'),
     );
-    problem = escapeControlCharacters(parseUntrusted(v.string(), response));
+    problem = escapeControlCharacters(validateSandboxOutput(v.string(), response));
     if (problem === '') return { answer, message: `Each server runs your own ${file}.` };
   } catch (error) {
     problem =

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openRaftClient } from './client.ts';
-import { listen } from './network.ts';
+import { listenForFramedValues } from './network.ts';
 import type { ServerToClientMessage, RaftServerReply, ServerInboundMessage } from './protocol.ts';
 
 type Request = ServerInboundMessage & { readonly kind: 'request' };
@@ -10,7 +10,7 @@ async function start(replies: Readonly<Record<string, RaftServerReply>>) {
   const received: string[] = [];
   const servers = await Promise.all(
     Object.entries(replies).map(async ([name, reply]) => {
-      const server = await listen(0, (value, from) => {
+      const server = await listenForFramedValues(0, (value, from) => {
         const { client, request, command } = value as Request;
         received.push(`${name} #${request} ${command}`);
         from.send({ kind: 'reply', client, request, reply } satisfies ServerToClientMessage);

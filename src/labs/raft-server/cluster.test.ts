@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { raftServer } from '../../systems/raft/index.ts';
-import { textLogMachine, textsAfter } from './string-list-machine.ts';
+import { textLogMachine, textLogEntriesAfter } from './text-log-machine.ts';
 import type { RaftProgram } from './sandbox-handlers.ts';
 import type { DurableStorage } from './storage.ts';
 import { createSimulatedHosts } from './simulated-hosts.ts';
@@ -35,7 +35,7 @@ async function run(seed: number, wrapStorage?: (storage: DurableStorage) => Dura
   computers.after(7_000, () => (isOver = true));
   await computers.run(8_000);
   const expectedLog = Array.from({ length: acknowledged }, (_, n) => `command ${n + 1}`);
-  const logs = nodes.map((node) => textsAfter(computers.state(node).machine, 0));
+  const logs = nodes.map((node) => textLogEntriesAfter(computers.state(node).machine, 0));
   return {
     acknowledged,
     isWhole: logs.every((log) => log.slice(0, acknowledged).join() === expectedLog.join()),

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { changesBetween, applyChange } from './json-diff.ts';
+import { changesBetween, applyJsonChangeInPlace } from './json-diff.ts';
 
 const data = fc.dictionary(
   fc.constantFrom('a', 'b', 'c'),
@@ -15,7 +15,7 @@ describe('the changes between two values', () => {
         const changes = JSON.parse(JSON.stringify(changesBetween(before, after))) as ReturnType<
           typeof changesBetween
         >;
-        for (const change of changes) applyChange(result, change);
+        for (const change of changes) applyJsonChangeInPlace(result, change);
         expect(result).toEqual(JSON.parse(JSON.stringify(after)));
       }),
     );

@@ -50,7 +50,7 @@ const isContainer = (value: unknown): value is Container =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Applies a change in place, so the caller must own `data`. */
-export function applyChange(data: object, [path, ...value]: JsonChange): void {
+export function applyJsonChangeInPlace(data: object, [path, ...value]: JsonChange): void {
   let parent = data as Record<string | number, unknown>;
   for (const key of path.slice(0, -1)) parent = parent[key] as typeof parent;
   const last = path[path.length - 1]!;

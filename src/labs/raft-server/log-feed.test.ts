@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createLogFeed } from './log-feed.ts';
-import { textLogMachine, type TextLog } from './string-list-machine.ts';
+import { textLogMachine, type TextLog } from './text-log-machine.ts';
 import type { ServerToClientMessage } from './protocol.ts';
 
 const logOf = (...texts: string[]): TextLog =>

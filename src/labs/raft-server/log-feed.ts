@@ -1,4 +1,4 @@
-import { textLogLength, textsAfter, type TextLog } from './string-list-machine.ts';
+import { textLogLength, textLogEntriesAfter, type TextLog } from './text-log-machine.ts';
 import type { FramedConnection } from './network.ts';
 import type { ServerToClientMessage } from './protocol.ts';
 
@@ -14,7 +14,11 @@ export function createLogFeed(): {
     // A restarted server can be behind its subscriber.
     if (textLogLength(log) <= after) return;
     followers.set(follower, textLogLength(log));
-    follower.send({ kind: 'texts', after, texts: textsAfter(log, after) } satisfies ServerToClientMessage);
+    follower.send({
+      kind: 'texts',
+      after,
+      texts: textLogEntriesAfter(log, after),
+    } satisfies ServerToClientMessage);
   }
 
   return {

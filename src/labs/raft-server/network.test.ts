@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { listen, openReconnectingLink } from './network.ts';
+import { listenForFramedValues, openReconnectingLink } from './network.ts';
 
 describe('a link', () => {
   it('is opened again when the other side has restarted, and loses what was sent meanwhile', async () => {
     let onReceived: (value: unknown) => void = () => {};
     const next = () => new Promise((resolve) => (onReceived = resolve));
-    const first = await listen(0, (value) => onReceived(value));
+    const first = await listenForFramedValues(0, (value) => onReceived(value));
     let up: () => void = () => {};
     let down: () => void = () => {};
     const opened = new Promise<void>((resolve) => (up = resolve));
@@ -21,7 +21,7 @@ describe('a link', () => {
     await broken;
     expect(link.isUp()).toBe(false);
     link.send('two');
-    const second = await listen(first.port, (value) => onReceived(value));
+    const second = await listenForFramedValues(first.port, (value) => onReceived(value));
     await again;
     const three = next();
     link.send('three');
@@ -31,7 +31,7 @@ describe('a link', () => {
   });
 
   it('carries responses back', async () => {
-    const server = await listen(0, (value, from) => from.send(`${String(value)}, too`));
+    const server = await listenForFramedValues(0, (value, from) => from.send(`${String(value)}, too`));
     const answer = await new Promise((resolve) => {
       const link = openReconnectingLink(server.port, {
         onUp: () => link.send('hello'),

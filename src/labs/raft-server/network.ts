@@ -9,7 +9,7 @@ export interface FramedConnection {
 }
 
 /** Listens on 127.0.0.1. With port 0, the operating system chooses a port. Rejects if the port is in use. */
-export function listen(
+export function listenForFramedValues(
   port: number,
   onValue: (value: unknown, from: FramedConnection) => void,
 ): Promise<{ readonly port: number; close(): void }> {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { cancelTimer, persist, send, setTimer, type Effect } from '../../sim/index.ts';
-import { textLogMachine } from './string-list-machine.ts';
+import { textLogMachine } from './text-log-machine.ts';
 import type { HostInput, HostOutput } from './protocol.ts';
-import { raftHandlers, type RaftProgram } from './sandbox-handlers.ts';
+import { createRaftRpcHandlers, type RaftProgram } from './sandbox-handlers.ts';
 
 /**
  * Hosts a program that responds to messages and timers with the given effects. Returns a function from inputs
@@ -17,7 +17,10 @@ async function start(reactions: Readonly<Record<string, readonly Effect<string>[
       return { state, effects: (reactions[name] ?? []) as readonly Effect<unknown, never>[] };
     },
   };
-  const handlers = raftHandlers({ exports: { createRaftNode: () => program }, guarded: (run) => run() });
+  const handlers = createRaftRpcHandlers({
+    exports: { createRaftNode: () => program },
+    guarded: (run) => run(),
+  });
   const take = async (...inputs: readonly HostInput[]) => {
     const outputs = (await handlers['take']!(inputs as never)) as readonly HostOutput[];
     return outputs.filter(({ kind }) => kind !== 'state');

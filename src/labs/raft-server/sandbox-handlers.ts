@@ -1,8 +1,8 @@
 import { retryingClients } from '../../systems/raft/index.ts';
 import { createWorld, type NodeId, type Program } from '../../sim/index.ts';
-import type { LoadedSolution, RpcHandlers } from '../sandboxed-solution.ts';
-import { startHost, type ProgramHost, type HostEnvironment } from './host.ts';
-import { textLogMachine, textsAfter, type TextLog } from './string-list-machine.ts';
+import type { SolutionInsideSandbox, RpcHandlers } from '../sandboxed-solution.ts';
+import { startProgramHost, type ProgramHost, type HostEnvironment } from './program-host.ts';
+import { textLogMachine, textLogEntriesAfter, type TextLog } from './text-log-machine.ts';
 import type { HostInput, HostOutput, RaftServerReply } from './protocol.ts';
 import { openStorage } from './storage.ts';
 
@@ -19,7 +19,7 @@ export type RaftProgram = Program<CommonRaftState, unknown, string, RaftServerRe
  * The sandbox's RPC handlers for a Raft server that replicates a `TextLog`. `take` processes a batch of
  * inputs.
  */
-export function raftHandlers({ exports, guarded }: LoadedSolution): RpcHandlers {
+export function createRaftRpcHandlers({ exports, guarded }: SolutionInsideSandbox): RpcHandlers {
   const { createRaftNode } = exports as { createRaftNode(machine: typeof textLogMachine): RaftProgram };
   const raft = guarded(() => createRaftNode(textLogMachine));
   const program: RaftProgram = {
@@ -68,7 +68,7 @@ function createDelegatingHost(program: RaftProgram) {
     randomInteger: (from, to) => from + Math.floor(Math.random() * (to - from + 1)),
   });
   const onState = ({ role, currentTerm, machine }: CommonRaftState) => {
-    const texts = textsAfter(machine, length);
+    const texts = textLogEntriesAfter(machine, length);
     length += texts.length;
     emit({ kind: 'state', leads: role.kind === 'leader', term: currentTerm, texts });
   };
@@ -76,7 +76,7 @@ function createDelegatingHost(program: RaftProgram) {
   function handleInput(input: HostInput): void {
     switch (input.kind) {
       case 'start':
-        host = startHost(program, input.self, input.nodes, environmentFor(input.disk), { onState });
+        host = startProgramHost(program, input.self, input.nodes, environmentFor(input.disk), { onState });
         return;
       case 'message':
         return host.receive(input.from, input.message);
@@ -126,6 +126,8 @@ function smokeTest(server: RaftProgram): string {
   world.run({ until: 6_000 });
   world.do({ kind: 'restart', node: leader });
   world.run({ until: 8_000 });
-  const hasAllCommands = nodes.every((node) => textsAfter(world.state(node).machine, 0).join() === 'one,two');
+  const hasAllCommands = nodes.every(
+    (node) => textLogEntriesAfter(world.state(node).machine, 0).join() === 'one,two',
+  );
   return hasAllCommands ? '' : 'loses commands when its leader crashes.';
 }

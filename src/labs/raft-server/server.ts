@@ -5,16 +5,16 @@ import * as v from 'valibot';
 import type { NodeId } from '../../sim/index.ts';
 import { raftServer } from '../../systems/raft/index.ts';
 import {
-  parseUntrusted,
+  validateSandboxOutput,
   startSandboxedSolution,
   type CompiledSolution,
-  type RunningSolution,
+  type SandboxedSolutionClient,
 } from '../sandboxed-solution.ts';
 import { createBatcher } from '../batcher.ts';
 import { createLogFeed } from './log-feed.ts';
 import { openDurableFile } from './durable-file.ts';
-import { textLogLength, textLogMachine } from './string-list-machine.ts';
-import { listen, openReconnectingLink, type FramedConnection } from './network.ts';
+import { textLogLength, textLogMachine } from './text-log-machine.ts';
+import { listenForFramedValues, openReconnectingLink, type FramedConnection } from './network.ts';
 import {
   hostOutputSchema,
   type ServerToClientMessage,
@@ -22,7 +22,7 @@ import {
   type HostOutput,
   type ServerInboundMessage,
 } from './protocol.ts';
-import { raftHandlers } from './sandbox-handlers.ts';
+import { createRaftRpcHandlers } from './sandbox-handlers.ts';
 
 export interface ServerConfig {
   readonly self: NodeId;
@@ -56,13 +56,16 @@ let log = textLogMachine.initial;
 let status = { leads: false, term: 0 };
 
 /** The course's Raft is trusted, so it runs without the sandbox, which is faster. */
-function openReferenceRaft(): RunningSolution {
-  const handlers = raftHandlers({ exports: { createRaftNode: raftServer }, guarded: (run) => run() });
+function openReferenceRaft(): SandboxedSolutionClient {
+  const handlers = createRaftRpcHandlers({
+    exports: { createRaftNode: raftServer },
+    guarded: (run) => run(),
+  });
   return { call: async (method, argument) => handlers[method]!(argument as never), end: () => {} };
 }
 
 const submitInput = createBatcher(async (inputs: readonly HostInput[]) => {
-  const outputs = parseUntrusted(
+  const outputs = validateSandboxOutput(
     v.array(hostOutputSchema),
     await host.call('take', inputs, 'One step takes'),
   );
@@ -102,7 +105,9 @@ function perform(output: HostOutput): Promise<void> | void {
 }
 
 await submitInput({ kind: 'start', self, nodes, disk });
-await listen(ports[self]!, (value, from) => onMessage(value as ServerInboundMessage, from)).catch(fail);
+await listenForFramedValues(ports[self]!, (value, from) =>
+  onMessage(value as ServerInboundMessage, from),
+).catch(fail);
 
 function onMessage(value: ServerInboundMessage, from: FramedConnection): void {
   switch (value.kind) {

@@ -1,6 +1,6 @@
 import { seededRandom, type NodeId, type Program, type Time } from '../../sim/index.ts';
 import { createEventQueue } from '../../sim/event-queue.ts';
-import { startHost, type ProgramHost } from './host.ts';
+import { startProgramHost, type ProgramHost } from './program-host.ts';
 import { openStorage, type DurableFile, type DurableStorage } from './storage.ts';
 
 interface ScheduledTask {
@@ -80,7 +80,7 @@ export function createSimulatedHosts<State, Message, Command, Reply>({
     const fail = (error: Error) => {
       throw error;
     };
-    const host = startHost(
+    const host = startProgramHost(
       program,
       self,
       nodes,

@@ -1,6 +1,6 @@
 import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { Disk } from '../../sim/index.ts';
-import { changesBetween, applyChange, type JsonChange } from './json-diff.ts';
+import { changesBetween, applyJsonChangeInPlace, type JsonChange } from './json-diff.ts';
 
 /** A text file. Both methods resolve once the write would survive a power failure. */
 export interface DurableFile {
@@ -124,7 +124,7 @@ function read(text: string): { readonly values: Record<string, unknown>; readonl
   const rest = lines.pop();
   for (const [at, line] of lines.entries()) {
     const changes = changesIn(line);
-    if (changes) for (const change of changes) applyChange(values, change);
+    if (changes) for (const change of changes) applyJsonChangeInPlace(values, change);
     else if (at === lines.length - 1 && rest === '') return { values, isTorn: true };
     else
       throw new Error(

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
-import { testServiceInFolder } from './testing.ts';
+import { testServiceInFolder } from './test-helpers.ts';
 
 const points = `
   import { appendFileSync, readFileSync } from 'node:fs';

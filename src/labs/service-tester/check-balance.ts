@@ -72,5 +72,5 @@ const kindIfMissing: KindByOutcome = { done: 'lost', known: 'denied', unknown: '
 const kindIfApplied: KindByOutcome = { unknown: 'stuck', refused: 'refused' };
 
 /** Whether the cause can be a lock that a failed request left behind, and that will expire. */
-export const mayBeCausedByLock = ({ kind }: BalanceViolation): boolean =>
+export const mayBeAbandonedLock = ({ kind }: BalanceViolation): boolean =>
   kind === 'stuck' || kind === 'denied';

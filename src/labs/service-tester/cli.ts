@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { formatHelp, parseCliArguments } from '../../lib/node/cli-arguments.ts';
-import { terminalWidth, printLine, printStatus, warn } from '../../lib/node/terminal.ts';
+import { terminalWidth, printLine, showStatusLine, printWarning } from '../../lib/node/terminal.ts';
 import { experiments } from './experiments.ts';
 import { templates } from './templates.ts';
 import { runInitWizard, type WizardQuestion } from './init-wizard.ts';
@@ -97,10 +97,10 @@ export async function runServiceTesterCli(
     if (!(minutes > 0)) throw new Error(`--minutes takes a number, such as 10, not “${values.minutes}”.`);
     const output = {
       print(text: string) {
-        printStatus('');
+        showStatusLine('');
         console.log(text);
       },
-      showStatus: printStatus,
+      showStatus: showStatusLine,
     };
     const { only, all, unguarded } = values;
     const repeat = `${invocation.command} ${file}${unguarded ? ' --unguarded' : ''}`;
@@ -114,7 +114,7 @@ export async function runServiceTesterCli(
     if (result instanceof Error) throw result;
     return { passed: 0, failed: 1, incomplete: 3 }[result.status];
   } catch (error) {
-    warn((error as Error).message);
+    printWarning((error as Error).message);
     return 2;
   }
 }

@@ -45,7 +45,7 @@ export interface DependencyProxy {
 }
 
 /** Connects to a local port. The socket is paused. Resolves with undefined if nothing listens there. */
-export const connectLocal = (port: number): Promise<Socket | undefined> =>
+export const connectToLocalPort = (port: number): Promise<Socket | undefined> =>
   new Promise((resolve) => {
     const socket = connect({ port, host: 'localhost', noDelay: true }).pause();
     socket.once('connect', () => resolve(socket)).once('error', () => resolve(undefined));

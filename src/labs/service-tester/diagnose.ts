@@ -1,6 +1,6 @@
 /** Diagnosis: maps a violation, and the history that led to it, to its likely cause and the usual fix. */
-import { mayBeCausedByLock, type BalanceViolation } from './check-balance.ts';
-import { lastPaymentResponse, type Trial } from './trial.ts';
+import { mayBeAbandonedLock, type BalanceViolation } from './check-balance.ts';
+import { lastPaymentResponse, type PaymentTrial } from './payment-trial.ts';
 
 export interface LikelyCause {
   readonly cause: string;
@@ -131,7 +131,11 @@ export const likelyCauses = {
 } satisfies Record<string, LikelyCause>;
 
 /** @param usual what a violation in this experiment means, unless the history shows something more specific */
-export function diagnose(violation: BalanceViolation, trial: Trial, usual: LikelyCause): LikelyCause {
+export function diagnoseViolation(
+  violation: BalanceViolation,
+  trial: PaymentTrial,
+  usual: LikelyCause,
+): LikelyCause {
   const { kind, lagMs = 0 } = violation;
   const [first] = trial.results;
   if (kind === 'shared-key') return likelyCauses.sharedKey;
@@ -156,7 +160,7 @@ export function diagnose(violation: BalanceViolation, trial: Trial, usual: Likel
     const reportedFailure = first?.outcome === 'refused' || (first?.status ?? 0) >= 500;
     return reportedFailure ? likelyCauses.unknownOutcome : likelyCauses.duplicateRejected;
   }
-  if (!mayBeCausedByLock(violation)) return usual;
+  if (!mayBeAbandonedLock(violation)) return usual;
   const seconds = (trial.events.at(-1)!.at / 1_000).toFixed(0);
   const stuck =
     (lastPaymentResponse(trial)?.status ?? 500) < 500

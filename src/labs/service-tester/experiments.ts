@@ -5,7 +5,7 @@ import type { BalanceViolation } from './check-balance.ts';
 import { statementKey } from './dependency-proxy.ts';
 import { findFaultPoints, payWithFaultAt, type FaultPoint } from './fault-points.ts';
 import type { ServiceUnderTest } from './service-process.ts';
-import { startTrial, type PaymentContext, type Trial } from './trial.ts';
+import { startPaymentTrial, type SharedTrialContext, type PaymentTrial } from './payment-trial.ts';
 
 /** One variant of an experiment. */
 export interface FaultScenario {
@@ -13,7 +13,10 @@ export interface FaultScenario {
    * Returns a violation only if it had to check the balance before its end, and `not reached` if it couldn't inject
    * its fault. The caller verifies the final balance.
    */
-  (trial: Trial, context: PaymentContext): Promise<BalanceViolation | 'not reached' | undefined | void>;
+  (
+    trial: PaymentTrial,
+    context: SharedTrialContext,
+  ): Promise<BalanceViolation | 'not reached' | undefined | void>;
   readonly point?: FaultPoint;
 }
 
@@ -25,7 +28,7 @@ export interface FaultExperiment {
   readonly instances: 1 | 2;
   readonly needsDependency?: boolean;
   readonly isRefund?: boolean;
-  scenarios(context: PaymentContext): readonly FaultScenario[] | Promise<readonly FaultScenario[]>;
+  scenarios(context: SharedTrialContext): readonly FaultScenario[] | Promise<readonly FaultScenario[]>;
   /** What a violation usually means if no simpler experiment finds one. */
   readonly usualCause: LikelyCause;
 }
@@ -150,7 +153,7 @@ const slowRead: FaultScenario = async (trial, { service, background }) => {
 
 /** Restarts the service and retries. It checks an acknowledged payment first, because the retry would hide its loss. */
 async function restartAndRetry(
-  trial: Trial,
+  trial: PaymentTrial,
   service: ServiceUnderTest,
 ): Promise<BalanceViolation | undefined> {
   await service.kill();
@@ -192,10 +195,10 @@ function killAt(point: FaultPoint): FaultScenario {
 }
 
 /** For a service without statements to intercept: kills it at moments spread over the median duration of a payment. */
-async function timedKills(context: PaymentContext): Promise<readonly FaultScenario[]> {
+async function timedKills(context: SharedTrialContext): Promise<readonly FaultScenario[]> {
   const durations: number[] = [];
   while (durations.length < 9) {
-    const trial = await startTrial(context);
+    const trial = await startPaymentTrial(context);
     const startedAt = performance.now();
     await trial.payWithRetries();
     durations.push(performance.now() - startedAt);
@@ -341,9 +344,9 @@ const formerNames = {
 };
 
 /** The name that an experiment had in the first version. It's still accepted, and still written to the JSON report. */
-export const formerNameOf = ({ name }: FaultExperiment): string =>
+export const legacyExperimentName = ({ name }: FaultExperiment): string =>
   Object.entries(formerNames).reduce((text, [current, former]) => text.replace(current, former), name);
 
 /** Looks up an experiment by its current or former name. */
 export const findExperiment = (name: string): FaultExperiment | undefined =>
-  experiments.find((experiment) => experiment.name === name || formerNameOf(experiment) === name);
+  experiments.find((experiment) => experiment.name === name || legacyExperimentName(experiment) === name);

@@ -7,7 +7,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { statementKey, type ProxiedConnection } from './dependency-proxy.ts';
-import { startTrial, type PaymentContext, type Trial } from './trial.ts';
+import { startPaymentTrial, type SharedTrialContext, type PaymentTrial } from './payment-trial.ts';
 import type { WireStatement } from './wire-protocols.ts';
 
 /** A statement as the fault injector identifies it. */
@@ -38,7 +38,11 @@ const minIdleMs = 400;
 const quietMs = 100;
 const openTransactionTimeoutMs = 2_000;
 
-function identify(trial: Trial, statement: WireStatement, connection: ProxiedConnection): ObservedStatement {
+function identify(
+  trial: PaymentTrial,
+  statement: WireStatement,
+  connection: ProxiedConnection,
+): ObservedStatement {
   const hasPaymentId = trial.isMentionedIn(statement.payload);
   const key = hasPaymentId
     ? `payment ${connection.dependency} ${statement.operation}`
@@ -72,10 +76,10 @@ export function selectPaymentStatements(
   });
 }
 
-const profiles = new WeakMap<PaymentContext, readonly FaultPoint[]>();
+const profiles = new WeakMap<SharedTrialContext, readonly FaultPoint[]>();
 
 /** Lists two fault points for each statement of a payment, and fills `context.background`. The result is cached. */
-export async function findFaultPoints(context: PaymentContext): Promise<readonly FaultPoint[]> {
+export async function findFaultPoints(context: SharedTrialContext): Promise<readonly FaultPoint[]> {
   const cached = profiles.get(context);
   if (cached) return cached;
   const { service, background } = context;
@@ -103,9 +107,9 @@ export async function findFaultPoints(context: PaymentContext): Promise<readonly
 }
 
 /** Records the traffic during one payment, including what the service does after it has responded. */
-async function recordPayment(context: PaymentContext): Promise<readonly ObservedStatement[]> {
+async function recordPayment(context: SharedTrialContext): Promise<readonly ObservedStatement[]> {
   const { service, config } = context;
-  const trial = await startTrial(context);
+  const trial = await startPaymentTrial(context);
   const statements: ObservedStatement[] = [];
   let busyUntil = 0;
   service.interceptor = (statement, connection) => {
@@ -134,8 +138,8 @@ const lateStatementMs = 1_000;
  */
 export async function payWithFaultAt(
   { statement: target, lose }: FaultPoint,
-  trial: Trial,
-  { service, config }: PaymentContext,
+  trial: PaymentTrial,
+  { service, config }: SharedTrialContext,
   inject: (connection: ProxiedConnection) => void,
 ): Promise<boolean> {
   const delayMs = config.consistencyDelayMs ?? 0;

@@ -1,7 +1,7 @@
 /** The HTML report: each finding with a sequence diagram of its trial. */
 import type { FaultFinding } from './run-experiments.ts';
 import { describeBalanceViolation, findingHeadline, reproductionScript } from './text-report.ts';
-import type { TrialEvent } from './trial.ts';
+import type { TrialEvent } from './payment-trial.ts';
 
 const laneWidth = 300;
 const rowHeight = 30;

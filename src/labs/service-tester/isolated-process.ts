@@ -6,14 +6,14 @@ import { pathToFileURL } from 'node:url';
 import { startProcessSupervisor } from '../process-supervisor.ts';
 import { parseConfig } from './config.ts';
 import type { TcpSocketInfo } from './list-sockets.ts';
-import { connectLocal } from './dependency-proxy.ts';
+import { connectToLocalPort } from './dependency-proxy.ts';
 import { experiments, findExperiment } from './experiments.ts';
 import { isHtmlReport, renderHtmlReport } from './html-report.ts';
 import type { ServiceTestReport } from './report-schema.ts';
 import { createReport } from './json-junit-reports.ts';
 import { runExperiments, type ServiceTestOptions } from './run-experiments.ts';
-import { prepareService, type HostNetwork } from './service-process.ts';
-import { formatFinding, formatOutcome, formatSummary } from './text-report.ts';
+import { createServiceUnderTest, type HostNetwork } from './service-process.ts';
+import { formatFinding, formatExperimentOutcome, formatVerdictLine } from './text-report.ts';
 
 /** The child's input, passed as JSON on its command line. */
 export interface IsolatedRunRequest {
@@ -87,7 +87,7 @@ async function run(
   const startedAt = performance.now();
   const processes = startProcessSupervisor(undefined, () => {});
   const host = { listeners, connect: createHostConnector(hostPorts) };
-  const service = await prepareService(config, folder, scratch, processes, host);
+  const service = await createServiceUnderTest(config, folder, scratch, processes, host);
   try {
     // Let the config reach the dependencies at their real addresses, without faults. The parent does the forwarding,
     // because a seed script that's run with execSync blocks this process.
@@ -101,7 +101,7 @@ async function run(
     const results = await Promise.race([
       runExperiments(config, service, options, {
         onStatus: (status) => send({ status }),
-        onOutcome: (outcome) => print(formatOutcome(outcome)),
+        onOutcome: (outcome) => print(formatExperimentOutcome(outcome)),
         onFinding: (finding) => print(`\n${formatFinding(finding, command)}\n`),
       }),
       service.aborted,
@@ -113,7 +113,7 @@ async function run(
       print(`Sequence diagram: ${relative('.', htmlFile)}`);
     }
     const report = createReport(results, command);
-    print(`\n${formatSummary(report, (performance.now() - startedAt) / 1_000)}`);
+    print(`\n${formatVerdictLine(report, (performance.now() - startedAt) / 1_000)}`);
     return report;
   } finally {
     await service.close();
@@ -133,7 +133,7 @@ function createHostConnector(hostPorts: readonly number[]): HostNetwork['connect
     });
   // A server that the config itself has started is inside the namespace.
   return async (port) =>
-    (hostPorts.includes(port) ? undefined : await connectLocal(port)) ?? connectThroughParent(port);
+    (hostPorts.includes(port) ? undefined : await connectToLocalPort(port)) ?? connectThroughParent(port);
 }
 
 async function load(path: string): Promise<unknown> {

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { runServiceTesterCli } from './cli.ts';
 import { templates } from './templates.ts';
 import type { ServiceTestReport } from './report-schema.ts';
-import { isolationError } from './testing.ts';
+import { isolationUnavailableReason } from './test-helpers.ts';
 
 const lines: string[] = [];
 beforeEach(() => {
@@ -23,7 +23,7 @@ async function test(more: string, ...args: string[]) {
   writeFileSync(`${folder}/mine.mjs`, config);
   const out = `${folder}/out`;
   const files = ['--junit', `${out}/mine.xml`, '--json', `${out}/mine.json`, '--artifacts', out];
-  const isolation = isolationError ? ['--unguarded'] : [];
+  const isolation = isolationUnavailableReason ? ['--unguarded'] : [];
   const code = await runServiceTesterCli([`${folder}/mine.mjs`, ...files, ...isolation, ...args], {
     command: 'mine',
     extension: 'mjs',

@@ -1,7 +1,7 @@
 /** The machine-readable reports: JSON and JUnit XML. */
-import { formerNameOf } from './experiments.ts';
+import { legacyExperimentName } from './experiments.ts';
 import { knownFaultName, type ExperimentResults, type FaultFinding } from './run-experiments.ts';
-import { formatFinding, findingHeadline, warningMessages } from './text-report.ts';
+import { formatFinding, findingHeadline, serviceWarningMessages } from './text-report.ts';
 import type { ReportedFault, ServiceTestReport } from './report-schema.ts';
 
 const formerEndings = { passed: 'right', failed: 'faulty', incomplete: 'untested' } as const;
@@ -16,12 +16,16 @@ export function createReport({ findings, outcomes }: ExperimentResults, command:
     ending: formerEndings[overall],
     experiments: outcomes.map(({ experiment, status, reason, seconds }) => ({
       ...{ id: experiment.name, title: experiment.title, status, reason, seconds },
-      ...{ name: formerNameOf(experiment), state: formerStates[status], why: reason },
+      ...{ name: legacyExperimentName(experiment), state: formerStates[status], why: reason },
     })),
     faults: findings.map((finding) => toReportedFault(finding, command)),
     known: outcomes.flatMap(({ known }) => known.map((finding) => toReportedFault(finding, command))),
     warnings: outcomes.flatMap(({ experiment, warnings }) =>
-      warnings.map((kind) => ({ experimentId: experiment.name, kind, message: warningMessages[kind] })),
+      warnings.map((kind) => ({
+        experimentId: experiment.name,
+        kind,
+        message: serviceWarningMessages[kind],
+      })),
     ),
   };
 }
@@ -37,8 +41,8 @@ function toReportedFault(finding: FaultFinding, command: string): ReportedFault 
     ...diagnosis,
     ...{ scenario, reproduced, reruns, timeline: trial.events, requests: trial.requests, log: trial.log },
     // The fields of the first version.
-    ...{ experiment: formerNameOf(experiment), meaning: `${diagnosis.cause} ${diagnosis.fix}` },
-    ...{ name: formerNameOf(experiment), title: experiment.title, instances: experiment.instances },
+    ...{ experiment: legacyExperimentName(experiment), meaning: `${diagnosis.cause} ${diagnosis.fix}` },
+    ...{ name: legacyExperimentName(experiment), title: experiment.title, instances: experiment.instances },
     ...{ place: scenario, again: reproduced, tries: reruns, happenings: trial.events },
   };
 }

@@ -6,18 +6,18 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { expect, it, vi } from 'vitest';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { pollUntil } from '../wait.ts';
-import { connectLocal, startDependencyProxy } from './dependency-proxy.ts';
+import { connectToLocalPort, startDependencyProxy } from './dependency-proxy.ts';
 import { listSockets, parseLsof } from './list-sockets.ts';
 import {
-  testServerPort,
+  validatedDependencyPort,
   requireTestDatabase,
   requireTestRedis,
   describeStrayConnection,
-  withPort,
+  redirectToLocalPort,
 } from './production-safeguards.ts';
-import { isolationError, testServiceInFolder } from './testing.ts';
+import { isolationUnavailableReason, testServiceInFolder } from './test-helpers.ts';
 
 /** A minimal wallet. It evaluates the code in INJECTED at startup, or on each payment if it starts with `pay:`. */
 const wallet = `
@@ -110,8 +110,8 @@ it.each([
 });
 
 it('rejects a database without “test” in its name', () => {
-  expect(() => testServerPort('DB', 'postgres://me@localhost/shop', () => [])).toThrow('“shop”');
-  expect(testServerPort('DB', 'postgres://me@localhost/shop_test', () => [])).toBe(5432);
+  expect(() => validatedDependencyPort('DB', 'postgres://me@localhost/shop', () => [])).toThrow('“shop”');
+  expect(validatedDependencyPort('DB', 'postgres://me@localhost/shop_test', () => [])).toBe(5432);
 });
 
 it.each([
@@ -124,8 +124,8 @@ it.each([
   ['host=localhost port=5433 dbname=shop_test', 5433, 'dbname=shop_test host=127.0.0.1 port=9000'],
   ['dbname=shop_test user=me', 5432, 'dbname=shop_test user=me host=127.0.0.1 port=9000'],
 ])('reads the address of a test server: %s', (value, port, between) => {
-  expect(testServerPort('SERVER', value, () => [])).toBe(port);
-  expect(withPort(value, 9000)).toBe(between);
+  expect(validatedDependencyPort('SERVER', value, () => [])).toBe(port);
+  expect(redirectToLocalPort(value, 9000)).toBe(between);
 });
 
 it.each([
@@ -137,7 +137,7 @@ it.each([
   ['host=localhost dbname=shop', '“shop”'],
   ['127.0.0.1', 'needs an address with a port'],
 ])('rejects another server, and says why: %s', (value, why) => {
-  expect(() => testServerPort('SERVER', value, () => [])).toThrow(why);
+  expect(() => validatedDependencyPort('SERVER', value, () => [])).toThrow(why);
 });
 
 it.each([
@@ -154,7 +154,7 @@ it.each([
     ),
   );
   await once(redis.listen(0, '127.0.0.1'), 'listening');
-  const socket = (await connectLocal((redis.address() as AddressInfo).port))!;
+  const socket = (await connectToLocalPort((redis.address() as AddressInfo).port))!;
   const checked = requireTestRedis('REDIS', value, socket);
   await (why ? expect(checked).rejects.toThrow(why) : checked);
   if (size === 0)
@@ -165,7 +165,9 @@ it.each([
 it.each(['latest', 'contest', 'greatest_hits', 'attestations'])(
   'doesn’t accept “%s” as a test database',
   (database) => {
-    expect(() => testServerPort('DB', `postgres://localhost/${database}`, () => [])).toThrow(`“${database}”`);
+    expect(() => validatedDependencyPort('DB', `postgres://localhost/${database}`, () => [])).toThrow(
+      `“${database}”`,
+    );
   },
 );
 
@@ -188,7 +190,7 @@ it('reads that name although the driver prefers TLS, and detects a driver that r
   const { port } = database.address() as AddressInfo;
   const proxy = await startDependencyProxy({
     variable: 'DB',
-    connect: () => connectLocal(port),
+    connect: () => connectToLocalPort(port),
     allows: () => true,
   });
   const askForTls = async () => {
@@ -215,18 +217,20 @@ it('reads that name although the driver prefers TLS, and detects a driver that r
 
 it('rejects a tunnel, because its server is elsewhere', () => {
   const at = (program: string) => () => [{ pid: 1, group: 1, program, port: 5432, remote: undefined }];
-  expect(() => testServerPort('DB', 'postgres://localhost:5432/test', at('ssh'))).toThrow(
+  expect(() => validatedDependencyPort('DB', 'postgres://localhost:5432/test', at('ssh'))).toThrow(
     'DB is a tunnel: ssh',
   );
-  expect(() => testServerPort('DB', 'postgres://localhost:5432/test', at('kubectl'))).toThrow('is a tunnel');
-  expect(testServerPort('DB', 'postgres://localhost:5432/test', at('postgres'))).toBe(5432);
+  expect(() => validatedDependencyPort('DB', 'postgres://localhost:5432/test', at('kubectl'))).toThrow(
+    'is a tunnel',
+  );
+  expect(validatedDependencyPort('DB', 'postgres://localhost:5432/test', at('postgres'))).toBe(5432);
 });
 
 it.runIf(process.platform === 'linux')('sees a tunnel that really listens', async () => {
   const program = `process.title = 'ssh'; require('net').createServer().listen(0, '127.0.0.1', function () { console.log(this.address().port); });`;
   const tunnel = spawn(process.execPath, ['--eval', program], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [port] = await once(tunnel.stdout, 'data');
-  expect(() => testServerPort('DB', `postgres://localhost:${String(port).trim()}/test`)).toThrow(
+  expect(() => validatedDependencyPort('DB', `postgres://localhost:${String(port).trim()}/test`)).toThrow(
     'is a tunnel',
   );
   tunnel.kill();
@@ -306,7 +310,7 @@ itOnUnix.each(['SIGKILL', 'SIGTERM', 'SIGINT'] as const)(
 
 const startLab = (folder: string, ...options: string[]) =>
   spawn(process.execPath, ['--import', 'tsx', 'scripts/lab.ts', 'mine', `${folder}/mine.mjs`, ...options], {
-    cwd: root,
+    cwd: repoRoot,
     stdio: 'ignore',
   });
 
@@ -324,7 +328,7 @@ itOnUnix('starts nothing if network isolation is unavailable, and suggests --ung
 /** A test that needs network isolation. Where the system forbids it, the test is skipped with the reason. */
 const itIsolated = (name: string, body: () => Promise<void>) =>
   it(name, async ({ skip }) => {
-    skip(isolationError !== undefined, isolationError);
+    skip(isolationUnavailableReason !== undefined, isolationUnavailableReason);
     await body();
   });
 

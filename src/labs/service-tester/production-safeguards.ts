@@ -54,7 +54,7 @@ export function requireLocalAddress(variable: string, value: string): void {
  *
  * @throws Error if it's remote or a tunnel, or if its database doesn't have “test” in its name
  */
-export function testServerPort(
+export function validatedDependencyPort(
   variable: string,
   value: string,
   all: () => readonly TcpSocketInfo[] = () => listSockets(),
@@ -101,7 +101,7 @@ export function detectServerProduct(value: string, port: number): string | undef
 }
 
 /** Rewrites an address to another local port, keeping its format. */
-export function withPort(value: string, port: number): string {
+export function redirectToLocalPort(value: string, port: number): string {
   const { scheme, user = '', path } = address.exec(value)?.groups ?? {};
   if (scheme) return value.replace(address, () => `${scheme}://${user}127.0.0.1:${port}${path}`);
   if (bareAddress.test(value))

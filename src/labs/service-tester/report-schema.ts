@@ -1,6 +1,6 @@
 /** The shape of the JSON report, from which the text and JUnit reports are formatted. */
 import type { ExperimentOutcome } from './run-experiments.ts';
-import type { ServiceWarningKind } from './trial.ts';
+import type { ServiceWarningKind } from './payment-trial.ts';
 
 /** A finding in the JSON report. It also has the fields of its `BalanceViolation`, its timeline and its requests. */
 export interface ReportedFault {

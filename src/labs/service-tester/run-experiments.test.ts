@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { likelyCauses } from './diagnose.ts';
 import { runServiceTesterCli } from './cli.ts';
-import { isolationError, testServiceInFolder as test } from './testing.ts';
+import { isolationUnavailableReason, testServiceInFolder as test } from './test-helpers.ts';
 
 /** `insert` adds a row unless its ID exists, `find` checks for an ID, and `select` sums an account. */
 const rows = new Map<string, readonly [account: string, cents: number]>();
@@ -164,7 +164,7 @@ it.skipIf(process.platform === 'win32').each([
   [3, 'something wasn’t tested', '--minutes 0.000001'],
 ])('exits with code %d if %s', async (code, _, options) => {
   for (const name of ['log', 'error'] as const) vi.spyOn(console, name).mockImplementation(() => {});
-  const words = [...options.split(' '), ...(isolationError ? ['--unguarded'] : [])];
+  const words = [...options.split(' '), ...(isolationUnavailableReason ? ['--unguarded'] : [])];
   const call = { command: 'mine', extension: 'mjs' } as const;
   expect(await runServiceTesterCli([`${writeWallet(inOne)}/mine.mjs`, ...words], call)).toBe(code);
   vi.restoreAllMocks();

@@ -1,19 +1,19 @@
 /** The test runner: calibrates against the config, runs each experiment's scenarios, and confirms what they find. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCents } from './account.ts';
-import { diagnose, type LikelyCause } from './diagnose.ts';
-import { mayBeCausedByLock, type BalanceViolation } from './check-balance.ts';
+import { diagnoseViolation, type LikelyCause } from './diagnose.ts';
+import { mayBeAbandonedLock, type BalanceViolation } from './check-balance.ts';
 import type { ServiceConfig } from './config.ts';
 import { experiments, findExperiment, type FaultExperiment, type FaultScenario } from './experiments.ts';
 import { serializeRequest, summarizeResponse } from './http-proxy.ts';
 import type { ServiceUnderTest } from './service-process.ts';
 import {
   hasInjectedFault,
-  startTrial,
-  type PaymentContext,
+  startPaymentTrial,
+  type SharedTrialContext,
   type ServiceWarningKind,
-  type Trial,
-} from './trial.ts';
+  type PaymentTrial,
+} from './payment-trial.ts';
 
 /** A bug, with the trial that shows it. */
 export interface FaultFinding {
@@ -21,7 +21,7 @@ export interface FaultFinding {
   readonly experiment: FaultExperiment;
   /** The experiment that was running. It differs from `experiment` if a symptom led to a clearer reproduction. */
   readonly foundBy: FaultExperiment;
-  readonly trial: Trial;
+  readonly trial: PaymentTrial;
   readonly violation: BalanceViolation;
   readonly diagnosis: LikelyCause;
   /** The number of the scenario, from 1. Undefined if the balance was correct at first and changed later. */
@@ -104,7 +104,7 @@ export async function runExperiments(
   const deadline = performance.now() + minutes * 60_000;
   const findings: FaultFinding[] = [];
   const outcomes: (ExperimentOutcome & { known: FaultFinding[] })[] = [];
-  const passedTrials: { readonly experiment: FaultExperiment; readonly trial: Trial }[] = [];
+  const passedTrials: { readonly experiment: FaultExperiment; readonly trial: PaymentTrial }[] = [];
   const knownNames = new Set(
     config.known?.map((entry) => entry.replace(/^\S+/, (name) => findExperiment(name)?.name ?? name)),
   );
@@ -227,7 +227,7 @@ export async function runExperiments(
       onlyScenario === undefined
         ? [...scenarios.keys()]
         : Array.from({ length: singleScenarioRuns }, () => Number(onlyScenario) - 1);
-    const locked: { readonly index: number; readonly trial: Trial }[] = [];
+    const locked: { readonly index: number; readonly trial: PaymentTrial }[] = [];
     const unreached = new Set<string>();
     for (const [position, index] of indexes.entries()) {
       if (performance.now() > deadline) return { untested: outOfTime };
@@ -235,7 +235,7 @@ export async function runExperiments(
       const scenario = scenarios[index]!;
       const result = await runScenario(experiment, scenario);
       if (!result) unreached.add(`${experiment.name}:${index + 1} (${scenario.point?.description})`);
-      else if (result.violation && mayBeCausedByLock(result.violation))
+      else if (result.violation && mayBeAbandonedLock(result.violation))
         locked.push({ index, trial: result.trial });
       else if (result.violation) {
         const finding = await confirm(experiment, scenarios, index, result.trial, result.violation);
@@ -261,8 +261,8 @@ export async function runExperiments(
     const context = contextOf(experiment);
     for (let attempt = 0; attempt < maxInjectionAttempts; attempt++) {
       // A warm-up payment, so that the service has reconnected after the previous fault.
-      if (service.hasDependencies) await (await startTrial(context)).payWithRetries();
-      const trial = await startTrial(context);
+      if (service.hasDependencies) await (await startPaymentTrial(context)).payWithRetries();
+      const trial = await startPaymentTrial(context);
       const early = await scenario(trial, context);
       service.httpProxy.rules = {};
       if (early === 'not reached') continue;
@@ -277,13 +277,17 @@ export async function runExperiments(
     return undefined;
   }
 
-  function toFinding(experiment: FaultExperiment, trial: Trial, violation: BalanceViolation): FaultFinding {
+  function toFinding(
+    experiment: FaultExperiment,
+    trial: PaymentTrial,
+    violation: BalanceViolation,
+  ): FaultFinding {
     // If one instance has the same bug, a second instance isn't the cause.
     const single = singleInstanceOutcome(experiment);
     const { usualCause } = single?.known.length ? single.experiment : experiment;
     return {
       ...{ experiment, foundBy: experiment, trial, violation, scenario: undefined, reproduced: 0, reruns: 0 },
-      diagnosis: diagnose(violation, trial, usualCause),
+      diagnosis: diagnoseViolation(violation, trial, usualCause),
       configHint: violation.kind === 'twice' ? contextOf(experiment).configHint : undefined,
     };
   }
@@ -300,7 +304,7 @@ export async function runExperiments(
     experiment: FaultExperiment,
     scenarios: readonly FaultScenario[],
     index: number,
-    trial: Trial,
+    trial: PaymentTrial,
     violation: BalanceViolation,
   ): Promise<FaultFinding | undefined> {
     let finding: FaultFinding = { ...toFinding(experiment, trial, violation), scenario: index + 1 };
@@ -386,7 +390,7 @@ async function calibrate(
   config: ServiceConfig,
   service: ServiceUnderTest,
   prepay: ServiceConfig['pay'] | undefined,
-): Promise<PaymentContext & { readonly configHint: string | undefined }> {
+): Promise<SharedTrialContext & { readonly configHint: string | undefined }> {
   const context = {
     config,
     service,
@@ -396,7 +400,7 @@ async function calibrate(
     observedLagMs: 0,
     background: new Set<string>(),
   };
-  const trial = await startTrial(context);
+  const trial = await startPaymentTrial(context);
   // Many services connect to their database lazily. Nothing has been written yet.
   service.checkConnections();
   const firstRequest = trial.requests.length;
@@ -431,7 +435,7 @@ async function calibrate(
 
 /** Waits until the balance differs from `previous` by `cents`. The sign of the change is 1 or -1. */
 async function waitForChange(
-  trial: Trial,
+  trial: PaymentTrial,
   previous: number,
   cents: number,
   { consistencyDelayMs = 0 }: ServiceConfig,
@@ -455,7 +459,7 @@ async function waitForChange(
 }
 
 /** A client that generates a new key for each attempt turns every retry into a new payment. */
-function checkRetryIsIdentical({ requests }: Trial, retryOffset: number): string | undefined {
+function checkRetryIsIdentical({ requests }: PaymentTrial, retryOffset: number): string | undefined {
   const earlier = requests.slice(0, retryOffset).map(serializeRequest);
   return requests.slice(retryOffset).every((request) => earlier.includes(serializeRequest(request)))
     ? undefined

@@ -9,7 +9,7 @@ import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProcessSupervisor } from '../process-supervisor.ts';
 import {
-  connectLocal,
+  connectToLocalPort,
   startDependencyProxy,
   type DependencyProxy,
   type StatementListener,
@@ -21,13 +21,13 @@ import {
   tlsRequiredMessage,
   isBareHostName,
   isRedis,
-  testServerPort,
+  validatedDependencyPort,
   detectServerProduct,
   requireLocalAddress,
   requireTestDatabase,
   requireTestRedis,
   describeStrayConnection,
-  withPort,
+  redirectToLocalPort,
 } from './production-safeguards.ts';
 import type { ServiceConfig } from './config.ts';
 
@@ -90,7 +90,7 @@ const startTimeoutMs = 120_000;
  * @param scratch an empty folder for this run
  * @throws Error if a dependency isn't a local test server, or isn't running
  */
-export async function prepareService(
+export async function createServiceUnderTest(
   config: ServiceConfig,
   folder: string,
   scratch: string,
@@ -122,7 +122,7 @@ export async function prepareService(
       env[name] = '127.0.0.1';
       continue;
     }
-    const port = testServerPort(name, value, () => host.listeners);
+    const port = validatedDependencyPort(name, value, () => host.listeners);
     const server = await host.connect(port);
     if (!server)
       throw new Error(`${name} points to port ${port}, where nothing is listening. Start that server first.`);
@@ -148,7 +148,7 @@ export async function prepareService(
       },
     });
     proxies.push(proxy);
-    env[name] = name.endsWith('PORT') ? String(proxy.port) : withPort(value, proxy.port);
+    env[name] = name.endsWith('PORT') ? String(proxy.port) : redirectToLocalPort(value, proxy.port);
   }
 
   let instances: { readonly child: ChildProcess; readonly port: number }[] = [];
@@ -318,7 +318,7 @@ async function freePort(): Promise<number> {
 }
 
 async function isListening(port: number): Promise<boolean> {
-  const socket = await connectLocal(port);
+  const socket = await connectToLocalPort(port);
   socket?.destroy();
   return socket !== undefined;
 }

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { startProcessSupervisor } from '../process-supervisor.ts';
-import { connectLocal, startDependencyProxy, type DependencyProxy } from './dependency-proxy.ts';
+import { connectToLocalPort, startDependencyProxy, type DependencyProxy } from './dependency-proxy.ts';
 import { requireTestDatabase } from './production-safeguards.ts';
 import { listSockets, listeningPorts } from './list-sockets.ts';
 import type { ServiceTestOptions } from './run-experiments.ts';
@@ -72,14 +72,14 @@ export async function testService(
         }
       };
       forwarders.push(
-        startDependencyProxy({ variable: address, connect: () => connectLocal(port), allows }, server),
+        startDependencyProxy({ variable: address, connect: () => connectToLocalPort(port), allows }, server),
       );
     };
     child.on('message', async (message: IsolatedRunMessage, handle) => {
       if ('print' in message) print(message.print);
       else if ('status' in message) showStatus(message.status);
       else if ('connect' in message)
-        child.send({ id: message.id }, await connectLocal(message.connect), () => {});
+        child.send({ id: message.id }, await connectToLocalPort(message.connect), () => {});
       else if ('forward' in message) forward(message.forward, message.address, handle as Server);
       else result = message;
     });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Trial } from './trial.ts';
-import { curlLines } from './text-report.ts';
+import type { PaymentTrial } from './payment-trial.ts';
+import { trialToCurlScript } from './text-report.ts';
 
 const request = (method: string, path: string, during = false, body = '') => ({
   ...{ method, path, during, body },
@@ -17,8 +17,8 @@ it('runs concurrent requests as background jobs, and repeated ones in a loop', (
     request('GET', '/k3x9a-7'),
     request('GET', '/k3x9a-7'),
   ];
-  const trial = { name: 'k3x9a-7', requests, accounts: {} } as unknown as Trial;
-  expect(curlLines(trial).slice(2)).toEqual([
+  const trial = { name: 'k3x9a-7', requests, accounts: {} } as unknown as PaymentTrial;
+  expect(trialToCurlScript(trial).slice(2)).toEqual([
     'curl "$URL/${ID}"',
     `for n in 1 2 3; do curl -X POST -d '{"id":"'$ID'-p1"}' "$URL/pay" & done`,
     'wait',

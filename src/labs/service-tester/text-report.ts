@@ -5,9 +5,14 @@ import { serializeRequest, type RecordedRequest } from './http-proxy.ts';
 import { condenseLog } from './condense-log.ts';
 import type { ServiceTestReport } from './report-schema.ts';
 import { knownFaultName, type ExperimentOutcome, type FaultFinding } from './run-experiments.ts';
-import { hasInjectedFault, type ServiceWarningKind, type Trial, type TrialEvent } from './trial.ts';
+import {
+  hasInjectedFault,
+  type ServiceWarningKind,
+  type PaymentTrial,
+  type TrialEvent,
+} from './payment-trial.ts';
 
-export const warningMessages: Readonly<Record<ServiceWarningKind, string>> = {
+export const serviceWarningMessages: Readonly<Record<ServiceWarningKind, string>> = {
   crash: 'The service crashed and had to be restarted. Handle errors on its connections.',
   'key-reuse-ignored':
     'The service acknowledged a different amount with the same idempotency key, and didn’t apply it. Respond with an error such as 422, as Stripe does.',
@@ -16,17 +21,23 @@ export const warningMessages: Readonly<Record<ServiceWarningKind, string>> = {
 };
 
 /** One line for an experiment, and one for each of its known faults and warnings. */
-export function formatOutcome({ experiment, status, reason, known, warnings }: ExperimentOutcome): string {
+export function formatExperimentOutcome({
+  experiment,
+  status,
+  reason,
+  known,
+  warnings,
+}: ExperimentOutcome): string {
   const notes = [
     ...known.map((finding) => `  Known fault “${knownFaultName(finding)}”: ${findingHeadline(finding)}`),
-    ...warnings.map((kind) => `  Warning: ${warningMessages[kind]}`),
+    ...warnings.map((kind) => `  Warning: ${serviceWarningMessages[kind]}`),
   ];
   const symbol = { passed: notes.length > 0 ? '!' : '✓', failed: '✗', skipped: '–', incomplete: '?' }[status];
   return [`${symbol} ${experiment.title}${reason ? ` (${status}): ${reason}` : ''}`, ...notes].join('\n');
 }
 
 /** The last line of a run. */
-export function formatSummary(report: ServiceTestReport, seconds: number): string {
+export function formatVerdictLine(report: ServiceTestReport, seconds: number): string {
   const count = ({ length }: readonly unknown[], noun: string) =>
     length === 0 ? [] : [`${length} ${noun}${length === 1 ? '' : 's'}`];
   const { status, faults, known, warnings, experiments } = report;
@@ -100,7 +111,7 @@ export function formatFinding(finding: FaultFinding, command: string): string {
 
 /** The lines of a shell script. Empty if the finding needs an injected fault or a second instance, which curl can't provide. */
 export const reproductionScript = ({ trial, experiment }: FaultFinding): readonly string[] =>
-  hasInjectedFault(trial) || experiment.instances > 1 ? [] : curlLines(trial);
+  hasInjectedFault(trial) || experiment.instances > 1 ? [] : trialToCurlScript(trial);
 
 const formatEvent = ({ from, to, text }: TrialEvent): string =>
   to === undefined ? `  ${text}` : `${from === 'client' ? '→' : '←'} ${text}`;
@@ -126,7 +137,7 @@ const omittedHeaders =
   /^(host|connection|accept.*|user-agent|content-length|transfer-encoding|sec-fetch-.*|traceparent)$/;
 
 /** A trial's requests as a shell script. It uses new IDs each time it runs. */
-export function curlLines({ requests, accounts, name }: Trial): readonly string[] {
+export function trialToCurlScript({ requests, accounts, name }: PaymentTrial): readonly string[] {
   const lines = (some: readonly RecordedRequest[]) =>
     linesOf(some).map((line) => withVariables(line, { ID: name, ...accounts }));
   // An account's ID is assigned just before the first request that uses it.

@@ -2,7 +2,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
-import { testServiceInFolder } from './testing.ts';
+import { testServiceInFolder } from './test-helpers.ts';
 
 const bank = `
   import { createServer } from 'node:http';

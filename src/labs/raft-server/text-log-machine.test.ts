@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { textLogLength, textLogMachine, textsAfter } from './string-list-machine.ts';
+import { textLogLength, textLogMachine, textLogEntriesAfter } from './text-log-machine.ts';
 
 describe('the replicated log', () => {
   it('has every text after any position', () => {
@@ -12,6 +12,6 @@ describe('the replicated log', () => {
     }
     expect(textLogLength(log)).toBe(600);
     for (let position = 0; position <= 600; position++)
-      expect(textsAfter(log, position)).toEqual(texts.slice(position));
+      expect(textLogEntriesAfter(log, position)).toEqual(texts.slice(position));
   });
 });

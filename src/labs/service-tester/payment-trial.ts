@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCents, openAccount, type TestAccount } from './account.ts';
 import {
-  mayBeCausedByLock,
+  mayBeAbandonedLock,
   findUnbalancedTransfer,
   findBalanceViolation,
   type BalanceViolation,
@@ -40,7 +40,7 @@ export interface TrialEvent {
 /** Behavior that's worth knowing about, but doesn't fail the run. */
 export type ServiceWarningKind = 'crash' | 'key-reuse-ignored' | 'key-shared-across-customers';
 
-export interface Trial {
+export interface PaymentTrial {
   /** The generated account name. The IDs of the trial's payments start with it. */
   readonly name: string;
   readonly events: readonly TrialEvent[];
@@ -81,7 +81,7 @@ export interface Trial {
 }
 
 /** What all trials of payments, or all trials of refunds, share. */
-export interface PaymentContext {
+export interface SharedTrialContext {
   readonly config: ServiceConfig;
   readonly service: ServiceUnderTest;
   /** 1 if a payment increases the balance, -1 if it decreases it. */
@@ -111,7 +111,7 @@ let trialCount = 0;
 const runId = randomInt(36 ** 4, 36 ** 5).toString(36);
 
 /** @throws Error if an account isn't new, or its balance can't be read */
-export async function startTrial(context: PaymentContext): Promise<Trial> {
+export async function startPaymentTrial(context: SharedTrialContext): Promise<PaymentTrial> {
   const { config, service, sign, prepay } = context;
   const consistencyDelayMs = config.consistencyDelayMs ?? 0;
   const requests: RecordedRequest[] = (service.httpProxy.requests = []);
@@ -134,7 +134,7 @@ export async function startTrial(context: PaymentContext): Promise<Trial> {
   }
   const startedAt = performance.now();
   const events: TrialEvent[] = [];
-  const results: Trial['results'][number][] = [];
+  const results: PaymentTrial['results'][number][] = [];
   const sent: SentPayment[] = [];
   const matched = new Set<RecordedRequest>();
   const namePattern = new RegExp(`${name}(?!\\d)`);
@@ -148,7 +148,7 @@ export async function startTrial(context: PaymentContext): Promise<Trial> {
       text,
       sent: requests.length,
     });
-  const trial: Trial = {
+  const trial: PaymentTrial = {
     name,
     events,
     requests,
@@ -255,7 +255,7 @@ export async function startTrial(context: PaymentContext): Promise<Trial> {
         for (const [index, { outcome }] of sent.entries())
           if (outcome !== 'done') await trial.payWithRetries(index);
         const violation = await trial.verify();
-        if (!violation || !mayBeCausedByLock(violation) || performance.now() - startedAt > timeoutMs)
+        if (!violation || !mayBeAbandonedLock(violation) || performance.now() - startedAt > timeoutMs)
           return violation;
       }
     },
@@ -285,10 +285,11 @@ export async function startTrial(context: PaymentContext): Promise<Trial> {
 }
 
 /** Whether anything but ordinary requests and responses happened in a trial. */
-export const hasInjectedFault = ({ events }: Trial): boolean => events.some(({ to }) => to === undefined);
+export const hasInjectedFault = ({ events }: PaymentTrial): boolean =>
+  events.some(({ to }) => to === undefined);
 
 /** Undefined if the last request other than a GET got no response. */
-export const lastPaymentResponse = ({ requests }: Trial): RecordedResponse | undefined =>
+export const lastPaymentResponse = ({ requests }: PaymentTrial): RecordedResponse | undefined =>
   requests.findLast(({ method }) => method !== 'GET')?.answer;
 
 /** If a payment has several outcomes, the latest in this list counts. */

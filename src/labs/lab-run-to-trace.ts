@@ -2,7 +2,7 @@ import { traceVersion, type Trace, type TraceEvent } from '../sim/trace/trace.ts
 import type { AcknowledgedCommand } from './retrying-client.ts';
 import { serverNumbers } from './engine-interface.ts';
 import type { AppliedEntry } from './replica.ts';
-import type { ServerEvent, RunRecord } from './run-with-faults.ts';
+import type { ServerEvent, LabRunHistory } from './run-with-faults.ts';
 
 /** How many commands the timeline shows around each point of interest. */
 const commandsPerSample = 4;
@@ -36,7 +36,7 @@ interface LeaderPeriod {
  * and when the lab killed or started a server. The lab can't observe when the leader stored a command, so the
  * trace uses the earliest evidence.
  */
-export function labRunToTrace({ acknowledged, serverEvents, histories }: RunRecord): Trace {
+export function labRunToTrace({ acknowledged, serverEvents, histories }: LabRunHistory): Trace {
   const startedAt = serverEvents[0]!.at;
   const time = (at: number) => Math.max(0, Math.round(at - startedAt));
   const applied = histories.map(({ steps }) => new Map(steps.map((step) => [step.id, step])));

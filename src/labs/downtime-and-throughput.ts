@@ -1,11 +1,14 @@
-import type { RunRecord } from './run-with-faults.ts';
+import type { LabRunHistory } from './run-with-faults.ts';
 
 /**
  * Measures `silence`, the longest gap between acknowledgments after the first kill, in milliseconds, and
  * `perSecond`, the throughput outside that gap. The last command is excluded, because it's sent only after
  * all servers have recovered.
  */
-export function measureRun({ acknowledged, serverEvents }: Pick<RunRecord, 'acknowledged' | 'serverEvents'>) {
+export function measureDowntimeAndThroughput({
+  acknowledged,
+  serverEvents,
+}: Pick<LabRunHistory, 'acknowledged' | 'serverEvents'>) {
   const times = acknowledged.slice(0, -1).map(({ at }) => at);
   const killedAt = serverEvents.find(({ kind }) => kind === 'kill')?.at ?? Infinity;
   const silence = Math.max(0, ...gaps([killedAt, ...times.filter((at) => at > killedAt)]));

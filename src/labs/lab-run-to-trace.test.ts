@@ -3,9 +3,9 @@ import { buildTimelineModel } from '../figures/timeline/view-model.ts';
 import { indexTrace } from '../figures/trace-index.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { ReplicaHistory } from './replica.ts';
-import { measureRun } from './measure.ts';
-import { labRunToTrace } from './to-trace.ts';
-import type { RunRecord } from './run-with-faults.ts';
+import { measureDowntimeAndThroughput } from './downtime-and-throughput.ts';
+import { labRunToTrace } from './lab-run-to-trace.ts';
+import type { LabRunHistory } from './run-with-faults.ts';
 
 /**
  * A hundred commands, one every 10 ms. After the 50th, n2 is killed, and nothing is acknowledged for 3
@@ -26,7 +26,7 @@ const history: ReplicaHistory = {
   repeated: 0,
   steps: acknowledged.map(({ id, at }) => ({ id, position: id + 1, at: at - 1, outcome: 'done', state: '' })),
 };
-const run: RunRecord = {
+const run: LabRunHistory = {
   acknowledged,
   histories: [history, history, history],
   serverEvents: [
@@ -103,5 +103,5 @@ it('shows when a server crashes, becomes leader and restarts', () => {
 });
 
 it('measures the gap after the kill, and the throughput outside it', () => {
-  expect(measureRun(run)).toEqual({ silence: 3_010, perSecond: 102 });
+  expect(measureDowntimeAndThroughput(run)).toEqual({ silence: 3_010, perSecond: 102 });
 });

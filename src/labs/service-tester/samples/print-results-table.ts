@@ -1,5 +1,5 @@
 /**
- * Tests each sample several times, and prints a table: `node --import tsx table.ts [runs] [name filters]`, after
+ * Tests each sample several times, and prints a table: `node --import tsx print-results-table.ts [runs] [name filters]`, after
  * `./prepare` and `npm run build` in the folder above.
  */
 import { spawnSync } from 'node:child_process';

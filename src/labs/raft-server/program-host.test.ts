@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { append, cancelTimer, persist, reply, send, setTimer, sync, type Effect } from '../../sim/index.ts';
-import { startHost } from './host.ts';
+import { startProgramHost } from './program-host.ts';
 
 type Effects = readonly Effect<string, string>[];
 
@@ -12,7 +12,7 @@ function start(reactions: Readonly<Record<string, Effects>>, startEffects: Effec
   const syncs: (() => void)[] = [];
   const timers = new Map<number, () => void>();
   let last = 0;
-  const host = startHost<readonly string[], string, string, string>(
+  const host = startProgramHost<readonly string[], string, string, string>(
     {
       init: () => [],
       step(state, input) {

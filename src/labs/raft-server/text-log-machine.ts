@@ -22,7 +22,7 @@ export const textLogMachine = {
 export const textLogLength = ({ full, last }: TextLog): number => full.length * chunkSize + last.length;
 
 /** The strings after a position. */
-export function textsAfter({ full, last }: TextLog, position: number): readonly string[] {
+export function textLogEntriesAfter({ full, last }: TextLog, position: number): readonly string[] {
   const chunk = Math.floor(position / chunkSize);
   if (chunk === full.length) return last.slice(position - chunk * chunkSize);
   return [...full.slice(chunk), last].flat().slice(position - chunk * chunkSize);

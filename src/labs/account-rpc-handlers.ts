@@ -1,6 +1,6 @@
 import inspect from 'object-inspect';
 import type { CommandResult } from './sandboxed-state-machine.ts';
-import type { LoadedSolution, RpcHandlers } from './sandboxed-solution.ts';
+import type { SolutionInsideSandbox, RpcHandlers } from './sandboxed-solution.ts';
 
 /** The exports of the learner's `bank-account.ts` that the labs use. */
 interface BankAccount {
@@ -9,7 +9,7 @@ interface BankAccount {
 }
 
 /** The sandbox's RPC handlers for the bank account. `apply` applies a batch of commands in order. */
-export function accountHandlers({ exports, guarded }: LoadedSolution): RpcHandlers {
+export function createAccountRpcHandlers({ exports, guarded }: SolutionInsideSandbox): RpcHandlers {
   const { apply, newAccount } = exports as unknown as BankAccount;
   let account = newAccount;
   const applyOne = (command: unknown): CommandResult =>

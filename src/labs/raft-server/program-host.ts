@@ -38,7 +38,7 @@ export interface ProgramHost<Message, Command> {
  * earlier writes are durable. Timers aren't held back, because no other node can observe them and a crash
  * erases them.
  */
-export function startHost<State, Message, Command, Reply>(
+export function startProgramHost<State, Message, Command, Reply>(
   program: Program<State, Message, Command, Reply>,
   self: NodeId,
   nodes: readonly NodeId[],

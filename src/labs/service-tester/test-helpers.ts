@@ -3,7 +3,7 @@ import { testService } from './test-service.ts';
 import { isolationCommand } from './network-namespace.ts';
 
 /** Why network isolation isn't available on this system. Undefined if it is. */
-export const isolationError = (() => {
+export const isolationUnavailableReason = (() => {
   try {
     return void isolationCommand();
   } catch (error) {
@@ -15,7 +15,7 @@ export const isolationError = (() => {
 export async function testServiceInFolder(
   folder: string,
   only?: string,
-  unguarded = isolationError !== undefined,
+  unguarded = isolationUnavailableReason !== undefined,
 ) {
   const lines: string[] = [];
   const report = await testService(
