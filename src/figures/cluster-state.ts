@@ -4,7 +4,7 @@ import type { LossReason, NodeId, Time, Trace, TracedMessage, TraceEvent } from 
 export interface TracedClusterState {
   readonly nodes: Map<NodeId, NodeState>;
   /** The messages in flight, in the order in which they were sent. */
-  readonly flying: Set<Flight>;
+  readonly flying: Set<MessageFlight>;
   /** The cut links, one per direction, keyed by sender and receiver: `n1 n2`. */
   readonly cuts: Map<string, CutLink>;
   /** The pending client requests, keyed by client and request ID: `c 3`. */
@@ -46,17 +46,17 @@ export interface PendingRequest {
  * One transmission of a message, from when it's sent until it arrives or is lost. A duplicated message has
  * two.
  */
-export interface Flight extends Omit<TracedMessage, 'ends'> {
+export interface MessageFlight extends Omit<TracedMessage, 'ends'> {
   /** Its index in the list of all flights, which identifies it. */
   readonly number: number;
   readonly copy: boolean;
   /** Whether its delivery was delayed because the receiver was paused or syncing. */
   held: boolean;
   /** Null until the trace records its delivery or loss. It's set only once. */
-  end: FlightEnd | null;
+  end: MessageDeliveryOrLoss | null;
 }
 
-export interface FlightEnd {
+export interface MessageDeliveryOrLoss {
   readonly at: Time;
   readonly event: number;
   /** Null if it arrived. */
@@ -67,7 +67,7 @@ export interface FlightEnd {
  * The fraction of its route at which an immediately lost message is drawn. The trace records no position for
  * a loss.
  */
-export const lostMessageProgress = 0.42;
+export const lostMessageRouteFraction = 0.42;
 
 export const emptyClusterState = ({ nodes }: Pick<Trace, 'nodes'>): TracedClusterState => ({
   nodes: new Map(nodes.map((name) => [name, { status: 'down', state: null, timers: [], ...idleDisk }])),
@@ -76,7 +76,7 @@ export const emptyClusterState = ({ nodes }: Pick<Trace, 'nodes'>): TracedCluste
   pendingRequests: new Map(),
 });
 
-export const copyState = ({
+export const copyClusterState = ({
   nodes,
   flying,
   cuts,
@@ -94,7 +94,7 @@ export const copyState = ({
  *
  * @param flight the message that the event sends, delivers or loses
  */
-export function applyEvent(state: TracedClusterState, event: TraceEvent, flight?: Flight): void {
+export function applyEvent(state: TracedClusterState, event: TraceEvent, flight?: MessageFlight): void {
   const { nodes, flying, cuts, pendingRequests } = state;
   switch (event.kind) {
     case 'send':

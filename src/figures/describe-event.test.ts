@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { describeLatestStep } from './describe-event.ts';
-import { indexedRun } from './testing.ts';
+import { indexedRaftTrace } from './testing.ts';
 
 const sentencesOf = (count: number, lines: string, options?: object): string[] => {
-  const indexedTrace = indexedRun(count, lines, options);
+  const indexedTrace = indexedRaftTrace(count, lines, options);
   return indexedTrace.steps.map(({ end }) => describeLatestStep(indexedTrace, end));
 };
 
@@ -68,7 +68,7 @@ until 500ms`,
   });
 
   it('describes the latest event in the middle of a step', () => {
-    const indexedTrace = indexedRun(3, 'at 100ms fire election of n1\nuntil 120ms');
+    const indexedTrace = indexedRaftTrace(3, 'at 100ms fire election of n1\nuntil 120ms');
     const send = indexedTrace.trace.events.findIndex(({ kind }) => kind === 'send');
     expect(describeLatestStep(indexedTrace, send + 1)).toBe('n1 sends RequestVote of term 1 to n2.');
     expect(describeLatestStep(indexedTrace, 0)).toBe('');

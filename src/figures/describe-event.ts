@@ -1,14 +1,19 @@
 import type { Log } from '../systems/raft/types.ts';
 import { messageLabel, formatEvent } from '../sim/trace/format.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
-import type { Flight } from './cluster-state.ts';
+import type { MessageFlight } from './cluster-state.ts';
 import { formatEntryRange, formatMessageName, summarizeMessage } from './message-summary.ts';
 import { readRaftState, type RaftServerState } from './raft-state.ts';
-import { flightAt, latestStep, stateAfter, type IndexedTrace } from './trace-index.ts';
+import {
+  messageFlightOfEvent,
+  latestStepIndex,
+  clusterStateAfterEvents,
+  type IndexedTrace,
+} from './trace-index.ts';
 
 /** Describes the latest step or, in the middle of one, its latest event. Empty before the first step. */
 export function describeLatestStep(indexedTrace: IndexedTrace, event: number): string {
-  const step = indexedTrace.steps[latestStep(indexedTrace.steps, event)];
+  const step = indexedTrace.steps[latestStepIndex(indexedTrace.steps, event)];
   if (!step) return '';
   return event < step.end
     ? describeEvent(indexedTrace, event - 1)
@@ -57,7 +62,10 @@ function mainClause(
 }
 
 /** Unknown kinds of messages are identified by their ID. */
-function nameInSentence({ id, message, role }: Flight, formatData?: (data: unknown) => string): string {
+function nameInSentence(
+  { id, message, role }: MessageFlight,
+  formatData?: (data: unknown) => string,
+): string {
   const summary = summarizeMessage(message, role);
   if (formatData && ['other', 'request', 'answer'].includes(summary.kind))
     return `the ${role === 'reply' ? 'response' : role} “${formatData(message)}”`;
@@ -72,7 +80,7 @@ function stateChanges(
 ): string[] {
   const after = readRaftState('state' in event ? event.state : null);
   if (!after || event.kind === 'start') return [];
-  const before = readRaftState(stateAfter(indexedTrace, index).nodes.get(event.node)?.state);
+  const before = readRaftState(clusterStateAfterEvents(indexedTrace, index).nodes.get(event.node)?.state);
   if (!before) return [];
   const clusterSize = indexedTrace.trace.nodes.length;
   return [
@@ -90,25 +98,28 @@ function stateChanges(
 function responses(indexedTrace: IndexedTrace, event: TraceEvent, from: number, until: number): string[] {
   const sentCount = indexedTrace.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
   if (event.kind === 'timer' && sentCount > 0 && !isElection(event))
-    return [`sends ${formatCount(sentCount, 'message')}`];
+    return [`sends ${countWithNoun(sentCount, 'message')}`];
   if (event.kind !== 'deliver') return [];
-  const received = flightAt(indexedTrace, from - 1);
-  const isResponse = (flight: Flight | undefined) => flight?.from === event.node && flight.to === event.from;
+  const received = messageFlightOfEvent(indexedTrace, from - 1);
+  const isResponse = (flight: MessageFlight | undefined) =>
+    flight?.from === event.node && flight.to === event.from;
   for (let at = from; at < until; at++) {
-    const flight = flightAt(indexedTrace, at);
+    const flight = messageFlightOfEvent(indexedTrace, at);
     if (!flight || !isResponse(flight)) continue;
     const { kind, says } = summarizeMessage(flight.message, flight.role);
     if (kind === 'refused') return ['rejects the request'];
     if (kind === 'answer' && received?.role === 'request') return [`responds with ${says}`];
     if (kind === 'granted' && isPreVote(received)) return ['grants the pre-vote'];
   }
-  return received?.role === 'request' && sentCount > 0 ? [`sends ${formatCount(sentCount, 'message')}`] : [];
+  return received?.role === 'request' && sentCount > 0
+    ? [`sends ${countWithNoun(sentCount, 'message')}`]
+    : [];
 }
 
 /** A candidate always requests votes from all other servers, so the sentence doesn't mention it. */
 const isElection = ({ timer }: { readonly timer: string }): boolean => /elect/i.test(timer);
 
-const isPreVote = (flight: Flight | undefined): boolean =>
+const isPreVote = (flight: MessageFlight | undefined): boolean =>
   flight !== undefined && summarizeMessage(flight.message, flight.role).kind === 'pre-vote';
 
 function roleChanges(before: RaftServerState, after: RaftServerState, clusterSize: number): string[] {
@@ -165,5 +176,5 @@ const joinPhrases = (verbs: readonly string[]): string =>
 const capitalize = (sentence: string): string =>
   sentence.replace(/^(the|a|an) /, (word) => word[0]!.toUpperCase() + word.slice(1));
 
-export const formatCount = (number: number, one: string, many = `${one}s`): string =>
+export const countWithNoun = (number: number, one: string, many = `${one}s`): string =>
   `${number} ${number === 1 ? one : many}`;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { SerializedCall } from '../grading/verdict/verdict.ts';
-import { buildCallFigure, buildFailureFigure, type CallValue } from './failed-call-figure.ts';
+import { buildCallFigure, buildFailedTestFigure, type DrawnCallValue } from './failed-call-figure.ts';
 
-const format = (cells: readonly CallValue[]) =>
+const format = (cells: readonly DrawnCallValue[]) =>
   cells.map(({ name, text, isWrong }) => [isWrong && '✗', name, text].filter(Boolean).join(' '));
 
 const withdrawal: SerializedCall = {
@@ -61,12 +61,12 @@ it('draws a stateless function as arguments and result', () => {
 
 it('draws the compared values if the test recorded no call', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: '' } as const;
-  const drawn = buildFailureFigure({
+  const drawn = buildFailedTestFigure({
     ...failure,
     differences: [{ at: 'calls of now()', expected: '1', received: '2' }],
   });
   expect([format(drawn!.yours.after), format(drawn!.right!.after)]).toEqual([['✗ 2'], ['1']]);
-  expect(buildFailureFigure(failure)).toBeUndefined();
+  expect(buildFailedTestFigure(failure)).toBeUndefined();
 });
 
 it('draws no outcome for a call that never returns', () => {

@@ -4,17 +4,17 @@ import {
   locateDifferences,
 } from '../grading/verdict/infer-state-and-arguments.ts';
 import {
-  isList,
-  isRecord,
+  isSerializedList,
+  isSerializedRecord,
   formatSerialized,
   placeholderText,
   type SerializedValue,
 } from '../grading/verdict/serialize-value.ts';
 import type { SerializedCall, ValueDifference, Failure } from '../grading/verdict/verdict.ts';
-import { truncate } from '../lib/data/diff.ts';
+import { truncateWithEllipsis } from '../lib/data/diff.ts';
 
 /** One value in the figure of a failed call. The name is empty if it would add nothing. */
-export interface CallValue {
+export interface DrawnCallValue {
   readonly name: string;
   readonly text: string;
   readonly isWrong: boolean;
@@ -22,14 +22,14 @@ export interface CallValue {
 
 /** The result of a call: its output, and the state after it. */
 export interface DrawnOutcome {
-  readonly answer: readonly CallValue[];
-  readonly after: readonly CallValue[];
+  readonly answer: readonly DrawnCallValue[];
+  readonly after: readonly DrawnCallValue[];
 }
 
 /** The figure of a call: the state before it, its input, and the actual and expected outcomes. */
 export interface DrawnCall {
   readonly asked: string;
-  readonly before: readonly CallValue[];
+  readonly before: readonly DrawnCallValue[];
   readonly yours: DrawnOutcome;
   /** Absent if the expected outcome is only known from an error message. */
   readonly right?: DrawnOutcome;
@@ -39,7 +39,7 @@ export interface DrawnCall {
  * The figure for a failed test: its last call or, if there is none, the values that it compared. Undefined if
  * it has neither.
  */
-export function buildFailureFigure({ calls = [], differences = [] }: Failure): DrawnCall | undefined {
+export function buildFailedTestFigure({ calls = [], differences = [] }: Failure): DrawnCall | undefined {
   const call = calls.at(-1);
   if (call) return buildCallFigure(call, differences);
   if (differences.length === 0) return undefined;
@@ -89,7 +89,7 @@ export function buildCallFigure(call: SerializedCall, differences: readonly Valu
     return (
       mutated !== undefined ||
       first === name ||
-      (answer === undefined && !isRecord(call.result)) ||
+      (answer === undefined && !isSerializedRecord(call.result)) ||
       old.has(at)
     );
   };
@@ -108,7 +108,7 @@ export function buildCallFigure(call: SerializedCall, differences: readonly Valu
   const stateOf = (
     leaves: ReadonlyMap<string, string>,
     side?: 'received' | 'expected',
-  ): readonly CallValue[] =>
+  ): readonly DrawnCallValue[] =>
     shown.flatMap((field) => {
       const place = side && within.find(({ at }) => at === field);
       const text = place ? place[side] : leaves.get(field);
@@ -142,8 +142,8 @@ function resultOf(
   returned: ReadonlyMap<string, string>,
   wrong: readonly ValueDifference[],
   side: 'received' | 'expected',
-): readonly CallValue[] {
-  const cells = wrong.slice(0, maxValues).map((place): CallValue => ({
+): readonly DrawnCallValue[] {
+  const cells = wrong.slice(0, maxValues).map((place): DrawnCallValue => ({
     name: returned.size > 1 || wrong.length > 1 ? place.at : '',
     text: unquote(place[side] ?? 'nothing'),
     isWrong: side === 'received',
@@ -154,7 +154,7 @@ function resultOf(
 
 /** The leaves of a value, formatted and keyed by path. A list counts as one leaf. */
 function leavesOf(value: SerializedValue, path = ''): Map<string, string> {
-  if (!isRecord(value) || placeholderText(value) !== undefined)
+  if (!isSerializedRecord(value) || placeholderText(value) !== undefined)
     return new Map([[path, formatSerialized(value)]]);
   return new Map(
     Object.entries<SerializedValue>(value).flatMap(([name, inside]) => [
@@ -166,11 +166,11 @@ function leavesOf(value: SerializedValue, path = ''): Map<string, string> {
 /** Formats an argument: `withdraw 251`, `from n2`, `term 5`. */
 function formatArgument(value: SerializedValue, name = ''): string {
   if (placeholderText(value) !== undefined) return '';
-  if (isList(value)) return `${name} ${truncate(formatSerialized(value), 24)}`.trim();
-  if (!isRecord(value)) return `${name} ${unquote(formatSerialized(value))}`.trim();
+  if (isSerializedList(value)) return `${name} ${truncateWithEllipsis(formatSerialized(value), 24)}`.trim();
+  if (!isSerializedRecord(value)) return `${name} ${unquote(formatSerialized(value))}`.trim();
   const { kind, type = kind, ...fields } = value;
   const simple = Object.entries<SerializedValue>(fields).filter(
-    ([, each]) => !isList(each) && !isRecord(each),
+    ([, each]) => !isSerializedList(each) && !isSerializedRecord(each),
   );
   const one = simple.length === 1 && typeof type === 'string';
   return [
@@ -182,4 +182,4 @@ function formatArgument(value: SerializedValue, name = ''): string {
 }
 
 /** Removes the quotes around a string, and truncates it. */
-const unquote = (text: string): string => truncate(text.replace(/^'(.*)'$/, '$1'), 26);
+const unquote = (text: string): string => truncateWithEllipsis(text.replace(/^'(.*)'$/, '$1'), 26);

@@ -7,9 +7,9 @@ import { expect, it } from 'vitest';
 import { runAnswer, systems, defaultScenarioOf } from '../systems/harness/index.ts';
 import { readTrace } from '../sim/trace/validate-trace.ts';
 import type { Trace } from '../sim/trace/trace.ts';
-import { playheadAfter } from './playhead.ts';
+import { playheadAfterEvents } from './playhead.ts';
 import { drawTimeline } from './timeline/drawing.ts';
-import { axisPosition, computeLayout } from './timeline/layout.ts';
+import { axisPosition, layOutTimeline } from './timeline/layout.ts';
 import { buildTimelineModel } from './timeline/view-model.ts';
 import { describeStep } from './timeline/describe-step.ts';
 import { describeEvent } from './describe-event.ts';
@@ -88,9 +88,9 @@ function draw(trace: Trace): void {
   const indexedTrace = indexTrace(trace);
   const model = buildTimelineModel(indexedTrace);
   for (const isVertical of [false, true]) {
-    const layout = computeLayout(model, { width: 500, isVertical, open: 0 });
+    const layout = layOutTimeline(model, { width: 500, isVertical, open: 0 });
     drawTimeline(model, layout);
-    axisPosition(layout, model, playheadAfter(indexedTrace, 7));
+    axisPosition(layout, model, playheadAfterEvents(indexedTrace, 7));
   }
   indexedTrace.steps.forEach((_, step) => describeStep(model, step));
   trace.events.forEach((_, event) => describeEvent(indexedTrace, event));

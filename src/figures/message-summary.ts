@@ -1,5 +1,5 @@
 import type { Message, Reply } from '../systems/raft/types.ts';
-import { describeValue } from '../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../lib/text/describe-value.ts';
 import type { MessageRole } from '../sim/index.ts';
 
 /** The categories of messages that figures distinguish. */
@@ -50,7 +50,13 @@ export function summarizeMessage(message: unknown, role: MessageRole): MessageSu
 
 function computeSummary(message: unknown, role: MessageRole): MessageSummary {
   if (role === 'request')
-    return { kind: 'request', name: 'request', term: null, says: `“${describeValue(message)}”`, entries: 0 };
+    return {
+      kind: 'request',
+      name: 'request',
+      term: null,
+      says: `“${formatValueCompactly(message)}”`,
+      entries: 0,
+    };
   if (role === 'reply')
     return { kind: 'answer', name: 'response', term: null, says: describeResponse(message), entries: 0 };
   const { kind, term } = (message ?? {}) as Partial<RaftMessage>;
@@ -124,13 +130,13 @@ function summarizeAppendReply(
 
 function describeResponse(message: unknown): string {
   const reply = message as Partial<Reply> | null;
-  if (reply?.kind === 'done') return `“${describeValue((reply as { output: unknown }).output)}”`;
+  if (reply?.kind === 'done') return `“${formatValueCompactly((reply as { output: unknown }).output)}”`;
   if (reply?.kind === 'not-leader') {
     const { leader } = reply as { leader: string | null };
     return leader === null ? '“leader unknown”' : `“redirect to ${leader}”`;
   }
   if (reply?.kind === 'refused') return `“${(reply as { why: string }).why}”`;
-  return `“${describeValue(message)}”`;
+  return `“${formatValueCompactly(message)}”`;
 }
 
 /** Formats a range of log indexes: `entry 4`, `entries 4 and 5`, `entries 4 to 6`. */

@@ -1,5 +1,5 @@
 import type { Trace, TraceEvent } from '../sim/index.ts';
-import { formatAsProse } from '../lib/text/value-in-prose.ts';
+import { formatValueAsProse } from '../lib/text/value-in-prose.ts';
 import { describeEvent } from './describe-event.ts';
 import { indexTrace } from './trace-index.ts';
 
@@ -10,7 +10,7 @@ import { indexTrace } from './trace-index.ts';
 export function narrateTrace(trace: Trace): readonly string[] {
   const indexedTrace = indexTrace(trace);
   return trace.events.flatMap((event, at) =>
-    isCause(event) ? [describeEvent(indexedTrace, at, at + 1, formatAsProse)] : [],
+    isCause(event) ? [describeEvent(indexedTrace, at, at + 1, formatValueAsProse)] : [],
   );
 }
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { partitionPoint } from '../lib/data/partition-point.ts';
-import { startOfRun, eventToDescribe, playheadAt, initialPlayhead } from './playhead.ts';
+import { startOfRun, eventIndexToDescribe, playheadAt, initialPlayhead } from './playhead.ts';
 import { describeEvent } from './describe-event.ts';
-import { faultFreeScript, indexedRun } from './testing.ts';
+import { faultFreeScript, indexedRaftTrace } from './testing.ts';
 
-const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
+const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
 const { events } = indexedTrace.trace;
 
 describe('a reader who drags the slider', () => {
@@ -34,7 +34,7 @@ describe('a lesson that opens a run', () => {
     expect(initialPlayhead(indexedTrace, undefined, undefined, textOf, true)).toEqual(startOfRun);
     expect(initialPlayhead(indexedTrace, 105, undefined, textOf)).toEqual(playheadAt(indexedTrace, 105));
     const found = initialPlayhead(indexedTrace, 100, 'leader of term 1', textOf);
-    expect(textOf(eventToDescribe(indexedTrace, found.event)!)).toContain('leader of term 1');
+    expect(textOf(eventIndexToDescribe(indexedTrace, found.event)!)).toContain('leader of term 1');
     // It also matches a later event of the step.
     expect(initialPlayhead(indexedTrace, 100, 'n1 sends RequestVote', textOf)).toEqual(
       playheadAt(indexedTrace, 100),

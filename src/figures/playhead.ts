@@ -1,6 +1,6 @@
 import type { Recording, Time } from '../sim/index.ts';
 import { partitionPoint } from '../lib/data/partition-point.ts';
-import { latestStep, type IndexedTrace } from './trace-index.ts';
+import { latestStepIndex, type IndexedTrace } from './trace-index.ts';
 
 /**
  * A position in a run: the number of events that have happened, and the time. Time also advances between
@@ -14,7 +14,10 @@ export interface Playhead {
 export const startOfRun: Playhead = { event: 0, time: 0 };
 
 /** The position just after this many events, clamped to the trace. */
-export function playheadAfter({ trace: { events } }: Pick<Recording, 'trace'>, event: number): Playhead {
+export function playheadAfterEvents(
+  { trace: { events } }: Pick<Recording, 'trace'>,
+  event: number,
+): Playhead {
   const within = Math.min(Math.max(0, event), events.length);
   return { event: within, time: events[within - 1]?.at ?? 0 };
 }
@@ -32,8 +35,8 @@ export const isAtEndOfRun = ({ trace, until }: IndexedTrace, { event, time }: Pl
   event >= trace.events.length && time >= until;
 
 /** The event to describe: the first of a completed step or, within a step, the latest. Null before the first step. */
-export function eventToDescribe({ steps }: IndexedTrace, event: number): number | null {
-  const step = steps[latestStep(steps, event)];
+export function eventIndexToDescribe({ steps }: IndexedTrace, event: number): number | null {
+  const step = steps[latestStepIndex(steps, event)];
   if (!step) return null;
   return event < step.end ? event - 1 : step.start;
 }
@@ -62,5 +65,5 @@ export function initialPlayhead(
       return false;
     });
   if (!found) return playheadAt(indexedTrace, time);
-  return isPaused ? { event: found.start, time: found.at } : playheadAfter(indexedTrace, found.end);
+  return isPaused ? { event: found.start, time: found.at } : playheadAfterEvents(indexedTrace, found.end);
 }

@@ -16,14 +16,14 @@ import { indexTrace, type IndexedTrace } from './trace-index.ts';
  * Runs a Raft cluster with this many servers. Every message takes 10 ms, unless the scenario lines change
  * that.
  */
-export function runCluster(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
+export function runRaftCluster(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
   const system = raftSystem({ servers: serverNames(count), preVote: false, ...options });
   const text = `seed 1\nlatency 10ms\n${lines}`;
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 
-export const indexedRun = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
-  indexTrace(runCluster(count, lines, options));
+export const indexedRaftTrace = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
+  indexTrace(runRaftCluster(count, lines, options));
 
 export const serverNames = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, at) => `n${at + 1}`);

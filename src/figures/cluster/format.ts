@@ -1,4 +1,4 @@
-import type { Flight } from '../cluster-state.ts';
+import type { MessageFlight } from '../cluster-state.ts';
 import { formatMessageName, summarizeMessage } from '../message-summary.ts';
 import type { RaftServerState } from '../raft-state.ts';
 import type { FlightFrame } from './message-positions.ts';
@@ -12,7 +12,10 @@ export function formatRole({ status, role, server }: NodeFrame): string {
 }
 
 /** Describes a message in flight: `RequestVote of term 3 from n1 to n2: the sender’s log is empty`. */
-export function formatFlight({ message, role, from, to, copy }: Flight, fate: FlightFrame['fate']): string {
+export function formatFlight(
+  { message, role, from, to, copy }: MessageFlight,
+  fate: FlightFrame['fate'],
+): string {
   const summary = summarizeMessage(message, role);
   const what = `${formatMessageName(summary)}${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
   const how = { flies: '', waits: `, queued until ${to} resumes`, lost: ', lost' }[fate];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { messagesOf, spansOf, stateOf, type Trace } from '../../sim/index.ts';
-import { startOfRun, playheadAfter, playheadAt } from '../playhead.ts';
-import { faultFreeScript, indexedRun, runCluster, faultyScript } from '../testing.ts';
+import { startOfRun, playheadAfterEvents, playheadAt } from '../playhead.ts';
+import { faultFreeScript, indexedRaftTrace, runRaftCluster, faultyScript } from '../testing.ts';
 import { buildTimelineModel } from '../timeline/view-model.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import { clusterFrameAt, findNode, type ClusterFrame } from './frame.ts';
@@ -15,21 +15,23 @@ const lossOf = (trace: Trace, from: string, to: string) =>
   trace.events.findIndex((event) => event.kind === 'lose' && event.node === from && event.to === to);
 
 describe('at any moment of a run', () => {
-  const trace = runCluster(3, faultyScript);
+  const trace = runRaftCluster(3, faultyScript);
   const indexedTrace = indexTrace(trace);
   const events = trace.events.map((_, index) => index + 1);
 
   it('every node has its last state from the trace', () => {
     for (const event of events)
-      for (const { name, status, state } of clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event))
-        .nodes)
+      for (const { name, status, state } of clusterFrameAt(
+        indexedTrace,
+        playheadAfterEvents(indexedTrace, event),
+      ).nodes)
         if (status !== 'down') expect(state).toBe(stateOf(trace, name, event - 1));
   });
 
   it('the messages in flight are those that were sent and have not ended', () => {
     const messages = [...messagesOf(trace).values()];
     for (const event of events) {
-      const { flights } = clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event));
+      const { flights } = clusterFrameAt(indexedTrace, playheadAfterEvents(indexedTrace, event));
       const sent = messages.filter(
         ({ sent, ends }) => sent < event && !ends.some(({ index }) => index < event),
       );
@@ -44,7 +46,7 @@ describe('at any moment of a run', () => {
   it('nodes are down or paused, and links are cut, exactly as the trace says', () => {
     const spans = spansOf(trace);
     for (const event of events) {
-      const { time, nodes, cuts } = clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event));
+      const { time, nodes, cuts } = clusterFrameAt(indexedTrace, playheadAfterEvents(indexedTrace, event));
       const isNow = ({ from, until }: { from: number; until: number | null }) =>
         from < time && (until === null || until > time);
       for (const span of spans.filter(isNow)) {
@@ -74,8 +76,8 @@ describe('at any moment of a run', () => {
     grown = indexTrace(trace, grown);
     expect(grown.steps).toEqual(indexedTrace.steps);
     for (const event of events.filter((event) => event % 50 === 0))
-      expect(clusterFrameAt(grown, playheadAfter(grown, event))).toEqual(
-        clusterFrameAt(indexedTrace, playheadAfter(indexedTrace, event)),
+      expect(clusterFrameAt(grown, playheadAfterEvents(grown, event))).toEqual(
+        clusterFrameAt(indexedTrace, playheadAfterEvents(indexedTrace, event)),
       );
   });
 
@@ -98,7 +100,7 @@ describe('at any moment of a run', () => {
 });
 
 describe('a server', () => {
-  const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
+  const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
 
   it('is not started before the first event', () => {
     expect(
@@ -130,7 +132,7 @@ describe('a server', () => {
 
   it('that is down shows its last state, and has no role and no timer', () => {
     const down = findNode(
-      frame(indexedRun(3, `${faultFreeScript}at 300ms crash n1\nuntil 350ms`), 320),
+      frame(indexedRaftTrace(3, `${faultFreeScript}at 300ms crash n1\nuntil 350ms`), 320),
       'n1',
     )!;
     expect(down).toMatchObject({ status: 'down', role: null, timers: [] });
@@ -190,13 +192,13 @@ describe('a server', () => {
 
 describe('a message', () => {
   it('is half way when half of its time has passed', () => {
-    const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
+    const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
     const [vote] = flying(frame(indexedTrace, 105), 'n1', 'n2');
     expect(vote).toMatchObject({ progress: 0.5, fate: 'flies', opacity: 1 });
   });
 
   it('that is lost by chance ends on its way, and fades', () => {
-    const indexedTrace = indexedRun(3, `lose message 1 from n1 to n2\n${faultFreeScript}until 400ms`);
+    const indexedTrace = indexedRaftTrace(3, `lose message 1 from n1 to n2\n${faultFreeScript}until 400ms`);
     const shown = (time: number) => flying(frame(indexedTrace, time), 'n1', 'n2')[0];
     expect(shown(100)).toMatchObject({ progress: 0, fate: 'lost', opacity: 1 });
     expect(shown(107)!.progress).toBeLessThan(0.5);
@@ -205,26 +207,29 @@ describe('a message', () => {
   });
 
   it('whose receiver is down is lost when it gets there', () => {
-    const indexedTrace = indexedRun(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
+    const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
     expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
     expect(flying(frame(indexedTrace, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'lost' });
   });
 
   it('stops where the link is cut', () => {
-    const indexedTrace = indexedRun(3, `${faultFreeScript}at 90ms cut n1 -> n2\nuntil 400ms`);
+    const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}at 90ms cut n1 -> n2\nuntil 400ms`);
     expect(flying(frame(indexedTrace, 104), 'n1', 'n2')[0]!.progress).toBeCloseTo(0.4);
     expect(flying(frame(indexedTrace, 108), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'lost' });
   });
 
   it('that has already passed the cut is lost where it is', () => {
-    const trace = runCluster(3, `${faultFreeScript}at 108ms cut n1 -> n2\nuntil 400ms`);
+    const trace = runRaftCluster(3, `${faultFreeScript}at 108ms cut n1 -> n2\nuntil 400ms`);
     const indexedTrace = indexTrace(trace);
     expect(lossOf(trace, 'n1', 'n2')).toBeGreaterThan(0);
     expect(flying(frame(indexedTrace, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, fate: 'lost' });
   });
 
   it('waits at a paused node until it resumes', () => {
-    const indexedTrace = indexedRun(3, `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`);
+    const indexedTrace = indexedRaftTrace(
+      3,
+      `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`,
+    );
     expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
     for (const time of [115, 150, 179])
       expect(flying(frame(indexedTrace, time), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'waits' });
@@ -233,7 +238,7 @@ describe('a message', () => {
 
   it('is queued while its receiver syncs, and the timeline shows its later effects', () => {
     const slow = 'at 300ms syncs take 100ms on n1\nat 400ms client d sends set z 3 to n1\n';
-    const indexedTrace = indexedRun(
+    const indexedTrace = indexedRaftTrace(
       3,
       `${faultFreeScript}${slow}at 420ms client e sends set z 4 to n1\nuntil 600ms`,
     );
@@ -253,7 +258,7 @@ describe('a message', () => {
   });
 
   it('that the network duplicates is shown twice', () => {
-    const indexedTrace = indexedRun(
+    const indexedTrace = indexedRaftTrace(
       3,
       `duplicate message 1 from n1 to n2 after 15ms\n${faultFreeScript}until 400ms`,
     );
@@ -267,7 +272,7 @@ describe('a message', () => {
   });
 
   it('never arrives if the run ends first', () => {
-    const trace = runCluster(3, `${faultFreeScript}until 104ms`);
+    const trace = runRaftCluster(3, `${faultFreeScript}until 104ms`);
     const indexedTrace = indexTrace(trace, undefined, 150);
     const [open] = flying(
       clusterFrameAt(indexedTrace, { event: trace.events.length, time: 149 }),
@@ -281,7 +286,7 @@ describe('a message', () => {
 
 describe('a client', () => {
   it('has a pending request until it receives the response', () => {
-    const indexedTrace = indexedRun(3, `${faultFreeScript}until 400ms`);
+    const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
     expect(frame(indexedTrace, 205).pendingRequests).toMatchObject([
       { client: 'c', request: 1, to: 'n1', since: 200 },
     ]);

@@ -4,14 +4,14 @@ import type {
   PendingRequest,
   TracedClusterState,
   CutLink,
-  Flight,
+  MessageFlight,
   NodeState,
   RunningTimer,
 } from '../cluster-state.ts';
 import type { Playhead } from '../playhead.ts';
 import { nodeRole, readRaftState, type NodeRole, type RaftServerState } from '../raft-state.ts';
-import { stateAfter, type IndexedTrace } from '../trace-index.ts';
-import { placeFlights, type FlightFrame } from './message-positions.ts';
+import { clusterStateAfterEvents, type IndexedTrace } from '../trace-index.ts';
+import { positionMessagesInFlight, type FlightFrame } from './message-positions.ts';
 
 /** The state of a run at the playhead, as the cluster lab and the inspector show it. */
 export interface ClusterFrame extends Playhead {
@@ -46,7 +46,10 @@ export interface TimerFrame extends RunningTimer {
 
 export function clusterFrameAt(indexedTrace: IndexedTrace, { event, time }: Playhead): ClusterFrame {
   const within = Math.max(0, Math.min(event, indexedTrace.trace.events.length));
-  return buildClusterFrame(indexedTrace, stateAfter(indexedTrace, within), { event: within, time });
+  return buildClusterFrame(indexedTrace, clusterStateAfterEvents(indexedTrace, within), {
+    event: within,
+    time,
+  });
 }
 
 /** @param state the state after the playhead's events, which can be reused until the next event */
@@ -64,14 +67,18 @@ export function buildClusterFrame(
     event,
     time,
     nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!, time, index.maxTimeouts)),
-    flights: placeFlights(flights, state, time, typicalLatency),
+    flights: positionMessagesInFlight(flights, state, time, typicalLatency),
     cuts: [...state.cuts.values()],
     pendingRequests: [...state.pendingRequests.values()],
   };
 }
 
 /** A lost message remains visible for the duration of a typical delivery. */
-function recentlyLost({ index: { lost } }: IndexedTrace, event: number, since: Time): readonly Flight[] {
+function recentlyLost(
+  { index: { lost } }: IndexedTrace,
+  event: number,
+  since: Time,
+): readonly MessageFlight[] {
   const to = partitionPoint(lost, ({ end }) => end!.event < event);
   const from = partitionPoint(lost, ({ end }) => end!.at <= since);
   return lost.slice(from, to);

@@ -1,9 +1,9 @@
 import type { Time } from '../../sim/index.ts';
-import { lostMessageProgress, type TracedClusterState, type Flight } from '../cluster-state.ts';
+import { lostMessageRouteFraction, type TracedClusterState, type MessageFlight } from '../cluster-state.ts';
 
 /** The position of a message at one moment. */
 export interface FlightFrame {
-  readonly flight: Flight;
+  readonly flight: MessageFlight;
   /** From 0 at the sender to 1 at the receiver. */
   readonly progress: number;
   readonly fate: 'flies' | 'waits' | 'lost';
@@ -12,15 +12,15 @@ export interface FlightFrame {
 }
 
 /** The fraction of a link at which a cut is drawn. */
-export const cutProgress = 0.5;
+export const cutMarkerLinkFraction = 0.5;
 
 /**
  * The positions of messages at a given time. Lost messages that have faded out are omitted.
  *
  * @param typicalLatency in milliseconds
  */
-export function placeFlights(
-  flights: readonly Flight[],
+export function positionMessagesInFlight(
+  flights: readonly MessageFlight[],
   state: TracedClusterState,
   time: Time,
   typicalLatency: Time,
@@ -33,7 +33,7 @@ export function placeFlights(
 
 type Place = Omit<FlightFrame, 'flight'>;
 
-function placeOf(flight: Flight, state: TracedClusterState, time: Time, typicalLatency: Time): Place {
+function placeOf(flight: MessageFlight, state: TracedClusterState, time: Time, typicalLatency: Time): Place {
   const { end, sentAt } = flight;
   const arrival = arrivalOf(flight, typicalLatency);
   const progress = fractionOf(time - sentAt, arrival - sentAt);
@@ -56,7 +56,7 @@ function placeOf(flight: Flight, state: TracedClusterState, time: Time, typicalL
 }
 
 /** When it arrives, or would arrive if it weren't lost or delayed. */
-function arrivalOf({ end, held, sentAt }: Flight, typicalLatency: Time): Time {
+function arrivalOf({ end, held, sentAt }: MessageFlight, typicalLatency: Time): Time {
   const expected = sentAt + typicalLatency;
   if (end === null) return expected;
   if (held) return Math.min(end.at, expected);
@@ -68,18 +68,18 @@ function arrivalOf({ end, held, sentAt }: Flight, typicalLatency: Time): Time {
  * point, its position when the link is cut.
  */
 function stopProgressOf(
-  { end, sentAt, from, to }: Flight,
+  { end, sentAt, from, to }: MessageFlight,
   { cuts }: TracedClusterState,
   arrival: Time,
 ): number {
   if (end!.lost === 'down') return 1;
   if (end!.lost === 'loss')
     return end!.at === sentAt
-      ? lostMessageProgress
+      ? lostMessageRouteFraction
       : Math.min(0.94, fractionOf(end!.at - sentAt, arrival - sentAt));
-  if (end!.at === sentAt) return cutProgress;
+  if (end!.at === sentAt) return cutMarkerLinkFraction;
   const cut = cuts.get(`${from} ${to}`);
-  return cut ? Math.max(cutProgress, fractionOf(cut.since - sentAt, arrival - sentAt)) : 1;
+  return cut ? Math.max(cutMarkerLinkFraction, fractionOf(cut.since - sentAt, arrival - sentAt)) : 1;
 }
 
 const fractionOf = (of: Time, whole: Time): number => (whole <= 0 ? 1 : Math.max(0, Math.min(1, of / whole)));

@@ -5,8 +5,8 @@ import { minServers, maxServers } from '../../systems/raft/variant.ts';
 import { playheadAt } from '../playhead.ts';
 import { indexTrace } from '../trace-index.ts';
 import { clusterDiagramFrame, clusterLayout, messagesInFlightAt } from './cluster-lab-diagram.ts';
-import { layouts, layoutWidths } from './diagram.ts';
-import { rectAround, contains, inflateRect, rectsOverlap } from './geometry.ts';
+import { diagramLayouts, layoutWidths } from './diagram.ts';
+import { rectAround, rectContains, inflateRect, rectsOverlap } from './geometry.ts';
 import { layOutFrame } from './layout.ts';
 
 const sizes = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
@@ -29,10 +29,10 @@ describe.each(sizes)('a cluster of %s', (size) => {
     expect(at(12)).toEqual(others.map((from) => ({ kind: 'reply', from, to: 0, progress: 0.2 })));
   });
 
-  it.each(layouts)('fits the %s layout, and no link crosses a box', (layout) => {
+  it.each(diagramLayouts)('fits the %s layout, and no link crosses a box', (layout) => {
     const { rects, height, pointOn } = clusterLayout(size, layout);
     rects.forEach((rect, from) => {
-      expect(contains([0, 0, layoutWidths[layout], height], rect)).toBe(true);
+      expect(rectContains([0, 0, layoutWidths[layout], height], rect)).toBe(true);
       for (let to = 0; to < from; to++) {
         expect(rectsOverlap(rect, rects[to]!)).toBe(false);
         const dots = [0.1, 0.3, 0.5, 0.7, 0.9].map((fraction) =>
@@ -48,7 +48,7 @@ describe.each(sizes)('a cluster of %s', (size) => {
       ).boxes) {
         expect(timer && rectsOverlap(status!.rect, timer)).toBeFalsy();
         for (const part of [status!, ...sections.flatMap(({ items }) => items)])
-          expect(contains(inflateRect(rect, -2), part.rect)).toBe(true);
+          expect(rectContains(inflateRect(rect, -2), part.rect)).toBe(true);
       }
   });
 });

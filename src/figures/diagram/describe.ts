@@ -1,6 +1,6 @@
 import type { LogCell, SectionRow, BoxSection } from './diagram.ts';
 import type { BoxFrame, DiagramFrame, MessageFrame } from './frame.ts';
-import { contains } from './geometry.ts';
+import { rectContains } from './geometry.ts';
 
 /** "A", "A and B", "A, B and C". */
 export const joinPhrases = (items: readonly string[]): string =>
@@ -56,7 +56,7 @@ export function describeFrame(frame: DiagramFrame): readonly string[] {
   return [
     ...frame.boxes.map(describeBox),
     ...frame.groups.map(({ name, wide }) => {
-      const inside = frame.boxes.filter((box) => contains(wide, box.wide));
+      const inside = frame.boxes.filter((box) => rectContains(wide, box.wide));
       return `${name} consists of ${joinPhrases(inside.map((box) => box.name))}.`;
     }),
     ...frame.arrows.map(([from, to, label]) => `Arrow ${link(from, to)}${label ? `: ${label}` : ''}.`),

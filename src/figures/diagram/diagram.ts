@@ -47,7 +47,7 @@ export interface DiagramArchitecture {
 
 export type DiagramLayout = 'wide' | 'narrow';
 export const layoutWidths: Readonly<Record<DiagramLayout, number>> = { wide: 720, narrow: 340 };
-export const layouts: readonly DiagramLayout[] = ['wide', 'narrow'];
+export const diagramLayouts: readonly DiagramLayout[] = ['wide', 'narrow'];
 
 export type DiagramPoint = readonly [x: number, y: number];
 export type Rect = readonly [x: number, y: number, width: number, height: number];

@@ -28,7 +28,7 @@ export interface InjectedFault extends DiagramAction {
   readonly at: Time;
 }
 
-export function availableActions(frame: DiagramFrame): readonly DiagramAction[] {
+export function availableFaultActions(frame: DiagramFrame): readonly DiagramAction[] {
   const lose = (packet: OneMessage): Intervention => ({ kind: 'lose', ...packet });
   const onBoxes = frame.boxes
     .filter(({ kind }) => kind === 'service')
@@ -81,7 +81,7 @@ export function scenarioWithFaults(
 }
 
 /** Runs a case with the course's own code. Invariants are off, because some cases exist to show one being violated. */
-export function simulateCase(of: DiagramCase, faults: readonly InjectedFault[]): Trace {
+export function simulateDiagramCase(of: DiagramCase, faults: readonly InjectedFault[]): Trace {
   const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
   return runScenario(system, scenarioWithFaults(of, faults)).trace;
 }

@@ -1,6 +1,6 @@
 import type { OneMessage, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import type { Flight } from '../cluster-state.ts';
+import type { MessageFlight } from '../cluster-state.ts';
 import type {
   DiagramArchitecture,
   DiagramArrow,
@@ -86,7 +86,7 @@ export function buildDiagramFrame(architecture: DiagramArchitecture, now: System
   };
 }
 
-function isVisible({ sent, sentAt, end }: Flight, { count, time }: SystemSnapshot): boolean {
+function isVisible({ sent, sentAt, end }: MessageFlight, { count, time }: SystemSnapshot): boolean {
   if (sent >= count) return false;
   if (end === null || end.event >= count) return true;
   return end.lost !== null && end.lost !== 'down' && (time === end.at || time < sentAt + hopLatencyMs);

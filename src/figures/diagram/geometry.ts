@@ -19,7 +19,7 @@ export const inflateRect = ([x, y, width, height]: Rect, by: number): Rect => [
 export const rectsOverlap = (a: Rect, b: Rect): boolean =>
   a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
 
-export const contains = (outer: Rect, [x, y, width, height]: Rect): boolean =>
+export const rectContains = (outer: Rect, [x, y, width, height]: Rect): boolean =>
   x >= outer[0] && y >= outer[1] && x + width <= outer[0] + outer[2] && y + height <= outer[1] + outer[3];
 
 export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
@@ -42,7 +42,7 @@ export function pointAlong(
 }
 
 /** The fraction of a path's length at which the middle of its longest segment is. */
-export function longestSegmentMidpoint(path: readonly DiagramPoint[]): number {
+export function longestSegmentMidpointFraction(path: readonly DiagramPoint[]): number {
   const lengths = path.slice(1).map((point, index) => distance(path[index]!, point));
   const longest = lengths.indexOf(Math.max(...lengths));
   const sum = (some: readonly number[]) => some.reduce((total, length) => total + length, 0);

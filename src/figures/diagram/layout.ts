@@ -16,7 +16,7 @@ import {
   clamp,
   distance,
   inflateRect,
-  longestSegmentMidpoint,
+  longestSegmentMidpointFraction,
   rectsOverlap,
   pathBetween,
 } from './geometry.ts';
@@ -79,18 +79,18 @@ export interface DrawnMessage {
 
 export interface DrawnText {
   readonly text: string;
-  readonly font: Font;
+  readonly font: FontSizeName;
   readonly rect: Rect;
   readonly align: Align;
 }
 
 type Align = 'start' | 'middle' | 'end';
-export type Font = keyof typeof fontSizes;
-export const fontSizes = { name: 14, label: 12, small: 11, code: 12 } as const;
+export type FontSizeName = keyof typeof fontSizesPx;
+export const fontSizesPx = { name: 14, label: 12, small: 11, code: 12 } as const;
 
 /** An upper bound for Inter and JetBrains Mono. test/e2e/live-diagrams.spec.ts compares it with the browser. */
-function textWidth(text: string, font: Font): number {
-  if (font === 'code') return text.length * 0.6 * fontSizes.code;
+function textWidth(text: string, font: FontSizeName): number {
+  if (font === 'code') return text.length * 0.6 * fontSizesPx.code;
   const em = (char: string) =>
     /[ .,:;'’!|ijlI]/.test(char)
       ? 0.29
@@ -101,12 +101,14 @@ function textWidth(text: string, font: Font): number {
           : /[a-z]/.test(char)
             ? 0.6
             : 0.7;
-  return [...text].reduce((sum, char) => sum + em(char), 0) * fontSizes[font] * (font === 'name' ? 1.03 : 1);
+  return (
+    [...text].reduce((sum, char) => sum + em(char), 0) * fontSizesPx[font] * (font === 'name' ? 1.03 : 1)
+  );
 }
 
 /** @param y the vertical center of the line */
-function textAt(text: string, font: Font, x: number, y: number, align: Align = 'start'): DrawnText {
-  const [width, height] = [textWidth(text, font), fontSizes[font]];
+function textAt(text: string, font: FontSizeName, x: number, y: number, align: Align = 'start'): DrawnText {
+  const [width, height] = [textWidth(text, font), fontSizesPx[font]];
   const left = x - { start: 0, middle: width / 2, end: width }[align];
   return { text, font, align, rect: [left, y - height / 2, width, height] };
 }
@@ -141,7 +143,7 @@ export function layOutFrame(frame: DiagramFrame, layout: DiagramLayout): Diagram
   function place(from: string, to: string, size: DiagramPoint, offsets: readonly DiagramPoint[] = []) {
     const path = pathOf(from, to);
     const others = lines.filter((line) => !joins(from, to)(line));
-    const preferred = longestSegmentMidpoint(path);
+    const preferred = longestSegmentMidpointFraction(path);
     const spotAt = (fraction: number, [dx, dy]: DiagramPoint) => {
       const { point, direction } = pointAlong(path, fraction);
       const center: DiagramPoint = [

@@ -13,7 +13,7 @@ import { buildDiagramFrame, type DiagramFrame, type MessageFrame } from './frame
 import {
   cancelsScriptedFaults,
   scenarioWithFaults,
-  simulateCase,
+  simulateDiagramCase,
   type DiagramAction,
   type InjectedFault,
 } from './fault-injection.ts';
@@ -54,7 +54,7 @@ export function buildDiagramSteps(
   solutionTrace?: Trace,
 ): readonly DiagramStep[] {
   const architecture = architectureOf(diagram, of);
-  const frames = indexTrace(solutionTrace ?? simulateCase(of, faults));
+  const frames = indexTrace(solutionTrace ?? simulateDiagramCase(of, faults));
   const stops = solutionTrace
     ? [{ at: of.steps[0]!.at, caption: 'This run uses your solution. Select Next to follow it.' }]
     : of.steps;

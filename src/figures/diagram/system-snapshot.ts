@@ -1,7 +1,7 @@
 import type { Disk, NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { TracedClusterState } from '../cluster-state.ts';
-import { stateAfter, type IndexedTrace } from '../trace-index.ts';
+import { clusterStateAfterEvents, type IndexedTrace } from '../trace-index.ts';
 
 /** A run at one moment. */
 export interface SystemSnapshot {
@@ -31,7 +31,7 @@ export function snapshotAt(
   time: Time,
   count = partitionPoint(frames.trace.events, ({ at }) => at <= time),
 ): SystemSnapshot {
-  const cluster = stateAfter(frames, count);
+  const cluster = clusterStateAfterEvents(frames, count);
   const eventsOf = (node: NodeId) => {
     const { events, indexes } = historyOf(frames, node);
     return events.slice(

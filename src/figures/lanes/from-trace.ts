@@ -3,12 +3,12 @@ import type { SummaryCell } from '../../sim/trace/node-summary.ts';
 import { spansOf } from '../../sim/trace/fault-spans.ts';
 import { readRaftState } from '../raft-state.ts';
 import { summarizeNode } from '../timeline/node-summaries.ts';
-import { hueOf } from '../timeline/colors.ts';
-import type { Flight } from '../cluster-state.ts';
+import { hueOfTermOrCommand } from '../timeline/colors.ts';
+import type { MessageFlight } from '../cluster-state.ts';
 import type { TimelineMessage, TimelineModel } from '../timeline/segments.ts';
 import { buildTimelineModel } from '../timeline/view-model.ts';
-import { flightAt, indexTrace, stepOf } from '../trace-index.ts';
-import type { Band, Hue, Lane, Lanes, LaneMessage, TimeRange } from './lanes.ts';
+import { messageFlightOfEvent, indexTrace, stepIndexOfEvent } from '../trace-index.ts';
+import type { LaneStateBand, Hue, Lane, Lanes, LaneMessage, TimeRange } from './lanes.ts';
 
 interface LanesOptions {
   /** The nodes and clients that get a lane, from top to bottom, with their display names. */
@@ -100,7 +100,7 @@ export function lanesFromTrace(
   ];
   const hue = (name: string | undefined): { hue?: Hue } => {
     if (isFixedHue(name)) return { hue: name };
-    const number = hueOf(kinds, name);
+    const number = hueOfTermOrCommand(kinds, name);
     return number === undefined ? {} : { hue: number };
   };
   const layers = Math.max(
@@ -109,10 +109,10 @@ export function lanesFromTrace(
     ),
   );
   /** Whether the message changes its receiver's lane, possibly after a disk sync. */
-  const hasEffect = ({ to, end }: Flight): boolean => {
+  const hasEffect = ({ to, end }: MessageFlight): boolean => {
     const { steps, index } = model.indexedTrace;
     const states = actors.find(({ name }) => name === to)!.statusIntervals;
-    let step = end ? stepOf(steps, end.event) : undefined;
+    let step = end ? stepIndexOfEvent(steps, end.event) : undefined;
     for (; step !== undefined; step = index.continuations.get(step)) {
       const { at } = steps[step]!;
       if (
@@ -284,8 +284,8 @@ function bandsOf(
   states: readonly LaneState[],
   layers: number,
   time: TimeRange,
-): readonly (Band & { kind?: string })[] {
-  const bands: (Band & { kind?: string })[] = [];
+): readonly (LaneStateBand & { kind?: string })[] {
+  const bands: (LaneStateBand & { kind?: string })[] = [];
   for (let position = 0; position < layers; position++) {
     let begins = 0;
     states.forEach(({ cells }, state) => {
@@ -339,7 +339,9 @@ function customMessages(
     const { message, to, end } = flight;
     const words = labelMessage(message);
     const { from, sentAt } =
-      (flight.from === via && flightAt(indexedTrace, steps[stepOf(steps, flight.sent)]!.start)) || flight;
+      (flight.from === via &&
+        messageFlightOfEvent(indexedTrace, steps[stepIndexOfEvent(steps, flight.sent)]!.start)) ||
+      flight;
     if (words === undefined || !(from in names) || !(to in names)) return [];
     if (!end || end.at <= time[0] || end.at > time[1]) return [];
     const at = [Math.max(time[0], sentAt), end.at] as const;
@@ -355,7 +357,7 @@ function defaultMessages(
   { messages }: TimelineModel,
   names: LanesOptions['names'],
   [first, last]: TimeRange,
-  hasEffect: (flight: Flight) => boolean,
+  hasEffect: (flight: MessageFlight) => boolean,
 ): readonly (TimelineMessage & { readonly isNamed: boolean })[] {
   const labeledGroups = new Set<string>();
   return messages.flatMap((arrow) => {

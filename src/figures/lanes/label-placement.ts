@@ -1,14 +1,14 @@
 import type { Time } from '../../sim/index.ts';
-import { textWidth, wrapText } from '../timeline/text-metrics.ts';
-import { isDownAt, bandLabel, statusAt, type Band, type Lanes } from './lanes.ts';
+import { estimateTextWidthPx, wrapText } from '../timeline/text-metrics.ts';
+import { isDownAt, bandLabel, laneStatusAt, type LaneStateBand, type Lanes } from './lanes.ts';
 import type { Box, Point } from '../geometry.ts';
 import {
-  arrowsOf,
-  interpolate,
+  messageArrowsAt,
+  interpolatePoint,
   bandBox,
-  cutLinesOf,
+  cutLinkLines,
   type LaneArrow,
-  type CutLine,
+  type CutLinkLine,
   type LanesLayout,
 } from './layout.ts';
 
@@ -18,7 +18,7 @@ export interface LaneLabel extends Box {
   readonly size: number;
   readonly kind: 'name' | 'status' | 'fault' | 'cut' | 'band' | 'note';
   /** The band that it's drawn on. */
-  readonly band?: Band;
+  readonly band?: LaneStateBand;
   /** A point of the band that it names, if it doesn't fit on the band. */
   readonly pointsTo?: Point;
 }
@@ -44,8 +44,8 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
   const { lanes } = figure;
   const labels: LaneLabel[] = [];
   const footnotes: LaneFootnote[] = [];
-  const arrows = arrowsOf(figure, layout, now);
-  const cuts = cutLinesOf(lanes, layout);
+  const arrows = messageArrowsAt(figure, layout, now);
+  const cuts = cutLinkLines(lanes, layout);
   const bands = lanes.flatMap((lane, index) =>
     lane.bands.map((band) => ({ lane, nth: index, band, box: bandBox(layout, index, band) })),
   );
@@ -62,7 +62,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     box.x + box.width <= right + 0.1 &&
     box.y >= 0 &&
     box.y + box.height <= layout.axis &&
-    ![labels, obstacles].some((boxes) => boxes.some((other) => overlaps(box, other)));
+    ![labels, obstacles].some((boxes) => boxes.some((other) => boxesOverlap(box, other)));
 
   /** Uses the first free position. Among the first `near` candidates, it prefers one that no line crosses. */
   function place(
@@ -70,7 +70,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     centers: (width: number) => readonly Point[],
     near = 0,
   ) {
-    const width = textWidth(label.words, size) + 4;
+    const width = estimateTextWidthPx(label.words, size) + 4;
     const boxes = centers(width).map(({ x, y }): Box => ({
       x: Math.max(left, Math.min(right - width, x - width / 2)),
       y: y - lineHeight / 2,
@@ -80,7 +80,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     const fits = (box: Box) => isFree(box, [...shapes, ...marks, cursor]);
     const isOnCut = (box: Box) =>
       label.kind !== 'cut' &&
-      cuts.some(({ from, to, y }) => overlaps(box, { x: from, y, width: to - from, height: 1 }));
+      cuts.some(({ from, to, y }) => boxesOverlap(box, { x: from, y, width: to - from, height: 1 }));
     const box =
       boxes
         .slice(0, near)
@@ -104,7 +104,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     const others = bands.flatMap((each) => (each.band === band ? [] : [each.box]));
     const inset =
       marker &&
-      overlaps(box, { x: marker.x - 1, y: marker.y - 1, width: 2, height: 2 }) &&
+      boxesOverlap(box, { x: marker.x - 1, y: marker.y - 1, width: 2, height: 2 }) &&
       marker.x < box.x + 8
         ? 10
         : 5;
@@ -113,17 +113,19 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     const layouts = [size, 11].flatMap((size) => {
       const lines = wrapText(words, room, size);
       const fits =
-        lines.length * lineHeight <= box.height + 1 && lines.every((each) => textWidth(each, size) <= room);
+        lines.length * lineHeight <= box.height + 1 &&
+        lines.every((each) => estimateTextWidthPx(each, size) <= room);
       return fits ? [{ lines, size }] : [];
     });
     for (const { lines, size: chosen } of [...layouts, { lines: [words], size }]) {
       const top = box.y + (box.height - lines.length * lineHeight) / 2;
       const isCut =
-        layouts.length === 0 && overlaps(cursor, { ...box, width: inset + textWidth(words, size) });
+        layouts.length === 0 &&
+        boxesOverlap(cursor, { ...box, width: inset + estimateTextWidthPx(words, size) });
       const x = isCut ? cursor.x + 5 : box.x + inset;
       const placed = lines.map((words, index): LaneLabel => ({
         ...{ words, size: chosen, kind: isCut ? 'note' : 'band', band },
-        ...{ x, y: top + index * lineHeight, width: textWidth(words, chosen), height: lineHeight },
+        ...{ x, y: top + index * lineHeight, width: estimateTextWidthPx(words, chosen), height: lineHeight },
       }));
       if (isCut && band.to < now) break;
       if (placed.every((label) => isFree(label, layouts.length > 0 ? [] : others))) {
@@ -163,7 +165,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
       footnote({ of: lane.title ?? lane.name, at: band.from, words });
   }
 
-  const labelCut = ({ from, to, y, words }: CutLine) => {
+  const labelCut = ({ from, to, y, words }: CutLinkLine) => {
     const centers = (width: number) => [
       ...[0.5, 0.25, 0.75, 0, 1].map((fraction) => ({
         x: from + width / 2 + fraction * (to - from - width),
@@ -185,7 +187,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     // The middle of the gap next to the sender comes first, then the one next to the receiver.
     const first = Math.min(0.5, 18 / Math.abs(end.y - start.y));
     const points = [first, 1 - first, first * 0.5, first * 1.5, 1 - first * 0.5, 1 - first * 1.5, 0.5].map(
-      (fraction) => interpolate(start, end, fraction),
+      (fraction) => interpolatePoint(start, end, fraction),
     );
     const side = end.x - start.x > 4 * Math.abs(end.y - start.y) ? [0] : [1, -1];
     const centers = (width: number) =>
@@ -219,7 +221,7 @@ function headerLabels(
   isNarrow: boolean,
   now: Time,
 ): readonly LaneLabel[] {
-  const status = statusAt(lane, now);
+  const status = laneStatusAt(lane, now);
   const parts = [
     { words: lane.title ?? lane.name, size: 13.5, kind: 'name' },
     { words: status, size, kind: isDownAt(lane, now) ? 'fault' : 'status' },
@@ -229,7 +231,7 @@ function headerLabels(
     .flatMap((part) =>
       isNarrow ? [part] : wrapText(part.words, box.x - 22, part.size).map((words) => ({ ...part, words })),
     )
-    .map((part) => ({ ...part, width: textWidth(part.words, part.size), height: 16 }));
+    .map((part) => ({ ...part, width: estimateTextWidthPx(part.words, part.size), height: 16 }));
   return lines.map((part, index) => ({
     ...part,
     x: isNarrow ? box.x + index * (lines[0]!.width + 8) : 12,
@@ -238,7 +240,7 @@ function headerLabels(
 }
 
 /** Boxes that only touch don't overlap. */
-export const overlaps = (one: Box, other: Box): boolean =>
+export const boxesOverlap = (one: Box, other: Box): boolean =>
   Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x) > 0.1 &&
   Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y) > 0.1;
 
@@ -246,7 +248,7 @@ function crosses({ start, end }: LaneArrow, box: Box): boolean {
   const [one, other] = [box.y, box.y + box.height].map((y) =>
     Math.min(1, Math.max(0, (y - start.y) / (end.y - start.y))),
   ) as [number, number];
-  const xs = [one, other].map((fraction) => interpolate(start, end, fraction).x);
+  const xs = [one, other].map((fraction) => interpolatePoint(start, end, fraction).x);
   return one !== other && Math.min(...xs) < box.x + box.width && box.x < Math.max(...xs);
 }
 
@@ -264,7 +266,7 @@ export function axisTicks({ time: [from, to], along, width }: LanesLayout, forma
   for (let index = Math.ceil(from / step); index * step <= to; index++) {
     const at = Number((index * step).toPrecision(12));
     const words = formatTime(at);
-    const half = textWidth(words, size) / 2;
+    const half = estimateTextWidthPx(words, size) / 2;
     const center = Math.max(half + 4, Math.min(along(at), width - 4 - half));
     if (center - half < taken) continue;
     taken = center + half + 6;

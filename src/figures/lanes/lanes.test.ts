@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/index.ts';
-import { differingBands, logsAt, describeLane, timeFormatter, truncateLanes, type Band } from './lanes.ts';
+import {
+  differingBands,
+  logRowsAt,
+  describeLane,
+  timeFormatter,
+  truncateLanes,
+  type LaneStateBand,
+} from './lanes.ts';
 import { placeLabels } from './label-placement.ts';
 import { lanesFromTrace } from './from-trace.ts';
-import { cutLinesOf, layOutLanes, visibleTimeRange } from './layout.ts';
+import { cutLinkLines, layOutLanes, visibleTimeRange } from './layout.ts';
 
 const system = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const { trace } = runScenario(
@@ -73,7 +80,7 @@ describe('the lanes of a run', () => {
 
   it('give the log of each Raft server at any time', () => {
     const rowsAt = (now: number) =>
-      logsAt({ lanes, messages }, now).map(({ name, terms, committed }) => [name, terms, committed]);
+      logRowsAt({ lanes, messages }, now).map(({ name, terms, committed }) => [name, terms, committed]);
     expect(rowsAt(65)).toEqual([
       ['n1', [1, 1], 1],
       ['n3', [1], 0],
@@ -104,7 +111,7 @@ describe('the lanes of a run', () => {
 });
 
 it('finds only the periods in which another run’s bands differ', () => {
-  const band = (from: number, to: number, words: string): Band => ({ from, to, words });
+  const band = (from: number, to: number, words: string): LaneStateBand => ({ from, to, words });
   const own = [band(0, 40, 'Berlin'), band(40, 100, 'Bonn')];
   expect(differingBands(own, own)).toEqual([]);
   expect(differingBands(own, [band(0, 70, 'Berlin'), band(70, 100, 'Bonn')])).toEqual([
@@ -117,7 +124,7 @@ it('draws one line for a partition, and names a cut link between lanes that are 
     const { trace } = runScenario(system, parseScenario(`seed 1\nat 50ms ${fault}\nuntil 400ms`, system));
     const figure = lanesFromTrace(trace, { names: { n1: 'n1', n2: 'n2', n3: 'n3' }, time: [0, 100] });
     const layout = layOutLanes(figure, [0, 100], 756);
-    return cutLinesOf(figure.lanes, layout).map(({ words, from, y }) => [
+    return cutLinkLines(figure.lanes, layout).map(({ words, from, y }) => [
       words,
       layout.timeAt(from),
       layout.lanes.findIndex((lane) => lane.y > y),

@@ -30,7 +30,7 @@ export interface Lane {
   readonly name: string;
   /** The visible label, if it differs from the name because both scenarios have this node. */
   readonly title?: string;
-  readonly bands: readonly Band[];
+  readonly bands: readonly LaneStateBand[];
   /**
    * A quantity that rises and falls, such as a queue's length. Each point has a time and a fraction of the
    * lane's height, from 0 to 1.
@@ -78,7 +78,7 @@ interface LaneStatus {
 }
 
 /** A piece of an actor's state during a period: a value, a row or a log entry. */
-export interface Band {
+export interface LaneStateBand {
   readonly from: Time;
   readonly to: Time;
   readonly words: string;
@@ -111,7 +111,7 @@ export const isObserverLane = (index: number, { length }: readonly Lane[]): bool
 export const isDownAt = ({ downtime = [] }: Lane, at: Time): boolean =>
   downtime.some(([from, to]) => from <= at && at <= to);
 
-export const statusAt = ({ statuses = [] }: Lane, at: Time): string =>
+export const laneStatusAt = ({ statuses = [] }: Lane, at: Time): string =>
   statuses.findLast((status) => status.at <= at)?.words ?? '';
 
 /** Returns a formatter for times on an axis: `125 ms`, or `1.5 s` if the axis spans more than two seconds. */
@@ -121,11 +121,14 @@ export const timeFormatter =
     to - from > 2_000 ? `${at / 1_000} s` : `${at} ms`;
 
 /** A band that has just been committed shows a check mark, because the band before it has the label. */
-export const bandLabel = ({ words, isNewlyDurable }: Band): string => (isNewlyDurable ? '✓' : words);
+export const bandLabel = ({ words, isNewlyDurable }: LaneStateBand): string => (isNewlyDurable ? '✓' : words);
 
 /** The parts of the bands in `other` that have no matching band in `reference`. */
-export function differingBands(reference: readonly Band[], other: readonly Band[]): readonly Band[] {
-  const isSameBand = (one: Band, two: Band) =>
+export function differingBands(
+  reference: readonly LaneStateBand[],
+  other: readonly LaneStateBand[],
+): readonly LaneStateBand[] {
+  const isSameBand = (one: LaneStateBand, two: LaneStateBand) =>
     one.words === two.words && one.isUnsure === two.isUnsure && one.layer?.nth === two.layer?.nth;
   return other.flatMap((band) => {
     let rest: readonly TimeRange[] = [[band.from, band.to]];
@@ -184,13 +187,13 @@ export function truncateLanes(figure: Lanes, now: Time): Lanes {
 }
 
 /** The rows of the log grid at `now`, for the lanes that have a log. */
-export const logsAt = ({ lanes }: Lanes, now: Time): readonly LogRow[] =>
+export const logRowsAt = ({ lanes }: Lanes, now: Time): readonly LogRow[] =>
   lanes.flatMap((lane) =>
     lane.log?.length
       ? [
           {
             name: lane.name,
-            note: statusAt(lane, now),
+            note: laneStatusAt(lane, now),
             terms: [],
             ...lane.log.findLast(({ at }) => at <= now),
           },
@@ -199,7 +202,7 @@ export const logsAt = ({ lanes }: Lanes, now: Time): readonly LogRow[] =>
   );
 
 /** The two scenarios of a comparison as separate figures, or else the figure itself. */
-export function splitBranches({ lanes, messages, branches }: Lanes): readonly Lanes[] {
+export function splitComparedScenarios({ lanes, messages, branches }: Lanes): readonly Lanes[] {
   const half = lanes.length / 2;
   return (branches ? [lanes.slice(0, half), lanes.slice(half)] : [lanes]).map((lanes) => ({
     lanes,

@@ -1,6 +1,6 @@
 import type { Box, Point } from '../geometry.ts';
 import type { Time } from '../../sim/index.ts';
-import type { Band, Lane, Lanes, LaneMessage, TimeRange } from './lanes.ts';
+import type { LaneStateBand, Lane, Lanes, LaneMessage, TimeRange } from './lanes.ts';
 
 /** The geometry of a figure, in pixels. Time runs to the right at every width. */
 export interface LanesLayout {
@@ -57,7 +57,7 @@ export const visibleTimeRange = ([from, to]: TimeRange, now: Time): TimeRange =>
 export function bandBox(
   { lanes, along }: LanesLayout,
   laneIndex: number,
-  band: Pick<Band, 'from' | 'to' | 'layer'>,
+  band: Pick<LaneStateBand, 'from' | 'to' | 'layer'>,
 ): Box {
   const { from, to, layer = { nth: 0, of: 1 } } = band;
   const lane = lanes[laneIndex]!;
@@ -81,7 +81,11 @@ export interface LaneArrow {
 const lossFraction = 0.5;
 
 /** The messages sent before `now`, each from the edge of one lane to the edge of another, or as far as it has come. */
-export const arrowsOf = ({ lanes, messages }: Lanes, layout: LanesLayout, now: Time): readonly LaneArrow[] =>
+export const messageArrowsAt = (
+  { lanes, messages }: Lanes,
+  layout: LanesLayout,
+  now: Time,
+): readonly LaneArrow[] =>
   messages.flatMap((message) => {
     const [sent, arrives] = message.at;
     const [one, other] = [message.from, message.to].map(
@@ -95,15 +99,15 @@ export const arrowsOf = ({ lanes, messages }: Lanes, layout: LanesLayout, now: T
     const next = layout.lanes[layout.lanes.indexOf(one) + (isDown ? 1 : -1)] ?? other;
     const lossPoint = (lossFraction * (next.y + (isDown ? 0 : next.height) - start.y)) / (goal.y - start.y);
     const isLost = message.isLost === true && progress >= lossPoint;
-    return [{ message, start, end: interpolate(start, goal, isLost ? lossPoint : progress), isLost }];
+    return [{ message, start, end: interpolatePoint(start, goal, isLost ? lossPoint : progress), isLost }];
   });
 
-export const interpolate = (start: Point, end: Point, fraction: number): Point => ({
+export const interpolatePoint = (start: Point, end: Point, fraction: number): Point => ({
   x: start.x + (end.x - start.x) * fraction,
   y: start.y + (end.y - start.y) * fraction,
 });
 
-export interface CutLine {
+export interface CutLinkLine {
   readonly from: number;
   readonly to: number;
   readonly y: number;
@@ -113,7 +117,7 @@ export interface CutLine {
 }
 
 /** A line in the gap between two lanes whose link is cut. The links of one partition share a line. */
-export function cutLinesOf(lanes: readonly Lane[], layout: LanesLayout): readonly CutLine[] {
+export function cutLinkLines(lanes: readonly Lane[], layout: LanesLayout): readonly CutLinkLine[] {
   const links = lanes
     .flatMap(({ cuts = [] }, laneIndex) =>
       cuts.flatMap(({ to, during: [from, until] }) => {

@@ -3,7 +3,7 @@ import type { NodeActivity } from './node-activity.ts';
 const colorCount = 6;
 
 /** The distinct commands of a run, in order of first appearance. */
-export const commandsIn = ({ entryChanges, requests }: NodeActivity): readonly string[] => [
+export const distinctCommands = ({ entryChanges, requests }: NodeActivity): readonly string[] => [
   ...new Set(
     [
       ...requests.map(({ words }) => words),
@@ -19,7 +19,10 @@ export const commandsIn = ({ entryChanges, requests }: NodeActivity): readonly s
  *
  * @param name `term 3`, or one of `commands`
  */
-export function hueOf(commands: readonly string[], name: string | undefined): number | undefined {
+export function hueOfTermOrCommand(
+  commands: readonly string[],
+  name: string | undefined,
+): number | undefined {
   if (name === undefined) return undefined;
   const term = /^term (\d+)$/.exec(name)?.[1];
   const index = term === undefined ? commands.indexOf(name) : Number(term) - 1;

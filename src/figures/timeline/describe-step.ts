@@ -2,8 +2,8 @@ import type { NodeId, TraceEvent } from '../../sim/index.ts';
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import { describeEvent } from '../describe-event.ts';
 import { readRaftState, type RaftServerState } from '../raft-state.ts';
-import { stateAfter } from '../trace-index.ts';
-import { summarizeNode, type DigestedSummary } from './node-summaries.ts';
+import { clusterStateAfterEvents } from '../trace-index.ts';
+import { summarizeNode, type NodeSummaryWithDigest } from './node-summaries.ts';
 import { messageLabel } from './message-labels.ts';
 import type { TimelineModel } from './segments.ts';
 
@@ -31,7 +31,7 @@ function describeInput(model: TimelineModel, stepIndex: number): string {
   if (!('node' in input)) return describeEvent(indexedTrace, step.start, step.end);
   const { node, kind } = input;
   const [before, after] = [step.start, step.end].map((event) =>
-    readRaftState(stateAfter(indexedTrace, event).nodes.get(node)?.state),
+    readRaftState(clusterStateAfterEvents(indexedTrace, event).nodes.get(node)?.state),
   );
   if (kind === 'crash' && before?.role === 'leader')
     return `${node} crashes. The followers won’t notice until an election timer fires.`;
@@ -138,13 +138,13 @@ function describeDelivery(
       : `${from} replies to ${to}: “${words}”.`;
   }
   const [before, after] = [start, end].map((event) =>
-    summarizeNode(stateAfter(indexedTrace, event).nodes.get(to)?.state),
-  ) as [DigestedSummary, DigestedSummary];
+    summarizeNode(clusterStateAfterEvents(indexedTrace, event).nodes.get(to)?.state),
+  ) as [NodeSummaryWithDigest, NodeSummaryWithDigest];
   return `${to} receives “${words}” from ${from}${describeSummaryChange(before, after)}.`;
 }
 
-function describeSummaryChange(before: DigestedSummary, after: DigestedSummary): string {
-  const formatRows = ({ rows }: DigestedSummary) =>
+function describeSummaryChange(before: NodeSummaryWithDigest, after: NodeSummaryWithDigest): string {
+  const formatRows = ({ rows }: NodeSummaryWithDigest) =>
     rows
       .map(({ cells }) => cells.map(({ words }) => words).join(', '))
       .filter(Boolean)

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { playheadAfter } from '../playhead.ts';
-import { runCluster } from '../testing.ts';
+import { playheadAfterEvents } from '../playhead.ts';
+import { runRaftCluster } from '../testing.ts';
 import { indexTrace } from '../trace-index.ts';
 import { drawTimeline, clipDrawing } from './drawing.ts';
-import { faultPlayheads, playheadAfterKey, nextFault } from './keyboard-navigation.ts';
-import { computeLayout } from './layout.ts';
+import { faultPlayheads, playheadAfterKey, nextFaultPlayhead } from './keyboard-navigation.ts';
+import { layOutTimeline } from './layout.ts';
 import { buildTimelineModel } from './view-model.ts';
 import { timelinePaths } from './svg-paths.ts';
 
 /** Fifteen servers that keep starting elections, on slow and lossy links. */
 const busyTrace = indexTrace(
-  runCluster(15, 'latency 20ms to 200ms\nloss 3%\nuntil 1s', { electionTimeout: [60, 90] }),
+  runRaftCluster(15, 'latency 20ms to 200ms\nloss 3%\nuntil 1s', { electionTimeout: [60, 90] }),
 );
 
 describe('a timeline with all messages', () => {
   const model = buildTimelineModel(busyTrace, { showsAll: true });
-  const layout = computeLayout(model, { width: 1113, isVertical: true, open: 0 });
+  const layout = layOutTimeline(model, { width: 1113, isVertical: true, open: 0 });
   const drawing = drawTimeline(model, layout);
 
   it('has every message that was sent', () => {
@@ -34,17 +34,17 @@ describe('a timeline with all messages', () => {
     const faults = faultPlayheads(model);
     expect(faults.length).toBeGreaterThan(busyTrace.index.lost.length / 2);
     const [first, second] = faults;
-    expect(nextFault(faults, playheadAfter(busyTrace, 0))).toBe(first);
-    expect(nextFault(faults, first!)).toBe(second);
-    expect(nextFault(faults, faults.at(-1)!)).toBe(first);
-    expect(nextFault([], first!)).toBeUndefined();
+    expect(nextFaultPlayhead(faults, playheadAfterEvents(busyTrace, 0))).toBe(first);
+    expect(nextFaultPlayhead(faults, first!)).toBe(second);
+    expect(nextFaultPlayhead(faults, faults.at(-1)!)).toBe(first);
+    expect(nextFaultPlayhead([], first!)).toBeUndefined();
   });
 
   it('navigates by step in both directions', () => {
     const second = playheadAfterKey(
       'ArrowDown',
       model,
-      playheadAfterKey('ArrowDown', model, playheadAfter(busyTrace, 0))!,
+      playheadAfterKey('ArrowDown', model, playheadAfterEvents(busyTrace, 0))!,
     )!;
     expect(second.event).toBe(busyTrace.steps[1]!.end);
     expect(playheadAfterKey('ArrowUp', model, second)!.event).toBe(busyTrace.steps[0]!.end);

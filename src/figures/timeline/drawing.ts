@@ -2,18 +2,18 @@
 import type { NodeId } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { NodeSummary } from '../../sim/trace/node-summary.ts';
-import { lostMessageProgress } from '../cluster-state.ts';
+import { lostMessageRouteFraction } from '../cluster-state.ts';
 import type { RequestInterval, StatusInterval, FaultMark } from './node-activity.ts';
-import { textWidth, wrapText } from './text-metrics.ts';
+import { estimateTextWidthPx, wrapText } from './text-metrics.ts';
 import { axisPosition, type PlacedSegment, type TimelineLayout } from './layout.ts';
 import type { Box, Point } from '../geometry.ts';
 import { createLabelPlacer, containsPoint, type LabelPlacer } from './label-placement.ts';
-import { timerAreas, type TimerArea } from './timer-areas.ts';
+import { electionTimerAreaCharts, type TimerAreaChart } from './timer-areas.ts';
 import type { TimelineMessage, TimelineModel } from './segments.ts';
 
 /** The parts of a timeline that don't depend on the playhead, in pixels. */
 export interface TimelineDrawing {
-  readonly timers: readonly TimerArea[];
+  readonly timers: readonly TimerAreaChart[];
   readonly bars: readonly StatusBar[];
   /** Periods in which a node waits for a disk sync. */
   readonly syncs: readonly LineSegment[];
@@ -118,7 +118,7 @@ export function drawTimeline(model: TimelineModel, layout: TimelineLayout): Time
         at: isVertical
           ? [{ x: width, y: y - 8 }]
           : [1, -1].map((side) => ({
-              x: x + side * (6 + textWidth(fault.words, 11.5) / 2),
+              x: x + side * (6 + estimateTextWidthPx(fault.words, 11.5) / 2),
               y: layout.above + 3,
             })),
       });
@@ -133,7 +133,7 @@ export function drawTimeline(model: TimelineModel, layout: TimelineLayout): Time
     const line: LineSegment = {
       from: point(start, one),
       to: isLostImmediately
-        ? point(start + 16, one + (other - one) * lostMessageProgress)
+        ? point(start + 16, one + (other - one) * lostMessageRouteFraction)
         : point(end, other),
     };
     const isFocused = isVertical || segment === layout.segments[layout.open];
@@ -144,10 +144,10 @@ export function drawTimeline(model: TimelineModel, layout: TimelineLayout): Time
   const syncs = model.syncs.flatMap(({ node, from, until }) => lineOf(node, from, until));
   if (!isVertical)
     for (const { from, to } of syncs)
-      if (to.x - from.x > textWidth(syncLabel))
+      if (to.x - from.x > estimateTextWidthPx(syncLabel))
         placer.put({ words: syncLabel, kind: 'quiet', at: [{ x: (from.x + to.x) / 2, y: from.y - 16 }] });
   placeGapLabels(layout, placer);
-  return { timers: timerAreas(model, layout), bars, syncs, waits, arrows, marks, ticks, placer };
+  return { timers: electionTimerAreaCharts(model, layout), bars, syncs, waits, arrows, marks, ticks, placer };
 }
 
 /** Limits the number of text elements in the page, which is otherwise unbounded for long runs. */
@@ -199,7 +199,7 @@ function placeTitles({ segments, open, isVertical, breadth }: TimelineLayout, pl
     for (const words of candidates)
       if (
         words.length <= 3 &&
-        (isOpen || Math.max(...words.map((line) => textWidth(line, 11))) <= size + 2) &&
+        (isOpen || Math.max(...words.map((line) => estimateTextWidthPx(line, 11))) <= size + 2) &&
         placer.put({ words, kind: isOpen ? 'title' : 'closed', at: [{ x: start + size / 2, y: 22 }] })
       )
         break;
@@ -211,7 +211,7 @@ function placeRequestLabel(
   placer: LabelPlacer,
   { request: { words }, from: { x, y } }: RequestLine,
 ): Box | undefined {
-  const half = textWidth(words) / 2;
+  const half = estimateTextWidthPx(words) / 2;
   return placer.put({
     words,
     kind: 'asks',
@@ -229,7 +229,7 @@ const barOf = ({ from, to }: LineSegment, isVertical: boolean): Box =>
     : { x: from.x, y: from.y - 9, width: to.x - from.x, height: 18 };
 
 function placeRoleLabel(placer: LabelPlacer, { says, role, term }: NodeSummary, { x, y, width }: Box): void {
-  const wanted = textWidth(says!) + 8;
+  const wanted = estimateTextWidthPx(says!) + 8;
   const kind = role === 'leads' ? role : 'is';
   if (width > wanted)
     placer.put({ words: says!, kind, hue: `term ${term}`, at: [{ x: x + wanted / 2, y: y + 9 }] });
@@ -245,7 +245,7 @@ function trimToBoxes({ from, to }: LineSegment, boxes: readonly Box[]): LineSegm
       x === 0 ? 1 : ((x > 0 ? box.x + box.width : box.x) - one.x) / x,
       y === 0 ? 1 : ((y > 0 ? box.y + box.height : box.y) - one.y) / y,
     );
-    return pointOn({ from: one, to: other }, Math.min(0.45, out));
+    return pointAlongLine({ from: one, to: other }, Math.min(0.45, out));
   };
   return { from: edge(from, to), to: edge(to, from) };
 }
@@ -273,7 +273,7 @@ function placeMessageLabels(
         Number(one.arrow.isLost) - Number(other.arrow.isLost) || squaredLength(other) - squaredLength(one),
     );
     const at = candidates
-      .flatMap((each) => labelFractions.map((fraction) => pointOn(each, fraction)))
+      .flatMap((each) => labelFractions.map((fraction) => pointAlongLine(each, fraction)))
       .filter((at) => !isOnRow(layout, at));
     if (placer.put({ words, kind: 'says', tone, hue, at })) named.add(name);
   }
@@ -282,7 +282,7 @@ function placeMessageLabels(
 /** The squared length is enough for comparisons. */
 const squaredLength = ({ from, to }: LineSegment): number => (to.x - from.x) ** 2 + (to.y - from.y) ** 2;
 /** The point at a fraction (0 to 1) of a line. */
-export const pointOn = ({ from, to }: LineSegment, fraction: number): Point => ({
+export const pointAlongLine = ({ from, to }: LineSegment, fraction: number): Point => ({
   x: from.x + (to.x - from.x) * fraction,
   y: from.y + (to.y - from.y) * fraction,
 });
@@ -310,7 +310,7 @@ function placeEntryLabels(
     if (segment && segment.size < minSegmentSize) return [];
     let offset = 3;
     return cells.flatMap(({ words, hue }): EntryMarker[] => {
-      const half = textWidth(words, 11) / 2 + 5;
+      const half = estimateTextWidthPx(words, 11) / 2 + 5;
       const at = isVertical
         ? [{ x: lane.at, y: start }]
         : [start + offset + half, start - half - 3].map((x) => ({ x, y: lane.at + 18 }));
@@ -337,7 +337,7 @@ function placeGapLabels({ collapsedGaps, isVertical }: TimelineLayout, placer: L
 }
 
 /** The area of the rows, without the titles above them and the time label below them. */
-export const rowsArea = ({ isVertical, length, breadth, above, below }: TimelineLayout): Box =>
+export const rowsBoundingBox = ({ isVertical, length, breadth, above, below }: TimelineLayout): Box =>
   isVertical
     ? { x: 0, y: 0, width: breadth, height: length }
     : { x: 0, y: above - 4, width: length, height: breadth - above - below + 8 };

@@ -1,5 +1,5 @@
-import { playheadAfter, playheadAt, type Playhead } from '../playhead.ts';
-import { stepOf } from '../trace-index.ts';
+import { playheadAfterEvents, playheadAt, type Playhead } from '../playhead.ts';
+import { stepIndexOfEvent } from '../trace-index.ts';
 import type { TimelineModel } from './segments.ts';
 
 /**
@@ -12,7 +12,7 @@ export function playheadAfterKey(
   now: Playhead,
 ): Playhead | undefined {
   const after = (step: number | undefined) =>
-    playheadAfter(indexedTrace, step === undefined ? 0 : indexedTrace.steps[step]!.end);
+    playheadAfterEvents(indexedTrace, step === undefined ? 0 : indexedTrace.steps[step]!.end);
   switch (key) {
     case 'ArrowRight':
     case 'ArrowDown': {
@@ -36,14 +36,14 @@ export function faultPlayheads({ indexedTrace, faults, messages }: TimelineModel
   const steps = [
     ...faults.flatMap(({ step, isFailure }) => (isFailure ? [step] : [])),
     ...messages.flatMap(({ isLost, flight }) =>
-      isLost ? [stepOf(indexedTrace.steps, flight.end!.event)] : [],
+      isLost ? [stepIndexOfEvent(indexedTrace.steps, flight.end!.event)] : [],
     ),
   ];
   return [...new Set(steps)]
     .toSorted((one, other) => one - other)
-    .map((step) => playheadAfter(indexedTrace, indexedTrace.steps[step]!.end));
+    .map((step) => playheadAfterEvents(indexedTrace, indexedTrace.steps[step]!.end));
 }
 
 /** The next fault or, after the last one, the first. Undefined in a run without faults. */
-export const nextFault = (faults: readonly Playhead[], now: Playhead): Playhead | undefined =>
+export const nextFaultPlayhead = (faults: readonly Playhead[], now: Playhead): Playhead | undefined =>
   faults.find(({ event }) => event > now.event) ?? faults[0];

@@ -1,5 +1,5 @@
 import type { Box, Point } from '../geometry.ts';
-import { textWidth } from './text-metrics.ts';
+import { estimateTextWidthPx } from './text-metrics.ts';
 
 /** The font size of each kind of label, in pixels. */
 const fontSizes = {
@@ -31,7 +31,7 @@ interface Label extends Box {
   readonly tone?: string | undefined;
 }
 
-export const hasBorder = ({ kind }: Pick<Label, 'kind'>): boolean => kind === 'asks' || kind === 'wrote';
+export const labelHasBorder = ({ kind }: Pick<Label, 'kind'>): boolean => kind === 'asks' || kind === 'wrote';
 
 interface LabelRequest extends Pick<Label, 'kind' | 'hue' | 'tone'> {
   /** An array is placed as one block of lines. */
@@ -66,8 +66,10 @@ export function createLabelPlacer(area: Box) {
     put({ words, at, ...style }: LabelRequest): Box | undefined {
       const lines = typeof words === 'string' ? [words] : words;
       const size = fontSizes[style.kind];
-      const height = hasBorder(style) ? size + 5 : size + 2;
-      const width = Math.max(0, ...lines.map((line) => textWidth(line, size))) + (hasBorder(style) ? 10 : 4);
+      const height = labelHasBorder(style) ? size + 5 : size + 2;
+      const width =
+        Math.max(0, ...lines.map((line) => estimateTextWidthPx(line, size))) +
+        (labelHasBorder(style) ? 10 : 4);
       const box = at
         .map(({ x, y }): Box => ({
           // Shift labels that would cross the left or right edge.

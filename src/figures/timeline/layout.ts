@@ -6,7 +6,7 @@ import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isAtEndOfRun, playheadAt, type Playhead } from '../playhead.ts';
 import { wrapText } from './text-metrics.ts';
-import { lengthBetween, spacingBetween, type TimelineSegment } from './segments.ts';
+import { axisLengthBetweenPoints, axisSpacingBetweenTimes, type TimelineSegment } from './segments.ts';
 import type { TimelineLane, TimelineModel } from './segments.ts';
 
 /**
@@ -74,7 +74,7 @@ const margin = 10;
 const space = { above: 48, below: 24 } as const;
 const compactPadding = { above: 8, below: 6 } as const;
 
-export const computeLayout = (model: TimelineModel, viewport: Viewport): TimelineLayout =>
+export const layOutTimeline = (model: TimelineModel, viewport: Viewport): TimelineLayout =>
   viewport.isVertical ? verticalLayout(model, viewport) : horizontalLayout(model, viewport);
 
 function horizontalLayout(
@@ -104,13 +104,13 @@ function horizontalLayout(
   segments.forEach((segment, index) => {
     addGap(index);
     const size = sizes[index]!;
-    const length = lengthBetween(model, segment.from, segment.to);
+    const length = axisLengthBetweenPoints(model, segment.from, segment.to);
     const inner = Math.max(2, size - 2 * margin);
     const inset = (size - inner) / 2;
     let distance = 0;
     for (let pointIndex = segment.from; pointIndex <= segment.to; pointIndex++) {
       if (pointIndex > segment.from)
-        distance += spacingBetween(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at);
+        distance += axisSpacingBetweenTimes(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at);
       positions.push(start + inset + (length > 0 ? (distance / length) * inner : inner / 2));
     }
     placed.push({ ...segment, start, size, isOpen: index === open || (length > 0 && inner / length > 24) });
@@ -170,7 +170,7 @@ function verticalLayout(model: TimelineModel, { width, open }: Viewport): Timeli
     let at = start + (segment.title === '' ? 14 : 20 + 16 * wrapText(segment.title, width - 16, 13).length);
     for (let pointIndex = segment.from; pointIndex <= segment.to; pointIndex++) {
       if (pointIndex > segment.from)
-        at += spacingBetween(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at) * 36;
+        at += axisSpacingBetweenTimes(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at) * 36;
       positions.push(at);
     }
     placed.push({ ...segment, start, size: at + 18 - start, isOpen: true });
@@ -224,7 +224,7 @@ function segmentSizes(model: TimelineModel, space: number, open: number): readon
   const { segments } = model;
   const natural = segments.map(
     ({ from, to }) =>
-      Math.max(46, Math.min(1100, lengthBetween(model, from, to) * pixelsPerUnit)) + 2 * margin,
+      Math.max(46, Math.min(1100, axisLengthBetweenPoints(model, from, to) * pixelsPerUnit)) + 2 * margin,
   );
   const sum = sumOf(natural);
   if (sum <= space) return natural.map((size) => size * Math.min(space / sum, 1.6));
@@ -315,13 +315,13 @@ export function createPlayheadAnimator(speed: number) {
 }
 
 /** The index of the segment that contains the playhead, or of the last one before it. */
-export const segmentAt = ({ segments, timePoints }: TimelineModel, { event }: Playhead): number =>
+export const segmentIndexAt = ({ segments, timePoints }: TimelineModel, { event }: Playhead): number =>
   Math.max(0, partitionPoint(segments, ({ from }) => timePoints[from]!.start < event) - 1);
 
 /** The segment to focus initially. At the end of a run, it's the last one with a notable event. */
-export function initialSegment(model: TimelineModel, opening: Playhead): number {
+export function initialSegmentIndex(model: TimelineModel, opening: Playhead): number {
   const last = isAtEndOfRun(model.indexedTrace, opening)
     ? model.segments.findLastIndex(({ short }) => short.length > 0)
     : -1;
-  return last < 0 ? segmentAt(model, opening) : last;
+  return last < 0 ? segmentIndexAt(model, opening) : last;
 }

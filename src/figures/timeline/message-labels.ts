@@ -1,5 +1,5 @@
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
-import type { Flight } from '../cluster-state.ts';
+import type { MessageFlight } from '../cluster-state.ts';
 import { abbreviateMessage } from '../message-summary.ts';
 
 /** The label of a message on a timeline. */
@@ -28,14 +28,14 @@ type Fields = Readonly<Record<string, unknown>>;
 const cache = new WeakMap<object, MessageLabel>();
 
 /** The label of any message. It accepts malformed messages, because they may come from a learner's code. */
-export function messageLabel({ message, role }: Pick<Flight, 'message' | 'role'>): MessageLabel {
+export function messageLabel({ message, role }: Pick<MessageFlight, 'message' | 'role'>): MessageLabel {
   if (typeof message !== 'object' || message === null) return computeLabel(message, role);
   let label = cache.get(message);
   if (!label) cache.set(message, (label = computeLabel(message, role)));
   return label;
 }
 
-function computeLabel(message: unknown, role: Flight['role']): MessageLabel {
+function computeLabel(message: unknown, role: MessageFlight['role']): MessageLabel {
   if (role === 'request')
     return { words: abbreviateCommand(message), tone: 'asks', hue: abbreviateCommand(message) };
   const fields = (typeof message === 'object' && message !== null ? message : {}) as Fields;
@@ -155,11 +155,11 @@ function genericLabel(message: unknown, { error }: Fields): MessageLabel {
 }
 
 /** Whether a reply rejects a message because its term is stale. */
-export function isStaleTermRejection({ message }: Flight, reply: Flight): boolean {
+export function isStaleTermRejection({ message }: MessageFlight, reply: MessageFlight): boolean {
   const [old, now] = [message, reply.message].map((each) => (each as Fields | null)?.['term']);
   return isRejection(reply) && Number(old) < Number(now);
 }
 
-export const isRejection = (flight: Flight): boolean => messageLabel(flight).tone === 'no';
-export const isVoteReply = ({ message }: Flight): boolean =>
+export const isRejection = (flight: MessageFlight): boolean => messageLabel(flight).tone === 'no';
+export const isVoteReply = ({ message }: MessageFlight): boolean =>
   /^(PreVoteReply|RequestVoteReply|Vote)$/.test(String((message as Fields | null)?.['kind']));

@@ -1,19 +1,19 @@
 import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { abbreviateCommand, type SummaryCell } from '../../sim/trace/node-summary.ts';
-import { playheadAfter, type Playhead } from '../playhead.ts';
-import { stepOf, type IndexedTrace } from '../trace-index.ts';
-import { summarizeNode, type DigestedSummary } from './node-summaries.ts';
+import { playheadAfterEvents, type Playhead } from '../playhead.ts';
+import { stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
+import { summarizeNode, type NodeSummaryWithDigest } from './node-summaries.ts';
 
 /** What happened on each node's and client's row, collected in one pass through the trace. */
 export interface NodeActivity {
   /** Periods in which a node's status, role and term stayed the same. */
   readonly statusIntervals: readonly StatusInterval[];
   /** Entries that a node wrote or discarded. */
-  readonly entryChanges: readonly EntryChange[];
+  readonly entryChanges: readonly LogEntryChange[];
   /** Faults and recoveries of nodes and links. */
   readonly faults: readonly FaultMark[];
   /** Periods in which a node waited for a disk sync. */
-  readonly syncs: readonly SyncInterval[];
+  readonly syncs: readonly DiskSyncInterval[];
   readonly requests: readonly RequestInterval[];
   readonly timerIntervals: readonly TimerInterval[];
   /** The indexes of the steps that changed a node's summary. */
@@ -30,10 +30,10 @@ export interface StatusInterval {
   /** The first step after the interval, or Infinity. */
   readonly until: number;
   readonly status: 'up' | 'down' | 'paused';
-  readonly head: DigestedSummary;
+  readonly head: NodeSummaryWithDigest;
 }
 
-export interface EntryChange {
+export interface LogEntryChange {
   readonly node: NodeId;
   readonly step: number;
   readonly cells: readonly SummaryCell[];
@@ -50,7 +50,7 @@ export interface FaultMark {
   readonly isFailure: boolean;
 }
 
-export interface SyncInterval {
+export interface DiskSyncInterval {
   readonly node: NodeId;
   readonly from: number;
   /** The step in which the sync completes or the node goes down, or Infinity. */
@@ -110,9 +110,9 @@ const statusAfter: Partial<Readonly<Record<TraceEvent['kind'], StatusInterval['s
 export function nodeActivityOf(indexedTrace: IndexedTrace): NodeActivity {
   const { trace, steps, until } = indexedTrace;
   const statusIntervals: StatusInterval[] = [];
-  const entryChanges: EntryChange[] = [];
+  const entryChanges: LogEntryChange[] = [];
   const faults: FaultMark[] = [];
-  const syncs: SyncInterval[] = [];
+  const syncs: DiskSyncInterval[] = [];
   const requests: RequestInterval[] = [];
   const timerIntervals: TimerInterval[] = [];
   const changes = new Set<number>();
@@ -129,12 +129,12 @@ export function nodeActivityOf(indexedTrace: IndexedTrace): NodeActivity {
   const runningTimers = new Map<NodeId, TimerInterval>();
   /** Ends the node's current timer interval, and starts a new one if `due` is given. */
   const resetTimer = (node: NodeId, at: number, due?: Time) => {
-    const [before, moment] = [runningTimers.get(node), playheadAfter(indexedTrace, at + 1)];
+    const [before, moment] = [runningTimers.get(node), playheadAfterEvents(indexedTrace, at + 1)];
     if (before) timerIntervals.push({ ...before, until: moment });
     runningTimers.delete(node);
     const { role, term } = current.get(node)?.head ?? {};
     if (due === undefined || role !== 'follows') return;
-    const isResetByMessage = trace.events[steps[stepOf(steps, at)]!.start]!.kind === 'deliver';
+    const isResetByMessage = trace.events[steps[stepIndexOfEvent(steps, at)]!.start]!.kind === 'deliver';
     const hue = isResetByMessage && term !== undefined ? { hue: `term ${term}` } : {};
     runningTimers.set(node, { node, due, from: moment, until: { event: Infinity, time: until }, ...hue });
   };
@@ -145,7 +145,7 @@ export function nodeActivityOf(indexedTrace: IndexedTrace): NodeActivity {
     if (kind === 'crash' || kind === 'stop') resetTimer(node, at);
     if ('timer' in event && electionTimerName.test(event.timer))
       resetTimer(node, at, kind === 'set-timer' ? event.due : undefined);
-    const step = stepOf(steps, at);
+    const step = stepIndexOfEvent(steps, at);
     const isUnwritten = kind === 'broke' && event.isUnwritten;
     const faultLabel =
       kind === 'start' && event.at === 0 ? undefined : isUnwritten ? unimplementedLabel : faultLabels[kind];
@@ -207,9 +207,9 @@ const isSameStatus = (one: StatusInterval, other: StatusInterval): boolean =>
  * because table rows are updated in place.
  */
 function entryChangesBetween(
-  before: DigestedSummary,
-  after: DigestedSummary,
-): Pick<EntryChange, 'cells' | 'isDiscarded'>[] {
+  before: NodeSummaryWithDigest,
+  after: NodeSummaryWithDigest,
+): Pick<LogEntryChange, 'cells' | 'isDiscarded'>[] {
   return after.rows.flatMap(({ cells }, row) => {
     const old = before.rows[row]?.cells ?? [];
     const differs = cells.findIndex((cell, at) => old[at]?.words !== cell.words || old[at]?.hue !== cell.hue);
@@ -242,7 +242,7 @@ function linkFaults(events: readonly TraceEvent[], steps: IndexedTrace['steps'])
     const isFailure = cuts.size > 0;
     faults.push({
       node: null,
-      step: stepOf(steps, at),
+      step: stepIndexOfEvent(steps, at),
       words: isFailure ? formatPartition([...names], cuts) : 'all links healed',
       isFailure,
     });

@@ -6,7 +6,7 @@ import type { Entry } from '../../systems/raft/types.ts';
 import { nodeRole, readRaftState, type RaftServerState } from '../raft-state.ts';
 
 /** A node summary with a digest for comparisons: summaries with equal digests look the same. */
-export interface DigestedSummary extends NodeSummary {
+export interface NodeSummaryWithDigest extends NodeSummary {
   readonly digest: string;
 }
 
@@ -20,17 +20,17 @@ const summarizers: readonly ((state: object) => NodeSummary | undefined)[] = [
 ];
 
 /** States are immutable, so their summaries are cached. */
-const cache = new WeakMap<object, DigestedSummary>();
+const cache = new WeakMap<object, NodeSummaryWithDigest>();
 
-export const emptySummary: DigestedSummary = { rows: [], digest: '' };
+export const emptyNodeSummary: NodeSummaryWithDigest = { rows: [], digest: '' };
 
 /**
  * Summarizes any node's state for its row header: role, status text, and log or table rows. Null and
  * undefined give an empty summary.
  */
-export function summarizeNode(state: unknown): DigestedSummary {
+export function summarizeNode(state: unknown): NodeSummaryWithDigest {
   if (typeof state !== 'object' || state === null)
-    return state == null ? emptySummary : withDigest(genericSummary(state));
+    return state == null ? emptyNodeSummary : withDigest(genericSummary(state));
   let summary = cache.get(state);
   if (!summary) cache.set(state, (summary = withDigest(computeSummary(state))));
   return summary;
@@ -53,7 +53,7 @@ function computeSummary(state: object): NodeSummary {
  * The digest ignores whether entries are committed, so that messages that only advance the commit index stay
  * hidden.
  */
-const withDigest = (summary: NodeSummary): DigestedSummary => {
+const withDigest = (summary: NodeSummary): NodeSummaryWithDigest => {
   const contents = summary.rows.map(({ cells }) => cells.map(({ words, hue }) => [words, hue]));
   return {
     ...summary,

@@ -1,5 +1,11 @@
 import { playheadAt } from '../playhead.ts';
-import { drawTimeline, pointOn, type TimelineDrawing, type DrawnArrow, type LineSegment } from './drawing.ts';
+import {
+  drawTimeline,
+  pointAlongLine,
+  type TimelineDrawing,
+  type DrawnArrow,
+  type LineSegment,
+} from './drawing.ts';
 import { axisPosition, type TimelineLayout } from './layout.ts';
 import type { Box, Point } from '../geometry.ts';
 import type { LabelPlacer } from './label-placement.ts';
@@ -14,14 +20,14 @@ export interface OverlaidRun {
 /**
  * The messages and statuses that only the other run has. They're drawn as dotted lines behind the timeline.
  */
-export interface Overlay {
+export interface ComparedRunOverlay {
   readonly arrows: readonly LineSegment[];
   readonly bars: readonly Box[];
 }
 
 interface DrawingWithOverlay {
   readonly drawing: TimelineDrawing;
-  readonly behind: Overlay | undefined;
+  readonly behind: ComparedRunOverlay | undefined;
 }
 
 /**
@@ -41,7 +47,7 @@ function overlayOf(
   layout: TimelineLayout,
   { name, model: other }: OverlaidRun,
   placer: LabelPlacer,
-): Overlay {
+): ComparedRunOverlay {
   const same = new Set(model.messages.map(keyOf));
   // Map the other run's time points onto this run's axis.
   const timePoints = other.timePoints.map(({ at }) =>
@@ -64,7 +70,7 @@ function overlayOf(
   if (first >= 0)
     put(
       others[first]!.arrow.words,
-      [0.45, 0.6, 0.3, 0.75, 0.15].map((fraction) => pointOn(shown[first]!, fraction)),
+      [0.45, 0.6, 0.3, 0.75, 0.15].map((fraction) => pointAlongLine(shown[first]!, fraction)),
     );
   const boxes = bars.flatMap(({ interval: { node, status, head, from: begins }, from, to }): Box[] => {
     const words = status === 'up' ? head.says : status === 'down' ? 'down' : 'paused';

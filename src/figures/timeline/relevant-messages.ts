@@ -1,6 +1,6 @@
 import type { IndexedTrace } from '../trace-index.ts';
-import { stepOf } from '../trace-index.ts';
-import type { Flight } from '../cluster-state.ts';
+import { stepIndexOfEvent } from '../trace-index.ts';
+import type { MessageFlight } from '../cluster-state.ts';
 import { isStaleTermRejection, isRejection, isVoteReply, messageLabel } from './message-labels.ts';
 
 /**
@@ -11,26 +11,26 @@ import { isStaleTermRejection, isRejection, isVoteReply, messageLabel } from './
 export function relevantMessages(
   { index, steps, trace }: IndexedTrace,
   changes: ReadonlySet<number>,
-): ReadonlySet<Flight> {
+): ReadonlySet<MessageFlight> {
   const { flights } = index;
-  const causedBy = new Map<number, Flight[]>();
+  const causedBy = new Map<number, MessageFlight[]>();
   for (const flight of flights) {
-    const step = stepOf(steps, flight.sent);
+    const step = stepIndexOfEvent(steps, flight.sent);
     causedBy.set(step, [...(causedBy.get(step) ?? []), flight]);
   }
   /** The steps that handled a message. There are several if the receiver waited for a disk sync. */
-  const handledIn = ({ end }: Flight): readonly number[] => {
+  const handledIn = ({ end }: MessageFlight): readonly number[] => {
     const handled: number[] = [];
-    let step = end && end.lost === null ? stepOf(steps, end.event) : undefined;
+    let step = end && end.lost === null ? stepIndexOfEvent(steps, end.event) : undefined;
     for (; step !== undefined; step = index.continuations.get(step)) handled.push(step);
     return handled;
   };
-  const messagesCausedBy = (flight: Flight): readonly Flight[] =>
+  const messagesCausedBy = (flight: MessageFlight): readonly MessageFlight[] =>
     handledIn(flight).flatMap((step) => causedBy.get(step) ?? []);
 
   // A message is relevant if it has a visible effect, either on its receiver or through a message that it
   // causes.
-  const relevant = new Set<Flight>();
+  const relevant = new Set<MessageFlight>();
   for (const flight of flights.toReversed()) {
     const hasEffect = handledIn(flight).some((step) => changes.has(step));
     if (flight.role !== 'message' || hasEffect || messagesCausedBy(flight).some((next) => relevant.has(next)))
@@ -58,7 +58,8 @@ export function relevantMessages(
   return relevant;
 }
 
-const linkOf = ({ from, to, nth }: Pick<Flight, 'from' | 'to' | 'nth'>): string => `${from} ${to} ${nth}`;
+const linkOf = ({ from, to, nth }: Pick<MessageFlight, 'from' | 'to' | 'nth'>): string =>
+  `${from} ${to} ${nth}`;
 
 /**
  * Lost messages that resemble relevant ones, because the loss may be the point of the run: those from the
@@ -67,11 +68,11 @@ const linkOf = ({ from, to, nth }: Pick<Flight, 'from' | 'to' | 'nth'>): string 
  */
 function relevantLostMessages(
   { lost }: IndexedTrace['index'],
-  relevant: ReadonlySet<Flight>,
+  relevant: ReadonlySet<MessageFlight>,
   steps: IndexedTrace['steps'],
-): readonly Flight[] {
-  const broadcastKey = ({ from, sent, message, role }: Flight) =>
-    `${from} ${stepOf(steps, sent)} ${messageLabel({ message, role }).words}`;
+): readonly MessageFlight[] {
+  const broadcastKey = ({ from, sent, message, role }: MessageFlight) =>
+    `${from} ${stepIndexOfEvent(steps, sent)} ${messageLabel({ message, role }).words}`;
   const sent = new Set([...relevant].map(broadcastKey));
   const relevantTypes = new Set(
     [...relevant].flatMap((flight) =>

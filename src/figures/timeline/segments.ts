@@ -3,7 +3,7 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { timePointIndex, type TimePoint, type SegmentCaption } from './time-points.ts';
 import type { NodeId } from '../../sim/index.ts';
-import type { Flight } from '../cluster-state.ts';
+import type { MessageFlight } from '../cluster-state.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import type { NodeActivity } from './node-activity.ts';
 import type { MessageLabel } from './message-labels.ts';
@@ -38,7 +38,7 @@ export interface TimelineLane {
 }
 
 export interface TimelineMessage extends MessageLabel {
-  readonly flight: Flight;
+  readonly flight: MessageFlight;
   /** The indexes of the time points at which it's sent and at which it arrives or is lost. */
   readonly from: number;
   readonly to: number;
@@ -65,7 +65,7 @@ const mergeWithinMs: Time = 6;
 
 /**
  * Segments longer than the first limit are split into parts longer than the second. In the units of
- * `spacingBetween`.
+ * `axisSpacingBetweenTimes`.
  */
 const splitAboveLength = 13;
 const minPartLength = 5.5;
@@ -73,17 +73,17 @@ const minPartLength = 5.5;
 /**
  * Divides a run into titled segments. If the scenario has captions, they supply the split points and titles.
  */
-export function segmentsOf(
+export function splitIntoSegments(
   model: Omit<TimelineModel, 'segments'>,
   captions: readonly SegmentCaption[],
 ): readonly TimelineSegment[] {
   const faults = captions.length > 0 ? captionSplitPoints(model, captions) : splitPoints(model);
   const isSplitPoint = (from: number, pointIndex: number) =>
     faults.has(pointIndex) &&
-    (captions.length > 0 || lengthBetween(model, from, pointIndex - 1) > minPartLength);
+    (captions.length > 0 || axisLengthBetweenPoints(model, from, pointIndex - 1) > minPartLength);
   const spans = busyRanges(model).flatMap(([from, to]) => {
     const starts = [from];
-    if (captions.length > 0 || lengthBetween(model, from, to) > splitAboveLength)
+    if (captions.length > 0 || axisLengthBetweenPoints(model, from, to) > splitAboveLength)
       for (let pointIndex = from + 1; pointIndex <= to; pointIndex++)
         if (isSplitPoint(starts.at(-1)!, pointIndex)) starts.push(pointIndex);
     return starts.map((start, index) => [start, (starts[index + 1] ?? to + 1) - 1] as const);
@@ -110,10 +110,13 @@ function splitModel(
       spans,
       ([from]) => timePoints[from]!.start <= (indexedTrace.steps[step]?.start ?? Infinity),
     ) - 1;
-  const divide = <Item>(items: readonly Item[], ...segmentsOf: readonly ((item: Item) => number)[]) => {
+  const divide = <Item>(
+    items: readonly Item[],
+    ...splitIntoSegments: readonly ((item: Item) => number)[]
+  ) => {
     const parts = spans.map((): Item[] => []);
     for (const item of items)
-      for (const segment of new Set(segmentsOf.map((segmentOf) => segmentOf(item))))
+      for (const segment of new Set(splitIntoSegments.map((segmentOf) => segmentOf(item))))
         parts[segment]?.push(item);
     return parts;
   };
@@ -183,18 +186,18 @@ const captionSplitPoints = (
  * The distance between two time points on the axis, in units of 10 ms. Long waits are capped, and
  * simultaneous events are spread out.
  */
-export const spacingBetween = (one: Time, next: Time): number =>
+export const axisSpacingBetweenTimes = (one: Time, next: Time): number =>
   next === one ? 0.9 : Math.min(14, Math.max(3, next - one)) / 10;
 
-/** The distance between the time points at two indexes, in the units of `spacingBetween`. */
-export function lengthBetween(
+/** The distance between the time points at two indexes, in the units of `axisSpacingBetweenTimes`. */
+export function axisLengthBetweenPoints(
   { timePoints }: Pick<TimelineModel, 'timePoints'>,
   from: number,
   to: number,
 ): number {
   let length = 0;
   for (let pointIndex = from + 1; pointIndex <= to; pointIndex++)
-    length += spacingBetween(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at);
+    length += axisSpacingBetweenTimes(timePoints[pointIndex - 1]!.at, timePoints[pointIndex]!.at);
   return length;
 }
 

@@ -1,9 +1,9 @@
-import type { Overlay } from './overlay.ts';
-import { pointOn, rowsArea, type TimelineDrawing, type LineSegment } from './drawing.ts';
-import { hueOf } from './colors.ts';
+import type { ComparedRunOverlay } from './overlay.ts';
+import { pointAlongLine, rowsBoundingBox, type TimelineDrawing, type LineSegment } from './drawing.ts';
+import { hueOfTermOrCommand } from './colors.ts';
 import type { TimelineLayout } from './layout.ts';
 import type { Box, Point } from '../geometry.ts';
-import { hasBorder } from './label-placement.ts';
+import { labelHasBorder } from './label-placement.ts';
 import type { TimelineModel } from './segments.ts';
 
 /**
@@ -24,18 +24,18 @@ export function timelinePaths(
   { commands }: Pick<TimelineModel, 'commands'>,
   layout: TimelineLayout,
   { timers, bars, syncs, waits, arrows, ticks, marks, placer }: TimelineDrawing,
-  behind?: Overlay,
+  behind?: ComparedRunOverlay,
 ): readonly StyledPath[] {
   const found = new Map<string, Omit<StyledPath, 'path'> & { readonly paths: string[] }>();
   const draw = (look: string, path: string, name?: string, tone?: string) => {
-    const hue = hueOf(commands, name);
+    const hue = hueOfTermOrCommand(commands, name);
     const key = [look, tone, hue].join(' ');
     const stroke = found.get(key);
     if (stroke) stroke.paths.push(path);
     else found.set(key, { look, tone, hue, paths: [path] });
   };
 
-  const rows = rowsArea(layout);
+  const rows = rowsBoundingBox(layout);
   const { isVertical, segments, collapsedGaps, open } = layout;
   const span = ({ start, size }: { readonly start: number; readonly size: number }): Box =>
     isVertical ? { ...rows, y: start, height: size } : { ...rows, x: start, width: size };
@@ -82,7 +82,7 @@ export function timelinePaths(
     else if (fault.isFailure) draw('fails', crossPath(at, 8));
     else draw('returns', `M${round(at.x)} ${round(at.y)}h0`);
   for (const label of placer.labels)
-    if (hasBorder(label))
+    if (labelHasBorder(label))
       draw('frame', (label.kind === 'asks' ? pillPath : boxPath)(label), label.hue, label.tone);
   return [...found.values()].map(({ paths, ...stroke }) => ({ ...stroke, path: paths.join('') }));
 }
@@ -113,7 +113,7 @@ function arrowheadPath(line: LineSegment): string {
   const { from, to } = line;
   const [x, y] = [to.x - from.x, to.y - from.y];
   const length = Math.sqrt(x * x + y * y) || 1;
-  const back = pointOn(line, 1 - Math.min(1, 9 / length));
+  const back = pointAlongLine(line, 1 - Math.min(1, 9 / length));
   const side = { x: (-y / length) * 4.2, y: (x / length) * 4.2 };
   return `${polyline([to, { x: back.x + side.x, y: back.y + side.y }, { x: back.x - side.x, y: back.y - side.y }])}Z`;
 }

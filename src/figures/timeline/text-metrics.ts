@@ -26,7 +26,7 @@ function widthOfLetter(letter: string): number {
  * Estimates the width of a text in pixels. It can't be measured, because figures are also rendered on the
  * server.
  */
-export const textWidth = (text: string, size = 12): number =>
+export const estimateTextWidthPx = (text: string, size = 12): number =>
   Array.from(text, widthOfLetter).reduce((sum, width) => sum + width, 0) * size;
 
 /** Wraps text into lines of at most `width` pixels. A longer word gets its own line. */
@@ -34,7 +34,7 @@ export function wrapText(text: string, width: number, size: number): readonly st
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1) ?? ''} ${word}`.trim();
-    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && estimateTextWidthPx(longer, size) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { runRegisteredScenario } from '../../systems/registry.ts';
 import { indexTrace } from '../trace-index.ts';
@@ -7,7 +7,7 @@ import { buildTimelineModel } from './view-model.ts';
 
 const modelOf = (path: string) =>
   buildTimelineModel(
-    indexTrace(runRegisteredScenario(readText(`${root}/src/systems/${path}.scenario`)).trace),
+    indexTrace(runRegisteredScenario(readText(`${repoRoot}/src/systems/${path}.scenario`)).trace),
   );
 
 describe('election timer intervals', () => {

@@ -6,7 +6,7 @@ import type { Point } from '../geometry.ts';
 import type { TimelineModel } from './segments.ts';
 
 /** The time left on a node's election timer, as an area chart on its row. */
-export interface TimerArea {
+export interface TimerAreaChart {
   readonly hue: string | undefined;
   /** The points of its upper edge. */
   readonly top: readonly Point[];
@@ -29,7 +29,10 @@ const minAreaWidth = 12;
 /**
  * The areas of all election timers, on a common scale. The edge is steeper where the time axis is collapsed.
  */
-export function timerAreas(model: TimelineModel, layout: TimelineLayout): readonly TimerArea[] {
+export function electionTimerAreaCharts(
+  model: TimelineModel,
+  layout: TimelineLayout,
+): readonly TimerAreaChart[] {
   const maxTimeoutMs = Math.max(...model.timerIntervals.map(({ due, from }) => due - from.time));
   const areas: { node: NodeId; hue: string | undefined; samples: TimerSample[]; isNarrow: boolean }[] = [];
   const latest = new Map<NodeId, (typeof areas)[number]>();

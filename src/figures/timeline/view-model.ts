@@ -1,13 +1,18 @@
 import type { NodeId } from '../../sim/index.ts';
-import type { Flight } from '../cluster-state.ts';
-import { flightAt, stepOf, type IndexedTrace } from '../trace-index.ts';
+import type { MessageFlight } from '../cluster-state.ts';
+import { messageFlightOfEvent, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
 import { timePointIndex, timePointsOf, mergeTimePoints } from './time-points.ts';
 import { summarizeNode } from './node-summaries.ts';
-import { commandsIn } from './colors.ts';
+import { distinctCommands } from './colors.ts';
 import { nodeActivityOf } from './node-activity.ts';
 import { relevantMessages } from './relevant-messages.ts';
 import { isStaleTermRejection, messageLabel, type MessageLabel } from './message-labels.ts';
-import { segmentsOf, type TimelineMessage, type TimelineLane, type TimelineModel } from './segments.ts';
+import {
+  splitIntoSegments,
+  type TimelineMessage,
+  type TimelineLane,
+  type TimelineModel,
+} from './segments.ts';
 
 /** In an exercise's scenario, these comments mark where the learner writes. They aren't captions. */
 const exerciseMarker = /^(?:To do|BEGIN SOLUTION)\b/;
@@ -33,9 +38,9 @@ export function buildTimelineModel(
   const activity = nodeActivityOf(indexedTrace);
   const relevant = showsAll ? new Set(index.flights) : relevantMessages(indexedTrace, activity.changes);
   const flights = index.flights.filter((flight) => relevant.has(flight));
-  const endStepOf = ({ end }: Flight) => (end ? stepOf(steps, end.event) : steps.length - 1);
+  const endStepOf = ({ end }: MessageFlight) => (end ? stepIndexOfEvent(steps, end.event) : steps.length - 1);
   const all = [
-    ...flights.flatMap((flight) => [stepOf(steps, flight.sent), endStepOf(flight)]),
+    ...flights.flatMap((flight) => [stepIndexOfEvent(steps, flight.sent), endStepOf(flight)]),
     ...[...activity.faults, ...activity.requests].map(({ step }) => step),
     ...activity.syncs.flatMap(({ from, until }) => [from, ...(until === Infinity ? [] : [until])]),
   ];
@@ -52,10 +57,10 @@ export function buildTimelineModel(
     return {
       ...label,
       flight,
-      from: timePointIndex(timePoints, steps[stepOf(steps, flight.sent)]!),
+      from: timePointIndex(timePoints, steps[stepIndexOfEvent(steps, flight.sent)]!),
       to: timePointIndex(timePoints, steps[endStepOf(flight)]!),
       isLost: flight.end !== null && flight.end.lost !== null,
-      labelGroup: `${flight.from} ${stepOf(steps, flight.sent)} ${label.words}`,
+      labelGroup: `${flight.from} ${stepIndexOfEvent(steps, flight.sent)} ${label.words}`,
     };
   });
   const busy = new Set([
@@ -77,7 +82,7 @@ export function buildTimelineModel(
       isActive: busy.has(name),
     })),
   ].filter(({ name }) => !hidden.includes(name));
-  const commands = commandsIn(activity);
+  const commands = distinctCommands(activity);
   const model = {
     ...activity,
     indexedTrace,
@@ -88,17 +93,20 @@ export function buildTimelineModel(
     commands,
     showsAll,
   };
-  return { ...model, segments: segmentsOf(model, captions) };
+  return { ...model, segments: splitIntoSegments(model, captions) };
 }
 
 /**
  * The label of a message. A stale-term rejection also shows the newer term, because that's what makes the old
  * leader step down.
  */
-function labelInContext(indexedTrace: IndexedTrace, flight: Flight): MessageLabel {
+function labelInContext(indexedTrace: IndexedTrace, flight: MessageFlight): MessageLabel {
   const label = messageLabel(flight);
   if (label.tone !== 'no') return label;
-  const original = flightAt(indexedTrace, indexedTrace.steps[stepOf(indexedTrace.steps, flight.sent)]!.start);
+  const original = messageFlightOfEvent(
+    indexedTrace,
+    indexedTrace.steps[stepIndexOfEvent(indexedTrace.steps, flight.sent)]!.start,
+  );
   if (!original || !isStaleTermRejection(original, flight)) return label;
   return {
     ...label,

@@ -13,14 +13,14 @@ import type { SystemSnapshot } from './system-snapshot.ts';
 // What the diagrams of event sourcing and command sourcing share. They appear side by side, with one story and one layout.
 
 /** The balance is 100 at 99 ms. The first withdrawal is complete at 140 ms, and the second is rejected by 190 ms. */
-export const accountScript = [
+export const accountScenarioLines = [
   'syncs take 10ms',
   'at 20ms client ana sends Deposit 100 to account',
   'at 100ms client ana sends Withdraw 30 to account',
   'at 150ms client ana sends Withdraw 100 to account',
 ];
-export const accountScriptWithRestart = [
-  ...accountScript,
+export const accountRestartScenarioLines = [
+  ...accountScenarioLines,
   'at 210ms crash account',
   'at 230ms restart account',
 ];
@@ -43,7 +43,7 @@ interface Variant {
   stateStatus(state: AccountState): string;
 }
 
-export const accountDiagram = ({
+export const sharedAccountDiagramParts = ({
   sourcing,
   logName,
   stateName,

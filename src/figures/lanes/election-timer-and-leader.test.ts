@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { leaderBands, timerLevel } from './timer-level.ts';
+import { leaderBands, sampleTimerRemaining } from './election-timer-and-leader.ts';
 
 it('the level falls until the timer is reset, and is zero after a crash', () => {
   const events: TraceEvent[] = [
@@ -9,7 +9,7 @@ it('the level falls until the timer is reset, and is zero after a crash', () => 
     { kind: 'set-timer', node: 'n1', at: 100, timer: 'election', due: 300 },
     { kind: 'crash', node: 'n1', at: 150, effects: null, lost: [] },
   ];
-  expect(timerLevel(events, { node: 'n1', timer: 'election', maxMs: 200 }, [50, 180])).toEqual([
+  expect(sampleTimerRemaining(events, { node: 'n1', timer: 'election', maxMs: 200 }, [50, 180])).toEqual([
     ...[
       [50, 0.75],
       [100, 0.5],

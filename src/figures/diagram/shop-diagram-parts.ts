@@ -9,7 +9,7 @@ import { shipPaidOrder } from '../../systems/shop/bus-architecture.ts';
 import {
   busService,
   topics,
-  type EventDetail,
+  type EventPayloadStyle,
   type BusServiceState,
   type BusShopEvent,
 } from '../../systems/shop/bus-service.ts';
@@ -22,7 +22,7 @@ import type { SystemSnapshot } from './system-snapshot.ts';
 // What the diagrams of event notification and event-carried state transfer share, so that they differ only where the patterns do.
 
 /** The shop without invoicing. */
-export const shopSystem = (events: EventDetail): System =>
+export const shopSystem = (events: EventPayloadStyle): System =>
   createShopSystem({
     services: {
       users: busService('users', events, { table: userTable }),
@@ -80,7 +80,7 @@ const parcels = (disk: Disk): BoxSection => ({
   ],
 });
 
-export function shopBoxes(events: EventDetail): readonly DiagramBox[] {
+export function shopBoxes(events: EventPayloadStyle): readonly DiagramBox[] {
   const isThin = events === 'thin';
   return [
     {

@@ -10,7 +10,7 @@ import type { SystemSnapshot } from './system-snapshot.ts';
 
 /** The parts that all diagrams of a Raft cluster share. They work for a learner's servers, too. */
 
-export const serverName = (id: NodeId): string => id.replace(/^n(?=\d+$)/, 'Server ');
+export const serverDisplayName = (id: NodeId): string => id.replace(/^n(?=\d+$)/, 'Server ');
 
 const roleNames = { leader: 'Leader', follower: 'Follower', candidate: 'Candidate' } as const;
 
@@ -84,7 +84,7 @@ export const runningServers = (now: SystemSnapshot): readonly RunningServer[] =>
   });
 
 /** The running leader with the highest term. */
-export const leaderOf = (now: SystemSnapshot): RunningServer | undefined =>
+export const highestTermLeader = (now: SystemSnapshot): RunningServer | undefined =>
   runningServers(now)
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm)[0];
@@ -94,7 +94,9 @@ export const describeRaftChanges = (before: SystemSnapshot, after: SystemSnapsho
   groupIntoSentences(
     runningServers(after).flatMap((server) => {
       const old = before.isUp(server.id) && readRaftState(before.state(server.id));
-      return old ? [...changesOf(old, server)].map((change) => [serverName(server.id), change] as const) : [];
+      return old
+        ? [...changesOf(old, server)].map((change) => [serverDisplayName(server.id), change] as const)
+        : [];
     }),
   );
 
@@ -111,7 +113,7 @@ function* changesOf(old: RaftServerState, now: RunningServer): Generator<string>
       ? 'see(s) a higher term and step(s) down.'
       : 'lose(s) contact with the majority and step(s) down.';
   if (votedFor !== null && votedFor !== now.id && (votedFor !== old.votedFor || term !== old.currentTerm))
-    yield `vote(s) for ${serverName(votedFor)}.`;
+    yield `vote(s) for ${serverDisplayName(votedFor)}.`;
 
   const offset = log.after.index;
   const conflict = old.log.entries.findIndex((entry, index) => log.entries[index]?.term !== entry.term);
