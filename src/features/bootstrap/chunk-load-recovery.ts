@@ -1,6 +1,6 @@
 import { workerLoadErrorEvent } from '../../grading/typecheck/worker-load-error.ts';
 import { offerReload } from './reload-notice.ts';
-import { wasReloaded } from './first-interaction.ts';
+import { wasPageReloaded } from './first-interaction.ts';
 
 const typedTextKey = 'lockstep:typed';
 
@@ -27,7 +27,7 @@ export function installChunkLoadRecovery(): void {
       (bundle) => html?.includes(bundle.getAttribute('href')!) === false,
     );
     // After one reload, ask first, to rule out a reload loop.
-    if (isOutdated && response!.ok && typed.size === 0 && !wasReloaded()) return location.reload();
+    if (isOutdated && response!.ok && typed.size === 0 && !wasPageReloaded()) return location.reload();
     isChecking = false;
     if (isOutdated)
       offerReload('A new version of the course is available. Reload the page to continue.', () => {

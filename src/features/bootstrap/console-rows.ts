@@ -7,7 +7,7 @@ export interface ConsoleState {
   readonly end?: RunEnd;
 }
 
-export const emptyConsole: ConsoleState = { rows: [], dropped: 0 };
+export const emptyConsoleState: ConsoleState = { rows: [], dropped: 0 };
 
 /** The console's reducer. Repeated lines aren't merged, because lessons refer to output lines by position. */
 export function reduceConsole(state: ConsoleState, event: RunEvent): ConsoleState {
@@ -16,7 +16,7 @@ export function reduceConsole(state: ConsoleState, event: RunEvent): ConsoleStat
     case 'told':
       return state;
     case 'cleared':
-      return emptyConsole;
+      return emptyConsoleState;
     case 'ended':
       return { ...state, end: event.end };
     case 'console':
@@ -25,7 +25,7 @@ export function reduceConsole(state: ConsoleState, event: RunEvent): ConsoleStat
 }
 
 /** Converts the lines of an `.out` file to console rows, which are shown until the first run. */
-export function expectedOutputRows(lines: readonly string[]): ConsoleEntry[] {
+export function consoleRowsFromOutFile(lines: readonly string[]): ConsoleEntry[] {
   return lines
     .filter((line) => !line.startsWith('! '))
     .map((line, index) => {

@@ -8,7 +8,7 @@ import { suspendTranslationForHydration } from './translation-before-hydration.t
  * @param isDeferred whether to prefetch the bundles after the page has loaded, and run them on the first
  * interaction. A lesson is readable without them.
  */
-export function startBundles(isDeferred: boolean): void {
+export function loadHydrationBundles(isDeferred: boolean): void {
   const links = document.querySelectorAll<HTMLLinkElement>('link[data-bundle]');
   const start = () => {
     for (const { href } of links)

@@ -2,7 +2,7 @@ import { recordEarlyPresses } from './replay-early-press.ts';
 import { coreModulePath, coreModuleSettingName } from '../course/core-module-constants.ts';
 import { storeKeyPrefix } from '../progress/versioned-store.ts';
 import { installChunkLoadRecovery } from './chunk-load-recovery.ts';
-import { startBundles } from './deferred-hydration.ts';
+import { loadHydrationBundles } from './deferred-hydration.ts';
 import { watchForFirstInteraction } from './first-interaction.ts';
 
 /** An inline script at the end of every page's HTML. It runs before any bundle. */
@@ -10,7 +10,7 @@ installChunkLoadRecovery();
 watchForFirstInteraction();
 recordEarlyPresses();
 const isLesson = document.documentElement.classList.contains('docs-doc-page');
-startBundles(isLesson && !hasStoredWork());
+loadHydrationBundles(isLesson && !hasStoredWork());
 if (location.pathname.endsWith(coreModulePath)) followCoreModule();
 
 /**

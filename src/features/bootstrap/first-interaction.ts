@@ -19,7 +19,7 @@ export function watchForFirstInteraction(): void {
   // The dev server doesn't prerender pages, so there would be nothing to show in the meantime.
   if (!document.getElementById('__docusaurus')?.hasChildNodes()) return markInteracted();
   // Following a link to an anchor counts as an interaction, and so does a reload.
-  if (location.hash !== '' || wasReloaded()) return markInteracted();
+  if (location.hash !== '' || wasPageReloaded()) return markInteracted();
   // On a phone, the first drag in a static scene would be lost. Hydrate while the reader is still on the
   // introduction.
   if (document.querySelector('[data-scene]'))
@@ -28,7 +28,7 @@ export function watchForFirstInteraction(): void {
   for (const type of interactionEvents) addEventListener(type, markInteracted, { passive: true });
 }
 
-export const wasReloaded = (): boolean =>
+export const wasPageReloaded = (): boolean =>
   (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[])[0]?.type === 'reload';
 
 const hasMoved = ({ movementX, movementY }: PointerEvent): boolean => movementX !== 0 || movementY !== 0;

@@ -6,7 +6,7 @@ import { existsSync, writeFileSync } from 'node:fs';
  * @param path the exercise's file
  * @returns the path of the backup
  */
-export function writeBackup(path: string, text: string, now = new Date()): string {
+export function writeExerciseBackup(path: string, text: string, now = new Date()): string {
   const name = `${path.replace(/\.\w+$/, '')}.saved-${now.toISOString().replace(/[:.]/g, '-')}`;
   let saved = `${name}.txt`;
   for (let copy = 2; existsSync(saved); copy++) saved = `${name}-${copy}.txt`;

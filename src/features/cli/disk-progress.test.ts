@@ -11,10 +11,15 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { concludeVerdict } from '../../grading/verdict/verdict.ts';
+import { verdictFromTests } from '../../grading/verdict/verdict.ts';
 import { toProgressFile, type ProgressData } from '../progress/progress-file.ts';
 import type { CodeVersion } from '../progress/code-versions.ts';
-import { previewImportToDisk, exportFromDisk, importToDisk, recordVerdicts } from './disk-progress.ts';
+import {
+  exercisesChangedByImport,
+  exportProgressFromDisk,
+  importProgressToDisk,
+  recordVerdicts,
+} from './disk-progress.ts';
 
 const stub = "import { unfinished } from '#course/unfinished';\n\nunfinished('do it');\n";
 
@@ -58,21 +63,21 @@ const fileWith = (versions: CodeVersion[], more: Partial<ProgressData> = {}) =>
   JSON.stringify(
     toProgressFile({ exercises: { 'c/a': { versions } }, examples: {}, predictions: {}, ...more }, 1_000),
   );
-const verdict = concludeVerdict('c/a', [
+const verdict = verdictFromTests('c/a', [
   { name: 'x', state: 'passed' },
   { name: 'y', state: 'todo' },
 ]);
 const historyOf = (id: string) =>
-  exportFromDisk(root).exercises[id]?.versions.map(({ what, files }) => `${what}: ${files['/a.ts']}`);
+  exportProgressFromDisk(root).exercises[id]?.versions.map(({ what, files }) => `${what}: ${files['/a.ts']}`);
 
 describe('exporting from the disk', () => {
   it('omits untouched stubs', () => {
-    expect(exportFromDisk(root).exercises).toEqual({});
+    expect(exportProgressFromDisk(root).exercises).toEqual({});
   });
 
   it('includes what differs from the stub, with the time at which it was written', () => {
     write('exercises/c/a.ts', 'mine', 500_000);
-    expect(exportFromDisk(root, 7)).toMatchObject({
+    expect(exportProgressFromDisk(root, 7)).toMatchObject({
       format: 'lockstep-progress',
       exportedAt: 7,
       exercises: {
@@ -90,7 +95,7 @@ describe('exporting from the disk', () => {
     write('exercises/c/a.ts', 'mine', 500_000);
     recordVerdicts(root, [verdict], 600_000);
     write('exercises/c/a.ts', 'mine, later', 700_000);
-    expect(exportFromDisk(root).exercises['c/a']).toMatchObject({
+    expect(exportProgressFromDisk(root).exercises['c/a']).toMatchObject({
       versions: [
         { what: 'original' },
         { what: 'checked', passed: 1, total: 2 },
@@ -107,9 +112,9 @@ describe('exporting from the disk', () => {
       '# BEGIN SOLUTION: find it\ncrash n1\n# END SOLUTION\n',
     );
     write('exercises/hunts/h.scenario', '# To do: find it\n');
-    expect(exportFromDisk(root).exercises).toEqual({});
+    expect(exportProgressFromDisk(root).exercises).toEqual({});
     write('exercises/hunts/h.scenario', 'crash n2\n');
-    expect(exportFromDisk(root).exercises['hunts/h']?.versions.at(-1)?.files).toEqual({
+    expect(exportProgressFromDisk(root).exercises['hunts/h']?.versions.at(-1)?.files).toEqual({
       '/h.scenario': 'crash n2\n',
     });
   });
@@ -124,7 +129,7 @@ describe('exporting from the disk', () => {
 
 describe('recording verdicts', () => {
   it('writes nothing while every exercise is a stub', () => {
-    recordVerdicts(root, [concludeVerdict('c/a', [{ name: 'x', state: 'todo' }])]);
+    recordVerdicts(root, [verdictFromTests('c/a', [{ name: 'x', state: 'todo' }])]);
     expect(files().some((name) => name.includes('.lockstep'))).toBe(false);
   });
 
@@ -145,8 +150,8 @@ describe('recording verdicts', () => {
   });
 
   it('keeps a solution that passed an earlier suite solved, until it’s edited', () => {
-    const tests = (state: 'passed' | 'failed') => [concludeVerdict('c/a', [{ name: 'x', state }])];
-    const solvedBefore = () => exportFromDisk(root).exercises['c/a']?.graded?.solvedBefore;
+    const tests = (state: 'passed' | 'failed') => [verdictFromTests('c/a', [{ name: 'x', state }])];
+    const solvedBefore = () => exportProgressFromDisk(root).exercises['c/a']?.graded?.solvedBefore;
     write('exercises/c/a.ts', 'right until now', 500_000);
     expect([...recordVerdicts(root, tests('passed'), 600_000).keys()]).toEqual(['c/a']);
     for (const at of [700_000, 800_000])
@@ -158,7 +163,7 @@ describe('recording verdicts', () => {
   });
 
   it('returns the solved exercises even if the record can’t be written', () => {
-    const solved = (id: string) => concludeVerdict(id, [{ name: 'x', state: 'passed' }]);
+    const solved = (id: string) => verdictFromTests(id, [{ name: 'x', state: 'passed' }]);
     write('exercises/c/a.ts', 'mine');
     write('exercises/c/b.ts', 'mine');
     expect([...recordVerdicts(root, [solved('c/a'), { ...verdict, exercise: 'c/b' }]).keys()]).toEqual([
@@ -176,7 +181,10 @@ describe('recording verdicts', () => {
 describe('importing to the disk', () => {
   it('writes newer code into the file, and copies the old code beside it', () => {
     write('exercises/c/a.ts', 'from the desk', 500_000);
-    const { report, written, saved } = importToDisk(root, fileWith([version('from the laptop', 600_000)]));
+    const { report, written, saved } = importProgressToDisk(
+      root,
+      fileWith([version('from the laptop', 600_000)]),
+    );
     expect(report).toMatchObject({ kind: 'imported', replaced: ['c/a'] });
     expect(written).toEqual(['c/a']);
     expect(saved.map((path) => readFileSync(path, 'utf8'))).toEqual(['from the desk']);
@@ -191,27 +199,28 @@ describe('importing to the disk', () => {
   it('lists the files that would change without changing them', () => {
     write('exercises/c/a.ts', 'from the desk', 500_000);
     const before = everything();
-    const theirs = (text: string, at: number) => previewImportToDisk(root, fileWith([version(text, at)]));
+    const theirs = (text: string, at: number) =>
+      exercisesChangedByImport(root, fileWith([version(text, at)]));
     expect(theirs('from the laptop', 600_000)).toEqual(['c/a']);
     expect(theirs('from the laptop', 400_000)).toEqual([]);
     expect(theirs('from the desk', 600_000)).toEqual([]);
-    expect(previewImportToDisk(root, '{"torn')).toEqual([]);
+    expect(exercisesChangedByImport(root, '{"torn')).toEqual([]);
     expect(everything()).toEqual(before);
   });
 
   it('leaves a newer file as it is, and puts the imported code beside it', () => {
     write('exercises/c/a.ts', 'from the desk', 700_000);
     const file = fileWith([version('from the laptop', 600_000)]);
-    const { report, written, saved, older } = importToDisk(root, file);
+    const { report, written, saved, older } = importProgressToDisk(root, file);
     expect([report, written, saved]).toMatchObject([{ stayed: ['c/a'] }, [], []]);
     expect(older.map((path) => readFileSync(path, 'utf8'))).toEqual(['from the laptop']);
-    expect(importToDisk(root, file).older).toEqual([]);
+    expect(importProgressToDisk(root, file).older).toEqual([]);
     expect(read('exercises/c/a.ts')).toBe('from the desk');
     expect(historyOf('c/a')).toContain('imported: from the laptop');
   });
 
   it('replaces a stub with solved code, without copying the stub', () => {
-    expect(importToDisk(root, fileWith([version('solved', 600_000, 'solved')]))).toMatchObject({
+    expect(importProgressToDisk(root, fileWith([version('solved', 600_000, 'solved')]))).toMatchObject({
       written: ['c/a'],
       saved: [],
     });
@@ -220,21 +229,21 @@ describe('importing to the disk', () => {
 
   it('changes nothing the second time', () => {
     const file = fileWith([version('from the laptop', 600_000)]);
-    importToDisk(root, file, 1);
+    importProgressToDisk(root, file, 1);
     const once = everything();
-    importToDisk(root, file, 1);
+    importProgressToDisk(root, file, 1);
     expect(everything()).toEqual(once);
   });
 
   it('imports what it exported', () => {
     write('exercises/c/a.ts', 'mine', 500_000);
     recordVerdicts(root, [verdict], 600_000);
-    const file = JSON.stringify(exportFromDisk(root));
+    const file = JSON.stringify(exportProgressFromDisk(root));
     write('exercises/c/a.ts', stub, 100_000);
     rmSync(`${root}/.lockstep`, { recursive: true });
-    importToDisk(root, file);
+    importProgressToDisk(root, file);
     expect(read('exercises/c/a.ts')).toBe('mine');
-    expect(exportFromDisk(root).exercises['c/a']!.graded).toEqual({ verdict, at: 600_000 });
+    expect(exportProgressFromDisk(root).exercises['c/a']!.graded).toEqual({ verdict, at: 600_000 });
   });
 
   it('writes files only for exercises that it knows, and keeps the rest for a version that has them', () => {
@@ -242,15 +251,15 @@ describe('importing to the disk', () => {
       '../../evil': { versions: [version('x', 1)] },
       'c/../../evil': { versions: [version('x', 1)] },
     };
-    importToDisk(root, fileWith([], { exercises: evil as ProgressData['exercises'] }));
+    importProgressToDisk(root, fileWith([], { exercises: evil as ProgressData['exercises'] }));
     expect(files().filter((name) => name.includes('evil'))).toEqual([]);
-    expect(Object.keys(exportFromDisk(root).exercises)).toEqual(Object.keys(evil).sort());
+    expect(Object.keys(exportProgressFromDisk(root).exercises)).toEqual(Object.keys(evil).sort());
   });
 
   it('changes nothing when the file is damaged', () => {
     write('exercises/c/a.ts', 'mine');
     const before = everything();
-    const { report } = importToDisk(root, fileWith([version('theirs', 9e12)]).slice(0, -9));
+    const { report } = importProgressToDisk(root, fileWith([version('theirs', 9e12)]).slice(0, -9));
     expect(report.kind).toBe('refused');
     expect(everything()).toEqual(before);
   });
@@ -259,7 +268,7 @@ describe('importing to the disk', () => {
     write('exercises/c/a.ts', 'mine', 500_000);
     write('.lockstep', 'a file where the folder should be');
     const before = everything();
-    const { report } = importToDisk(root, fileWith([version('theirs', 9e12)]));
+    const { report } = importProgressToDisk(root, fileWith([version('theirs', 9e12)]));
     expect(report).toMatchObject({
       kind: 'refused',
       sentence: expect.stringMatching(/cannot be read or written: .*Nothing was changed/),

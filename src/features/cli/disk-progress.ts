@@ -1,10 +1,15 @@
 import { existsSync, renameSync, rmSync, statSync } from 'node:fs';
 import { ignoringFsErrors } from '../../lib/node/cache-file.ts';
-import { exerciseIds, exerciseFilePaths, dependenciesOf, readStub } from '../../grading/cli/catalogue.ts';
+import {
+  exerciseIds,
+  exerciseFilePaths,
+  transitiveExerciseDependencies,
+  readStub,
+} from '../../grading/cli/catalogue.ts';
 import { describeFsError } from '../../lib/node/fs-error.ts';
-import { warn } from '../../lib/node/terminal.ts';
+import { printWarning } from '../../lib/node/terminal.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { editorPath } from '../../grading/verdict/solution-paths.ts';
+import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { toStoredVerdict, wasSolvedByCode, type StoredVerdict } from '../progress/stored-verdict.ts';
 import { markAsImported, describeMerge, mergeProgress, type ImportReport } from '../progress/merge.ts';
@@ -20,8 +25,8 @@ import {
 } from '../progress/progress-file.ts';
 import { sameFiles } from '../progress/same-files.ts';
 import { compactHistory, type VersionMark, type CodeVersion } from '../progress/code-versions.ts';
-import { replaceFiles, type FileChange } from './replace-files-atomically.ts';
-import { writeBackup } from './backup.ts';
+import { replaceFilesAtomically, type FileReplacement } from './replace-files-atomically.ts';
+import { writeExerciseBackup } from './backup.ts';
 
 /**
  * The progress record: the history and verdicts of the files in `exercises/`, in the page's export format.
@@ -39,7 +44,7 @@ export interface DiskImportResult {
 }
 
 /** All local progress: what `npm test` has recorded, plus the current exercise files. */
-export function exportFromDisk(root: string, now = Date.now()): ProgressFile {
+export function exportProgressFromDisk(root: string, now = Date.now()): ProgressFile {
   return toProgressFile(withFiles(readRecord(root, now), root), now);
 }
 
@@ -47,7 +52,11 @@ export function exportFromDisk(root: string, now = Date.now()): ProgressFile {
  * The exercises whose files an import would change. The user should confirm, because `npm test` will run that
  * code.
  */
-export function previewImportToDisk(root: string, text: string, now = Date.now()): readonly ExerciseId[] {
+export function exercisesChangedByImport(
+  root: string,
+  text: string,
+  now = Date.now(),
+): readonly ExerciseId[] {
   const planned = planImport(root, text, now);
   return typeof planned === 'string' ? [] : planned.changes.map(({ id }) => id);
 }
@@ -56,7 +65,7 @@ export function previewImportToDisk(root: string, text: string, now = Date.now()
  * Merges a progress file into `exercises/` and the progress record, and backs up each edited file that it
  * replaces. If any write fails, nothing changes.
  */
-export function importToDisk(root: string, text: string, now = Date.now()): DiskImportResult {
+export function importProgressToDisk(root: string, text: string, now = Date.now()): DiskImportResult {
   const rejected = (problem: string): DiskImportResult => ({
     report: { kind: 'refused', sentence: `${problem} Nothing was changed.` },
     written: [],
@@ -70,12 +79,12 @@ export function importToDisk(root: string, text: string, now = Date.now()): Disk
   const older: string[] = [];
   try {
     for (const { path, stub, before } of changes)
-      if (before !== undefined && before !== stub) saved.push(writeBackup(path, before));
+      if (before !== undefined && before !== stub) saved.push(writeExerciseBackup(path, before));
     for (const { path, text } of exerciseIds(root).flatMap((id) =>
       supersededOf(root, id, local, theirs, after),
     ))
-      older.push(writeBackup(path, text));
-    replaceFiles([...changes, recordOf(root, after, now)]);
+      older.push(writeExerciseBackup(path, text));
+    replaceFilesAtomically([...changes, recordOf(root, after, now)]);
   } catch (error) {
     [...saved, ...older].forEach((copy) => rmSync(copy));
     const message = describeFsError(error);
@@ -115,7 +124,7 @@ export function recordVerdicts(
   const exercises = { ...before.exercises };
   /** Whether the solutions that this one imports are unchanged since its last verdict. */
   const dependenciesUnchanged = (id: ExerciseId, { graded }: SavedWork): boolean =>
-    dependenciesOf(id, root).every(
+    transitiveExerciseDependencies(id, root).every(
       (part) => (before.exercises[part]?.versions.at(-1)?.at ?? 0) <= (graded?.at ?? 0),
     );
   for (const verdict of verdicts) {
@@ -129,15 +138,16 @@ export function recordVerdicts(
       );
   }
   const begun = Object.entries(exercises);
-  if (begun.length > 0) ignoringFsErrors(() => replaceFiles([recordOf(root, { ...before, exercises }, now)]));
+  if (begun.length > 0)
+    ignoringFsErrors(() => replaceFilesAtomically([recordOf(root, { ...before, exercises }, now)]));
   return new Map(begun.flatMap(([id, work]) => (isSolved(work) ? [[id, work.graded!]] : [])));
 }
 
 /** Records the result of reviewing a card in the terminal. */
-export function recordReview(root: string, card: string, review: ReviewAttempt): void {
+export function recordCardReview(root: string, card: string, review: ReviewAttempt): void {
   const before = withFiles(readRecord(root, review.at), root);
   const after = mergeProgress(before, { ...emptyProgress, reviews: { [card]: [review] } });
-  ignoringFsErrors(() => replaceFiles([recordOf(root, after, review.at)]));
+  ignoringFsErrors(() => replaceFilesAtomically([recordOf(root, after, review.at)]));
 }
 
 const isSolved = ({ versions, graded }: SavedWork): boolean =>
@@ -183,7 +193,7 @@ function readRecord(root: string, now: number): ProgressData {
   } catch (error) {
     const problem = error instanceof InvalidProgressError ? error.message : describeFsError(error);
     if (problem === undefined) throw error;
-    warn(
+    printWarning(
       `.lockstep/progress.json couldn’t be read, so a new code history was started. ${problem} The damaged file is kept next to the new one.`,
     );
     ignoringFsErrors(() => renameSync(path, `${path}.damaged-${now}`));
@@ -191,7 +201,7 @@ function readRecord(root: string, now: number): ProgressData {
   }
 }
 
-const recordOf = (root: string, progress: ProgressData, now: number): FileChange => ({
+const recordOf = (root: string, progress: ProgressData, now: number): FileReplacement => ({
   path: recordPath(root),
   text: `${JSON.stringify(toProgressFile(progress, now), null, 2)}\n`,
 });
@@ -203,8 +213,8 @@ function withFiles(progress: ProgressData, root: string): ProgressData {
     if (!existsSync(path)) continue;
     const work = withFile(
       exercises[id],
-      { [editorPath(id)]: readText(path) },
-      { [editorPath(id)]: readStub(id, root) },
+      { [solutionPathInEditor(id)]: readText(path) },
+      { [solutionPathInEditor(id)]: readStub(id, root) },
       Math.floor(statSync(path).mtimeMs),
     );
     if (work) exercises[id] = work;
@@ -239,7 +249,7 @@ function changeOf(root: string, id: ExerciseId, work: SavedWork | undefined) {
   const path = exerciseFilePaths(id, root).answer;
   const stub = readStub(id, root);
   const before = existsSync(path) ? readText(path) : undefined;
-  const text = current?.what === 'original' ? stub : current?.files[editorPath(id)];
+  const text = current?.what === 'original' ? stub : current?.files[solutionPathInEditor(id)];
   return text === undefined || before === text ? [] : [{ id, path, text, stub, before }];
 }
 
@@ -255,7 +265,7 @@ function supersededOf(
   after: ProgressData,
 ) {
   const imported = theirs.exercises[id]?.versions.at(-1);
-  const text = imported?.files[editorPath(id)];
+  const text = imported?.files[solutionPathInEditor(id)];
   if (!imported || text === undefined || imported.what === 'original') return [];
   const isCurrent = sameFiles(after.exercises[id]!.versions.at(-1)!.files, imported.files);
   const isKnown = local.exercises[id]?.versions.some(({ files }) => sameFiles(files, imported.files));

@@ -5,7 +5,7 @@ import { readText } from '../../lib/node/read-text.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { collectSolutions, type SolutionSources } from '../exercise/run-in-sandbox.ts';
 import { describeCounterexample } from '../exercise/counterexample.ts';
-import { createProgramRunner } from './program-runner.ts';
+import { createNodeProgramRunner } from './node-program-runner.ts';
 
 /**
  * Runs the solution in `exercises/` in its simulated system, and describes a run that violates an invariant,
@@ -15,7 +15,7 @@ export const findCounterexampleOnDisk = async (
   exercise: ExerciseId,
   course: string,
 ): Promise<string | undefined> =>
-  describeCounterexample(exercise, solutionsFor(exercise, course), await createProgramRunner());
+  describeCounterexample(exercise, solutionsFor(exercise, course), await createNodeProgramRunner());
 
 /**
  * The solutions that run in an exercise's system. The reference solution stands in for any that isn't

@@ -1,5 +1,5 @@
 import type { CatalogueChapter } from '../../grading/cli/catalogue.ts';
-import { learnerFile } from '../../grading/verdict/solution-paths.ts';
+import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../lib/text/word-wrap.ts';
 import { coreExercises } from '../course/core-module.ts';
@@ -37,7 +37,7 @@ export function progressSummary(
     row('Core module', coreExercises),
     row('Whole course', all),
     '',
-    next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${learnerFile(next)}`,
+    next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${learnerSolutionPath(next)}`,
     'To export or import your progress: npm run progress -- --help',
   ];
   return wordWrap(lines.join('\n'), columns);

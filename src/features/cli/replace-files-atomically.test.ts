@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { replaceFiles } from './replace-files-atomically.ts';
+import { replaceFilesAtomically } from './replace-files-atomically.ts';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(`${tmpdir()}/lockstep-replace-`)));
@@ -13,15 +13,15 @@ const files = () =>
 
 it('gives each file its new text, and leaves no other files', () => {
   writeFileSync(`${folder}/a`, 'old');
-  replaceFiles([change('a', 'new'), change('b', 'grün')]);
+  replaceFilesAtomically([change('a', 'new'), change('b', 'grün')]);
   expect(files()).toEqual({ a: 'new', b: 'grün' });
 });
 
 it('restores the files that it has replaced when it cannot replace the next one', () => {
   writeFileSync(`${folder}/a`, 'old');
   // The same file twice: the second time, its temporary file no longer exists.
-  expect(() => replaceFiles([change('a', 'new'), change('b', 'new'), change('b', 'again')])).toThrow(
-    /ENOENT/,
-  );
+  expect(() =>
+    replaceFilesAtomically([change('a', 'new'), change('b', 'new'), change('b', 'again')]),
+  ).toThrow(/ENOENT/);
   expect(files()).toEqual({ a: 'old' });
 });

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-export interface FileChange {
+export interface FileReplacement {
   readonly path: string;
   readonly text: string;
 }
@@ -12,7 +12,7 @@ export interface FileChange {
  *
  * @throws Error from the file system, after everything is restored
  */
-export function replaceFiles(changes: readonly FileChange[]): void {
+export function replaceFilesAtomically(changes: readonly FileReplacement[]): void {
   const before = changes.map(({ path }) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined));
   const tempPaths = changes.map(({ path }) => `${path}.${process.pid}.tmp`);
   let replaced = 0;

@@ -2,17 +2,17 @@ import { existsSync } from 'node:fs';
 import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { readText } from '../../lib/node/read-text.ts';
-import { writeBackup } from './backup.ts';
-import { replaceFiles } from './replace-files-atomically.ts';
+import { writeExerciseBackup } from './backup.ts';
+import { replaceFilesAtomically } from './replace-files-atomically.ts';
 
 /** Whether the exercise's file exists and differs from the starter code. */
-export function isEdited(id: ExerciseId, root: string): boolean {
+export function isExerciseFileEdited(id: ExerciseId, root: string): boolean {
   const path = exerciseFilePaths(id, root).answer;
   return existsSync(path) && readText(path) !== readStub(id, root);
 }
 
 /** What a reset did. `backup` is the path of the file with the learner's code, relative to the repository root. */
-export type ResetResult =
+export type ExerciseResetResult =
   | { readonly kind: 'unchanged' | 'created' }
   | { readonly kind: 'replaced'; readonly backup: string };
 
@@ -21,12 +21,13 @@ export type ResetResult =
  *
  * @throws Error from the file system, in which case the exercise's file is unchanged
  */
-export function resetExercise(id: ExerciseId, root: string): ResetResult {
+export function resetExercise(id: ExerciseId, root: string): ExerciseResetResult {
   const path = exerciseFilePaths(id, root).answer;
   const stub = readStub(id, root);
   const previous = existsSync(path) ? readText(path) : undefined;
   if (previous === stub) return { kind: 'unchanged' };
-  const backup = previous === undefined ? undefined : writeBackup(path, previous).slice(root.length + 1);
-  replaceFiles([{ path, text: stub }]);
+  const backup =
+    previous === undefined ? undefined : writeExerciseBackup(path, previous).slice(root.length + 1);
+  replaceFilesAtomically([{ path, text: stub }]);
   return backup === undefined ? { kind: 'created' } : { kind: 'replaced', backup };
 }

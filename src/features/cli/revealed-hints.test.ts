@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { concludeVerdict, type Failure, type TestVerdict } from '../../grading/verdict/verdict.ts';
+import { verdictFromTests, type Failure, type TestVerdict } from '../../grading/verdict/verdict.ts';
 import { loadRevealedHints } from './revealed-hints.ts';
 
 let root: string;
@@ -12,7 +12,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 const hints = { breaks: ['Which promise?', 'Which fault?', 'When?'], keeps: 'Send less.' };
 const failure: Failure = { kind: 'wrong', name: 'AssertionError', message: 'All is well.' };
-const hunt = (...tests: TestVerdict[]) => concludeVerdict('hunts/sluice', tests);
+const hunt = (...tests: TestVerdict[]) => verdictFromTests('hunts/sluice', tests);
 const wrong = hunt({ name: 'breaks', state: 'failed', failure }, { name: 'keeps', state: 'not-run' });
 
 it('reveals one more hint per request, and remembers the revealed ones', () => {
@@ -40,7 +40,7 @@ it('reveals no hint while the file has a syntax error', () => {
   expect(loadRevealedHints(root, typo, hints, true)).toEqual({
     unavailableReason: expect.stringContaining('No hint yet'),
   });
-  const noProgram = concludeVerdict('raft/grant-vote', [], { ...failure, kind: 'does-not-compile' });
+  const noProgram = verdictFromTests('raft/grant-vote', [], { ...failure, kind: 'does-not-compile' });
   expect(loadRevealedHints(root, noProgram, hints, true)).toEqual({
     unavailableReason: expect.stringContaining('No hint yet'),
   });

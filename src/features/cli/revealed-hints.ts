@@ -2,7 +2,7 @@ import { didSolutionRun, type Hint } from '../../grading/verdict/hint.ts';
 import type { RevealedHints } from '../../grading/cli/format-scoreboard.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
-import { hintsShown, nextHint } from '../course/hints.ts';
+import { revealedHintsForTest, testNameForNextHint } from '../course/hints.ts';
 
 /**
  * The hints revealed in the terminal so far, for the tests that don't pass yet. They're stored in
@@ -19,16 +19,16 @@ export function loadRevealedHints(
   if (!didSolutionRun(verdict))
     return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
   const path = `${root}/.lockstep/hints.json`;
-  /** For each exercise, the test name of each revealed hint, as `nextHint` expects them. */
+  /** For each exercise, the test name of each revealed hint, as `testNameForNextHint` expects them. */
   const revealed: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');
   const before = revealed[verdict.exercise] ?? [];
-  const next = revealNext ? nextHint(hints, verdict.tests, before) : undefined;
+  const next = revealNext ? testNameForNextHint(hints, verdict.tests, before) : undefined;
   const shown = next === undefined ? before : [...before, next];
   if (next !== undefined) writeCached(path, JSON.stringify({ ...revealed, [verdict.exercise]: shown }));
   return {
     hints: verdict.tests
       .filter(({ state }) => state !== 'passed')
-      .map(({ name }) => ({ test: name, says: hintsShown(hints, name, shown) }))
+      .map(({ name }) => ({ test: name, says: revealedHintsForTest(hints, name, shown) }))
       .filter(({ says }) => says.length > 0),
     ...(revealNext &&
       next === undefined && {

@@ -4,10 +4,10 @@ import { printIntervention } from '../../sim/index.ts';
 import { parseLabCommand } from './parse-command.ts';
 import {
   serverFaultActions,
-  messageActions,
+  messageFaultActions,
   serverAdminActions,
   nextIdleClientName,
-  toggleNetworkLink,
+  linkToggleIntervention,
   type SelectedServer,
 } from './actions.ts';
 import { labShortcuts } from './shortcuts.ts';
@@ -31,7 +31,7 @@ const every = [
   ...all(),
   ...all({ status: 'down', isCutOff: true, isMember: false, leader: null }),
   ...all({ status: 'paused' }),
-  ...messageActions({ from: 'n1', to: 'n2', nth: 4 }),
+  ...messageFaultActions({ from: 'n1', to: 'n2', nth: 4 }),
 ];
 
 describe('the actions of the lab', () => {
@@ -67,7 +67,7 @@ describe('the actions of the lab', () => {
   it('can also be written as lines of a script', () => {
     for (const what of [
       ...every.flatMap(({ interventions: does }) => does),
-      toggleNetworkLink('n1', 'n3', false),
+      linkToggleIntervention('n1', 'n3', false),
     ]) {
       const [line] = printIntervention(what);
       expect(() => parseLabCommand(line!, { nodes, readCommand }), line).not.toThrow();
@@ -83,7 +83,7 @@ describe('the actions of the lab', () => {
   it('each have their own key, which the help lists', () => {
     const help: readonly string[] = labShortcuts.flatMap(({ keys }) => keys.map((key) => key.toLowerCase()));
     for (const { key } of every) expect(help).toContain(key);
-    for (const actions of [all(), messageActions({ from: 'n1', to: 'n2', nth: 4 })]) {
+    for (const actions of [all(), messageFaultActions({ from: 'n1', to: 'n2', nth: 4 })]) {
       const keys = actions.map(({ key }) => key);
       expect(new Set(keys).size).toBe(keys.length);
     }

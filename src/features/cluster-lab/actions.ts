@@ -113,7 +113,8 @@ export function serverAdminActions({
   leader,
   administrator,
 }: SelectedServer): LabAction[] {
-  const request = (command: string, to = leader ?? node) => clientRequest(administrator, command, to);
+  const request = (command: string, to = leader ?? node) =>
+    clientRequestIntervention(administrator, command, to);
   return [
     ...(status === 'up' ? [{ label: 'Snapshot', key: 'k', interventions: [request('snapshot', node)] }] : []),
     isMember === false
@@ -126,7 +127,7 @@ export function serverAdminActions({
 }
 
 /** A client request. `command` is in the system's text syntax, such as `set x 1`. */
-export const clientRequest = (client: NodeId, command: string, to: NodeId): Intervention => ({
+export const clientRequestIntervention = (client: NodeId, command: string, to: NodeId): Intervention => ({
   kind: 'request',
   client,
   to,
@@ -139,7 +140,7 @@ interface InFlightMessage {
   readonly nth: number;
 }
 
-export const messageActions = ({ from, to, nth }: InFlightMessage): LabAction[] => [
+export const messageFaultActions = ({ from, to, nth }: InFlightMessage): LabAction[] => [
   { label: 'Drop', key: 'l', interventions: [{ kind: 'lose', from, to, nth }] },
   {
     label: `Delay by ${injectedDelayMs} ms`,
@@ -154,7 +155,7 @@ export const messageActions = ({ from, to, nth }: InFlightMessage): LabAction[] 
 ];
 
 /** Cuts one direction of a link, or heals it if it is cut. */
-export const toggleNetworkLink = (from: NodeId, to: NodeId, isCut: boolean): Intervention => ({
+export const linkToggleIntervention = (from: NodeId, to: NodeId, isCut: boolean): Intervention => ({
   kind: isCut ? 'heal' : 'cut',
   from,
   to,

@@ -6,10 +6,10 @@ import {
   huntLabHash,
   findActiveHunt,
   findHuntScenarioProblems,
-  faultFreeScenario,
+  faultFreeHuntScenarioText,
 } from './bug-hunt-scenarios.ts';
 import { labStateFromLink } from './link-state-conversion.ts';
-import { readLabHash } from './link.ts';
+import { readLabHash } from './lab-hash-codec.ts';
 import { shownScenarioOf } from './lab-state.ts';
 
 const lighthouse = huntNamed('lighthouse');
@@ -30,7 +30,7 @@ const breaks = (text: string) => {
 
 describe('the fault-free scenario', () => {
   it.each(hunts)('violates nothing in $name', (hunt) => {
-    const judged = runHunt(hunt, faultFreeScenario(hunt));
+    const judged = runHunt(hunt, faultFreeHuntScenarioText(hunt));
     const judgement = { kind: 'kept' };
     expect(judged).toMatchObject({ hunted: { judgement }, repaired: { judgement } });
   });

@@ -18,7 +18,7 @@ import {
   type Scenario,
   type Time,
 } from '../../sim/index.ts';
-import { withTimesOnly } from './edit-script.ts';
+import { withoutEventNumbers } from './insert-interventions.ts';
 
 /** The bug hunt whose cluster is running in the lab. */
 export interface ActiveHunt {
@@ -37,7 +37,7 @@ export function findActiveHunt({ system }: Pick<Scenario, 'system'>): ActiveHunt
 export const huntExerciseId = ({ name }: Hunt): ExerciseId => `hunts/${name}`;
 
 /** A scenario without faults, in which the bug has no effect. */
-export const faultFreeScenario = (hunt: Hunt): string => `scenario A quiet day
+export const faultFreeHuntScenarioText = (hunt: Hunt): string => `scenario A quiet day
 system ${huntSystemName(hunt)}
 seed 1
 fire election of n1
@@ -57,7 +57,7 @@ export function toHuntSolution(hunt: Hunt, scenario: Scenario, brokenAt: Time | 
   const last = Math.max(0, brokenAt ?? 0, ...scenario.script.map(({ at }) => at));
   const until = Math.max(scenario.until ?? 0, Math.ceil((last + tailMs) / 100) * 100);
   const exact = { ...scenario, system: huntSystemName(hunt), until };
-  const plain = printScenario({ ...exact, script: withTimesOnly(scenario.script) });
+  const plain = printScenario({ ...exact, script: withoutEventNumbers(scenario.script) });
   return isSolvedBy(hunt, plain) ? plain : printScenario(exact);
 }
 

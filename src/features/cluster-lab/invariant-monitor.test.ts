@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
 import {
   createInvariantMonitor,
-  linearizabilityInvariant,
-  simulatorRulesInvariant,
+  linearizabilityInvariantName,
+  simulatorRulesInvariantName,
   violationsIn,
 } from './invariant-monitor.ts';
 
@@ -62,11 +62,11 @@ describe('the monitor', () => {
     expect(violationsIn(monitor.statuses())).toMatchObject([
       { invariant: 'Election Safety', sentence: 'n1 and n2 are both leaders of term 1.', after: 3 },
       {
-        invariant: linearizabilityInvariant,
+        invariant: linearizabilityInvariantName,
         sentence: expect.stringContaining('c2’s “get x” (30 to 40 ms)'),
         after: 6,
       },
-      { invariant: simulatorRulesInvariant, sentence: 'n1 threw.', after: 9 },
+      { invariant: simulatorRulesInvariantName, sentence: 'n1 threw.', after: 9 },
     ]);
   });
 
@@ -112,10 +112,10 @@ describe('the monitor', () => {
         sentence: expect.stringContaining('cannot be checked'),
         after: 1,
       },
-      { invariant: simulatorRulesInvariant, sentence: 'n1 threw.', after: 3 },
+      { invariant: simulatorRulesInvariantName, sentence: 'n1 threw.', after: 3 },
     ]);
     expect(monitor.statuses()).toContainEqual({
-      invariant: linearizabilityInvariant,
+      invariant: linearizabilityInvariantName,
       kind: 'unknown',
       sentence: 'Part of this run couldn’t be checked.',
     });

@@ -17,7 +17,7 @@ export interface MonitoredViolation {
 export type InvariantStatus = CheckResult<MonitoredViolation> & { readonly invariant: string };
 
 /** The invariant that clients' responses could have come from a single machine. */
-export const linearizabilityInvariant = 'Linearizability';
+export const linearizabilityInvariantName = 'Linearizability';
 
 /**
  * The invariants that are always listed: the five properties in Figure 3 of the Raft paper, and
@@ -29,11 +29,11 @@ const alwaysListed = [
   'Log Matching',
   'Leader Completeness',
   'State Machine Safety',
-  linearizabilityInvariant,
+  linearizabilityInvariantName,
 ];
 
 /** The invariant that a node's `step` doesn't throw, and returns only valid effects. */
-export const simulatorRulesInvariant = 'Simulator rules';
+export const simulatorRulesInvariantName = 'Simulator rules';
 
 export interface InvariantMonitor {
   /**
@@ -50,7 +50,7 @@ export const violationsIn = (statuses: readonly InvariantStatus[]): readonly Mon
   statuses.filter((each) => each.kind === 'broken').sort((one, other) => one.after - other.after);
 
 /** The invariant that nodes' states and responses are well formed. A learner's node can have any state. */
-export const validStatesInvariant = 'Valid server states';
+export const validStatesInvariantName = 'Valid server states';
 
 /**
  * Each call to `check` must receive the same run, with the same or more events. Each event is checked once.
@@ -68,13 +68,13 @@ export function createInvariantMonitor(): InvariantMonitor {
   };
   /** Runs a check, and reports a malformed state only once. */
   const guarded = (after: number, check: () => void) => {
-    if (isFound(validStatesInvariant)) return;
+    if (isFound(validStatesInvariantName)) return;
     try {
       check();
     } catch (error) {
       const why = (error as Error).message;
       note(
-        validStatesInvariant,
+        validStatesInvariantName,
         `From here on, the invariants cannot be checked: a server’s state isn’t a valid Raft state (${why}).`,
         after,
       );
@@ -87,7 +87,7 @@ export function createInvariantMonitor(): InvariantMonitor {
       const broken = checkEvent(events, index, checker);
       if (broken) note(broken.invariant, broken.sentence, index + 1);
     });
-    if (event.kind === 'broke') note(simulatorRulesInvariant, event.sentence, index + 1);
+    if (event.kind === 'broke') note(simulatorRulesInvariantName, event.sentence, index + 1);
   }
 
   function checkResponses(trace: Trace): void {
@@ -96,16 +96,16 @@ export function createInvariantMonitor(): InvariantMonitor {
     responseCount = count;
     linearizabilityResult = checkLinearizability(trace, checker.log());
     if (linearizabilityResult.kind === 'broken')
-      note(linearizabilityInvariant, linearizabilityResult.sentence, linearizabilityResult.event + 1);
+      note(linearizabilityInvariantName, linearizabilityResult.sentence, linearizabilityResult.event + 1);
   }
 
   function statusOf(invariant: string): InvariantStatus {
     const violation = found.find((each) => each.invariant === invariant);
     if (violation) return { kind: 'broken', ...violation };
-    if (isFound(validStatesInvariant))
+    if (isFound(validStatesInvariantName))
       return { invariant, kind: 'unknown', sentence: 'Part of this run couldn’t be checked.' };
     // A linearizability violation was already handled above.
-    if (invariant === linearizabilityInvariant && linearizabilityResult.kind === 'unknown')
+    if (invariant === linearizabilityInvariantName && linearizabilityResult.kind === 'unknown')
       return { invariant, ...linearizabilityResult };
     return { invariant, kind: 'kept' };
   }
@@ -116,7 +116,7 @@ export function createInvariantMonitor(): InvariantMonitor {
         checkEventAt(trace, seen++);
         if (seen % 64 === 0 && shouldYield()) return false;
       }
-      if (!isFound(linearizabilityInvariant)) guarded(trace.events.length, () => checkResponses(trace));
+      if (!isFound(linearizabilityInvariantName)) guarded(trace.events.length, () => checkResponses(trace));
       return true;
     },
     statuses: () => [...new Set([...alwaysListed, ...found.map(({ invariant }) => invariant)])].map(statusOf),

@@ -3,27 +3,27 @@ import type { Intervention, Recording } from '../../sim/index.ts';
 import { playheadAt } from '../../figures/playhead.ts';
 import {
   applyAction,
-  completeSeek,
-  wouldFork,
-  keepShownBranch,
-  showMoment,
+  applyPendingSeek,
+  wouldActionForkRun,
+  discardHiddenBranch,
+  withPlayhead,
   createLabState,
-  rerunWith,
+  rerunWithScenarioSettings,
   shownScenarioOf,
   showBranch,
   createLabStateAt,
   type ClusterLabState,
 } from './lab-state.ts';
-import { recordScenario, parseTestScenario as read } from './testing.ts';
+import { simulateTestScenario, parseTestScenario as read } from './testing.ts';
 
 const text = 'seed 3\nat 40ms client A sends x to n1\nat 400ms client A sends y to n1';
 const crash: Intervention = { kind: 'crash', node: 'n1' };
-const runOf = (lab: ClusterLabState): Recording => recordScenario(shownScenarioOf(lab));
+const runOf = (lab: ClusterLabState): Recording => simulateTestScenario(shownScenarioOf(lab));
 const at = (lab: ClusterLabState, time: number): ClusterLabState =>
-  showMoment(lab, playheadAt(runOf(lab), time));
+  withPlayhead(lab, playheadAt(runOf(lab), time));
 const doing = (lab: ClusterLabState, what: Intervention): ClusterLabState => {
   const done = applyAction(lab, runOf(lab), [what]);
-  return completeSeek(done, runOf(done));
+  return applyPendingSeek(done, runOf(done));
 };
 
 describe('the lab', () => {
@@ -38,19 +38,19 @@ describe('the lab', () => {
   it('opens at the given moment, once the run has reached it', () => {
     const lab = createLabStateAt(read(text), 100);
     expect(lab.moment.event).toBe(0);
-    const { moment } = completeSeek(lab, runOf(lab));
+    const { moment } = applyPendingSeek(lab, runOf(lab));
     expect(moment).toEqual(playheadAt(runOf(lab), 100));
   });
 
   it('forks the run when the learner changes the past', () => {
     const seen = at(at(createLabState(read(text)), 300), 100);
-    expect(wouldFork(seen)).toBe(true);
+    expect(wouldActionForkRun(seen)).toBe(true);
     const lab = doing(seen, crash);
     expect(lab.branches).toMatchObject({ kind: 'two', shown: 'second', from: seen.moment });
     expect(lab.branches.first).toEqual(read(text));
-    expect(wouldFork(lab)).toBe(false);
+    expect(wouldActionForkRun(lab)).toBe(false);
     const [first, second] = ['first', 'second'].map((which) =>
-      recordScenario(lab.branches[which as 'first']),
+      simulateTestScenario(lab.branches[which as 'first']),
     );
     const { event } = seen.moment;
     expect(second!.trace.events.slice(0, event)).toEqual(first!.trace.events.slice(0, event));
@@ -74,25 +74,28 @@ describe('the lab', () => {
   it('shows the other branch at the same time, and can keep only one of them', () => {
     const forked = at(doing(at(at(createLabState(read(text)), 300), 100), crash), 180);
     const first = showBranch(forked, 'first');
-    const there = completeSeek(first, runOf(first));
+    const there = applyPendingSeek(first, runOf(first));
     expect(there.moment.time).toBe(180);
-    expect(there.moment).toEqual(playheadAt(recordScenario(read(text)), 180));
-    expect(keepShownBranch(there).branches).toEqual({ kind: 'one', first: read(text) });
-    expect(keepShownBranch(forked).branches).toMatchObject({ kind: 'one', first: { script: { length: 2 } } });
+    expect(there.moment).toEqual(playheadAt(simulateTestScenario(read(text)), 180));
+    expect(discardHiddenBranch(there).branches).toEqual({ kind: 'one', first: read(text) });
+    expect(discardHiddenBranch(forked).branches).toMatchObject({
+      kind: 'one',
+      first: { script: { length: 2 } },
+    });
   });
 
   it('runs the same script at the same times with another seed, and stays at its time', () => {
     const lab = doing(at(createLabState(read(text)), 100), crash);
-    const other = rerunWith(lab, { seed: 8 });
-    const there = completeSeek(other, runOf(other));
+    const other = rerunWithScenarioSettings(lab, { seed: 8 });
+    const there = applyPendingSeek(other, runOf(other));
     expect(there.moment.time).toBe(100);
     expect(runOf(there).trace.events.find(({ kind }) => kind === 'crash')).toMatchObject({ at: 100 });
   });
 
   it('does not move until the run has reached the moment', () => {
-    const lab = applyAction(at(createLabState(read(text)), 100), recordScenario(read(text)), [crash]);
-    expect(completeSeek(lab, recordScenario(shownScenarioOf(lab), 50))).toBe(lab);
-    expect(completeSeek(lab, recordScenario(shownScenarioOf(lab), 100)).pendingSeek).toBeNull();
+    const lab = applyAction(at(createLabState(read(text)), 100), simulateTestScenario(read(text)), [crash]);
+    expect(applyPendingSeek(lab, simulateTestScenario(shownScenarioOf(lab), 50))).toBe(lab);
+    expect(applyPendingSeek(lab, simulateTestScenario(shownScenarioOf(lab), 100)).pendingSeek).toBeNull();
   });
 
   it.each<Intervention>([

@@ -1,7 +1,11 @@
-import { startOfRun, playheadAfter, playheadAt, type Playhead } from '../../figures/playhead.ts';
+import { startOfRun, playheadAfterEvents, playheadAt, type Playhead } from '../../figures/playhead.ts';
 import type { Intervention, Recording, Scenario, Time } from '../../sim/index.ts';
 import { playheadAfterAction, roundUpToStep } from './step-boundaries.ts';
-import { amendScenario, branchScenario, withTimesOnly } from './edit-script.ts';
+import {
+  insertInterventions,
+  forkScenarioWithInterventions,
+  withoutEventNumbers,
+} from './insert-interventions.ts';
 
 /**
  * The state of the cluster lab: one run, or two branches that diverge at some moment, and the moment that is
@@ -58,7 +62,7 @@ export const createLabStateAt = (first: Scenario, time: Time): ClusterLabState =
 });
 
 /** Shows a moment of the current run. */
-export const showMoment = (lab: ClusterLabState, moment: Playhead): ClusterLabState => ({
+export const withPlayhead = (lab: ClusterLabState, moment: Playhead): ClusterLabState => ({
   ...lab,
   moment,
   seen: Math.max(lab.seen, moment.event),
@@ -66,16 +70,19 @@ export const showMoment = (lab: ClusterLabState, moment: Playhead): ClusterLabSt
 });
 
 /** Moves to the pending seek target if the run has reached it. Otherwise, returns `lab` unchanged. */
-export function completeSeek(lab: ClusterLabState, recording: Recording): ClusterLabState {
+export function applyPendingSeek(lab: ClusterLabState, recording: Recording): ClusterLabState {
   const { pendingSeek, moment } = lab;
   if (pendingSeek === null || !hasReachedSeekTarget(recording, pendingSeek, moment)) return lab;
   switch (pendingSeek.to) {
     case 'time':
-      return showMoment(lab, playheadAt(recording, pendingSeek.time));
+      return withPlayhead(lab, playheadAt(recording, pendingSeek.time));
     case 'event':
-      return showMoment(lab, notBefore(playheadAfter(recording, pendingSeek.event), pendingSeek.time));
+      return withPlayhead(
+        lab,
+        notBefore(playheadAfterEvents(recording, pendingSeek.event), pendingSeek.time),
+      );
     case 'action':
-      return showMoment(lab, playheadAfterAction(recording, moment, pendingSeek.what));
+      return withPlayhead(lab, playheadAfterAction(recording, moment, pendingSeek.what));
   }
 }
 
@@ -101,7 +108,7 @@ export function hasReachedSeekTarget(
 }
 
 /** Whether an action now would fork the run. */
-export const wouldFork = ({ moment, seen }: ClusterLabState): boolean => moment.event < seen;
+export const wouldActionForkRun = ({ moment, seen }: ClusterLabState): boolean => moment.event < seen;
 
 /** Changes the shown run at the shown moment, with one intervention or several of the same kind. */
 export function applyAction(
@@ -111,9 +118,9 @@ export function applyAction(
 ): ClusterLabState {
   const moment = roundUpToStep(recording, lab.moment);
   const point = { scenario: shownScenarioOf(lab), recording, moment };
-  const branches = wouldFork(lab)
-    ? fork(lab.branches, branchScenario(point, interventions), moment)
-    : replaceShown(lab.branches, amendScenario(point, interventions));
+  const branches = wouldActionForkRun(lab)
+    ? fork(lab.branches, forkScenarioWithInterventions(point, interventions), moment)
+    : replaceShown(lab.branches, insertInterventions(point, interventions));
   return { branches, moment, seen: moment.event, pendingSeek: { to: 'action', what: interventions[0]! } };
 }
 
@@ -141,7 +148,7 @@ export const showBranch = (lab: ClusterLabState, which: BranchName): ClusterLabS
       };
 
 /** Discards the branch that isn't shown. */
-export const keepShownBranch = (lab: ClusterLabState): ClusterLabState => ({
+export const discardHiddenBranch = (lab: ClusterLabState): ClusterLabState => ({
   ...lab,
   branches: { kind: 'one', first: shownScenarioOf(lab) },
 });
@@ -156,10 +163,10 @@ export const replaceScenario = (lab: ClusterLabState, scenario: Scenario): Clust
  * Reruns the script with different nodes, seed or rules. Its lines keep only their times, because the events
  * will differ.
  */
-export const rerunWith = (
+export const rerunWithScenarioSettings = (
   lab: ClusterLabState,
   change: Partial<Omit<Scenario, 'script'>>,
 ): ClusterLabState => {
   const scenario = shownScenarioOf(lab);
-  return replaceScenario(lab, { ...scenario, ...change, script: withTimesOnly(scenario.script) });
+  return replaceScenario(lab, { ...scenario, ...change, script: withoutEventNumbers(scenario.script) });
 };

@@ -3,42 +3,42 @@ import { playheadAt } from '../../figures/playhead.ts';
 import { systemFor } from '../../systems/raft/systems.ts';
 import {
   applyAction,
-  completeSeek,
-  showMoment,
+  applyPendingSeek,
+  withPlayhead,
   createLabState,
   shownScenarioOf,
   showBranch,
 } from './lab-state.ts';
 import { labStateToLink, labStateFromLink } from './link-state-conversion.ts';
-import { readScenario } from './read-scenario.ts';
-import { recordScenario } from './testing.ts';
+import { parseLabScenario } from './parse-lab-scenario.ts';
+import { simulateTestScenario } from './testing.ts';
 
 const text = 'system raft\nseed 4\nnodes n1 n2 n3 n4 n5\nat 400ms client c1 sends set x 1 to n1\n';
-const scenario = readScenario(text);
-const run = (of = scenario) => recordScenario(of, 900, systemFor(of));
+const scenario = parseLabScenario(text);
+const run = (of = scenario) => simulateTestScenario(of, 900, systemFor(of));
 
 describe('a link', () => {
   it('opens the same run at the same moment', () => {
-    const lab = showMoment(createLabState(scenario), { ...playheadAt(run(), 437), time: 437.2 });
-    const there = completeSeek(labStateFromLink(labStateToLink(lab, false)), run());
+    const lab = withPlayhead(createLabState(scenario), { ...playheadAt(run(), 437), time: 437.2 });
+    const there = applyPendingSeek(labStateFromLink(labStateToLink(lab, false)), run());
     expect(there.branches).toEqual(lab.branches);
     expect(there.moment).toEqual(lab.moment);
   });
 
   it('opens both branches, and shows the same one', () => {
-    const seen = showMoment(
-      showMoment(createLabState(scenario), playheadAt(run(), 800)),
+    const seen = withPlayhead(
+      withPlayhead(createLabState(scenario), playheadAt(run(), 800)),
       playheadAt(run(), 437),
     );
     const done = applyAction(seen, run(), [{ kind: 'crash', node: 'n3' }]);
-    const forked = completeSeek(done, run(shownScenarioOf(done)));
+    const forked = applyPendingSeek(done, run(shownScenarioOf(done)));
     const there = labStateFromLink(labStateToLink(forked, true));
     expect(there.branches).toMatchObject({
       kind: 'two',
       shown: 'second',
       from: { event: seen.moment.event },
     });
-    expect(completeSeek(there, run(shownScenarioOf(there))).moment).toEqual(forked.moment);
+    expect(applyPendingSeek(there, run(shownScenarioOf(there))).moment).toEqual(forked.moment);
     expect(labStateFromLink(labStateToLink(showBranch(forked, 'first'), false)).branches).toMatchObject({
       shown: 'first',
     });
@@ -47,8 +47,8 @@ describe('a link', () => {
 
   it('waits until the run has reached the moment', () => {
     const there = labStateFromLink({ scenario: text, event: 200, time: 700 });
-    const short = recordScenario(scenario, 100, systemFor(scenario));
-    expect(completeSeek(there, short)).toBe(there);
+    const short = simulateTestScenario(scenario, 100, systemFor(scenario));
+    expect(applyPendingSeek(there, short)).toBe(there);
   });
 
   it('reports why its script cannot be parsed', () => {

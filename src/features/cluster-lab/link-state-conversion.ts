@@ -1,7 +1,7 @@
 import type { LabLink } from '../../systems/raft/index.ts';
 import { printScenario, type Time } from '../../sim/index.ts';
 import { createLabState, shownBranchOf, type SeekTarget, type ClusterLabState } from './lab-state.ts';
-import { readScenario } from './read-scenario.ts';
+import { parseLabScenario } from './parse-lab-scenario.ts';
 
 /**
  * The lab state that a link describes. The link's moment is shown once the run reaches it.
@@ -9,13 +9,13 @@ import { readScenario } from './read-scenario.ts';
  * @throws Error with a message for the learner if a scenario doesn't parse
  */
 export function labStateFromLink({ scenario, other, event, time }: LabLink): ClusterLabState {
-  const lab = createLabState(readScenario(scenario));
+  const lab = createLabState(parseLabScenario(scenario));
   const from = { event: other?.from ?? 0, time: 0 };
   const branches = other
     ? ({
         kind: 'two',
         first: lab.branches.first,
-        second: readScenario(other.scenario),
+        second: parseLabScenario(other.scenario),
         from,
         shown: other.shown ? 'second' : 'first',
       } as const)

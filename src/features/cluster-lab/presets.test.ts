@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { readPreset } from '../../plugins/cluster-lab-presets.ts';
+import { readClusterLabPreset } from '../../plugins/cluster-lab-presets.ts';
 import { lastIndex, observe } from '../../systems/raft/index.ts';
-import { readSystemName, systemName, type RaftVariant } from '../../systems/raft/variant.ts';
+import { parseVariantName, systemName, type RaftVariant } from '../../systems/raft/variant.ts';
 import { systemFor } from '../../systems/raft/systems.ts';
 import { stateOf, type Trace } from '../../sim/index.ts';
-import { createInvariantMonitor, linearizabilityInvariant, violationsIn } from './invariant-monitor.ts';
+import { createInvariantMonitor, linearizabilityInvariantName, violationsIn } from './invariant-monitor.ts';
 import { presetIds, parsePreset, type PresetId } from './presets.ts';
-import { readScenario } from './read-scenario.ts';
-import { recordScenario } from './testing.ts';
+import { parseLabScenario } from './parse-lab-scenario.ts';
+import { simulateTestScenario } from './testing.ts';
 
 function play(id: PresetId, change: Partial<RaftVariant> = {}) {
-  const scenario = readScenario(readPreset(id).text);
-  const setup = { ...readSystemName(scenario.system)!, ...change };
+  const scenario = parseLabScenario(readClusterLabPreset(id).text);
+  const setup = { ...parseVariantName(scenario.system)!, ...change };
   const changed = { ...scenario, system: systemName(setup) };
-  const { trace } = recordScenario(changed, scenario.until!, systemFor(changed));
+  const { trace } = simulateTestScenario(changed, scenario.until!, systemFor(changed));
   const monitor = createInvariantMonitor();
   monitor.check(trace);
   return { trace, broken: violationsIn(monitor.statuses()).map(({ invariant }) => invariant) };
@@ -29,7 +29,7 @@ const logsIn = (trace: Trace) =>
 
 describe('a preset', () => {
   it.each(presetIds)('says what to watch: %s', (id) => {
-    const { title, watch } = readPreset(id);
+    const { title, watch } = readClusterLabPreset(id);
     expect(title.length).toBeLessThan(50);
     expect(watch.split(/[.?] /).length).toBeGreaterThanOrEqual(2);
     expect(watch.length).toBeLessThan(400);
@@ -40,7 +40,7 @@ describe('a preset', () => {
     expect(() => parsePreset('x', 'scenario X\nsystem raft\n')).toThrow(
       'below it a comment on what to watch',
     );
-    expect(() => readPreset('nothing')).toThrow(
+    expect(() => readClusterLabPreset('nothing')).toThrow(
       'There is no preset “nothing”. The presets are leader-crash,',
     );
   });
@@ -62,7 +62,7 @@ describe('in the presets', () => {
   });
 
   it('an isolated leader serves stale reads, unless reads need a majority', () => {
-    expect(play('isolated-leader').broken).toEqual([linearizabilityInvariant]);
+    expect(play('isolated-leader').broken).toEqual([linearizabilityInvariantName]);
     expect(play('isolated-leader', { reads: 'read-index' }).broken).toEqual([]);
     expect(play('isolated-leader', { reads: 'log' }).broken).toEqual([]);
   });
@@ -97,11 +97,11 @@ describe('in the presets', () => {
 
   it('a leader with a slow disk is not replaced, and one with a much slower disk is', () => {
     const leaders = (text: string) => {
-      const scenario = readScenario(text);
-      const { trace } = recordScenario(scenario, scenario.until!, systemFor(scenario));
+      const scenario = parseLabScenario(text);
+      const { trace } = simulateTestScenario(scenario, scenario.until!, systemFor(scenario));
       return trace.nodes.filter((node) => serverIn(trace, node).role === 'leader');
     };
-    const { text } = readPreset('slow-leader');
+    const { text } = readClusterLabPreset('slow-leader');
     expect(leaders(text)).toEqual(['n1']);
     expect(leaders(text.replace('take 100ms', 'take 1s'))).toEqual(['n1', 'n3']);
   });

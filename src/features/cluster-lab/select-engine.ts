@@ -1,17 +1,17 @@
 import { systemFor } from '../../systems/raft/systems.ts';
 import { run } from '../../grading/sandbox/client.ts';
 import { watchScenario } from '../../sim/index.ts';
-import { traceBounds } from '../../sim/trace/validate-trace.ts';
+import { defaultTraceSizeLimits } from '../../sim/trace/validate-trace.ts';
 import type { SolutionSources } from '../exercise/run-in-sandbox.ts';
 import {
   createMainThreadEngine,
-  createPageScheduler,
+  createMessageChannelScheduler,
   type SimulationEngine,
   type EngineListener,
 } from './simulation-engine.ts';
-import { raftNodeExercise } from '../exercise/saved-solutions.ts';
-import { createSolutionEngine } from './solution-engine.ts';
-import { currentDependencies } from '../exercise/resolve-solutions.ts';
+import { raftNodeExerciseId } from '../exercise/saved-solutions.ts';
+import { createLearnerRaftEngine } from './learner-raft-engine.ts';
+import { resolveSavedDependencies } from '../exercise/resolve-solutions.ts';
 
 /**
  * Returns a factory for an engine that runs the learner's Raft server or, if `solutions` is null, the system
@@ -23,18 +23,23 @@ export function selectEngineFactory(
   if (solutions === null)
     return (onRun) =>
       createMainThreadEngine(
-        (scenario) => watchScenario(systemFor(scenario), scenario, traceBounds.events),
+        (scenario) => watchScenario(systemFor(scenario), scenario, defaultTraceSizeLimits.events),
         onRun,
-        createPageScheduler(),
+        createMessageChannelScheduler(),
       );
   let loading: Promise<SolutionSources> | undefined;
   return (onRun) =>
-    createSolutionEngine(() => (loading ??= withDependencies(solutions)), run, onRun, createPageScheduler());
+    createLearnerRaftEngine(
+      () => (loading ??= withDependencies(solutions)),
+      run,
+      onRun,
+      createMessageChannelScheduler(),
+    );
 }
 
 /** Resolves the server's imports the same way as a check does. */
 async function withDependencies(solutions: SolutionSources): Promise<SolutionSources> {
-  const node = solutions[raftNodeExercise]!;
+  const node = solutions[raftNodeExerciseId]!;
   if (!node.includes('#exercise/')) return solutions;
-  return { ...(await currentDependencies(raftNodeExercise, node)).parts, [raftNodeExercise]: node };
+  return { ...(await resolveSavedDependencies(raftNodeExerciseId, node)).parts, [raftNodeExerciseId]: node };
 }

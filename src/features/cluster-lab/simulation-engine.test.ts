@@ -3,17 +3,17 @@ import { watchScenario, type Scenario } from '../../sim/index.ts';
 import {
   createMainThreadEngine,
   type EngineFailure,
-  type EngineRun,
-  type SliceScheduler,
+  type EngineRunProgress,
+  type TimeSliceScheduler,
 } from './simulation-engine.ts';
 import { createInvariantMonitor } from './invariant-monitor.ts';
-import { testSystem, recordScenario, parseTestScenario } from './testing.ts';
+import { testSystem, simulateTestScenario, parseTestScenario } from './testing.ts';
 
 /** A scheduler that the test steps manually. Its clock advances by 1 ms on each read. */
 function manualScheduler() {
   const waiting: (() => void)[] = [];
   let now = 0;
-  const turns: SliceScheduler = {
+  const turns: TimeSliceScheduler = {
     now: () => now++,
     schedule: (then) => {
       waiting.push(then);
@@ -24,7 +24,7 @@ function manualScheduler() {
 }
 
 function engineOf() {
-  const updates: (EngineRun | EngineFailure)[] = [];
+  const updates: (EngineRunProgress | EngineFailure)[] = [];
   const manual = manualScheduler();
   const start = (scenario: Scenario) => watchScenario(testSystem, scenario);
   const engine = createMainThreadEngine(start, (run) => updates.push(run), manual.turns);
@@ -33,7 +33,7 @@ function engineOf() {
     for (; manual.waiting.length > 0; turns++) manual.turnOnce();
     return turns;
   };
-  return { engine, told: updates, settle, last: () => updates.at(-1) as EngineRun, ...manual };
+  return { engine, told: updates, settle, last: () => updates.at(-1) as EngineRunProgress, ...manual };
 }
 
 const scenario = parseTestScenario('seed 3\nat 40ms client A sends x to n1');
@@ -44,7 +44,7 @@ describe('an engine', () => {
     engine.runUntil(scenario, 600);
     expect(settle()).toBeGreaterThan(5);
     expect(last()).toMatchObject({ running: false, judged: createInvariantMonitor().statuses() });
-    expect(last().recording).toEqual(recordScenario(scenario));
+    expect(last().recording).toEqual(simulateTestScenario(scenario));
   });
 
   it('continues the same run when more of it is requested', () => {
@@ -74,10 +74,12 @@ describe('an engine', () => {
     const { engine, settle, told: updates } = engineOf();
     engine.runUntil(scenario, 5_000);
     settle();
-    const lengths = updates.map((run) => (run as EngineRun).recording.trace.events.length);
+    const lengths = updates.map((run) => (run as EngineRunProgress).recording.trace.events.length);
     expect(lengths.length).toBeGreaterThan(2);
     expect(lengths).toEqual([...lengths].sort((a, b) => a - b));
-    expect(updates.map((run) => (run as EngineRun).running).lastIndexOf(true)).toBe(updates.length - 2);
+    expect(updates.map((run) => (run as EngineRunProgress).running).lastIndexOf(true)).toBe(
+      updates.length - 2,
+    );
   });
 
   it('reports why a scenario cannot be run', () => {

@@ -2,7 +2,7 @@ import type { Recording, Scenario, Time, IncrementalRun } from '../../sim/index.
 import { createInvariantMonitor, type InvariantMonitor, type InvariantStatus } from './invariant-monitor.ts';
 
 /** A run, as far as it has been simulated. */
-export interface EngineRun {
+export interface EngineRunProgress {
   readonly scenario: Scenario;
   readonly recording: Recording;
   readonly judged: readonly InvariantStatus[];
@@ -26,10 +26,10 @@ export interface SimulationEngine {
   close(): void;
 }
 
-export type EngineListener = (run: EngineRun | EngineFailure) => void;
+export type EngineListener = (run: EngineRunProgress | EngineFailure) => void;
 
 /** The clock and the scheduler that an engine uses. */
-export interface SliceScheduler {
+export interface TimeSliceScheduler {
   /** Milliseconds, on any clock. */
   now(): number;
   /**
@@ -52,7 +52,7 @@ const reportIntervalMs = 200;
 export function createMainThreadEngine(
   start: (scenario: Scenario) => IncrementalRun,
   onRun: EngineListener,
-  scheduler: SliceScheduler,
+  scheduler: TimeSliceScheduler,
 ): SimulationEngine {
   let current:
     | { readonly scenario: Scenario; readonly watched: IncrementalRun; readonly monitor: InvariantMonitor }
@@ -100,7 +100,7 @@ export function createMainThreadEngine(
 }
 
 /** A scheduler that yields through a MessageChannel, which avoids the minimum delay of `setTimeout`. */
-export function createPageScheduler(): SliceScheduler {
+export function createMessageChannelScheduler(): TimeSliceScheduler {
   return {
     now: () => performance.now(),
     schedule(then) {

@@ -1,4 +1,4 @@
-import { playheadAfter, type Playhead } from '../../figures/playhead.ts';
+import { playheadAfterEvents, type Playhead } from '../../figures/playhead.ts';
 import type { Intervention, Recording, TraceEvent } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isBetweenSteps } from '../../sim/trace/step-boundaries.ts';
@@ -15,7 +15,7 @@ export const stepCountAt = ({ marks }: Recording, { event, time }: Playhead): nu
  * one node handling one input, or one intervention.
  */
 export function roundUpToStep(recording: Recording, { event, time }: Playhead): Playhead {
-  const rounded = playheadAfter(recording, endOfStep(recording.trace.events, event));
+  const rounded = playheadAfterEvents(recording, endOfStep(recording.trace.events, event));
   return { ...rounded, time: Math.max(rounded.time, time) };
 }
 

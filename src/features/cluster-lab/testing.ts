@@ -6,7 +6,11 @@ export const testSystem = quorumSystem();
 
 export const parseTestScenario = (text: string): Scenario => parseScenario(text, testSystem);
 
-export function recordScenario(scenario: Scenario, until = 600, system: System = testSystem): Recording {
+export function simulateTestScenario(
+  scenario: Scenario,
+  until = 600,
+  system: System = testSystem,
+): Recording {
   const simulation = watchScenario(system, scenario);
   simulation.goOn(until);
   return simulation.recording();

@@ -4,7 +4,7 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
  * The core module: a one-day path through chapters 1 to 5. Section of its page → lesson → the lesson's exercises that
  * belong to the path.
  */
-export const coreSections = {
+export const coreModuleOutline = {
   'state-machines': {
     'state-machines/what-is-a-state-machine': ['state-machines/bank-account'],
     'state-machines/state-machine-replication': ['state-machines/transition-table'],
@@ -32,7 +32,7 @@ export const coreSections = {
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, readonly ExerciseId[]>>>>;
 
-const steps = Object.values(coreSections).flatMap((section) =>
+const steps = Object.values(coreModuleOutline).flatMap((section) =>
   Object.entries<readonly ExerciseId[]>(section),
 );
 

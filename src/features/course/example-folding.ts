@@ -19,7 +19,7 @@ export function visibleLineCount(code: string): number {
 /**
  * The 1-based range of lines to fold, or undefined if there is none. The blank line before it stays visible.
  */
-export function foldedRange(code: string) {
+export function foldedLineRange(code: string) {
   const [shown, to] = [visibleLineCount(code), code.trimEnd().split('\n').length];
   return shown < to ? { from: shown + 2, to } : undefined;
 }

@@ -1,4 +1,4 @@
-import type { ExampleTask } from '../../grading/cli/catalogue.ts';
+import type { LiveExampleTask } from '../../grading/cli/catalogue.ts';
 
 /**
  * Returns a function that finds the 1-based line that a live example's task asks to change, even after it was
@@ -6,7 +6,7 @@ import type { ExampleTask } from '../../grading/cli/catalogue.ts';
  *
  * @param original the file as the lesson provides it
  */
-export function createTaskLineFinder(original: string, { change }: Pick<ExampleTask, 'change'>) {
+export function createTaskLineFinder(original: string, { change }: Pick<LiveExampleTask, 'change'>) {
   const [above, below] = original.split(change) as [string, string];
   const begin = above.slice(0, above.lastIndexOf('\n') + 1);
   const end = below.slice(below.indexOf('\n'));

@@ -8,7 +8,7 @@ import type { TestVerdict } from '../../grading/verdict/verdict.ts';
  * @param only restricts the choice to this test
  * @returns the test's name, or undefined if there are no more hints
  */
-export function nextHint(
+export function testNameForNextHint(
   hints: Readonly<Record<string, Hint>>,
   tests: readonly TestVerdict[],
   shown: readonly string[],
@@ -19,12 +19,12 @@ export function nextHint(
     (name) =>
       (only ?? name) === name &&
       !passed.has(name) &&
-      hintsShown(hints, name, shown).length < hintLevelsOf(hints[name]!).length,
+      revealedHintsForTest(hints, name, shown).length < hintLevelsOf(hints[name]!).length,
   );
 }
 
 /** The revealed hints for a test. */
-export const hintsShown = (
+export const revealedHintsForTest = (
   hints: Readonly<Record<string, Hint>>,
   test: string,
   shown: readonly string[],

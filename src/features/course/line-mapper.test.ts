@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createLineMapper } from './line-mapper.ts';
+import { createEditedLineMapper } from './line-mapper.ts';
 
 const before = `import { x } from 'y';
 
@@ -27,5 +27,5 @@ it.each([
   ['another first word', before.replace('return all', 'const it = all'), 4],
   ['no text at all', '', 1],
 ])('follows a line after %s', (_edit, after, expected) => {
-  expect(createLineMapper(before, after)(line)).toBe(expected);
+  expect(createEditedLineMapper(before, after)(line)).toBe(expected);
 });

@@ -9,7 +9,7 @@ const maxEditLength = 200;
  * @returns a function from a line's old 1-based number to its new one: the line of its first word that
  * survived
  */
-export function createLineMapper(before: string, after: string): (line: number) => number {
+export function createEditedLineMapper(before: string, after: string): (line: number) => number {
   const parts = before === after ? undefined : diffWordsWithSpace(before, after, { maxEditLength });
   if (!parts) return (line) => line;
   return (line) => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shortcutKey } from './normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from './normalize-shortcut-key.ts';
 
 it.each([
   ['Russian', 'л', 'KeyK', false, 'k'],
@@ -22,5 +22,5 @@ it.each([
   ['any layout', 'Dead', 'KeyE', false, 'Dead'],
   ['an on-screen keyboard', 'л', '', false, 'л'],
 ])('%s: %s on %s (Shift: %s) is the shortcut %s', (_, key, code, shiftKey, expected) => {
-  expect(shortcutKey({ key, code, shiftKey })).toBe(expected);
+  expect(normalizeShortcutKey({ key, code, shiftKey })).toBe(expected);
 });

@@ -4,8 +4,8 @@ import {
   buildProgressOverview,
   suggestNextStep,
   describeSolvedCount,
-  describeStatus,
-  combinedStatus,
+  describeExerciseStatus,
+  combinedExerciseStatus,
 } from './progress-overview.ts';
 
 const exercise = (id: string, lesson: string, tests = 4) => ({ id, title: `Title of ${id}`, tests, lesson });
@@ -24,7 +24,7 @@ const progressOn = (exercise: string, change: Partial<ExerciseProgress> = {}): E
 const solved = { outcome: 'solved', passed: 4, total: 4 } as const;
 const labels = (...progress: ExerciseProgress[]) =>
   buildProgressOverview(chapters, progress).map(({ exercises }) =>
-    exercises.map(({ status: standing }) => describeStatus(standing)),
+    exercises.map(({ status: standing }) => describeExerciseStatus(standing)),
   );
 
 describe('the progress overview', () => {
@@ -64,7 +64,7 @@ describe('the progress overview', () => {
 
 describe('the exercises of one lesson', () => {
   const lesson = (...progress: ExerciseProgress[]) =>
-    describeStatus(combinedStatus(buildProgressOverview(chapters, progress)[0]!.exercises));
+    describeExerciseStatus(combinedExerciseStatus(buildProgressOverview(chapters, progress)[0]!.exercises));
 
   it('are solved when all of them are, and not started when none is started', () => {
     expect(lesson(progressOn('one/a', solved), progressOn('one/b', solved))).toBe('solved');

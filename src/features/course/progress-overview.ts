@@ -2,13 +2,13 @@ import { exercisePath, type ChapterSummary, type ExerciseSummary } from './catal
 import type { ExerciseProgress } from '../progress/read-progress.ts';
 
 /** The learner's progress on an exercise. A failing solution counts as in progress. */
-export type ExerciseState =
+export type ExerciseCompletionStatus =
   | { readonly kind: 'not-started' }
   | { readonly kind: 'in-progress'; readonly passed: number; readonly total: number }
   | { readonly kind: 'solved' };
 
 export interface ExerciseOverview extends ExerciseSummary {
-  readonly status: ExerciseState;
+  readonly status: ExerciseCompletionStatus;
   /** Milliseconds since 1970. */
   readonly touchedAt?: number;
 }
@@ -26,7 +26,7 @@ export interface OpenedLesson {
   readonly openedAt: number;
 }
 
-export type NextStep =
+export type SuggestedCourseStep =
   | {
       readonly kind: 'begin' | 'resume' | 'next';
       readonly title: string;
@@ -54,7 +54,7 @@ export function buildProgressOverview(
   }));
 }
 
-function statusOf({ tests }: ExerciseSummary, entry: ExerciseProgress | undefined): ExerciseState {
+function statusOf({ tests }: ExerciseSummary, entry: ExerciseProgress | undefined): ExerciseCompletionStatus {
   if (!entry) return { kind: 'not-started' };
   if (entry.outcome === 'solved') return { kind: 'solved' };
   // The learner typed something, but never checked it.
@@ -64,7 +64,7 @@ function statusOf({ tests }: ExerciseSummary, entry: ExerciseProgress | undefine
 }
 
 /** The combined status of several exercises, such as those of one lesson. */
-export function combinedStatus(exercises: readonly ExerciseOverview[]): ExerciseState {
+export function combinedExerciseStatus(exercises: readonly ExerciseOverview[]): ExerciseCompletionStatus {
   if (exercises.every(({ status }) => status.kind === 'not-started')) return { kind: 'not-started' };
   if (exercises.every(({ status }) => status.kind === 'solved')) return { kind: 'solved' };
   const sum = (count: (exercise: ExerciseOverview) => number) =>
@@ -78,7 +78,7 @@ export function combinedStatus(exercises: readonly ExerciseOverview[]): Exercise
   };
 }
 
-export function describeStatus(status: ExerciseState): string {
+export function describeExerciseStatus(status: ExerciseCompletionStatus): string {
   switch (status.kind) {
     case 'not-started':
       return 'not started';
@@ -100,7 +100,7 @@ export const describeSolvedCount = (exercises: readonly ExerciseOverview[]) =>
  * recent. After a solved exercise, it's the next unsolved one, ignoring exercises that were solved far out of
  * order.
  */
-export function suggestNextStep(map: readonly ChapterOverview[], opened?: OpenedLesson): NextStep {
+export function suggestNextStep(map: readonly ChapterOverview[], opened?: OpenedLesson): SuggestedCourseStep {
   const exercises = map.flatMap((chapter) => chapter.exercises);
   const touched = exercises
     .filter(({ touchedAt }) => touchedAt !== undefined)
@@ -123,6 +123,6 @@ export function suggestNextStep(map: readonly ChapterOverview[], opened?: Opened
   return next ? { kind: 'next', title: next.title, path: next.lesson } : { kind: 'done' };
 }
 
-function begin([first]: readonly ChapterOverview[]): NextStep {
+function begin([first]: readonly ChapterOverview[]): SuggestedCourseStep {
   return first ? { kind: 'begin', title: first.title, path: `/${first.id}/` } : { kind: 'done' };
 }

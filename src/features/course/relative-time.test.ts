@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { relativeTime } from './relative-time.ts';
+import { formatTimeAgo } from './relative-time.ts';
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -18,5 +18,5 @@ it.each([
   [800 * day, '2 years ago'],
   [-hour, 'moments ago'],
 ])('formats %d milliseconds as %s', (passed, words) => {
-  expect(relativeTime(1e12, 1e12 + passed)).toBe(words);
+  expect(formatTimeAgo(1e12, 1e12 + passed)).toBe(words);
 });

@@ -13,7 +13,7 @@ const relative = new Intl.RelativeTimeFormat('en', { numeric: 'auto' });
 /**
  * Formats how long ago `then` was, such as `3 hours ago` or `yesterday`. Both are in milliseconds since 1970.
  */
-export function relativeTime(then: number, now: number): string {
+export function formatTimeAgo(then: number, now: number): string {
   let amount = Math.max(0, now - then) / 1000;
   if (amount < 45) return 'moments ago';
   for (const [unit, size] of steps) {

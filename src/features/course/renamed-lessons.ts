@@ -22,14 +22,14 @@ export const renamedLessons: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The name in a lesson's current URL. Any other text is returned unchanged. */
-export const currentLessonName = (name: string): string => renamedLessons.get(name) ?? name;
+export const resolveRenamedLesson = (name: string): string => renamedLessons.get(name) ?? name;
 
 /** The name under which a learner's work in a lesson is stored: the first one that the lesson had. */
-export const storedLessonName = (name: string): string =>
+export const originalLessonName = (name: string): string =>
   [...renamedLessons].find(([, current]) => current === name)?.[0] ?? name;
 
 /** Every page that has moved, with paths relative to the base URL. */
-export const redirects = (): readonly { readonly from: string; readonly to: string }[] => [
+export const movedPageRedirects = (): readonly { readonly from: string; readonly to: string }[] => [
   ...[...renamedLessons].map(([from, to]) => ({ from: `/${from}/`, to: `/${to}/` })),
   {
     from: '/exercises/in-production/version-gate/',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { excerptOf, highlightMatches } from './search-excerpt.ts';
+import { excerptAroundMatch, highlightMatches } from './search-excerpt.ts';
 
 const isQuorum = (word: string) => word === 'quorum';
 
@@ -14,11 +14,11 @@ it('marks words, and not the punctuation around them', () => {
 
 it('cuts an excerpt around the first marked word, between words', () => {
   const text = `${'before '.repeat(20)}quorum ${'after '.repeat(40)}`.trim();
-  expect(excerptOf(text, isQuorum)).toMatch(/^… (before ){7}quorum (after )+…$/);
-  expect(excerptOf(text, isQuorum).length).toBeLessThan(170);
+  expect(excerptAroundMatch(text, isQuorum)).toMatch(/^… (before ){7}quorum (after )+…$/);
+  expect(excerptAroundMatch(text, isQuorum).length).toBeLessThan(170);
 });
 
 it('shows a short text completely, and the beginning of one without a marked word', () => {
-  expect(excerptOf('A quorum.', isQuorum)).toBe('A quorum.');
-  expect(excerptOf('word '.repeat(50), isQuorum)).toMatch(/^word .* …$/);
+  expect(excerptAroundMatch('A quorum.', isQuorum)).toBe('A quorum.');
+  expect(excerptAroundMatch('word '.repeat(50), isQuorum)).toMatch(/^word .* …$/);
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { lessonsOf, findLessonWithNeighbors } from './sidebar-lessons.ts';
+import { lessonsInSidebar, findLessonWithNeighbors } from './sidebar-lessons.ts';
 
 const link = (label: string) =>
   ({ type: 'link', label, href: `/base/${label}/`, docId: `${label}/index` }) as const;
-const lessons = lessonsOf([
+const lessons = lessonsInSidebar([
   { type: 'html' },
   { type: 'link', label: 'Elsewhere', href: 'https://raft.example' },
   { type: 'category', label: 'One', items: [link('a'), link('b')] },

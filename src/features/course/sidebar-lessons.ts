@@ -19,14 +19,14 @@ export interface SidebarLesson {
 }
 
 /** The lessons in order, without the chapters' own pages. Their titles begin with their numbers. */
-export const lessonsOf = (sidebar: readonly SidebarItem[]): SidebarLesson[] =>
+export const lessonsInSidebar = (sidebar: readonly SidebarItem[]): SidebarLesson[] =>
   sidebar.flatMap((item) =>
     item.type !== 'category'
       ? []
       : item.items.flatMap((inside) =>
           inside.type === 'link' && inside.docId !== undefined
             ? [{ title: inside.label, href: inside.href, chapter: item.label }]
-            : lessonsOf([inside]),
+            : lessonsInSidebar([inside]),
         ),
   );
 

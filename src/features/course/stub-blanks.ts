@@ -6,7 +6,7 @@ export interface StubBlank {
 }
 
 /** The line of the stub that the learner replaces. */
-export const unfinishedCallOf = ({ todo }: StubBlank): string =>
+export const stubPlaceholderLine = ({ todo }: StubBlank): string =>
   `unfinished('${todo.replaceAll("'", "\\'")}');`;
 
 /** The first line of a function or method, even if its parameters are on later lines. */

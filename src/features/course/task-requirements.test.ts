@@ -1,12 +1,12 @@
 import { micromark } from 'micromark';
 import { expect, it } from 'vitest';
-import { splitTask, testsByRequirement } from './task-requirements.ts';
+import { splitTaskAtRequirements, testsByRequirement } from './task-requirements.ts';
 
-const pointsOf = (markdown: string) => splitTask(micromark(markdown)).points;
+const pointsOf = (markdown: string) => splitTaskAtRequirements(micromark(markdown)).points;
 
 it('splits a task at its first list', () => {
   const task = 'Write a *vote*.\n\n1. One\n2. Two\n\nLater:\n\n- more';
-  expect(splitTask(micromark(task))).toEqual({
+  expect(splitTaskAtRequirements(micromark(task))).toEqual({
     before: '<p>Write a <em>vote</em>.</p>',
     points: ['<strong>One</strong>', '<strong>Two</strong>'],
     after: '<p>Later:</p>\n<ul>\n<li>more</li>\n</ul>',
@@ -14,7 +14,7 @@ it('splits a task at its first list', () => {
 });
 
 it('finds no requirements in a task without a list', () => {
-  expect(splitTask('<p>Write a vote.</p>')).toEqual({
+  expect(splitTaskAtRequirements('<p>Write a vote.</p>')).toEqual({
     before: '<p>Write a vote.</p>',
     points: [],
     after: '',

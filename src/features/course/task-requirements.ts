@@ -10,7 +10,7 @@ export interface TaskParts {
  *
  * @param task HTML rendered by micromark
  */
-export function splitTask(task: string): TaskParts {
+export function splitTaskAtRequirements(task: string): TaskParts {
   const points: string[] = [];
   let before = task;
   let depth = 0;

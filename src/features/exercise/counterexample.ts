@@ -1,7 +1,7 @@
 import { exerciseSystemOf, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { runLink } from '../../grading/verdict/run-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { SolutionSources, RunProgram } from './run-in-sandbox.ts';
+import type { SolutionSources, SandboxProgramRunner } from './run-in-sandbox.ts';
 import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts';
 
 /**
@@ -13,7 +13,7 @@ import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts'
 export async function describeCounterexample(
   exercise: ExerciseId,
   solutions: SolutionSources,
-  run: RunProgram,
+  run: SandboxProgramRunner,
 ): Promise<string | undefined> {
   const defaultScenario = defaultScenarioOf(exerciseSystemOf(exercise));
   const runs = await new Promise<ScenarioRunResult | string>((resolve) =>

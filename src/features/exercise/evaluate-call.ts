@@ -1,14 +1,14 @@
-import { changesBetween } from '../../lib/data/diff.ts';
+import { diffValues } from '../../lib/data/diff.ts';
 import { buildCallFigure, type DrawnCall } from '../../figures/failed-call-figure.ts';
 import { inspectBriefly } from '../../grading/compiler/inspect-value.ts';
-import { createSerializer } from '../../grading/verdict/serialize-value.ts';
+import { createTruncatingSerializer } from '../../grading/verdict/serialize-value.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import {
   generateSolutionImports,
   runInSandbox,
   type SolutionSources,
-  type RunProgram,
-  type SandboxResult,
+  type SandboxProgramRunner,
+  type UnvalidatedSandboxOutput,
 } from './run-in-sandbox.ts';
 
 /** A made-up exercise ID, under which the reference solution is loaded next to the learner's. */
@@ -42,7 +42,7 @@ export function evaluateCall(
   solutions: SolutionSources,
   right: string,
   call: string,
-  run: RunProgram,
+  run: SandboxProgramRunner,
   onResult: (drawn: DrawnCall | string) => void,
 ): () => void {
   const [, name, args] = /^\s*([\w$]+)\((.*)\)[\s;]*$/s.exec(call) ?? [];
@@ -50,7 +50,7 @@ export function evaluateCall(
     onResult('Enter a call to one of your functions, with its arguments in parentheses.');
     return () => {};
   }
-  const onValue = ({ given: args, yours, right }: SandboxResult) =>
+  const onValue = ({ given: args, yours, right }: UnvalidatedSandboxOutput) =>
     onResult(compareResults(name, args as unknown[], yours as CallResult, right as CallResult));
   return runInSandbox(
     { ...solutions, [reference]: right },
@@ -69,7 +69,7 @@ function compareResults(
   yours: CallResult,
   right: CallResult,
 ): DrawnCall | string {
-  const copy = (value: unknown) => createSerializer().copy(value);
+  const copy = (value: unknown) => createTruncatingSerializer().copy(value);
   const invocation = { name, given: args.map((value) => ({ value: copy(value) })) };
   if ('threw' in right) return `This call isn’t valid. The reference solution throws: ${right.threw}`;
   const expectedCall = buildCallFigure({ ...invocation, result: copy(right.gave) }, []);
@@ -81,7 +81,7 @@ function compareResults(
       right: expectedCall.yours,
     };
   }
-  const differences = changesBetween(right.gave, yours.gave).map(({ path, ...each }) => ({
+  const differences = diffValues(right.gave, yours.gave).map(({ path, ...each }) => ({
     at: path,
     ...('before' in each && { expected: inspectBriefly(each.before) }),
     ...('after' in each && { received: inspectBriefly(each.after) }),

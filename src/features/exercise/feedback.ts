@@ -8,7 +8,7 @@ import type { StubBlank } from '../course/stub-blanks.ts';
  * The one message that the exercise page shows at a time. The headline, the highlighted requirement, the
  * marked line and the figure all derive from it, so they always describe the same failure.
  */
-export interface Feedback {
+export interface ExerciseFeedback {
   /**
    * `holds` only after a passing check. `open` means that there is neither a failure nor a pass to report.
    */
@@ -31,7 +31,7 @@ const asSentence = (text: string): string =>
   /[.!?…]$/.test(text) ? capitalize(text) : `${capitalize(text)}.`;
 
 /** Feedback for a failed test: what its last call returned, and the requirement that it violates. */
-const testFeedback = ({ name, failure }: TestVerdict & { readonly failure: Failure }): Feedback => ({
+const testFeedback = ({ name, failure }: TestVerdict & { readonly failure: Failure }): ExerciseFeedback => ({
   status: 'broken',
   title: failureHeadline(failure),
   detail: asSentence(name.replaceAll(' › ', ' ')),
@@ -42,7 +42,7 @@ const testFeedback = ({ name, failure }: TestVerdict & { readonly failure: Failu
 });
 
 /** Feedback for a failure of the whole file, such as a syntax error. */
-const fileFeedback = (failure: Failure): Feedback => ({
+const fileFeedback = (failure: Failure): ExerciseFeedback => ({
   status: 'broken',
   title: `${failure.line === undefined ? 'The file' : `Line ${failure.line}`} ${
     isTypeError(failure) ? 'has a type error' : fileFailurePhrases[failure.kind]
@@ -70,7 +70,7 @@ const fileFailurePhrases: Readonly<Record<Failure['kind'], string>> = {
 export function failureFeedback(
   { tests, failure }: Pick<Verdict, 'tests' | 'failure'>,
   selectedTest?: string,
-): Feedback | undefined {
+): ExerciseFeedback | undefined {
   const failed = tests.filter((test): test is TestVerdict & { readonly failure: Failure } => !!test.failure);
   const test = failed.find(({ name }) => name === selectedTest) ?? failed[0];
   // Tests still run despite a type error, and a failed test is more informative.
@@ -89,7 +89,7 @@ export function nextStepFeedback(
   all: readonly StubBlank[],
   tests: readonly TestVerdict[],
   isReturning = false,
-): Feedback {
+): ExerciseFeedback {
   const [blank] = remaining;
   if (blank)
     return {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { concludeVerdict, type Verdict } from '../../grading/verdict/verdict.ts';
+import { verdictFromTests, type Verdict } from '../../grading/verdict/verdict.ts';
 import type { GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from './grade-with-dependencies.ts';
-import type { ExerciseFiles } from './load-exercise.ts';
+import type { LazyExerciseData } from './load-exercise.ts';
 
 const bank = "import { book } from '#exercise/bank/book';";
-const filesOf = (parts: ExerciseFiles['parts']): ExerciseFiles => ({
+const filesOf = (parts: LazyExerciseData['parts']): LazyExerciseData => ({
   suite: { requiredExports: [], mayImport: {}, modules: {}, referenceCount: 0 },
   solution: [],
   others: [],
@@ -24,8 +24,8 @@ function openPage() {
     const state = answer.includes('wrong') ? ('failed' as const) : ('passed' as const);
     const verdict = answer.includes('slow')
       ? new Promise<Verdict>((resolve) => (finish = resolve))
-      : Promise.resolve(concludeVerdict(exercise, [{ name: 'adds up', state }]));
-    return { verdict, typed: verdict, stop: () => finish(concludeVerdict(exercise, [])) };
+      : Promise.resolve(verdictFromTests(exercise, [{ name: 'adds up', state }]));
+    return { verdict, typed: verdict, stop: () => finish(verdictFromTests(exercise, [])) };
   };
   const grader = {
     grade,

@@ -1,24 +1,24 @@
 import {
-  resolveDependencies,
+  chooseDependencySources,
   unsolvedReason,
-  withFallbacks,
+  withReferenceFallbacks,
   type ResolvedDependencies,
 } from '../../grading/verdict/reference-fallback.ts';
 import type { DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
-import type { TypeCheckedVerdict } from '../../grading/verdict/type-problems.ts';
-import { isReproducible, type ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { PendingVerdicts } from '../../grading/verdict/type-problems.ts';
+import { isVerdictReproducible, type ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { VersionedStore } from '../progress/versioned-store.ts';
-import type { ExerciseFiles } from './load-exercise.ts';
+import type { LazyExerciseData } from './load-exercise.ts';
 
-export type GradingHandle = GradeHandle & TypeCheckedVerdict;
+export type GradingHandle = GradeHandle & PendingVerdicts;
 
 /** The services that grading in the browser depends on. */
 export interface BrowserGrader {
   /** Runs the tests of one solution with the given dependencies, and checks its types. */
   grade(request: GradeRequest): GradingHandle;
-  load(exercise: ExerciseId): Promise<ExerciseFiles>;
+  load(exercise: ExerciseId): Promise<LazyExerciseData>;
   /** Caches the result of grading each dependency, across reloads. */
   readonly cache: Pick<VersionedStore, 'readPlain' | 'writePlain'>;
 }
@@ -32,7 +32,7 @@ export interface BrowserGrader {
  */
 export function gradeWithDependencies(
   request: Omit<GradeRequest, 'suite' | 'parts'>,
-  files: ExerciseFiles,
+  files: LazyExerciseData,
   own: DependencySources,
   grader: BrowserGrader,
 ): GradingHandle {
@@ -45,10 +45,12 @@ export function gradeWithDependencies(
       grading: sequence.start(grader.grade({ ...request, suite, parts })),
     }),
   );
-  const verdict = started.then(async ({ grading, lent }) => withFallbacks(await grading.verdict, lent));
+  const verdict = started.then(async ({ grading, lent }) =>
+    withReferenceFallbacks(await grading.verdict, lent),
+  );
   const typed = started.then(async ({ grading, lent }) => {
     const found = await grading.typed;
-    return found === (await grading.verdict) ? verdict : withFallbacks(found, lent);
+    return found === (await grading.verdict) ? verdict : withReferenceFallbacks(found, lent);
   });
   typed.catch(() => {}); // Callers that await it still get the error.
   return { verdict, typed, stop: () => sequence.stop() };
@@ -60,7 +62,7 @@ export function gradeWithDependencies(
  */
 export function resolveDependenciesInBrowser(
   answer: string,
-  { parts: stubs, references = {} }: ExerciseFiles,
+  { parts: stubs, references = {} }: LazyExerciseData,
   own: DependencySources,
   grader: BrowserGrader,
   sequence = new GradingSequence(),
@@ -76,10 +78,11 @@ export function resolveDependenciesInBrowser(
     const grading = sequence.start(gradeWithDependencies(request, files, parts, grader));
     const verdict = await grading.typed.catch(() => grading.verdict);
     const problem = unsolvedReason(verdict);
-    if (!sequence.isStopped && isReproducible(verdict)) grader.cache.writePlain(name, key + (problem ?? ''));
+    if (!sequence.isStopped && isVerdictReproducible(verdict))
+      grader.cache.writePlain(name, key + (problem ?? ''));
     return problem;
   };
-  return resolveDependencies(answer, { own, stubs, references, judge });
+  return chooseDependencySources(answer, { own, stubs, references, judge });
 }
 
 /** Tracks which of a check's sequential gradings is running, so that the whole check can be stopped. */

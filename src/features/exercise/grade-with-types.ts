@@ -1,8 +1,11 @@
-import { editorPath, isScenario } from '../../grading/verdict/solution-paths.ts';
-import { dependencyFiles, type DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
+import { solutionPathInEditor, isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
+import {
+  dependencySourcesByPath,
+  type DependencySources,
+} from '../../grading/verdict/exercise-dependencies.ts';
 import {
   combineTestsAndTypes,
-  type TypeCheckedVerdict,
+  type PendingVerdicts,
   type TypeProblem,
 } from '../../grading/verdict/type-problems.ts';
 import * as client from '../../grading/sandbox/client.ts';
@@ -15,13 +18,13 @@ import { sharedVersionedStore } from '../progress/read-progress.ts';
  * Runs the tests and the type checker concurrently. The type checker isn't loaded for an untouched stub,
  * which has no type errors, or for a scenario.
  */
-function gradeWithTypes(request: GradeRequest): GradeHandle & TypeCheckedVerdict {
+function gradeWithTypes(request: GradeRequest): GradeHandle & PendingVerdicts {
   const { exercise, answer, stub, parts = {} } = request;
   const { verdict, stop } = client.grade(request);
   const types =
-    answer === stub || isScenario(exercise)
+    answer === stub || isScenarioExercise(exercise)
       ? Promise.resolve([])
-      : typeProblems(editorPath(exercise), answer, parts);
+      : typeProblems(solutionPathInEditor(exercise), answer, parts);
   return { ...combineTestsAndTypes(verdict, types, answer), stop };
 }
 
@@ -37,12 +40,12 @@ async function typeProblems(
   answer: string,
   parts: DependencySources,
 ): Promise<readonly TypeProblem[]> {
-  const { language } = await import(
-    /* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/client.ts'
+  const { sharedLanguageClient: language } = await import(
+    /* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/shared-language-client.ts'
   ).catch(() => {
     throw new Error('The type checker could not be loaded. Check your connection.');
   });
-  return (await language.request('diagnose', { files: { ...dependencyFiles(parts), [path]: answer } }))[
-    path
-  ]!;
+  return (
+    await language.request('diagnose', { files: { ...dependencySourcesByPath(parts), [path]: answer } })
+  )[path]!;
 }

@@ -5,7 +5,7 @@ import type { CompiledSuite } from '../../grading/sandbox/runner-types.ts';
 import { loaders } from '@generated/lockstep-exercises/default/loaders';
 
 /** The parts of an exercise that load on demand. They're hidden, but not secret. */
-export interface ExerciseFiles {
+export interface LazyExerciseData {
   readonly suite: CompiledSuite;
   /** The reference solution's version of each function that the learner writes. */
   readonly solution: readonly SolutionFunction[];
@@ -15,7 +15,7 @@ export interface ExerciseFiles {
   readonly bug?: HuntBug;
   /** The stubs of the exercises that this one can import, directly or indirectly, by ID. */
   readonly parts: DependencySources;
-  /** Their reference solutions, if the exercise falls back to them: see `resolveDependencies`. */
+  /** Their reference solutions, if the exercise falls back to them: see `chooseDependencySources`. */
   readonly references?: DependencySources;
   /** The whole reference solution, for an exercise with a call playground. */
   readonly reference?: string;
@@ -34,10 +34,10 @@ export interface AlternativeSolution {
   /** Completes "This is correct because …". More sentences can follow. */
   readonly because: string;
   /** The functions that differ from the reference. */
-  readonly functions: readonly ChangedFunction[];
+  readonly functions: readonly FunctionWithChangedLines[];
 }
 
-export interface ChangedFunction extends SolutionFunction {
+export interface FunctionWithChangedLines extends SolutionFunction {
   /** The 1-based lines that aren't in the reference. */
   readonly changed: readonly number[];
 }
@@ -61,7 +61,7 @@ export interface SuspectLine {
 }
 
 /** @throws Error when the chunk cannot be loaded, for example offline before the first visit */
-export async function loadExercise(id: ExerciseId): Promise<ExerciseFiles> {
+export async function loadExercise(id: ExerciseId): Promise<LazyExerciseData> {
   const load = loaders[id];
   if (!load) throw new Error(`There is no exercise "${id}".`);
   return (await load()).default;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { narrateTrace } from '../../figures/narrate-trace.ts';
 import type { CounterexamplePath, Counterexample, ModelCheckResult } from '../../systems/harness/index.ts';
-import { listOf, text } from '../../grading/sandbox/parse-message.ts';
+import { boundedArraySchema, truncatedStringSchema } from '../../grading/sandbox/parse-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 import {
@@ -10,8 +10,8 @@ import {
   parseCallMismatch,
   runInSandbox,
   type SolutionSources,
-  type RunProgram,
-  type SandboxResult,
+  type SandboxProgramRunner,
+  type UnvalidatedSandboxOutput,
   type CallMismatch,
 } from './run-in-sandbox.ts';
 
@@ -65,7 +65,7 @@ const resultSchema = v.object({
   within: v.string(),
   situations: count,
   isComplete: v.boolean(),
-  lent: listOf(text, 100),
+  lent: boundedArraySchema(truncatedStringSchema, 100),
   broken: v.optional(
     v.object({
       sentence: v.string(),
@@ -87,12 +87,12 @@ const resultSchema = v.object({
 export function startModelCheck(
   exercise: ExerciseId,
   solutions: SolutionSources,
-  run: RunProgram,
+  run: SandboxProgramRunner,
   onResult: (report: ModelCheckReport | string, failure?: Failure) => void,
   previous?: CounterexamplePath,
 ): () => void {
   let hasResult = false;
-  const onValue = (value: SandboxResult) => {
+  const onValue = (value: UnvalidatedSandboxOutput) => {
     const report = parseReport(value);
     if (!report || hasResult) return;
     hasResult = true;
@@ -113,7 +113,7 @@ export function startModelCheck(
   );
 }
 
-function parseReport(value: SandboxResult): ModelCheckReport | undefined {
+function parseReport(value: UnvalidatedSandboxOutput): ModelCheckReport | undefined {
   const read = v.safeParse(resultSchema, value);
   if (!read.success) return undefined;
   const { broken, ...report } = read.output;

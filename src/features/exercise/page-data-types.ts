@@ -1,5 +1,5 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { ExampleTask } from '../../grading/cli/catalogue.ts';
+import type { LiveExampleTask } from '../../grading/cli/catalogue.ts';
 import type { CompiledProgram } from '../../grading/compiler/compile-program.ts';
 import type { StubBlank } from '../course/stub-blanks.ts';
 
@@ -13,11 +13,11 @@ export interface LiveExampleSource {
   readonly program: CompiledProgram;
   /** The lines that it prints, from its `.out` file. */
   readonly expected: readonly string[];
-  readonly task?: ExampleTask;
+  readonly task?: LiveExampleTask;
 }
 
 /** What a lesson shows of an exercise. */
-export interface ExerciseCardSource {
+export interface ExerciseCardData {
   readonly title: string;
   /** The goal, in a sentence or two. */
   readonly summary: string;
@@ -28,8 +28,8 @@ export interface ExerciseCardSource {
   readonly minutes: number;
 }
 
-/** What the page of an exercise contains from the start (src/plugins/exercises.ts). */
-export interface ExerciseSource extends ExerciseCardSource {
+/** What the page of an exercise contains from the start (src/plugins/exercise-pages.ts). */
+export interface ExercisePageData extends ExerciseCardData {
   readonly id: ExerciseId;
   /** For each requirement in the task, the 0-based indexes of the tests that cover it. */
   readonly rules: readonly (readonly number[])[];

@@ -4,14 +4,14 @@ import type { SolutionSources } from './run-in-sandbox.ts';
 import { resolveDependenciesInBrowser } from './grade-with-dependencies.ts';
 import { createBrowserGrader } from './grade-with-types.ts';
 import { loadExercise } from './load-exercise.ts';
-import { savedSolutions, savedDependencies } from './saved-solutions.ts';
+import { savedSolutionWithImports, savedDependencies } from './saved-solutions.ts';
 
 /**
  * Resolves the dependencies that a check of this solution would use now.
  *
  * @throws Error if the exercise files fail to load
  */
-export async function currentDependencies(
+export async function resolveSavedDependencies(
   exercise: ExerciseId,
   solution: string,
 ): Promise<ResolvedDependencies> {
@@ -30,8 +30,12 @@ export async function solutionsForSimulation(
   also: readonly ExerciseId[] = [],
   text: string,
 ): Promise<SolutionSources> {
-  const parts = text.includes('#exercise/') ? (await currentDependencies(exercise, text)).parts : {};
-  return { ...Object.assign({}, ...also.map((each) => savedSolutions(each))), ...parts, [exercise]: text };
+  const parts = text.includes('#exercise/') ? (await resolveSavedDependencies(exercise, text)).parts : {};
+  return {
+    ...Object.assign({}, ...also.map((each) => savedSolutionWithImports(each))),
+    ...parts,
+    [exercise]: text,
+  };
 }
 
 /**

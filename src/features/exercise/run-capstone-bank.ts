@@ -1,18 +1,22 @@
-import { editorPath } from '../../grading/verdict/solution-paths.ts';
+import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import * as v from 'valibot';
 import type { StormRecord } from '../../systems/bank/index.ts';
 import type { PreventedBy } from '../../systems/bank/report.ts';
-import { count, listOf, text } from '../../grading/sandbox/parse-message.ts';
+import {
+  nonNegativeIntegerSchema,
+  boundedArraySchema,
+  truncatedStringSchema,
+} from '../../grading/sandbox/parse-message.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import {
   exitedEarlyMessage,
   runInSandbox,
   type SolutionSources,
-  type RunProgram,
-  type SandboxResult,
+  type SandboxProgramRunner,
+  type UnvalidatedSandboxOutput,
 } from './run-in-sandbox.ts';
 
-export const bankExercise: ExerciseId = 'capstone/under-the-storm';
+export const capstoneBankExerciseId: ExerciseId = 'capstone/under-the-storm';
 
 /** Generates the sandbox's entry file. */
 const entrySource = (isOwn: boolean, seed: number): string => `
@@ -20,7 +24,7 @@ import { tell } from '#course/page';
 import { recordStorm, reference } from '#course/bank';
 ${
   isOwn
-    ? `import { applyLine, bank, entriesAfter, parts } from '.${editorPath(bankExercise)}';
+    ? `import { applyLine, bank, entriesAfter, parts } from '.${solutionPathInEditor(capstoneBankExerciseId)}';
 const whole = { initial: bank.initial, applyLine, entriesAfter, ...parts };`
     : 'const whole = reference;'
 }
@@ -34,14 +38,14 @@ tell(recordStorm(whole, ${seed}));
  * @param onResult receives the record, or a message that says why there is none
  * @returns a function that stops the run
  */
-export function startBankStorm(
+export function runBankUnderFaults(
   solutions: SolutionSources | undefined,
   seed: number,
-  run: RunProgram,
+  run: SandboxProgramRunner,
   onResult: (record: StormRecord | string) => void,
 ): () => void {
   let hasResult = false;
-  const onValue = (value: SandboxResult) => {
+  const onValue = (value: UnvalidatedSandboxOutput) => {
     const { success, output } = v.safeParse(stormRecordSchema, value);
     if (!success) return;
     hasResult = true;
@@ -58,54 +62,62 @@ export function startBankStorm(
   );
 }
 
-const texts = listOf(text, 100);
+const texts = boundedArraySchema(truncatedStringSchema, 100);
 const amount = v.pipe(v.number(), v.safeInteger());
 
 /** The learner's code runs in the same worker, so the result is untrusted. */
 const stormRecordSchema = v.object({
   report: v.object({
-    seed: count,
+    seed: nonNegativeIntegerSchema,
     members: texts,
-    lasted: count,
+    lasted: nonNegativeIntegerSchema,
     faults: v.object({
-      crashes: count,
-      crashesWithinSteps: count,
-      startsFromSnapshot: count,
-      pauses: count,
-      cuts: count,
-      lost: count,
-      doubled: count,
-      late: count,
+      crashes: nonNegativeIntegerSchema,
+      crashesWithinSteps: nonNegativeIntegerSchema,
+      startsFromSnapshot: nonNegativeIntegerSchema,
+      pauses: nonNegativeIntegerSchema,
+      cuts: nonNegativeIntegerSchema,
+      lost: nonNegativeIntegerSchema,
+      doubled: nonNegativeIntegerSchema,
+      late: nonNegativeIntegerSchema,
     }),
-    withoutLeader: v.object({ total: count, longest: count }),
-    orders: v.object({ given: count, done: count, refused: count, sentAgain: count }),
+    withoutLeader: v.object({ total: nonNegativeIntegerSchema, longest: nonNegativeIntegerSchema }),
+    orders: v.object({
+      given: nonNegativeIntegerSchema,
+      done: nonNegativeIntegerSchema,
+      refused: nonNegativeIntegerSchema,
+      sentAgain: nonNegativeIntegerSchema,
+    }),
     money: v.object({ paidIn: amount, paidOut: amount, held: amount }),
-    prevented: listOf(
+    prevented: boundedArraySchema(
       v.object({
         rule: v.custom<PreventedBy>((rule) => typeof rule === 'string'),
-        times: count,
-        sentence: text,
-        otherwise: text,
-        exercise: text,
-        function: text,
-        first: v.nullable(v.object({ event: count, at: count })),
+        times: nonNegativeIntegerSchema,
+        sentence: truncatedStringSchema,
+        otherwise: truncatedStringSchema,
+        exercise: truncatedStringSchema,
+        function: truncatedStringSchema,
+        first: v.nullable(v.object({ event: nonNegativeIntegerSchema, at: nonNegativeIntegerSchema })),
       }),
       100,
     ),
   }),
-  broken: v.nullable(text),
-  members: listOf(
+  broken: v.nullable(truncatedStringSchema),
+  members: boundedArraySchema(
     v.object({
-      member: text,
-      stretches: listOf(
+      member: truncatedStringSchema,
+      stretches: boundedArraySchema(
         v.object({
-          from: count,
-          until: count,
+          from: nonNegativeIntegerSchema,
+          until: nonNegativeIntegerSchema,
           as: v.picklist(['leader', 'follower', 'paused', 'down']),
         }),
       ),
     }),
     100,
   ),
-  accounts: listOf(v.object({ account: text, moved: amount, fees: amount, closing: amount }), 100),
+  accounts: boundedArraySchema(
+    v.object({ account: truncatedStringSchema, moved: amount, fees: amount, closing: amount }),
+    100,
+  ),
 }) satisfies v.GenericSchema<unknown, StormRecord>;

@@ -1,13 +1,13 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import diagram from '../../diagrams/raft-election.ts';
-import { simulateCase } from '../../figures/diagram/fault-injection.ts';
+import { simulateDiagramCase } from '../../figures/diagram/fault-injection.ts';
 import { runSolutionInDiagram, type DiagramRunResult } from './run-in-diagram.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
 const { exercise, system } = diagram.solution!;
 const of = diagram.cases.find((each) => each.system === system)!;
-const trace = simulateCase(of, []);
+const trace = simulateDiagramCase(of, []);
 const tooLarge = { problem: expect.stringContaining('too much data to draw') };
 
 /** @param msPerReading how far the clock advances each time it is read */

@@ -3,13 +3,13 @@ import { joinPhrases } from '../../figures/diagram/describe.ts';
 import type { DiagramCase, Diagram, DiagramOutcome } from '../../figures/diagram/diagram.ts';
 import {
   scenarioWithFaults,
-  simulateCase,
+  simulateDiagramCase,
   type InjectedFault,
 } from '../../figures/diagram/fault-injection.ts';
 import { snapshotAt } from '../../figures/diagram/system-snapshot.ts';
 import { buildDiagramSteps, type DiagramStep } from '../../figures/diagram/steps.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
-import { listOf, text } from '../../grading/sandbox/parse-message.ts';
+import { boundedArraySchema, truncatedStringSchema } from '../../grading/sandbox/parse-message.ts';
 import type { FailureKind } from '../../grading/verdict/verdict.ts';
 import type { Time, Trace } from '../../sim/index.ts';
 import {
@@ -17,8 +17,8 @@ import {
   parseTrace,
   runInSandbox,
   type SolutionSources,
-  type RunProgram,
-  type SandboxResult,
+  type SandboxProgramRunner,
+  type UnvalidatedSandboxOutput,
 } from './run-in-sandbox.ts';
 
 /** A case of a diagram that has a `solution`, with the reader's faults. */
@@ -46,7 +46,7 @@ export type DiagramRunResult = DiagramSolutionRun | { readonly problem: string }
 export function runSolutionInDiagram(
   request: DiagramRunRequest,
   solutions: SolutionSources | undefined,
-  run: RunProgram,
+  run: SandboxProgramRunner,
   onResult: (result: DiagramRunResult) => void,
 ): () => void {
   if (!solutions) {
@@ -60,7 +60,7 @@ import { runInDiagram } from '#course/answers';
 ${generateSolutionImports(exercise, solutions)}
 tell(runInDiagram(${JSON.stringify(exercise)}, own, ${JSON.stringify(scenarioWithFaults(request.of, request.faults))}));
 `;
-  let result: SandboxResult = {};
+  let result: UnvalidatedSandboxOutput = {};
   return runInSandbox(
     solutions,
     main,
@@ -84,9 +84,9 @@ const messagePrefixes: Partial<Record<FailureKind, string>> = {
 
 /** The learner's code runs in the same worker as the simulator, so the result is untrusted. */
 const reportSchema = v.object({
-  unfinished: listOf(text, 20),
-  violation: v.optional(text),
-  error: v.optional(text),
+  unfinished: boundedArraySchema(truncatedStringSchema, 20),
+  violation: v.optional(truncatedStringSchema),
+  error: v.optional(truncatedStringSchema),
 });
 
 const unreadable = {
@@ -123,7 +123,7 @@ function withDeadline(diagram: Diagram): Diagram {
   };
 }
 
-function resultOf(request: DiagramRunRequest, result: SandboxResult): DiagramRunResult {
+function resultOf(request: DiagramRunRequest, result: UnvalidatedSandboxOutput): DiagramRunResult {
   const trace = parseTrace(result['trace']);
   const parsed = v.safeParse(reportSchema, result);
   if (!trace || !parsed.success) return unreadable;
@@ -186,7 +186,7 @@ function comparedWithReference(
   actual: DiagramOutcome,
 ): DiagramOutcome {
   const expected = diagram.outcome(
-    snapshotAt(indexTrace(simulateCase(of, faults)), scenarioWithFaults(of, faults).until),
+    snapshotAt(indexTrace(simulateDiagramCase(of, faults)), scenarioWithFaults(of, faults).until),
   );
   return actual.text === expected.text
     ? { ...actual, text: `${actual.text} The course’s solution gives the same result in this run.` }

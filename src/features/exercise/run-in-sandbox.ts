@@ -1,8 +1,8 @@
-import { editorPath } from '../../grading/verdict/solution-paths.ts';
+import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import type { ValueDifference, ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../grading/sandbox/runner-types.ts';
 import * as v from 'valibot';
-import { changesBetween } from '../../lib/data/diff.ts';
+import { diffValues } from '../../lib/data/diff.ts';
 import { inspectBriefly } from '../../grading/compiler/inspect-value.ts';
 import { readTrace, type Trace } from '../../sim/index.ts';
 
@@ -33,9 +33,9 @@ export function collectSolutions(
 const exerciseImportPattern = /(['"])#exercise\/([\w-]+\/[\w-]+)\1/g;
 
 /** An unvalidated result that a program in the sandbox passed to `tell`. */
-export type SandboxResult = Readonly<Record<string, unknown>>;
+export type UnvalidatedSandboxOutput = Readonly<Record<string, unknown>>;
 
-export type RunProgram = (request: RunRequest, onEvent: (event: RunEvent) => void) => RunHandle;
+export type SandboxProgramRunner = (request: RunRequest, onEvent: (event: RunEvent) => void) => RunHandle;
 
 /** The generated entry file, which imports the solutions. */
 const mainFile = '/lab.ts';
@@ -52,12 +52,12 @@ const mainFile = '/lab.ts';
 export function runInSandbox(
   solutions: SolutionSources,
   main: string,
-  run: RunProgram,
-  onResult: (result: SandboxResult) => void,
+  run: SandboxProgramRunner,
+  onResult: (result: UnvalidatedSandboxOutput) => void,
   onEnd: (message?: string, failure?: Failure) => void,
 ): () => void {
   const handle = run({ files: { ...filesOf(solutions), [mainFile]: main }, entry: mainFile }, (event) => {
-    if (event.kind === 'told') onResult((event.value ?? {}) as SandboxResult);
+    if (event.kind === 'told') onResult((event.value ?? {}) as UnvalidatedSandboxOutput);
     if (event.kind !== 'ended') return;
     if (event.end.how === 'failed') onEnd(formatFailure(event.end.failure), event.end.failure);
     if (event.end.how === 'finished') onEnd();
@@ -71,7 +71,7 @@ export function runInSandbox(
  */
 export function generateSolutionImports(exercise: ExerciseId, solutions: SolutionSources): string {
   const all = [...Object.keys(solutions).filter((each) => each !== exercise), exercise];
-  return `${all.map((each, index) => `import * as own${index} from '.${editorPath(each)}';`).join('\n')}
+  return `${all.map((each, index) => `import * as own${index} from '.${solutionPathInEditor(each)}';`).join('\n')}
 const own = { ${all.map((_, index) => `...own${index}`).join(', ')} };`;
 }
 
@@ -96,7 +96,7 @@ const callSchema = v.object({ name: v.string(), result: v.any(), expected: v.any
 export function parseCallMismatch(payload: unknown): CallMismatch | undefined {
   if (!v.is(callSchema, payload)) return undefined;
   const { name, result, expected } = payload;
-  const [first] = changesBetween(expected, result);
+  const [first] = diffValues(expected, result);
   const show = (value: unknown) => (value === undefined ? {} : { value: inspectBriefly(value) });
   if (!first) return undefined;
   const [was, is] = [show(first.before), show(first.after)];
@@ -114,8 +114,11 @@ export const exitedEarlyMessage = 'Your code exited before the simulation produc
 const filesOf = (solutions: SolutionSources): SourceFiles =>
   Object.fromEntries(
     Object.entries(solutions).map(([exercise, text]) => [
-      editorPath(exercise),
-      text.replace(exerciseImportPattern, (_, _quote, part: ExerciseId) => `'.${editorPath(part)}'`),
+      solutionPathInEditor(exercise),
+      text.replace(
+        exerciseImportPattern,
+        (_, _quote, part: ExerciseId) => `'.${solutionPathInEditor(part)}'`,
+      ),
     ]),
   );
 

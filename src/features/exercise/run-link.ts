@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import type { SolutionSources } from './run-in-sandbox.ts';
 import { recordSchema } from '../progress/record-schema.ts';
-import { decodeUrlHash, encodeUrlHash, type HashFormat } from '../progress/url-hash.ts';
+import { decodeUrlHash, encodeUrlHash, type UrlHashFormat } from '../progress/url-hash.ts';
 
 /** A simulated run, as encoded in a link's hash. The field names are part of the link format. */
 export interface SharedSolutionRun {
@@ -17,7 +17,7 @@ export interface SharedSolutionRun {
   readonly orders?: true;
 }
 
-const format: HashFormat<SharedSolutionRun> = {
+const format: UrlHashFormat<SharedSolutionRun> = {
   name: runHashPrefix,
   noun: 'run',
   schema: v.object({

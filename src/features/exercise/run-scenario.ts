@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { SolutionScenarioRun, ShortestRun } from '../../systems/harness/index.ts';
-import { listOf, text } from '../../grading/sandbox/parse-message.ts';
+import { boundedArraySchema, truncatedStringSchema } from '../../grading/sandbox/parse-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { CheckResult, Trace } from '../../sim/index.ts';
 import {
@@ -10,8 +10,8 @@ import {
   parseCallMismatch,
   runInSandbox,
   type SolutionSources,
-  type RunProgram,
-  type SandboxResult,
+  type SandboxProgramRunner,
+  type UnvalidatedSandboxOutput,
   type CallMismatch,
 } from './run-in-sandbox.ts';
 
@@ -60,13 +60,13 @@ export interface ScenarioRunOptions {
  * A solution's run. If it violates an invariant, `should` is the reference's run and `wrong` is the first
  * call that differs.
  */
-export interface RunWithReference extends SolutionScenarioRun {
+export interface RunWithReferenceTrace extends SolutionScenarioRun {
   readonly should?: Trace;
   readonly wrong?: CallMismatch;
 }
 
 export interface ScenarioRunResult {
-  readonly run: RunWithReference;
+  readonly run: RunWithReferenceTrace;
   /** Arrives after `run`, and only if that violates an invariant. */
   readonly shortest?: ShortestRun;
   /** Set while the search for `shortest` is still running. */
@@ -84,12 +84,12 @@ export function runScenarioInSandbox(
   exercise: ExerciseId,
   solutions: SolutionSources,
   scenario: string,
-  run: RunProgram,
+  run: SandboxProgramRunner,
   onResult: (runs: ScenarioRunResult | string, failure?: Failure) => void,
   options: ScenarioRunOptions = {},
 ): () => void {
   let found: ScenarioRunResult | undefined;
-  const onValue = (payload: SandboxResult) => {
+  const onValue = (payload: UnvalidatedSandboxOutput) => {
     const trace = parseTrace(payload['trace']);
     if (!trace) return;
     const { causes, scenario, ...details } = v.parse(runDetailsSchema, payload);
@@ -118,7 +118,7 @@ const tamperedResult: CheckResult<never> = {
   sentence: 'Your code modified the recording of the run, so the page can’t display it.',
 };
 
-const texts = v.fallback(listOf(text, 500), []);
+const texts = v.fallback(boundedArraySchema(truncatedStringSchema, 500), []);
 
 function isJudgement(value: unknown): boolean {
   const { kind, sentence } = (value ?? {}) as Readonly<Record<string, unknown>>;

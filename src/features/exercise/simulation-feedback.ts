@@ -1,7 +1,7 @@
 import type { Failure, TestVerdict } from '../../grading/verdict/verdict.ts';
 import { formatInlineDifference } from '../../grading/verdict/format-verdict.ts';
 import type { CallMismatch } from './run-in-sandbox.ts';
-import type { Feedback } from './feedback.ts';
+import type { ExerciseFeedback } from './feedback.ts';
 import type { ShownSimulation, ModelCheckCoverage } from './simulate.ts';
 
 /**
@@ -15,7 +15,7 @@ export function simulationFeedback(
   shown: ShownSimulation,
   tests: readonly TestVerdict[],
   isShared: boolean,
-): Feedback | undefined {
+): ExerciseFeedback | undefined {
   const { kind, run } = shown;
   if (run.judgement.kind === 'kept') {
     if (isShared) return { status: 'open', title: 'This code meets every guarantee in this run.' };
@@ -62,7 +62,11 @@ function causesOf({ causes, ways, isModelCheck }: ShownSimulation): string | und
 }
 
 /** Feedback for a model check that completed without a counterexample. */
-export const modelCheckFeedback = ({ of: scope, within, situations }: ModelCheckCoverage): Feedback => ({
+export const modelCheckFeedback = ({
+  of: scope,
+  within,
+  situations,
+}: ModelCheckCoverage): ExerciseFeedback => ({
   status: 'holds',
   title: 'Your code passes in every order of events.',
   detail: `The model checker explored ${count(situations)} states, covering ${scope}. Bounds: ${within}.`,

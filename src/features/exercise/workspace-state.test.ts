@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { concludeVerdict, type Failure } from '../../grading/verdict/verdict.ts';
+import { verdictFromTests, type Failure } from '../../grading/verdict/verdict.ts';
 import {
   initialWorkspaceState,
-  selectResultKind,
-  selectResults,
+  selectResultPaneView,
+  selectShownTestResults,
   workspaceReducer,
-  type VerdictSources,
+  type VerdictSelectionState,
   type WorkspaceAction,
   type WorkspaceColumn,
 } from './workspace-state.ts';
@@ -89,11 +89,11 @@ describe('the selected failure', () => {
   });
 });
 
-describe('selectResults', () => {
-  const passing = concludeVerdict('a/b', [{ name: 'adds', state: 'passed' }]);
-  const failing = concludeVerdict('a/b', [{ name: 'adds', state: 'failed', failure }]);
-  const results = (sources: Partial<VerdictSources>) =>
-    selectResults({
+describe('selectShownTestResults', () => {
+  const passing = verdictFromTests('a/b', [{ name: 'adds', state: 'passed' }]);
+  const failing = verdictFromTests('a/b', [{ name: 'adds', state: 'failed', failure }]);
+  const results = (sources: Partial<VerdictSelectionState>) =>
+    selectShownTestResults({
       text: 'new',
       isTyping: false,
       runsLive: true,
@@ -118,7 +118,7 @@ describe('selectResults', () => {
   });
 
   it('keeps the last test results while the code does not compile', () => {
-    const verdict = concludeVerdict('a/b', [], { ...failure, kind: 'does-not-compile' });
+    const verdict = verdictFromTests('a/b', [], { ...failure, kind: 'does-not-compile' });
     expect(results({ live: { text: 'new', verdict } })).toMatchObject({ verdict, tests: passing.tests });
   });
 });
@@ -127,10 +127,12 @@ it('shows an on-request simulation only for a run link or extra faults', () => {
   const exercise = { hasSystem: true, hasOrders: false, runsOnRequest: true };
   const page = { isHunt: false, hasRunLink: false };
   const linked = { ...page, hasRunLink: true };
-  expect(selectResultKind(after(), exercise, page)).toBe('text');
-  expect(selectResultKind(after(), exercise, linked)).toBe('timeline');
-  expect(selectResultKind(after({ type: 'faultsChanged', scenario: '' }), exercise, page)).toBe('timeline');
-  expect(selectResultKind(after(), { ...exercise, runsOnRequest: false }, page)).toBe('timeline');
-  expect(selectResultKind(after(), { ...exercise, hasSystem: false }, linked)).toBe('text');
-  expect(selectResultKind(after(), exercise, { ...page, isHunt: true })).toBe('hunt');
+  expect(selectResultPaneView(after(), exercise, page)).toBe('text');
+  expect(selectResultPaneView(after(), exercise, linked)).toBe('timeline');
+  expect(selectResultPaneView(after({ type: 'faultsChanged', scenario: '' }), exercise, page)).toBe(
+    'timeline',
+  );
+  expect(selectResultPaneView(after(), { ...exercise, runsOnRequest: false }, page)).toBe('timeline');
+  expect(selectResultPaneView(after(), { ...exercise, hasSystem: false }, linked)).toBe('text');
+  expect(selectResultPaneView(after(), exercise, { ...page, isHunt: true })).toBe('hunt');
 });

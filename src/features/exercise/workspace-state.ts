@@ -3,8 +3,8 @@
  * (saving, grading, focus) stay in src/components/exercise/ExerciseWorkspace.tsx and its hooks.
  */
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import type { Feedback } from './feedback.ts';
-import type { ExerciseSource } from './page-data-types.ts';
+import type { ExerciseFeedback } from './feedback.ts';
+import type { ExercisePageData } from './page-data-types.ts';
 
 /** The task and the lesson share the left column. A narrow window shows only one of the three. */
 export type WorkspaceColumn = 'task' | 'lesson' | 'code';
@@ -25,7 +25,7 @@ export interface WorkspaceState {
   /** The failed test to show, instead of the first one or the simulation's feedback. */
   readonly selectedTest?: string | undefined;
   /** The feedback from the simulation, if it has any. */
-  readonly runFeedback?: Feedback | undefined;
+  readonly runFeedback?: ExerciseFeedback | undefined;
   /** A scenario with extra faults that the learner selected. */
   readonly faultScenario?: string;
   /** The 1-based line that the editor should go to. Each request is a new object, even for the same line. */
@@ -49,13 +49,13 @@ export type WorkspaceAction =
       readonly failed: readonly string[];
       readonly shown: string | undefined;
     }
-  | { readonly type: 'hintRequested'; readonly feedback: Feedback }
+  | { readonly type: 'hintRequested'; readonly feedback: ExerciseFeedback }
   /** Moves the cursor to a line, and selects the text `selects` in it. */
   | { readonly type: 'lineRequested'; readonly line: number; readonly selects?: string | undefined }
   /** A check failed at this line. The editor scrolls to it without taking the focus. */
   | { readonly type: 'checkFailedAt'; readonly line: number }
   | { readonly type: 'noticeChanged'; readonly notice: string | undefined }
-  | { readonly type: 'runFeedbackChanged'; readonly feedback: Feedback | undefined }
+  | { readonly type: 'runFeedbackChanged'; readonly feedback: ExerciseFeedback | undefined }
   | { readonly type: 'faultsChanged'; readonly scenario: string };
 
 export const initialWorkspaceState: WorkspaceState = {
@@ -119,25 +119,25 @@ function showColumn(column: WorkspaceColumn): Partial<WorkspaceState> {
 }
 
 /** The verdict of a run that started on a pause in typing, with the code that it's for. */
-export interface LiveVerdict {
+export interface AsYouTypeVerdict {
   readonly text: string;
   readonly verdict: Verdict;
 }
 
-export interface VerdictSources {
+export interface VerdictSelectionState {
   /** The code as of the last pause in typing. */
   readonly text: string;
   readonly isTyping: boolean;
   /** Whether a pause in typing runs the tests on `text`. */
   readonly runsLive: boolean;
-  readonly live: LiveVerdict | undefined;
+  readonly live: AsYouTypeVerdict | undefined;
   /** The verdict of the last explicit check, and whether it's for the current code. */
   readonly checked: Verdict | undefined;
   readonly isCheckCurrent: boolean;
   readonly isChecking: boolean;
 }
 
-export interface ShownResults {
+export interface ShownTestResults {
   /** The verdict for the current code, if it's known. */
   readonly verdict: Verdict | undefined;
   /** The latest test results. They outlast code that doesn't compile, so the circles don't flicker. */
@@ -152,7 +152,7 @@ export interface ShownResults {
 const noTests: readonly TestVerdict[] = [];
 
 /** Chooses between the last check's verdict and the live one. */
-export function selectResults(sources: VerdictSources): ShownResults {
+export function selectShownTestResults(sources: VerdictSelectionState): ShownTestResults {
   const { text, isTyping, runsLive, live, checked, isCheckCurrent, isChecking } = sources;
   const verdict = isCheckCurrent ? checked : live?.text === text ? live.verdict : undefined;
   const tests = [verdict, live?.verdict, checked].find((each) => each?.tests.length)?.tests ?? noTests;
@@ -169,9 +169,9 @@ export function selectResults(sources: VerdictSources): ShownResults {
  *
  * @param hasRunLink whether the page's URL links to a run
  */
-export function selectResultKind(
+export function selectResultPaneView(
   { faultScenario }: WorkspaceState,
-  exercise: Pick<ExerciseSource, 'hasSystem' | 'hasOrders' | 'runsOnRequest'>,
+  exercise: Pick<ExercisePageData, 'hasSystem' | 'hasOrders' | 'runsOnRequest'>,
   { isHunt, hasRunLink }: { readonly isHunt: boolean; readonly hasRunLink: boolean },
 ): 'hunt' | 'timeline' | 'text' {
   if (isHunt) return 'hunt';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { incidents } from '../../systems/incident/index.ts';
-import { drillHash, readDrillHash, type DrillPosition } from './url-state.ts';
+import { drillHash, readDrillHash, type DrillUrlState } from './url-state.ts';
 
 it('reads the links that it writes, and one from an earlier version', () => {
-  const place: DrillPosition = {
+  const place: DrillUrlState = {
     night: incidents[0]!,
     decided: ['lead n2', 'wait'],
     seat: ['Disks', 'Cables'],

@@ -1,7 +1,7 @@
 import { incidents } from '../../systems/incident/index.ts';
 import { roundCount } from '../../systems/incident/incident-sample.ts';
 import {
-  allDecisions,
+  possibleDecisions,
   roles,
   type IncidentDecision,
   type Incident,
@@ -9,7 +9,7 @@ import {
 } from '../../systems/incident/incident.ts';
 
 /** A participant's position in an incident drill. It's all in the URL, so a link is enough to join late. */
-export interface DrillPosition {
+export interface DrillUrlState {
   readonly night: Incident;
   readonly decided: readonly IncidentDecision[];
   /** What the participant sees: the shared screen, the role picker, or some roles. */
@@ -17,10 +17,10 @@ export interface DrillPosition {
 }
 
 /** The number of decisions in a drill. */
-export const maxDecisions = roundCount - 1;
+export const maxDrillDecisions = roundCount - 1;
 
 /** `#every-few-seconds/stop-n5.wait/Disks+Cables` */
-export const drillHash = ({ night: incident, decided, seat }: DrillPosition): string =>
+export const drillHash = ({ night: incident, decided, seat }: DrillUrlState): string =>
   `#${[
     incident.id,
     decided.map((decision) => decision.replace(' ', '-')).join('.'),
@@ -33,7 +33,7 @@ export const drillHash = ({ night: incident, decided, seat }: DrillPosition): st
  * @returns undefined if there is no hash
  * @throws Error with a message for the learner if the link is invalid
  */
-export function readDrillHash(hash: string): DrillPosition | undefined {
+export function readDrillHash(hash: string): DrillUrlState | undefined {
   if (hash.length < 2) return undefined;
   const [id, decisionList = '', seat = 'screen'] = hash.slice(1).split('/');
   const incident = incidents.find((each) => each.id === id);
@@ -45,7 +45,7 @@ export function readDrillHash(hash: string): DrillPosition | undefined {
     .split('.')
     .filter((word) => word !== '')
     .map(readDecision);
-  if (decided.length > maxDecisions) throw damaged();
+  if (decided.length > maxDrillDecisions) throw damaged();
   if (seat === 'screen' || seat === 'choice') return { night: incident, decided, seat };
   const taken = roles.filter((role) => seat.split('+').includes(role));
   if (taken.length === 0) throw damaged();
@@ -53,7 +53,7 @@ export function readDrillHash(hash: string): DrillPosition | undefined {
 }
 
 function readDecision(word: string): IncidentDecision {
-  const decision = allDecisions.find((each) => each.replace(' ', '-') === word);
+  const decision = possibleDecisions.find((each) => each.replace(' ', '-') === word);
   if (!decision) throw damaged();
   return decision;
 }

@@ -84,17 +84,17 @@ export function evictableVersions(history: readonly CodeVersion[], newest = 1): 
     history.findLast(({ what }) => what === 'original'),
     history.findLast(({ what }) => what === 'solved'),
   ]);
-  return history.filter((version) => !needed.has(version)).sort(leastUsefulFirst);
+  return history.filter((version) => !needed.has(version)).sort(compareVersionsForEviction);
 }
 
-export const leastUsefulFirst = (a: CodeVersion, b: CodeVersion): number =>
+export const compareVersionsForEviction = (a: CodeVersion, b: CodeVersion): number =>
   rank[a.what] - rank[b.what] || earlierFirst(a, b);
 
 /**
  * Whether the label `before` takes precedence when the same text is labeled again. On equal ranks the new
  * label wins, so a newer check replaces `solved`.
  */
-export const outranks = (before: VersionMark, after: VersionMark): boolean =>
+export const versionMarkOutranks = (before: VersionMark, after: VersionMark): boolean =>
   rank[before.what] > rank[after.what];
 
 export const isSameVersion = (a: CodeVersion, b: CodeVersion): boolean =>
@@ -112,7 +112,9 @@ function distinct(versions: readonly CodeVersion[]): CodeVersion[] {
     byText.delete(text); // Moves it to the position of the later version.
     byText.set(
       text,
-      before && outranks(before, version) ? { ...before, at: version.at, session: version.session } : version,
+      before && versionMarkOutranks(before, version)
+        ? { ...before, at: version.at, session: version.session }
+        : version,
     );
   }
   return [...byText.values()];

@@ -1,13 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
-import { concludeVerdict } from '../../grading/verdict/verdict.ts';
-import { extractLink, failureLabel, verdictSentence } from '../../grading/verdict/format-verdict.ts';
+import { verdictFromTests } from '../../grading/verdict/verdict.ts';
+import { splitTrailingLink, failureLabel, verdictSentence } from '../../grading/verdict/format-verdict.ts';
 import { createVersionedStore } from './versioned-store.ts';
-import { buildProgressOverview, suggestNextStep, describeStatus } from '../course/progress-overview.ts';
+import {
+  buildProgressOverview,
+  suggestNextStep,
+  describeExerciseStatus,
+} from '../course/progress-overview.ts';
 import { createProgressStore } from './progress-store.ts';
 import { maxTimestamp, parseProgressFile } from './progress-file.ts';
-import { relativeTime } from '../course/relative-time.ts';
+import { formatTimeAgo } from '../course/relative-time.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
 import { storageContents } from './testing.ts';
 
@@ -34,7 +38,7 @@ function work() {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'No.', line: 1, column: 2 } as const;
   const differences = [{ at: 'x', expected: '1', received: '2' }];
   progress.saveVerdict(id, {
-    ...concludeVerdict(id, [
+    ...verdictFromTests(id, [
       { name: 'one', state: 'failed', failure: { ...failure, differences }, printed: ['x'] },
       { name: 'two', state: 'todo', todo: 'write it' },
     ]),
@@ -49,7 +53,7 @@ function show(storage: KeyValueStorage): void {
   const map = buildProgressOverview(chapters, progress.readProgress());
   suggestNextStep(map);
   for (const { status: standing, touchedAt } of map[0]!.exercises) {
-    describeStatus(standing);
+    describeExerciseStatus(standing);
     if (touchedAt !== undefined) showTime(touchedAt);
   }
   for (const subject of [`exercise:${id}`, 'example:c/l#a.ts'] as const) {
@@ -66,12 +70,12 @@ function show(storage: KeyValueStorage): void {
   verdictSentence(verdict, 2);
   const failures = [verdict, ...verdict.tests].flatMap(({ failure }) => failure ?? []);
   for (const failure of failures)
-    [explainFailure(failure), extractLink(failure), failureLabel(failure)].join();
+    [explainFailure(failure), splitTrailingLink(failure), failureLabel(failure)].join();
 }
 
 function showTime(at: number): void {
   new Date(Math.min(at, maxTimestamp)).toISOString();
-  relativeTime(at, now);
+  formatTimeAgo(at, now);
 }
 
 const extreme = fc.record({

@@ -15,6 +15,6 @@ export const isExportDue = (): boolean =>
         outcome === 'solved' && touchedAt > Number(sharedVersionedStore().readPlain(exportedAt)),
     ).length > maxUnexported;
 
-export const recordExport = (): void => sharedVersionedStore().writePlain(exportedAt, String(Date.now()));
+export const recordExportTime = (): void => sharedVersionedStore().writePlain(exportedAt, String(Date.now()));
 
-export const stopReminding = (): void => progressReader().saveSetting(setting, false);
+export const disableExportReminder = (): void => progressReader().saveSetting(setting, false);

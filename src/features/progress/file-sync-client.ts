@@ -41,7 +41,7 @@ export interface LabReportClient {
 
 export type LabReportSummary = Omit<LabReport, 'trace'>;
 
-export const tokenHeader = 'x-lockstep-token';
+export const devServerTokenHeader = 'x-lockstep-token';
 export const fileChangesEndpoint = '__lockstep/changes';
 export const labReportsEndpoint = '__lockstep/labs';
 export const exerciseFileEndpoint = (id: ExerciseId) => `__lockstep/exercises/${id}`;
@@ -80,7 +80,10 @@ export function createFileClient(
   async function send(path: string, init: RequestInit & { headers?: Record<string, string> } = {}) {
     const { token, base } = server;
     const once = () =>
-      sendRequest(base + path, { ...init, headers: { ...init.headers, [tokenHeader]: server.token } });
+      sendRequest(base + path, {
+        ...init,
+        headers: { ...init.headers, [devServerTokenHeader]: server.token },
+      });
     const response = await once();
     if (response.status !== 401) return response;
     const next = server.token === token ? await renew(server) : server;

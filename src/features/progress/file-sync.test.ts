@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { typingPauseMs, startFileSync, type FileSyncState } from './file-sync.ts';
-import { createDraft } from './draft.ts';
+import { createDraft } from './editor-draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
 import { memoryStorage } from './storage.ts';

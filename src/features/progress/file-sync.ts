@@ -1,4 +1,4 @@
-import { editorPath } from '../../grading/verdict/solution-paths.ts';
+import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExerciseFileClient } from './file-sync-client.ts';
 import type { VersionedStore } from './versioned-store.ts';
@@ -38,7 +38,7 @@ interface Options {
  */
 export function startFileSync({ id, stub, disk, journal, memory, onState }: Options): () => Promise<void> {
   const progress = createProgressStore(journal, { session: fileSyncSessionId });
-  const path = editorPath(id);
+  const path = solutionPathInEditor(id);
   const original = { [path]: stub };
   /** Normalized to LF, like the text that the server returns. */
   const inEditor = () => progress.readFiles(`exercise:${id}`, original)[path]!.replaceAll('\r\n', '\n');

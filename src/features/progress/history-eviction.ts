@@ -1,11 +1,16 @@
 import type { VersionedStore } from './versioned-store.ts';
 import { isCodeVersion } from './progress-file.ts';
-import type { HistorySubject } from './read-progress.ts';
+import type { CodeHistoryKey } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
-import { compactHistory, evictableVersions, leastUsefulFirst, type CodeVersion } from './code-versions.ts';
+import {
+  compactHistory,
+  evictableVersions,
+  compareVersionsForEviction,
+  type CodeVersion,
+} from './code-versions.ts';
 
 /** The versions of a text, oldest first; the last one is what the editor shows. */
-export const historyOf = (store: VersionedStore, subject: HistorySubject): CodeVersion[] =>
+export const readCodeHistory = (store: VersionedStore, subject: CodeHistoryKey): CodeVersion[] =>
   compactHistory(store.read(subject, isCodeVersion).map(({ value }) => value));
 
 /**
@@ -48,7 +53,7 @@ export function storeWithEviction(
  * Deletes corrupt and redundant versions. A version that the next write makes redundant stays until the write
  * after that.
  */
-export function sweepHistory(store: VersionedStore, subject?: HistorySubject): void {
+export function deleteRedundantVersions(store: VersionedStore, subject?: CodeHistoryKey): void {
   for (const each of subject ? [subject] : subjects(store))
     for (const key of [...store.torn(each), ...entriesOf(store, each).superfluous]) store.remove(key);
 }
@@ -58,13 +63,13 @@ function* evictionCandidates(store: VersionedStore): Generator<string, undefined
   const all = subjects(store).map((subject) => entriesOf(store, subject));
   for (const { superfluous } of all) yield* superfluous;
   const keys = new Map(all.flatMap(({ entries }) => entries.map(({ key, value }) => [value, key] as const)));
-  const versions = all.flatMap(({ history }) => evictableVersions(history)).sort(leastUsefulFirst);
+  const versions = all.flatMap(({ history }) => evictableVersions(history)).sort(compareVersionsForEviction);
   for (const version of versions) if (keys.has(version)) yield keys.get(version)!;
   return undefined;
 }
 
 /** The stored versions of a text, and the keys of those that add nothing to the history. */
-function entriesOf(store: VersionedStore, subject: HistorySubject) {
+function entriesOf(store: VersionedStore, subject: CodeHistoryKey) {
   const entries = store.read(subject, isCodeVersion);
   const history = compactHistory(entries.map(({ value }) => value));
   const combined = history.filter((version) => !entries.some(({ value }) => value === version));
@@ -78,4 +83,4 @@ function entriesOf(store: VersionedStore, subject: HistorySubject) {
 }
 
 const subjects = (store: VersionedStore) =>
-  [...store.names('exercise:'), ...store.names('example:')] as HistorySubject[];
+  [...store.names('exercise:'), ...store.names('example:')] as CodeHistoryKey[];

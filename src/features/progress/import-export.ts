@@ -1,5 +1,5 @@
 import type { StoredVerdict } from './stored-verdict.ts';
-import { historyOf, sweepHistory } from './history-eviction.ts';
+import { readCodeHistory, deleteRedundantVersions } from './history-eviction.ts';
 import type { VersionedStore } from './versioned-store.ts';
 import {
   markAsImported,
@@ -11,7 +11,7 @@ import {
 } from './merge.ts';
 import {
   isStoredVerdict,
-  isPrediction,
+  isStoredPrediction,
   parseProgressFile,
   toProgressFile,
   InvalidProgressError,
@@ -19,7 +19,7 @@ import {
   type ProgressFile,
   type SavedWork,
 } from './progress-file.ts';
-import { verdictKey, type HistorySubject } from './read-progress.ts';
+import { verdictKey, type CodeHistoryKey } from './read-progress.ts';
 import { readReviews, reviewKey } from './review-attempts.ts';
 import { isSameVersion } from './code-versions.ts';
 
@@ -47,7 +47,7 @@ function plan(store: VersionedStore, text: string): Plan | ImportReport {
  * The exercises and live examples whose code an import would change. It could be a stranger's code, so the
  * learner is asked first. Empty if the file is invalid.
  */
-export function previewImport(store: VersionedStore, text: string): readonly string[] {
+export function idsChangedByImport(store: VersionedStore, text: string): readonly string[] {
   const planned = plan(store, text);
   return 'kind' in planned ? [] : idsWithChangedCode(planned.before, planned.after);
 }
@@ -74,7 +74,7 @@ export function importIntoStore(
     return rejected('There isn’t enough browser storage to import this file.');
   }
   store.commit(batch);
-  sweepHistory(store);
+  deleteRedundantVersions(store);
   return describeMerge(before, file, after);
 }
 
@@ -93,8 +93,8 @@ function readAllProgress(store: VersionedStore): ProgressData {
         return value === undefined ? [] : [[id, value]];
       }),
     );
-  const work = (subject: HistorySubject, graded?: StoredVerdict): SavedWork | undefined => {
-    const versions = historyOf(store, subject);
+  const work = (subject: CodeHistoryKey, graded?: StoredVerdict): SavedWork | undefined => {
+    const versions = readCodeHistory(store, subject);
     return versions.length > 0 || graded ? { versions, ...(graded && { graded }) } : undefined;
   };
   const reviews = readReviews(store);
@@ -103,7 +103,7 @@ function readAllProgress(store: VersionedStore): ProgressData {
       work(`exercise:${id}`, store.newest(verdictKey(id), isStoredVerdict)?.value),
     ),
     examples: all(ids('example:'), (id) => work(`example:${id}`)),
-    predictions: all(ids('prediction:'), (id) => store.newest(`prediction:${id}`, isPrediction)?.value),
+    predictions: all(ids('prediction:'), (id) => store.newest(`prediction:${id}`, isStoredPrediction)?.value),
     ...(Object.keys(reviews).length > 0 && { reviews }),
   };
 }

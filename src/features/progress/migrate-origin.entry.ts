@@ -1,6 +1,6 @@
 import {
   importMigratedWork,
-  migrationPath,
+  originMigrationEndpoint,
   itemsToMigrate,
   type MigrationPayload,
 } from './migrate-origin.ts';
@@ -23,7 +23,7 @@ function sendWork(): void {
   const form = document.createElement('form');
   form.method = 'post';
   form.enctype = 'text/plain';
-  form.action = site + migrationPath;
+  form.action = site + originMigrationEndpoint;
   const field = document.createElement('input');
   field.name = 'brought';
   field.value = JSON.stringify({ path, items } satisfies MigrationPayload);

@@ -3,7 +3,7 @@ import { createProgressStore } from './progress-store.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
 
 /** The endpoint that receives work stored under another origin of this machine, such as 127.0.0.1. */
-export const migrationPath = '/__lockstep-bring';
+export const originMigrationEndpoint = '/__lockstep-bring';
 
 export interface MigrationPayload {
   /** The path and hash of the page that the learner requested. */

@@ -234,4 +234,4 @@ const accepts =
   };
 export const isCodeVersion = accepts<CodeVersion>(version);
 export const isStoredVerdict = accepts<StoredVerdict>(graded);
-export const isPrediction = accepts<StoredPrediction>(prediction);
+export const isStoredPrediction = accepts<StoredPrediction>(prediction);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
-import { concludeVerdict } from '../../grading/verdict/verdict.ts';
+import { verdictFromTests } from '../../grading/verdict/verdict.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
 import { compactVerdict } from './stored-verdict.ts';
@@ -20,7 +20,7 @@ function open(storage: KeyValueStorage | undefined, time = { now: 1_000 }, sessi
 }
 
 const verdict = (passed: number, total = 2) =>
-  concludeVerdict(
+  verdictFromTests(
     id,
     Array.from({ length: total }, (_, n) => ({ name: `${n}`, state: n < passed ? 'passed' : 'todo' })),
   );
@@ -396,7 +396,7 @@ it('stores the call of the first failed test, and the explanations of all', () =
       calls: [{ name: 'step', given: [] }],
     },
   });
-  const { tests } = compactVerdict(concludeVerdict('raft/grant-vote', ['a', 'b'].map(failed)));
+  const { tests } = compactVerdict(verdictFromTests('raft/grant-vote', ['a', 'b'].map(failed)));
   expect(tests.map(({ failure }) => failure?.calls?.length)).toEqual([1, undefined]);
   expect(tests.map(({ failure }) => explainFailure(failure!))).toEqual(
     Array(2).fill('`step` was called. It threw RangeError.'),

@@ -1,20 +1,25 @@
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
-import { toStoredVerdict, type VerdictInputs } from './stored-verdict.ts';
-import { historyOf, storeWithEviction, sweepHistory, type SaveStatus } from './history-eviction.ts';
+import { toStoredVerdict, type GradedCodeAndSuite } from './stored-verdict.ts';
+import {
+  readCodeHistory,
+  storeWithEviction,
+  deleteRedundantVersions,
+  type SaveStatus,
+} from './history-eviction.ts';
 import type { StoredValueGuard, VersionedStore } from './versioned-store.ts';
 import type { ImportReport } from './merge.ts';
-import { isStoredVerdict, isPrediction, isCodeVersion, type ProgressFile } from './progress-file.ts';
+import { isStoredVerdict, isStoredPrediction, isCodeVersion, type ProgressFile } from './progress-file.ts';
 import {
   createProgressReader,
   sharedVersionedStore,
   predictionKey,
   verdictKey,
-  type HistorySubject,
+  type CodeHistoryKey,
 } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
-import { previewImport, exportFromStore, importIntoStore } from './import-export.ts';
-import { outranks, type VersionMark, type CodeVersion } from './code-versions.ts';
+import { idsChangedByImport, exportFromStore, importIntoStore } from './import-export.ts';
+import { versionMarkOutranks, type VersionMark, type CodeVersion } from './code-versions.ts';
 
 interface Options {
   readonly now?: () => number;
@@ -59,7 +64,7 @@ export function createProgressStore(
     /** The `session` of every version that is stored here. */
     session,
 
-    history: (subject: HistorySubject): CodeVersion[] => historyOf(store, subject),
+    history: (subject: CodeHistoryKey): CodeVersion[] => readCodeHistory(store, subject),
 
     /**
      * Saves a text as the current version. Edits without a pause between them are merged into one version.
@@ -68,17 +73,18 @@ export function createProgressStore(
      * @param writtenAt when the learner wrote it, if not now
      */
     save(
-      subject: HistorySubject,
+      subject: CodeHistoryKey,
       original: SourceFiles,
       files: SourceFiles,
       mark: VersionMark,
       writtenAt = now(),
     ): SaveStatus {
-      sweepHistory(store, subject);
-      const history = historyOf(store, subject);
+      deleteRedundantVersions(store, subject);
+      const history = readCodeHistory(store, subject);
       const newest = history.at(-1);
       const same = history.find((version) => sameFiles(version.files, files));
-      const known = same && (outranks(same, mark) || (same.what === mark.what && mark.what !== 'checked'));
+      const known =
+        same && (versionMarkOutranks(same, mark) || (same.what === mark.what && mark.what !== 'checked'));
       if (known && same === newest) return store.forbidden ? 'forbidden' : store.full() ? 'full' : 'saved';
       const at = Math.max(writtenAt, (newest?.at ?? 0) + 2);
       const begins = !newest || (newest.what === 'original' && !sameFiles(newest.files, original));
@@ -88,12 +94,12 @@ export function createProgressStore(
     },
 
     /** Puts a text into the history at a time in the past, before the one that the editor shows. */
-    archive(subject: HistorySubject, files: SourceFiles, at: number, mark: VersionMark): SaveStatus {
+    archive(subject: CodeHistoryKey, files: SourceFiles, at: number, mark: VersionMark): SaveStatus {
       return append(subject, at, { ...mark, files, at, session });
     },
 
     /** Records that the learner has seen the course's changes to the original, and keeps their code. */
-    acceptEdition(subject: HistorySubject, original: SourceFiles): SaveStatus {
+    acceptEdition(subject: CodeHistoryKey, original: SourceFiles): SaveStatus {
       const newest = read.newest(subject);
       if (!newest) return 'saved';
       const at = later(newest.at);
@@ -104,7 +110,7 @@ export function createProgressStore(
       return saved;
     },
 
-    saveVerdict(exercise: ExerciseId, verdict: Verdict, by?: VerdictInputs): SaveStatus {
+    saveVerdict(exercise: ExerciseId, verdict: Verdict, by?: GradedCodeAndSuite): SaveStatus {
       const wasAccepted = store
         .read(`exercise:${exercise}`, isCodeVersion)
         .some(
@@ -116,12 +122,12 @@ export function createProgressStore(
     },
 
     savePrediction: (lesson: string, id: string, answer: string): SaveStatus =>
-      replace(predictionKey(lesson, id), isPrediction, (at) => ({ answer, at })),
+      replace(predictionKey(lesson, id), isStoredPrediction, (at) => ({ answer, at })),
 
     exportProgress: (): ProgressFile => exportFromStore(store, now()),
 
     /** The exercises and live examples whose code `importProgress` would change. */
-    changesBy: (text: string): readonly string[] => previewImport(store, text),
+    changesBy: (text: string): readonly string[] => idsChangedByImport(store, text),
 
     /** Merges a progress file into the store, atomically. */
     importProgress: (text: string): ImportReport => importIntoStore(store, text, now(), newSession()),

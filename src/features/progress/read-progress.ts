@@ -1,17 +1,17 @@
 import type { ExerciseId, ExerciseOutcome, Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { coreModulePath } from '../course/core-module-constants.ts';
-import { storedLessonName } from '../course/renamed-lessons.ts';
-import { answerId } from './prediction-answer-id.ts';
+import { originalLessonName } from '../course/renamed-lessons.ts';
+import { normalizeAnswerId } from './prediction-answer-id.ts';
 import { isSolved } from './stored-verdict.ts';
 import { createVersionedStore, type VersionedStore } from './versioned-store.ts';
-import { isStoredVerdict, isPrediction, isCodeVersion } from './progress-file.ts';
+import { isStoredVerdict, isStoredPrediction, isCodeVersion } from './progress-file.ts';
 import { browserStorage } from './storage.ts';
 
 /**
  * The name of something with a saved history: an exercise, or a live example as `chapter/lesson#entry file`.
  */
-export type HistorySubject = `exercise:${ExerciseId}` | `example:${string}`;
+export type CodeHistoryKey = `exercise:${ExerciseId}` | `example:${string}`;
 
 export interface ExerciseProgress {
   readonly exercise: ExerciseId;
@@ -32,14 +32,14 @@ export const predictionKey = (lesson: string, id: string) => `prediction:${lesso
 export const lessonKeyFromPath = (pathname: string) =>
   pathname.endsWith(coreModulePath)
     ? coreModulePath.slice(1, -1)
-    : storedLessonName(pathname.split('/').filter(Boolean).slice(-2).join('/'));
+    : originalLessonName(pathname.split('/').filter(Boolean).slice(-2).join('/'));
 
 /**
  * The read side of the progress store, which is all that a page needs to render. The write side, progress-store.ts,
  * loads with the editor.
  */
 export function createProgressReader(store: VersionedStore) {
-  const newest = (subject: HistorySubject) => store.newest(subject, isCodeVersion)?.value;
+  const newest = (subject: CodeHistoryKey) => store.newest(subject, isCodeVersion)?.value;
   const graded = (exercise: ExerciseId) => store.newest(verdictKey(exercise), isStoredVerdict)?.value;
   return {
     newest,
@@ -49,7 +49,7 @@ export function createProgressReader(store: VersionedStore) {
      *
      * @param original the files as the course provides them
      */
-    readFiles(subject: HistorySubject, original: SourceFiles): SourceFiles {
+    readFiles(subject: CodeHistoryKey, original: SourceFiles): SourceFiles {
       const version = newest(subject);
       if (!version || version.what === 'original') return original;
       return Object.fromEntries(
@@ -62,8 +62,8 @@ export function createProgressReader(store: VersionedStore) {
 
     /** The ID of the answer that the learner chose. */
     readPrediction(lesson: string, id: string): string | undefined {
-      const stored = store.newest(predictionKey(lesson, id), isPrediction)?.value.answer;
-      return stored === undefined ? undefined : answerId(stored);
+      const stored = store.newest(predictionKey(lesson, id), isStoredPrediction)?.value.answer;
+      return stored === undefined ? undefined : normalizeAnswerId(stored);
     },
 
     /** Every exercise that the learner has worked on, latest first. */

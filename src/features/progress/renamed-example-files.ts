@@ -4,7 +4,7 @@ import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
  * Files of live examples that were renamed: the lesson's stored name → old file name → current file name, without `.ts`.
  * An old name is never reused in the same lesson.
  */
-export const renamedFiles: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+export const exampleFileRenames: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'state-machines/definite-deterministic-fault-tolerant': { games: 'orderings' },
   'state-machines/where-nondeterminism-hides': { evening: 'main' },
   'state-machines/snapshots-and-replay': { week: 'main', everywhere: 'restart-test' },
@@ -68,7 +68,7 @@ export const renamedFiles: Readonly<Record<string, Readonly<Record<string, strin
 };
 
 const renamesIn = (lesson: string) =>
-  Object.entries(Object.hasOwn(renamedFiles, lesson) ? renamedFiles[lesson]! : {});
+  Object.entries(Object.hasOwn(exampleFileRenames, lesson) ? exampleFileRenames[lesson]! : {});
 
 /** The name under which an example's edits are stored: the first name of its entry file. Both end in `.ts`. */
 export function storedEntryName(lesson: string, entry: string): string {

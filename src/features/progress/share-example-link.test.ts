@@ -1,8 +1,8 @@
 import { deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isShareHash } from './share-prefix.ts';
-import { applySharedCode, readShareHash, shareHash } from './share-example-link.ts';
+import { isShareHash } from './share-hash-prefix.ts';
+import { applySharedCode, decodeExampleHash, encodeExampleHash } from './share-example-link.ts';
 
 const code = {
   example: 'A bank that pays twice',
@@ -12,9 +12,9 @@ const hashOf = (text: string) => `#code=1.${deflateSync(text).toString('base64ur
 
 describe('a share link', () => {
   it('returns exactly what was shared', async () => {
-    const hash = await shareHash(code);
+    const hash = await encodeExampleHash(code);
     expect(isShareHash(hash)).toBe(true);
-    expect(await readShareHash(hash)).toEqual(code);
+    expect(await decodeExampleHash(hash)).toEqual(code);
   });
 
   it('returns any files', async () => {
@@ -25,31 +25,35 @@ describe('a share link', () => {
     });
     await fc.assert(
       fc.asyncProperty(anyCode, async (code) => {
-        expect(await readShareHash(await shareHash(code))).toEqual({ ...code, files: { ...code.files } });
+        expect(await decodeExampleHash(await encodeExampleHash(code))).toEqual({
+          ...code,
+          files: { ...code.files },
+        });
       }),
       { numRuns: 50 },
     );
   });
 
   it('contains no character at which a mail program or a chat would end a link', async () => {
-    expect(await shareHash(code)).toMatch(/^#code=1\.[\w-]+$/);
+    expect(await encodeExampleHash(code)).toMatch(/^#code=1\.[\w-]+$/);
   });
 
   it('is rejected with a message wherever it is cut off', async () => {
-    const hash = await shareHash(code);
+    const hash = await encodeExampleHash(code);
     for (let length = '#code='.length; length < hash.length; length++)
-      await expect(readShareHash(hash.slice(0, length)), `cut to ${length}`).rejects.toThrow(
+      await expect(decodeExampleHash(hash.slice(0, length)), `cut to ${length}`).rejects.toThrow(
         /damaged or incomplete/,
       );
   });
 
   it('is rejected when a character in it has changed', async () => {
-    const hash = await shareHash(code);
+    const hash = await encodeExampleHash(code);
     for (let at = '#code=1.'.length; at < hash.length - 1; at++) {
       const other = hash[at] === 'A' ? 'B' : 'A';
-      await expect(readShareHash(hash.slice(0, at) + other + hash.slice(at + 1)), `at ${at}`).rejects.toThrow(
-        /damaged or incomplete/,
-      );
+      await expect(
+        decodeExampleHash(hash.slice(0, at) + other + hash.slice(at + 1)),
+        `at ${at}`,
+      ).rejects.toThrow(/damaged or incomplete/);
     }
   });
 
@@ -66,33 +70,33 @@ describe('a share link', () => {
     ['a number for a file', hashOf('{"example":"a","files":{"/a.ts":1}}')],
     ['what is not UTF-8', `#code=1.${deflateSync(Buffer.from([0xff, 0xfe])).toString('base64url')}`],
   ])('is rejected when it holds %s', async (_what, hash) => {
-    await expect(readShareHash(hash)).rejects.toThrow(/damaged or incomplete/);
+    await expect(decodeExampleHash(hash)).rejects.toThrow(/damaged or incomplete/);
   });
 
   it('from a newer version is rejected', async () => {
-    await expect(readShareHash('#code=2.abc')).rejects.toThrow(/newer version/);
+    await expect(decodeExampleHash('#code=2.abc')).rejects.toThrow(/newer version/);
   });
 
   it('is rejected when it is too long', async () => {
-    await expect(readShareHash(`#code=1.${'A'.repeat(20_000)}`)).rejects.toThrow(/longer than 16,000/);
+    await expect(decodeExampleHash(`#code=1.${'A'.repeat(20_000)}`)).rejects.toThrow(/longer than 16,000/);
   });
 
   it('is rejected when a few bytes unpack to a gigabyte', async () => {
     const bomb = hashOf(JSON.stringify({ example: 'a', files: { '/a.ts': ' '.repeat(5_000_000) } }));
     expect(bomb.length).toBeLessThan(16_000);
-    await expect(readShareHash(bomb)).rejects.toThrow(/longer than 200,000/);
+    await expect(decodeExampleHash(bomb)).rejects.toThrow(/longer than 200,000/);
   });
 
   it('is not made for code that is too long', async () => {
     const noise = Array.from({ length: 5_000 }, (_, index) =>
       Math.imul(index, 2_654_435_761).toString(36),
     ).join('');
-    await expect(shareHash({ example: 'a', files: { '/a.ts': noise } })).rejects.toThrow(
+    await expect(encodeExampleHash({ example: 'a', files: { '/a.ts': noise } })).rejects.toThrow(
       /too long for a link.*Download the code/,
     );
-    await expect(shareHash({ example: 'a', files: { '/a.ts': ' '.repeat(300_000) } })).rejects.toThrow(
-      /too long for a link/,
-    );
+    await expect(
+      encodeExampleHash({ example: 'a', files: { '/a.ts': ' '.repeat(300_000) } }),
+    ).rejects.toThrow(/too long for a link/);
   });
 });
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { recordSchema } from './record-schema.ts';
-import { linkError, decodeUrlHash, encodeUrlHash, type HashFormat } from './url-hash.ts';
-import { shareHashPrefix } from './share-prefix.ts';
+import { unopenedLinkError, decodeUrlHash, encodeUrlHash, type UrlHashFormat } from './url-hash.ts';
+import { shareHashPrefix } from './share-hash-prefix.ts';
 
 /** A live example's code in the hash of a link: its files as JSON. */
 export interface SharedExampleCode {
@@ -11,7 +11,7 @@ export interface SharedExampleCode {
   readonly files: Readonly<Record<string, string>>;
 }
 
-const format: HashFormat<SharedExampleCode> = {
+const format: UrlHashFormat<SharedExampleCode> = {
   name: shareHashPrefix,
   noun: 'code',
   schema: v.object({
@@ -29,7 +29,8 @@ const format: HashFormat<SharedExampleCode> = {
  *
  * @throws Error with a message for the learner if it's too long for a link
  */
-export const shareHash = ({ example, files }: SharedExampleCode) => encodeUrlHash({ example, files }, format);
+export const encodeExampleHash = ({ example, files }: SharedExampleCode) =>
+  encodeUrlHash({ example, files }, format);
 
 /**
  * Decodes a URL hash.
@@ -37,7 +38,7 @@ export const shareHash = ({ example, files }: SharedExampleCode) => encodeUrlHas
  * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
  * version
  */
-export const readShareHash = (hash: string) => decodeUrlHash(hash, format);
+export const decodeExampleHash = (hash: string) => decodeUrlHash(hash, format);
 
 /**
  * The lesson's files for an example, overridden by the shared ones.
@@ -51,13 +52,13 @@ export function applySharedCode(
 ): Readonly<Record<string, string>> {
   const own = examples.get(example);
   if (!own)
-    throw linkError(
+    throw unopenedLinkError(
       format,
       `it belongs to a live example called “${excerpt(example)}”, which this lesson does not have. It may come from a different version of the course.`,
     );
   const unknown = Object.keys(files).find((path) => !Object.hasOwn(own, path));
   if (unknown !== undefined)
-    throw linkError(
+    throw unopenedLinkError(
       format,
       `it contains a file ${excerpt(unknown.replace(/^\//, ''))}, which the live example “${example}” does not have. It may come from a different version of the course.`,
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { concludeVerdict } from '../../grading/verdict/verdict.ts';
+import { verdictFromTests } from '../../grading/verdict/verdict.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
 import { memoryStorage } from './storage.ts';
@@ -7,8 +7,8 @@ import { memoryStorage } from './storage.ts';
 const id = 'raft/grant-vote';
 const subject = `exercise:${id}` as const;
 const files = (text: string) => ({ '/grant-vote.ts': text });
-const solved = concludeVerdict(id, [{ name: 'a', state: 'passed' }]);
-const failed = concludeVerdict(id, [{ name: 'a', state: 'failed' }]);
+const solved = verdictFromTests(id, [{ name: 'a', state: 'passed' }]);
+const failed = verdictFromTests(id, [{ name: 'a', state: 'failed' }]);
 
 function open(now = 1_000) {
   const progress = createProgressStore(createVersionedStore(memoryStorage()), {

@@ -8,7 +8,7 @@ export interface StoredVerdict {
   /** When it was recorded, in milliseconds since 1970. */
   readonly at: number;
   /**
-   * The suite's fingerprint (`ExerciseSource.suite`). Absent for the CLI and for early versions of the
+   * The suite's fingerprint (`ExercisePageData.suite`). Absent for the CLI and for early versions of the
    * course.
    */
   readonly suite?: string;
@@ -33,7 +33,7 @@ export const wasSolvedByCode = (graded: StoredVerdict | undefined, text: string)
   (graded.verdict.outcome === 'solved' || graded.solvedBefore === 'an earlier suite');
 
 /** The suite's fingerprint and the code that a verdict is for. */
-export interface VerdictInputs {
+export interface GradedCodeAndSuite {
   readonly suite: string;
   readonly answer: string;
 }
@@ -49,7 +49,7 @@ export function toStoredVerdict(
   before: StoredVerdict | undefined,
   verdict: Verdict,
   at: number,
-  by?: VerdictInputs,
+  by?: GradedCodeAndSuite,
   wasAccepted = false,
 ): StoredVerdict {
   const mark = by && { suite: by.suite, text: hashOfText(by.answer) };

@@ -4,7 +4,7 @@ import { memoryStorage, type KeyValueStorage } from './storage.ts';
  * Simulates localStorage that several tabs share. A tab is notified of another tab's writes only when
  * `deliver` is called.
  */
-export function createTabStorages(count: number, items: KeyValueStorage = memoryStorage()) {
+export function simulateSharedTabStorage(count: number, items: KeyValueStorage = memoryStorage()) {
   const listeners: (() => void)[][] = Array.from({ length: count }, () => []);
   const waiting = new Set<number>();
   const tab = (tabIndex: number): KeyValueStorage => {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { uncompressedPrefix } from '../../systems/raft/lab-link.ts';
+import { uncompressedLinkPrefix } from '../../systems/raft/lab-link.ts';
 
 /**
  * Stores a value in the hash of a link: `1.` and its deflated JSON (zlib, whose checksum detects a damaged link), in
@@ -13,7 +13,7 @@ const MAX_HASH = 16_000;
 const MAX_TEXT = 200_000;
 
 /** A kind of link: its prefix, its schema and the wording of its errors. */
-export interface HashFormat<T = unknown> {
+export interface UrlHashFormat<T = unknown> {
   /** The beginning of the hash: `#code=`. */
   readonly name: string;
   /** `code`, as in “The code in this link was not opened”. */
@@ -28,7 +28,7 @@ export interface HashFormat<T = unknown> {
  *
  * @throws Error with a message for the learner if it's too long for a link
  */
-export async function encodeUrlHash<T>(value: T, format: HashFormat<T>): Promise<string> {
+export async function encodeUrlHash<T>(value: T, format: UrlHashFormat<T>): Promise<string> {
   const text = JSON.stringify(value);
   if (text.length > MAX_TEXT) throw tooLong(text.length, format.noun, MAX_TEXT, format);
   const hash = format.name + version + toBase64Url(await deflate(text, format));
@@ -36,7 +36,7 @@ export async function encodeUrlHash<T>(value: T, format: HashFormat<T>): Promise
   return hash;
 }
 
-const tooLong = (length: number, what: string, limit: number, { noun, instead }: HashFormat) =>
+const tooLong = (length: number, what: string, limit: number, { noun, instead }: UrlHashFormat) =>
   new Error(
     `This ${noun} is too long for a link: the ${what} has ${count(length)} characters, and the limit is ${count(limit)}.${instead ? ` ${instead}` : ''}`,
   );
@@ -49,7 +49,7 @@ const count = (number: number) => number.toLocaleString('en');
  * @throws Error with a message for the learner if the link is malformed, truncated, too long or from another
  * version
  */
-export async function decodeUrlHash<T>(hash: string, format: HashFormat<T>): Promise<T> {
+export async function decodeUrlHash<T>(hash: string, format: UrlHashFormat<T>): Promise<T> {
   const value = parse(await textOf(hash, format));
   if (!v.is(format.schema, value)) throw damaged(format);
   return value as T;
@@ -63,23 +63,26 @@ function parse(text: string): unknown {
   }
 }
 
-async function textOf(hash: string, format: HashFormat): Promise<string> {
+async function textOf(hash: string, format: UrlHashFormat): Promise<string> {
   if (hash.length > MAX_HASH)
-    throw linkError(format, `the link is longer than ${count(MAX_HASH)} characters.`);
+    throw unopenedLinkError(format, `the link is longer than ${count(MAX_HASH)} characters.`);
   const body = hash.slice(format.name.length);
-  if (body.startsWith(uncompressedPrefix)) return decode(body.slice(uncompressedPrefix.length));
+  if (body.startsWith(uncompressedLinkPrefix)) return decode(body.slice(uncompressedLinkPrefix.length));
   if (!body.startsWith(version))
     throw /^\d+\./.test(body)
-      ? linkError(format, 'it was created by a newer version of the course. Reload the page and try again.')
+      ? unopenedLinkError(
+          format,
+          'it was created by a newer version of the course. Reload the page and try again.',
+        )
       : damaged(format);
   return inflate(fromBase64Url(body.slice(version.length), format), format);
 }
 
-export const linkError = ({ noun }: HashFormat, why: string) =>
+export const unopenedLinkError = ({ noun }: UrlHashFormat, why: string) =>
   new Error(`The ${noun} in this link was not opened: ${why}`);
 
-const damaged = (format: HashFormat) =>
-  linkError(format, 'the link is damaged or incomplete. Make sure that you copied all of it.');
+const damaged = (format: UrlHashFormat) =>
+  unopenedLinkError(format, 'the link is damaged or incomplete. Make sure that you copied all of it.');
 
 function decode(text: string): string {
   try {
@@ -89,17 +92,17 @@ function decode(text: string): string {
   }
 }
 
-const tooOld = ({ noun }: HashFormat) =>
+const tooOld = ({ noun }: UrlHashFormat) =>
   new Error(`This browser doesn’t support links that contain a ${noun}. Update it and try again.`);
 
-async function deflate(text: string, format: HashFormat): Promise<Uint8Array> {
+async function deflate(text: string, format: UrlHashFormat): Promise<Uint8Array> {
   if (typeof CompressionStream === 'undefined') throw tooOld(format);
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate'));
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
 /** Decompresses in chunks, so that a compression bomb is rejected early. */
-async function inflate(bytes: Uint8Array<ArrayBuffer>, format: HashFormat): Promise<string> {
+async function inflate(bytes: Uint8Array<ArrayBuffer>, format: UrlHashFormat): Promise<string> {
   if (typeof DecompressionStream === 'undefined') throw tooOld(format);
   const chunks = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
   const decoder = new TextDecoder('utf-8', { fatal: true });
@@ -115,7 +118,7 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>, format: HashFormat): Prom
   }
   if (text.length > MAX_TEXT) {
     void chunks.cancel();
-    throw linkError(format, `it is longer than ${count(MAX_TEXT)} characters.`);
+    throw unopenedLinkError(format, `it is longer than ${count(MAX_TEXT)} characters.`);
   }
   return text;
 }
@@ -126,7 +129,7 @@ function toBase64Url(bytes: Uint8Array): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-function fromBase64Url(text: string, format: HashFormat): Uint8Array<ArrayBuffer> {
+function fromBase64Url(text: string, format: UrlHashFormat): Uint8Array<ArrayBuffer> {
   if (!/^[\w-]+$/.test(text)) throw damaged(format);
   try {
     return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createVersionedStore, type StoredValueGuard } from './versioned-store.ts';
-import { storageContents, storageWithQuota, createTabStorages } from './testing.ts';
+import { storageContents, storageWithQuota, simulateSharedTabStorage } from './testing.ts';
 import { memoryStorage } from './storage.ts';
 
 const isText: StoredValueGuard<string> = (value) => typeof value === 'string';
@@ -83,7 +83,7 @@ describe('the versioned store', () => {
   });
 
   it('distinguishes changes by another tab from its own', () => {
-    const { storages, deliver } = createTabStorages(2);
+    const { storages, deliver } = simulateSharedTabStorage(2);
     const [mine, theirs] = storages.map((storage) => createVersionedStore(storage));
     const notifications: boolean[] = [];
     mine!.newest('x', isText);

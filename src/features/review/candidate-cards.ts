@@ -5,7 +5,7 @@ import {
   type ExerciseMetadata,
 } from '../../grading/cli/catalogue.ts';
 import {
-  isIncidentalVariant,
+  isTrivialSolutionVariant,
   readBuggySolutions,
   readVariants,
   type BuggySolution,
@@ -188,7 +188,7 @@ function fixCard(
 }
 
 function variantCard(variant: SolutionVariant): Omit<ReviewCard, 'id' | 'lines'> | string {
-  if (isIncidentalVariant(variant))
+  if (isTrivialSolutionVariant(variant))
     return 'It’s correct only because the task leaves the behavior unspecified.';
   if (variant.because.split(' ').length < minExplanationWords) return 'Its explanation is too short.';
   return { because: sentence(variant.because) };

@@ -67,10 +67,14 @@ export function parseCardHash(
 
 /** The choices for which guarantee the change violates, in a stable pseudorandom order. */
 export const guaranteeChoices = ({ id, breaks }: ReviewCard): readonly string[] =>
-  breaks ? [breaks.promise, ...breaks.keeps].toSorted((a, b) => shuffleKey(id + a) - shuffleKey(id + b)) : [];
+  breaks
+    ? [breaks.promise, ...breaks.keeps].toSorted(
+        (a, b) => pseudorandomSortKey(id + a) - pseudorandomSortKey(id + b),
+      )
+    : [];
 
 /** A deterministic pseudorandom sort key: FNV-1a with a final mixing step. */
-export function shuffleKey(text: string): number {
+export function pseudorandomSortKey(text: string): number {
   let hash = 2_166_136_261;
   for (const letter of text) hash = Math.imul(hash ^ letter.codePointAt(0)!, 16_777_619);
   return Math.imul(hash ^ (hash >>> 15), 2_246_822_519) >>> 0;

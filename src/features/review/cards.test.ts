@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { readCatalogue } from '../../grading/cli/catalogue.ts';
-import { root } from '../../lib/node/repo-root.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
 import {
   guessingRules,
   longestChoiceAccuracy,
   wordOverlapAccuracy,
-  ruleAccuracy,
+  guessingRuleAccuracy,
 } from './guessing-baselines.ts';
 import { catchAllTestPrefixes } from './candidate-cards.ts';
 import { guaranteeChoices } from './card.ts';
 import chosen from './chosen.json' with { type: 'json' };
 import { readDecks } from './read-cards.ts';
 
-const decks = readDecks(root);
+const decks = readDecks(repoRoot);
 const cards = decks.flatMap((deck) => deck.cards);
 
 describe('the cards', () => {
@@ -39,15 +39,15 @@ describe('the cards', () => {
 
   // If such a test were renamed, it would silently produce unfair cards.
   it.each(catchAllTestPrefixes)('exclude the prefix “%s”, which still matches a test', (prefix) => {
-    const tests = readCatalogue(root).flatMap(({ exercises }) =>
+    const tests = readCatalogue(repoRoot).flatMap(({ exercises }) =>
       exercises.flatMap(({ hints }) => Object.keys(hints)),
     );
     expect(tests.filter((test) => test.startsWith(prefix))).not.toEqual([]);
   });
 
   it.each(guessingRules)('cannot be guessed by the rule “$name”', (rule) => {
-    expect(ruleAccuracy(rule, cards)).toBeLessThanOrEqual(0.6);
-    expect(ruleAccuracy(rule, cards)).toBeGreaterThanOrEqual(0.4);
+    expect(guessingRuleAccuracy(rule, cards)).toBeLessThanOrEqual(0.6);
+    expect(guessingRuleAccuracy(rule, cards)).toBeGreaterThanOrEqual(0.4);
   });
 
   it('cannot be guessed by choosing the longest guarantee, or the one most like the code', () => {

@@ -52,7 +52,7 @@ export const randomBetween = (random: Random, first: number, last: number): numb
   first + random.integer(last - first + 1);
 
 /** Random nondecreasing terms for a log, from 1 to `last`. */
-export const randomTerms = (random: Random, length: number, last: number): readonly number[] =>
+export const randomLogTerms = (random: Random, length: number, last: number): readonly number[] =>
   Array.from({ length }, () => randomBetween(random, 1, last)).toSorted((one, other) => one - other);
 
 /**
@@ -63,7 +63,7 @@ export function randomLogPair(random: Random): {
   readonly one: readonly number[];
   readonly other: readonly number[];
 } {
-  const shared = randomTerms(random, randomBetween(random, 1, 4), 2);
+  const shared = randomLogTerms(random, randomBetween(random, 1, 4), 2);
   // Only one log can have more entries from their last common leader.
   const [mine, theirs] = random.pick([
     [[shared.at(-1)!], [3, 4]],

@@ -38,7 +38,7 @@ export const guessingRules: readonly GuessingRule[] = [
 ];
 
 /** The fraction of the cards that a rule gets right. */
-export const ruleAccuracy = ({ suspects }: GuessingRule, cards: readonly ReviewCard[]): number =>
+export const guessingRuleAccuracy = ({ suspects }: GuessingRule, cards: readonly ReviewCard[]): number =>
   cards.filter((card) => suspects(card) === (card.breaks !== undefined)).length / cards.length;
 
 /** How many words of a guarantee appear in the code. */

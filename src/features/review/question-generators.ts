@@ -19,7 +19,7 @@ import {
   randomBetween,
   formatList,
   serverNames,
-  randomTerms,
+  randomLogTerms,
   randomLogPair,
   type GeneratedQuestion,
   type QuestionGenerator,
@@ -86,7 +86,7 @@ function voteQuestion(random: Random): GeneratedQuestion | undefined {
 }
 
 function commitIndexQuestion(random: Random): GeneratedQuestion {
-  const terms = randomTerms(random, randomBetween(random, 4, 7), 3);
+  const terms = randomLogTerms(random, randomBetween(random, 4, 7), 3);
   const [self, ...others] = serverNames;
   const matchIndex = Object.fromEntries(others.map((each) => [each, randomBetween(random, 0, terms.length)]));
   const leader = {
@@ -495,7 +495,7 @@ function membershipQuestion(random: Random): GeneratedQuestion | undefined {
 }
 
 function readIndexQuestion(random: Random): GeneratedQuestion | undefined {
-  const terms = randomTerms(random, randomBetween(random, 5, 8), 4);
+  const terms = randomLogTerms(random, randomBetween(random, 5, 8), 4);
   const firstOfTerm = terms.indexOf(4) + 1;
   if (firstOfTerm === 0) return undefined;
   const [commitIndex, lastApplied] = [randomBetween(random, 2, terms.length), randomBetween(random, 1, 2)];

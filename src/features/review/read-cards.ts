@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { isScenario } from '../../grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import { exerciseFilePaths, readCatalogue, readStub, readPageTitle } from '../../grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../grading/cli/solution-patches.ts';
-import { renderTask } from '../../grading/cli/render-task.ts';
+import { renderTaskHtml } from '../../grading/cli/render-task.ts';
 import { lessonPath } from '../course/catalogue-types-and-paths.ts';
-import { splitTask } from '../course/task-requirements.ts';
+import { splitTaskAtRequirements } from '../course/task-requirements.ts';
 import { buildCandidateCards, type CardCandidates } from './candidate-cards.ts';
 import { exerciseIdOfCard, bugIdOf, type ReviewDeck } from './card.ts';
 import brokenByRun from './broken-by-run.json' with { type: 'json' };
@@ -14,10 +14,10 @@ import chosen from './chosen.json' with { type: 'json' };
 const exercisesOf = (root: string) =>
   readCatalogue(root)
     .flatMap((chapter) => chapter.exercises)
-    .filter(({ id, lesson }) => lesson !== undefined && !isScenario(id));
+    .filter(({ id, lesson }) => lesson !== undefined && !isScenarioExercise(id));
 
 /** Every usable card, and the reason why each other change was rejected. */
-export function readCandidates(root: string): CardCandidates {
+export function readCandidateCards(root: string): CardCandidates {
   const all = exercisesOf(root).map(({ id }) => buildCandidateCards(id, root));
   return {
     cards: all.flatMap(({ cards }) => cards),
@@ -34,7 +34,7 @@ export function readDecks(root: string): readonly ReviewDeck[] {
       exercise: id,
       title,
       summary,
-      points: splitTask(renderTask(readStub(id, root))).points,
+      points: splitTaskAtRequirements(renderTaskHtml(readStub(id, root))).points,
       lesson: { title: readPageTitle(`${root}/${lesson!}`), to: lessonPath(lesson!) },
       cards: buildCandidateCards(id, root).cards.filter((card) => ids.has(card.id)),
     }));
@@ -46,7 +46,7 @@ export function readDecks(root: string): readonly ReviewDeck[] {
  *
  * @param cards by default, those whose bug shows in a simulated run
  */
-export function readCardSolutions(
+export function readSimulatableBuggySolutions(
   root: string,
   cards: readonly string[] = brokenByRun,
 ): Readonly<Record<string, string>> {

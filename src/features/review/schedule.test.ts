@@ -3,8 +3,8 @@ import { createVersionedStore } from '../progress/versioned-store.ts';
 import { createProgressStore } from '../progress/progress-store.ts';
 import { readReviews, saveReview } from '../progress/review-attempts.ts';
 import { memoryStorage } from '../progress/storage.ts';
-import { createTabStorages } from '../progress/testing.ts';
-import { pickSessionCards, dueAt, recallByTopic, type ReviewHistory } from './schedule.ts';
+import { simulateSharedTabStorage } from '../progress/testing.ts';
+import { pickSessionCards, cardDueTimeMs, recallByTopic, type ReviewHistory } from './schedule.ts';
 
 const day = 86_400_000;
 const monday = Date.UTC(2027, 0, 4, 18);
@@ -16,29 +16,29 @@ const available = chapters.flatMap((chapter) =>
 
 describe('a card', () => {
   it('that was misjudged comes back tomorrow, and one that was known after weeks', () => {
-    expect(days(dueAt([{ right: false, at: monday }], monday)!)).toBe(1);
+    expect(days(cardDueTimeMs([{ right: false, at: monday }], monday)!)).toBe(1);
     let at = monday;
     const known = [{ right: true, at }];
     for (let times = 0; times < 2; times++) {
-      at = dueAt(known, at)!;
+      at = cardDueTimeMs(known, at)!;
       known.push({ right: true, at });
     }
-    expect(dueAt(known, at)! - at).toBeGreaterThan(14 * day);
+    expect(cardDueTimeMs(known, at)! - at).toBeGreaterThan(14 * day);
   });
 
   it('that is attempted again immediately counts once: the answer was still on the screen', () => {
     const first = { right: false, at: monday };
-    expect(dueAt([first, { right: true, at: monday + 60_000 }], monday + 60_000)).toBe(
-      dueAt([first], monday),
+    expect(cardDueTimeMs([first, { right: true, at: monday + 60_000 }], monday + 60_000)).toBe(
+      cardDueTimeMs([first], monday),
     );
   });
 
   it('does not vanish for years when a clock was wrong', () => {
     const [future, past] = [Date.UTC(2061, 0, 1), Date.UTC(1970, 0, 2)];
-    for (const at of [future, past]) expect(dueAt([{ right: true, at }], monday)).toBeUndefined();
+    for (const at of [future, past]) expect(cardDueTimeMs([{ right: true, at }], monday)).toBeUndefined();
     const seen = [{ right: true, at: monday }];
-    expect(dueAt([{ right: true, at: past }, ...seen, { right: true, at: future }], monday)).toBe(
-      dueAt(seen, monday),
+    expect(cardDueTimeMs([{ right: true, at: past }, ...seen, { right: true, at: future }], monday)).toBe(
+      cardDueTimeMs(seen, monday),
     );
   });
 });
@@ -89,7 +89,7 @@ it('distinguishes remembered topics from fading ones', () => {
 
 describe('the results', () => {
   it('of two tabs are all kept, even in the same millisecond', () => {
-    const { storages, deliver } = createTabStorages(2);
+    const { storages, deliver } = simulateSharedTabStorage(2);
     const [one, other] = storages.map((storage) => createVersionedStore(storage));
     saveReview(one!, 'one', 'raft/a#x', { right: true, at: monday });
     saveReview(other!, 'other', 'raft/a#x', { right: false, at: monday });

@@ -1,7 +1,7 @@
 /** Spaced repetition for the review cards, using the FSRS algorithm (ts-fsrs). */
 import { createEmptyCard, fsrs, Rating, type Card as Memory } from 'ts-fsrs';
 import type { ReviewAttempt } from '../progress/progress-file.ts';
-import { exerciseIdOfCard, isGeneratedQuestion, shuffleKey } from './card.ts';
+import { exerciseIdOfCard, isGeneratedQuestion, pseudorandomSortKey } from './card.ts';
 
 export type ReviewHistory = Readonly<Record<string, readonly ReviewAttempt[]>>;
 
@@ -39,8 +39,10 @@ function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): Memory |
 }
 
 /** When the card is due, in milliseconds since 1970. Undefined if it was never attempted. */
-export const dueAt = (reviews: readonly ReviewAttempt[] | undefined, now: number): number | undefined =>
-  memoryOf(reviews, now)?.due.getTime();
+export const cardDueTimeMs = (
+  reviews: readonly ReviewAttempt[] | undefined,
+  now: number,
+): number | undefined => memoryOf(reviews, now)?.due.getTime();
 
 /** The IDs of previously attempted cards that are due. */
 export const dueCards = (reviews: ReviewHistory, now: number): readonly string[] =>
@@ -69,7 +71,7 @@ export function pickSessionCards(
       rank: memory
         ? scheduler.get_retrievability(memory, now, false)
         : // There are fewer generated questions than diffs, so they get priority.
-          shuffleKey(id) / (isGeneratedQuestion(id) ? 4 : 1),
+          pseudorandomSortKey(id) / (isGeneratedQuestion(id) ? 4 : 1),
     }))
     .toSorted((one, other) => Number(one.isNew) - Number(other.isNew) || one.rank - other.rank);
   const chosen: string[] = [];

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { runShop } from '../../systems/shop/run.ts';
 import { architectureNamed } from '../../systems/shop/shops.ts';
-import { requestsUpTo } from './client-requests.ts';
+import { clientRequestsUpToEvent } from './client-requests.ts';
 import { toShopFaults } from './settings.ts';
 
 const { trace, story } = runShop(architectureNamed('notification')!, {
   faults: toShopFaults(['orders-down']),
 });
 const before = (time: number) =>
-  requestsUpTo(
+  clientRequestsUpToEvent(
     trace,
     trace.events.findLastIndex(({ at }) => at <= time),
   );
 
 describe('the requests and their responses', () => {
   it('are complete at the end', () => {
-    expect(requestsUpTo(trace, null).map(({ request }) => request)).toEqual(
+    expect(clientRequestsUpToEvent(trace, null).map(({ request }) => request)).toEqual(
       story.map(({ request }) => request),
     );
   });
@@ -26,13 +26,13 @@ describe('the requests and their responses', () => {
   });
 
   it('count retries', () => {
-    const again = requestsUpTo(trace, null).filter(({ attempts: times }) => times > 1);
+    const again = clientRequestsUpToEvent(trace, null).filter(({ attempts: times }) => times > 1);
     expect(again.length).toBeGreaterThan(0);
     for (const { to } of again) expect(to).toBe('orders');
   });
 
   it('include the reason for a rejection', () => {
-    const refused = requestsUpTo(trace, null).find(({ client }) => client === 'zoe');
+    const refused = clientRequestsUpToEvent(trace, null).find(({ client }) => client === 'zoe');
     expect(refused?.response?.reply).toEqual({ kind: 'refused', sentence: 'There is no user zoe.' });
   });
 });

@@ -16,7 +16,10 @@ export interface ShopClientRequest {
 /**
  * The requests up to and including an event, in the order they were made. A null event means the whole run.
  */
-export function requestsUpTo({ events }: Trace, event: number | null): readonly ShopClientRequest[] {
+export function clientRequestsUpToEvent(
+  { events }: Trace,
+  event: number | null,
+): readonly ShopClientRequest[] {
   const requests = new Map<string, ShopClientRequest>();
   for (const each of event === null ? events : events.slice(0, event + 1)) {
     if (each.kind !== 'invoke' && each.kind !== 'retry' && each.kind !== 'return') continue;

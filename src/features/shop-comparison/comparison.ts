@@ -1,6 +1,6 @@
 import type { ShopArchitecture, ArchitectureName } from '../../systems/shop/architecture.ts';
 import { runShop, type ShopRun } from '../../systems/shop/run.ts';
-import type { SliceScheduler } from '../cluster-lab/simulation-engine.ts';
+import type { TimeSliceScheduler } from '../cluster-lab/simulation-engine.ts';
 import { shopMetrics, type MetricValue } from './metrics.ts';
 import { toShopFaults, type ShopSettings } from './settings.ts';
 
@@ -33,7 +33,7 @@ export function compareArchitectures(
   { faults, seed }: ComparisonInputs,
   first: ArchitectureName,
   onRun: (compared: MeasuredRun) => void,
-  { schedule }: Pick<SliceScheduler, 'schedule'>,
+  { schedule }: Pick<TimeSliceScheduler, 'schedule'>,
 ): () => void {
   const waiting = [...shops].sort((one, other) => Number(other.name === first) - Number(one.name === first));
   let cancel = schedule(next);

@@ -89,6 +89,6 @@ export function toShopFaults(faults: readonly FaultId[]): readonly ShopFault[] {
   return network.length === 0 ? rest : [...rest, Object.assign({}, ...network) as ShopFault];
 }
 
-export const isArchitecture = (name: string): name is ArchitectureName =>
+export const isArchitectureName = (name: string): name is ArchitectureName =>
   (architectureNames as readonly string[]).includes(name);
 export const isFaultId = (name: string): name is FaultId => Object.hasOwn(faultChoices, name);

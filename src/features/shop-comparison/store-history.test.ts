@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StoreView } from '../../systems/shop/architecture.ts';
+import type { StoreDisplayContents } from '../../systems/shop/architecture.ts';
 import { parseScenario, runScenario, send, type System } from '../../sim/index.ts';
 import { indexStoreHistory, type StoreRowSnapshot } from './store-history.ts';
 
@@ -50,7 +50,7 @@ const { trace } = runScenario(
 
 const stores = indexStoreHistory(
   {
-    stores: (_node, state): StoreView[] => {
+    stores: (_node, state): StoreDisplayContents[] => {
       const { rows, queue } = state as Desk;
       return [
         { name: 'things', kind: 'table', rows },

@@ -1,5 +1,5 @@
 import { diffLists } from '../../lib/data/diff.ts';
-import type { ShopArchitecture, StoreKind, StoreView } from '../../systems/shop/architecture.ts';
+import type { ShopArchitecture, StoreKind, StoreDisplayContents } from '../../systems/shop/architecture.ts';
 import type { NodeId, Time, Trace } from '../../sim/index.ts';
 import { stepStartKinds } from '../../sim/trace/step-boundaries.ts';
 
@@ -10,7 +10,7 @@ export interface NodeStoresSnapshot {
   readonly stores: readonly StoreSnapshot[];
 }
 
-export interface StoreSnapshot extends Omit<StoreView, 'rows'> {
+export interface StoreSnapshot extends Omit<StoreDisplayContents, 'rows'> {
   readonly rows: readonly StoreRowSnapshot[];
 }
 
@@ -35,7 +35,7 @@ interface Row {
 interface Version {
   readonly event: number;
   readonly isUp: boolean;
-  readonly stores: readonly (Omit<StoreView, 'rows'> & {
+  readonly stores: readonly (Omit<StoreDisplayContents, 'rows'> & {
     readonly rows: readonly Row[];
     readonly gone: readonly Row[];
   })[];
@@ -109,7 +109,12 @@ function historiesOf(architecture: Reader, trace: Trace): ReadonlyMap<NodeId, re
 /** In these stores, a changed row is an update. In a log or a queue, rows are only added and removed. */
 const overwrites: ReadonlySet<StoreKind> = new Set(['table', 'copy', 'view']);
 
-function written(last: Version | undefined, { rows: texts, ...store }: StoreView, event: number, at: Time) {
+function written(
+  last: Version | undefined,
+  { rows: texts, ...store }: StoreDisplayContents,
+  event: number,
+  at: Time,
+) {
   const old = last?.stores.find(({ name }) => name === store.name)?.rows ?? [];
   const rows: Row[] = [];
   const gone: Row[] = [];

@@ -1,4 +1,4 @@
-import { createPageScheduler } from '../cluster-lab/simulation-engine.ts';
+import { createMessageChannelScheduler } from '../cluster-lab/simulation-engine.ts';
 import { allShops } from '../../systems/shop/shops.ts';
 import { compareArchitectures } from './comparison.ts';
 import type { ComparisonRequest, ComparisonResponse } from './worker-protocol.ts';
@@ -19,6 +19,6 @@ host.onmessage = ({ data: { number, inputs, first } }) => {
     // An architecture contains functions, which cannot be sent to the page.
     ({ run: { architecture, ...run }, answers }) =>
       host.postMessage({ number, name: architecture.name, run, answers }),
-    createPageScheduler(),
+    createMessageChannelScheduler(),
   );
 };

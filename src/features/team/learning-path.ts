@@ -1,5 +1,5 @@
 import type { LessonSummary } from '../course/catalogue-types-and-paths.ts';
-import { currentLessonName } from '../course/renamed-lessons.ts';
+import { resolveRenamedLesson } from '../course/renamed-lessons.ts';
 import { parseHashList } from './parse-hash-list.ts';
 
 /** A learning path is a list of lessons in the URL: `#path=raft/client-sessions,events/cqrs`. */
@@ -30,7 +30,7 @@ export const learningPathHash = (lessons: readonly string[]): string => hashPref
  * @returns the lessons that exist and the number that don't, or undefined if the hash isn't a path
  */
 export function readLearningPathHash(hash: string, all: readonly LessonSummary[]) {
-  const names = parseHashList(hash, hashPrefix)?.filter(Boolean).map(currentLessonName);
+  const names = parseHashList(hash, hashPrefix)?.filter(Boolean).map(resolveRenamedLesson);
   const known = names?.filter((name) => all.some(({ path }) => path === `/${name}/`));
   return known && { known, missing: names!.length - known.length };
 }

@@ -1,5 +1,5 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { answerId } from '../progress/prediction-answer-id.ts';
+import { normalizeAnswerId } from '../progress/prediction-answer-id.ts';
 import type { TeamMember } from './member.ts';
 
 /** A prediction question in a lesson, whose answer is stored. */
@@ -28,7 +28,7 @@ export interface AnswerDistribution {
 }
 
 /** A failing test, and how many people are stuck on it. */
-export interface BlockingTest {
+export interface TeamFailingTest {
   readonly exercise: ExerciseId;
   readonly test: string;
   readonly people: number;
@@ -38,7 +38,7 @@ export interface MeetingPlan {
   /** The questions most worth discussing come first. */
   readonly splits: readonly AnswerDistribution[];
   /** The tests that block the most people come first. */
-  readonly stops: readonly BlockingTest[];
+  readonly stops: readonly TeamFailingTest[];
 }
 
 const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + count, 0);
@@ -53,7 +53,8 @@ export function planMeeting(
     .map((question): AnswerDistribution => ({
       question,
       counts: question.ids.map(
-        (id) => members.filter(({ answers }) => answerId(answers[question.name] ?? '') === id).length,
+        (id) =>
+          members.filter(({ answers }) => normalizeAnswerId(answers[question.name] ?? '') === id).length,
       ),
     }))
     .filter((split) => {
@@ -61,7 +62,7 @@ export function planMeeting(
       return total >= Math.max(2, members.length / 2) && correctCount(split) < total;
     })
     .toSorted((one, other) => discussionValue(other) - discussionValue(one));
-  const stops = new Map<string, BlockingTest>();
+  const stops = new Map<string, TeamFailingTest>();
   for (const { stops: failingTests } of members)
     for (const [exercise, names] of Object.entries(failingTests))
       for (const test of names) {

@@ -3,8 +3,8 @@ import { toProgressFile, type ProgressData } from '../progress/progress-file.ts'
 import { planMeeting, type MeetingCourseData } from './meeting-plan.ts';
 import { addMember, teamFileName, teamMemberFromProgress, toTeamFile, type TeamMember } from './member.ts';
 import { readLearningPathHash } from './learning-path.ts';
-import { parseMemberFile } from './read-member.ts';
-import { questionNamesIn } from './vote-link.ts';
+import { parseMemberFile } from './read-member-file.ts';
+import { questionNamesInVoteHash } from './vote-link.ts';
 
 const at = Date.UTC(2026, 11, 22, 23);
 const verdict = (exercise: string, failed: readonly string[]) => ({
@@ -129,7 +129,7 @@ it('reads a list in a link that a chat app has changed, and counts unknown lesso
     missing: 1,
   });
   expect(readLearningPathHash('#hour', all)).toBeUndefined();
-  expect(questionNamesIn('#hour=raft/safety.can-n5-win%2Cevents/cqrs.one-database')).toEqual([
+  expect(questionNamesInVoteHash('#hour=raft/safety.can-n5-win%2Cevents/cqrs.one-database')).toEqual([
     'raft/safety#can-n5-win',
     'events/cqrs#one-database',
   ]);

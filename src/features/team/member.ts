@@ -2,7 +2,7 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { isSolved } from '../progress/stored-verdict.ts';
 import type { ProgressData } from '../progress/progress-file.ts';
 
-export const maxNameLength = 60;
+export const maxMemberNameLength = 60;
 
 /**
  * What a member shares with the team: no code and no history. The field names are part of the team file

@@ -31,7 +31,7 @@ export function readQuizHash(hash: string): { readonly time: QuizRound; readonly
 }
 
 /** The lesson and ID under which an answer is stored as a prediction. */
-export const predictionKeyOf = (
+export const quizAnswerStorageKey = (
   round: QuizRound,
   question: string,
 ): readonly [lesson: string, id: string] => [`ten-questions/${round}`, question.replace('#', '')];
@@ -43,7 +43,7 @@ export const predictionKeyOf = (
  */
 export function scoreQuizRound(answers: Readonly<Record<string, string>>, round: QuizRound) {
   const given = quizQuestionIds.flatMap(
-    (question) => answers[predictionKeyOf(round, question).join('#')] ?? [],
+    (question) => answers[quizAnswerStorageKey(round, question).join('#')] ?? [],
   );
   return { right: given.filter((answer) => answer === 'right').length, of: given.length };
 }

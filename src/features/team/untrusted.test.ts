@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import { maxFileSize } from '../progress/max-file-size.ts';
 import { emptyProgress, toProgressFile } from '../progress/progress-file.ts';
-import { maxNameLength, teamMemberFromProgress, toTeamFile } from './member.ts';
-import { readMemberFile } from './read-member.ts';
-import { questionNamesIn, remainingQuestionNames } from './vote-link.ts';
+import { maxMemberNameLength, teamMemberFromProgress, toTeamFile } from './member.ts';
+import { readMemberFile } from './read-member-file.ts';
+import { questionNamesInVoteHash, remainingQuestionNames } from './vote-link.ts';
 
 const fileOf = (content: object, name = 'team.json') => new File([JSON.stringify(content)], name);
 const team = (name: string) => toTeamFile(teamMemberFromProgress(name, emptyProgress), new Date(0));
@@ -18,7 +18,7 @@ it.each([
   'raft/safety',
   '',
 ])('drops "%s" from a vote link', (name) => {
-  expect(questionNamesIn(`#hour=raft/safety.first,${name},events/cqrs.last`)).toEqual([
+  expect(questionNamesInVoteHash(`#hour=raft/safety.first,${name},events/cqrs.last`)).toEqual([
     'raft/safety#first',
     'events/cqrs#last',
   ]);
@@ -32,7 +32,7 @@ it('continues a vote only with questions that the course has', () => {
 });
 
 it('limits the name in a team file, and the name taken from a progress file', async () => {
-  const name = 'a'.repeat(maxNameLength);
+  const name = 'a'.repeat(maxMemberNameLength);
   expect(await readMemberFile(fileOf(team(name)))).toMatchObject({ name });
   expect(await readMemberFile(fileOf(team(`${name}a`)))).toContain('longer than 60 characters');
   expect(await readMemberFile(fileOf(toProgressFile(emptyProgress, 0), `${name}bbb.json`))).toMatchObject({
@@ -53,5 +53,5 @@ it('rejects a file that is too large without reading it', async () => {
 });
 
 it('ignores the end of an enormous link', () => {
-  expect(questionNamesIn(`#hour=a/one.q,${','.repeat(1e6)}a/two.q`)).toEqual(['a/one#q']);
+  expect(questionNamesInVoteHash(`#hour=a/one.q,${','.repeat(1e6)}a/two.q`)).toEqual(['a/one#q']);
 });

@@ -1,4 +1,4 @@
-import { currentLessonName } from '../course/renamed-lessons.ts';
+import { resolveRenamedLesson } from '../course/renamed-lessons.ts';
 import { parseHashList } from './parse-hash-list.ts';
 
 /**
@@ -16,22 +16,24 @@ const voteHash = (names: readonly string[]): string =>
 const questionName = /^[\w-]+(\/[\w-]+)?#[\w-]+$/;
 
 /** The names of the questions, as in a progress file. Malformed names are dropped. */
-export const questionNamesIn = (hash: string): readonly string[] =>
+export const questionNamesInVoteHash = (hash: string): readonly string[] =>
   (parseHashList(hash, votingPrefix) ?? parseHashList(hash, answeredPrefix) ?? [])
     .map((name) => name.replace('.', '#'))
     .filter((name) => questionName.test(name));
 
 /** The names after the first that are questions of the course. */
 export const remainingQuestionNames = (hash: string, questions: readonly { readonly name: string }[]) =>
-  questionNamesIn(hash)
+  questionNamesInVoteHash(hash)
     .slice(1)
     .filter((name) => questions.some((question) => question.name === name));
 
 export const isVotingHash = (hash: string): boolean => hash.startsWith(votingPrefix);
-export const toAnsweredHash = (hash: string): string => hash.replace(votingPrefix, answeredPrefix);
+export const toAnswerRevealedHash = (hash: string): string => hash.replace(votingPrefix, answeredPrefix);
 
 /** The path of a question's lesson, relative to the base URL. */
-export const lessonPathOf = (name: string): string => `/${currentLessonName(name.split('#')[0]!)}/`;
+export const lessonPathOfQuestion = (name: string): string =>
+  `/${resolveRenamedLesson(name.split('#')[0]!)}/`;
 
 /** The URL of the vote on the first question, relative to the base URL. */
-export const voteUrlOf = (names: readonly string[]): string => lessonPathOf(names[0]!) + voteHash(names);
+export const voteUrlOf = (names: readonly string[]): string =>
+  lessonPathOfQuestion(names[0]!) + voteHash(names);

@@ -18,7 +18,7 @@ export interface TerminalSize {
 export interface ScreenFrame {
   /** One line per row of the terminal. */
   readonly lines: readonly string[];
-  /** The row where the cursor rests, counted from 0. `printStatus` writes there between frames. */
+  /** The row where the cursor rests, counted from 0. `showStatusLine` writes there between frames. */
   readonly statusRow: number;
 }
 

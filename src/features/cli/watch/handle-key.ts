@@ -1,9 +1,9 @@
 import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
 import {
-  isSolvedIn,
-  listedExercises,
-  nextUnsolved,
+  hasSolvedVerdict,
+  exercisesMatchingFilter,
+  nextUnsolvedExercise,
   type ExerciseListState,
   type WatchState,
 } from './watch-state.ts';
@@ -35,9 +35,9 @@ function handleExerciseKey(state: WatchState, key: string, actions: WatchActions
     case 'h':
       return actions.revealHint();
     case 'n': {
-      const next = nextUnsolved(state, state.current);
+      const next = nextUnsolvedExercise(state, state.current);
       if (next) return actions.open(next);
-      state.notice = isSolvedIn(state, state.current.id)
+      state.notice = hasSolvedVerdict(state, state.current.id)
         ? 'There are no unsolved exercises left.'
         : 'This is the only unsolved exercise left.';
       return;
@@ -60,11 +60,11 @@ function handleExerciseKey(state: WatchState, key: string, actions: WatchActions
 const nextFilter = { all: 'unsolved', unsolved: 'solved', solved: 'all' } as const;
 
 function handleListKey(state: WatchState, list: ExerciseListState, key: string, actions: WatchActions): void {
-  const selected = listedExercises(state, list)[list.cursor];
+  const selected = exercisesMatchingFilter(state, list)[list.cursor];
   /** Changes which exercises are listed, and keeps the cursor on the same one if it's still there. */
   const narrow = (change: Partial<ExerciseListState>) => {
     Object.assign(list, change);
-    list.cursor = Math.max(0, listedExercises(state, list).indexOf(selected!));
+    list.cursor = Math.max(0, exercisesMatchingFilter(state, list).indexOf(selected!));
   };
 
   if (key === 'return' || key === 'enter') {

@@ -5,20 +5,20 @@ import {
   outcomeStyles,
   type TerminalStyle,
 } from '../../../grading/cli/format-scoreboard.ts';
-import { learnerFile, isScenario } from '../../../grading/verdict/solution-paths.ts';
+import { learnerSolutionPath, isScenarioExercise } from '../../../grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../../lib/text/word-wrap.ts';
 import { progressBar } from '../progress-bar.ts';
 import type { ScreenFrame, TerminalSize } from './full-screen.ts';
 import {
-  isSolvedIn,
-  listedExercises,
-  nextUnsolved,
+  hasSolvedVerdict,
+  exercisesMatchingFilter,
+  nextUnsolvedExercise,
   type ExerciseListState,
   type WatchState,
 } from './watch-state.ts';
 
-export interface RenderOptions {
+export interface WatchRenderOptions {
   readonly paint: TerminalStyle;
   /** The commands that a scenario file can contain, listed for exercises that are scenarios. */
   readonly scenarioCommands: readonly (readonly [example: string, meaning: string])[];
@@ -31,7 +31,7 @@ export interface RenderOptions {
 export function renderWatchScreen(
   state: WatchState,
   size: TerminalSize,
-  options: RenderOptions,
+  options: WatchRenderOptions,
 ): ScreenFrame {
   const { columns, rows } = size;
   const { list } = state;
@@ -80,12 +80,12 @@ function exerciseHeader({ current, verdicts }: WatchState, paint: TerminalStyle)
   const tests = verdict.total > 0 ? `, ${verdict.passed} of ${verdict.total} tests pass` : '';
   return [
     `${colors.bold(current.title)}  ${outcomeLabel(verdict, paint)}${tests}`,
-    `exercises/${learnerFile(current.id)}`,
+    `exercises/${learnerSolutionPath(current.id)}`,
     '',
   ];
 }
 
-function exerciseDetails(state: WatchState, columns: number, options: RenderOptions): string[] {
+function exerciseDetails(state: WatchState, columns: number, options: WatchRenderOptions): string[] {
   const { current, help } = state;
   const verdict = state.verdicts.get(current.id)!;
   const paint: TerminalStyle = {
@@ -102,7 +102,7 @@ function exerciseDetails(state: WatchState, columns: number, options: RenderOpti
       : [],
     formatFirstProblem(verdict, paint, columns),
     current.lesson && !isSolved ? [colors.dim(`Lesson: ${current.lesson}`)] : [],
-    isScenario(current.id) && !isSolved
+    isScenarioExercise(current.id) && !isSolved
       ? [
           'You can use these commands in a scenario:',
           ...options.scenarioCommands.map(([example, meaning]) => `  ${paint.doing(example)}: ${meaning}`),
@@ -119,13 +119,13 @@ function exerciseDetails(state: WatchState, columns: number, options: RenderOpti
 }
 
 function solvedMessage(state: WatchState): string[] {
-  const next = nextUnsolved(state, state.current);
+  const next = nextUnsolvedExercise(state, state.current);
   if (next)
     return [
       `${colors.green('Solved!')} Keep experimenting, or press n for the next exercise:`,
       `  ${next.title}`,
     ];
-  const isEverythingSolved = [...state.verdicts.keys()].every((id) => isSolvedIn(state, id));
+  const isEverythingSolved = [...state.verdicts.keys()].every((id) => hasSolvedVerdict(state, id));
   const rest = isEverythingSolved
     ? `${state.scope} complete. Well done!`
     : 'That’s all the exercises you selected.';
@@ -137,7 +137,7 @@ function listHeader(state: WatchState, list: ExerciseListState): string[] {
     list.filter
   ];
   const search = list.isTyping ? `  Search: ${list.search}_` : '';
-  return [`${colors.bold(title)} (${listedExercises(state, list).length})${search}`, ''];
+  return [`${colors.bold(title)} (${exercisesMatchingFilter(state, list).length})${search}`, ''];
 }
 
 function listRows(
@@ -146,7 +146,7 @@ function listRows(
   columns: number,
   paint: TerminalStyle,
 ): string[] {
-  const exercises = listedExercises(state, list);
+  const exercises = exercisesMatchingFilter(state, list);
   list.cursor = clamp(list.cursor, 0, exercises.length - 1);
   if (exercises.length === 0) return ['No exercises match.'];
   const statusWidth = '◐ in progress'.length;
@@ -171,7 +171,7 @@ function noticeOf({ pendingReset, notice }: WatchState): string[] {
 
 function progressLine(state: WatchState, columns: number): string {
   const total = state.verdicts.size;
-  const solved = [...state.verdicts.keys()].filter((id) => isSolvedIn(state, id)).length;
+  const solved = [...state.verdicts.keys()].filter((id) => hasSolvedVerdict(state, id)).length;
   const count = `${solved} of ${total} solved`;
   const width = Math.min(60, columns - state.scope.length - count.length - 2);
   return width < 5 ? count : `${state.scope} ${progressBar(solved, total, width)} ${count}`;

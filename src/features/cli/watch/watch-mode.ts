@@ -1,16 +1,20 @@
 /** The interactive screen of `npm run watch`. Its behavior follows the watch mode of Rustlings. */
 import { statSync } from 'node:fs';
-import { exerciseFilePaths, dependenciesOf, type CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import {
+  exerciseFilePaths,
+  transitiveExerciseDependencies,
+  type CatalogueExercise,
+} from '../../../grading/cli/catalogue.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 import { describeFsError } from '../../../lib/node/fs-error.ts';
 import { loadRevealedHints } from '../revealed-hints.ts';
-import { isEdited, resetExercise } from '../reset-exercise.ts';
+import { isExerciseFileEdited, resetExercise } from '../reset-exercise.ts';
 import { openFullScreen } from './full-screen.ts';
 import { handleKey, type WatchActions } from './handle-key.ts';
-import { renderWatchScreen, type RenderOptions } from './render.ts';
-import { isSolvedIn, nextUnsolved, type WatchState } from './watch-state.ts';
+import { renderWatchScreen, type WatchRenderOptions } from './render.ts';
+import { hasSolvedVerdict, nextUnsolvedExercise, type WatchState } from './watch-state.ts';
 
-export interface WatchModeOptions extends RenderOptions, Pick<WatchState, 'exercises' | 'scope'> {
+export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'scope'> {
   readonly root: string;
   /** The initial verdict of every exercise that the progress bar counts. */
   readonly verdicts: readonly Verdict[];
@@ -48,13 +52,14 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
     draw();
     // A save can also change the verdict of an exercise that imports the saved one.
     const affected = [...verdicts.keys()].filter(
-      (id) => saved.includes(id) || dependenciesOf(id, root).some((part) => saved.includes(part)),
+      (id) =>
+        saved.includes(id) || transitiveExerciseDependencies(id, root).some((part) => saved.includes(part)),
     );
     for (const verdict of await options.grade(affected)) verdicts.set(verdict.exercise, verdict);
     state.isGrading = false;
     // Follow the learner's editor to the saved exercise, unless they opened another one in the meantime.
     const stays = state.current !== before || saved.includes(before.id);
-    const followed = exercises.find(({ id }) => saved.includes(id) && isEdited(id, root));
+    const followed = exercises.find(({ id }) => saved.includes(id) && isExerciseFileEdited(id, root));
     actions.open(stays ? state.current : (followed ?? before));
     draw();
   }
@@ -67,9 +72,9 @@ function startingExercise(
 ): CatalogueExercise {
   const modifiedAt = ({ id }: CatalogueExercise) => statSync(exerciseFilePaths(id, root).answer).mtimeMs;
   const [latest = state.exercises[0]!] = state.exercises
-    .filter(({ id }) => isEdited(id, root))
+    .filter(({ id }) => isExerciseFileEdited(id, root))
     .toSorted((a, b) => modifiedAt(b) - modifiedAt(a));
-  return isSolvedIn(state, latest.id) ? (nextUnsolved(state, latest) ?? latest) : latest;
+  return hasSolvedVerdict(state, latest.id) ? (nextUnsolvedExercise(state, latest) ?? latest) : latest;
 }
 
 function createActions(state: WatchState, root: string): WatchActions {
@@ -92,7 +97,7 @@ function createActions(state: WatchState, root: string): WatchActions {
       // Hints are at the end of the details.
       if (state.help.hints?.length) state.scroll = Infinity;
     },
-    isEdited: (id) => isEdited(id, root),
+    isEdited: (id) => isExerciseFileEdited(id, root),
     reset(id) {
       try {
         // The file watcher notices the change and regrades the exercise.

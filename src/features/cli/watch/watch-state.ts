@@ -27,7 +27,7 @@ export interface WatchState {
 }
 
 export interface ExerciseListState {
-  /** An index into `listedExercises`. */
+  /** An index into `exercisesMatchingFilter`. */
   cursor: number;
   filter: 'all' | 'unsolved' | 'solved';
   search: string;
@@ -35,26 +35,26 @@ export interface ExerciseListState {
   isTyping: boolean;
 }
 
-export const isSolvedIn = ({ verdicts }: Pick<WatchState, 'verdicts'>, id: ExerciseId): boolean =>
+export const hasSolvedVerdict = ({ verdicts }: Pick<WatchState, 'verdicts'>, id: ExerciseId): boolean =>
   verdicts.get(id)?.outcome === 'solved';
 
 /** The first unsolved exercise after `from`, wrapping around at the end. Never `from` itself. */
-export function nextUnsolved(
+export function nextUnsolvedExercise(
   state: Pick<WatchState, 'exercises' | 'verdicts'>,
   from: CatalogueExercise,
 ): CatalogueExercise | undefined {
   const index = state.exercises.indexOf(from);
   const others = [...state.exercises.slice(index + 1), ...state.exercises.slice(0, index)];
-  return others.find(({ id }) => !isSolvedIn(state, id));
+  return others.find(({ id }) => !hasSolvedVerdict(state, id));
 }
 
 /** The exercises that match the list's filter and search. */
-export const listedExercises = (
+export const exercisesMatchingFilter = (
   state: WatchState,
   { filter, search }: ExerciseListState,
 ): CatalogueExercise[] =>
   state.exercises.filter(
     ({ id, title }) =>
-      (filter === 'all' || isSolvedIn(state, id) === (filter === 'solved')) &&
+      (filter === 'all' || hasSolvedVerdict(state, id) === (filter === 'solved')) &&
       `${id} ${title}`.toLowerCase().includes(search.toLowerCase()),
   );

@@ -1,7 +1,7 @@
 import { deflateSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { labHash, type LabLink } from '../../systems/raft/index.ts';
-import { writeLabHash, readLabHash } from './link.ts';
+import { encodeLabHash, readLabHash } from './lab-hash-codec.ts';
 
 const link: LabLink = {
   scenario: 'system raft\nseed 7\nat 120ms after event 31 crash n1\n',
@@ -14,7 +14,7 @@ const hashOf = (text: string) => `#lab=1.${deflateSync(text).toString('base64url
 
 describe('a link into the lab', () => {
   it('contains both branches and the moment, whether it is compressed or printed by a test', async () => {
-    const packed = await writeLabHash(link);
+    const packed = await encodeLabHash(link);
     expect(packed).toMatch(/^#lab=1\.[\w-]+$/);
     expect(await readLabHash(packed)).toEqual(link);
     expect(labHash(link)).toMatch(/^#lab=0\.[^\s"]+$/);

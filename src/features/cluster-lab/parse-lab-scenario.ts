@@ -6,7 +6,7 @@ import { parseScenario, type Scenario } from '../../sim/index.ts';
  *
  * @throws ScenarioError with one problem for each invalid line, or Error if the system is unknown
  */
-export function readScenario(text: string): Scenario {
+export function parseLabScenario(text: string): Scenario {
   // Parses the text twice: only the system can check a client's commands, and the scenario names the system.
   const { nodes, readCommand } = systemFor(parseScenario(text));
   return parseScenario(text, { nodes, readCommand });

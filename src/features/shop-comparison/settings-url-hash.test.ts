@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { architectureNames } from '../../systems/shop/architecture.ts';
-import { readShopHash, shopHash } from './link.ts';
+import { readShopHash, shopHash } from './settings-url-hash.ts';
 import { faultIds, defaultShopSettings, type ShopSettings } from './settings.ts';
 
 describe('a link to a setting of the shop', () => {

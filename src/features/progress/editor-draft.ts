@@ -1,9 +1,9 @@
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
-import type { VerdictInputs } from './stored-verdict.ts';
+import type { GradedCodeAndSuite } from './stored-verdict.ts';
 import type { SaveStatus } from './history-eviction.ts';
 import { progressStore as pageProgress, type ProgressStore } from './progress-store.ts';
-import type { HistorySubject } from './read-progress.ts';
+import type { CodeHistoryKey } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
 import { fileSyncSessionId, originalFilesOf, type VersionMark, type CodeVersion } from './code-versions.ts';
 
@@ -96,7 +96,7 @@ export const maxSaveDelayMs = 250;
  */
 export function createDraft(
   progress: ProgressStore,
-  subject: HistorySubject,
+  subject: CodeHistoryKey,
   original: SourceFiles,
   { now = Date.now, after = afterTimeout }: Options = {},
 ) {
@@ -198,7 +198,7 @@ export function createDraft(
     },
 
     /** Stores the verdict on an exercise, and reports if that fails. */
-    saveVerdict: (verdict: Verdict, by?: VerdictInputs): void =>
+    saveVerdict: (verdict: Verdict, by?: GradedCodeAndSuite): void =>
       show(text, { saved: progress.saveVerdict(subject.slice(subject.indexOf(':') + 1), verdict, by) }),
 
     replace: (files: SourceFiles): void => replace(files, { what: 'edited' }, 'restored'),
@@ -252,7 +252,7 @@ export function createDraft(
 }
 
 /** Opens a draft in the page's shared store. */
-export const openDraft = (subject: HistorySubject, original: SourceFiles): Draft =>
+export const openDraft = (subject: CodeHistoryKey, original: SourceFiles): Draft =>
   createDraft(pageProgress(), subject, original);
 
 export type Draft = ReturnType<typeof createDraft>;

@@ -1,9 +1,9 @@
-import { openWorkers } from '../../grading/sandbox/process/worker-pool.ts';
-import type { RunProgram } from '../exercise/run-in-sandbox.ts';
+import { openWorkerPool } from '../../grading/sandbox/process/worker-pool.ts';
+import type { SandboxProgramRunner } from '../exercise/run-in-sandbox.ts';
 
-/** Implements the page's `RunProgram` interface with sandboxed Node workers. */
-export async function createProgramRunner(): Promise<RunProgram> {
-  const workers = await openWorkers();
+/** Implements the page's `SandboxProgramRunner` interface with sandboxed Node workers. */
+export async function createNodeProgramRunner(): Promise<SandboxProgramRunner> {
+  const workers = await openWorkerPool();
   return ({ files, entry }, onEvent) => {
     void workers.run(files, entry).then((messages) => {
       for (const message of messages) {

@@ -1,5 +1,5 @@
 import { shopHashPrefix } from './link-prefix.ts';
-import { isArchitecture, isFaultId, defaultShopSettings, type ShopSettings } from './settings.ts';
+import { isArchitectureName, isFaultId, defaultShopSettings, type ShopSettings } from './settings.ts';
 
 /** `#shop=cqrs&faults=loss+cut&seed=7&at=620`: short enough for people to read. */
 export function shopHash({ architecture, faults, seed, at }: ShopSettings): string {
@@ -15,7 +15,7 @@ export function shopHash({ architecture, faults, seed, at }: ShopSettings): stri
 /** @throws Error with a message for the learner if the link contains an unknown name or an invalid number */
 export function readShopHash(hash: string): ShopSettings {
   const [architecture = '', ...rest] = hash.slice(shopHashPrefix.length).split('&');
-  if (!isArchitecture(architecture)) throw linkError(`“${shorten(architecture)}” is not an architecture`);
+  if (!isArchitectureName(architecture)) throw linkError(`“${shorten(architecture)}” is not an architecture`);
   return rest.reduce((setting, part) => read(setting, part), { ...defaultShopSettings, architecture });
 }
 

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { maxFileSize } from '../progress/max-file-size.ts';
 import { parseProgressFile, InvalidProgressError } from '../progress/progress-file.ts';
 import { recordSchema } from '../progress/record-schema.ts';
-import { maxNameLength, teamMemberFromProgress, type TeamMember } from './member.ts';
+import { maxMemberNameLength, teamMemberFromProgress, type TeamMember } from './member.ts';
 
 /** @returns the member, or a message that says why the file can't be read */
 export async function readMemberFile(
@@ -31,7 +31,7 @@ export async function readMemberFile(
 export function parseMemberFile(file: string, text: string): TeamMember {
   if (!/"format":\s*"lockstep-team"/.test(text.slice(0, 200)))
     return teamMemberFromProgress(
-      file.replace(/\.json$/i, '').slice(0, maxNameLength),
+      file.replace(/\.json$/i, '').slice(0, maxMemberNameLength),
       parseProgressFile(text),
     );
   let value: unknown;
@@ -48,7 +48,7 @@ export function parseMemberFile(file: string, text: string): TeamMember {
     );
   if (read.issues[0].type === 'max_length')
     throw new InvalidProgressError(
-      `The name is longer than ${maxNameLength} characters. Ask for a file with a shorter name.`,
+      `The name is longer than ${maxMemberNameLength} characters. Ask for a file with a shorter name.`,
     );
   const where = read.issues[0].path?.map(({ key }) => String(key)).join(' › ') ?? 'the top level';
   throw new InvalidProgressError(`The file is damaged at ${where}. Ask the sender to export it again.`);
@@ -57,7 +57,7 @@ export function parseMemberFile(file: string, text: string): TeamMember {
 const schema = v.object({
   format: v.literal('lockstep-team'),
   version: v.literal(1),
-  name: v.pipe(v.string(), v.maxLength(maxNameLength)),
+  name: v.pipe(v.string(), v.maxLength(maxMemberNameLength)),
   solved: v.array(v.string()),
   stops: recordSchema(v.array(v.string())),
   answers: recordSchema(v.string()),

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { printScript, type Intervention, type Recording, type Scenario } from '../../sim/index.ts';
-import { startOfRun, playheadAfter, playheadAt, type Playhead } from '../../figures/playhead.ts';
+import { startOfRun, playheadAfterEvents, playheadAt, type Playhead } from '../../figures/playhead.ts';
 import { roundUpToStep } from './step-boundaries.ts';
-import { amendScenario, branchScenario, withTimesOnly } from './edit-script.ts';
-import { recordScenario, parseTestScenario } from './testing.ts';
+import {
+  insertInterventions,
+  forkScenarioWithInterventions,
+  withoutEventNumbers,
+} from './insert-interventions.ts';
+import { simulateTestScenario, parseTestScenario } from './testing.ts';
 
 const text = `seed 3
   latency 5ms to 15ms
@@ -13,7 +17,7 @@ const text = `seed 3
   at 260ms resume n2
   at 400ms client A sends y to n1`;
 const scenario = parseTestScenario(text);
-const recording = recordScenario(scenario);
+const recording = simulateTestScenario(scenario);
 const crash: readonly Intervention[] = [{ kind: 'crash', node: 'n1' }];
 
 /** Every event up to the moment is unchanged, and the action follows. */
@@ -30,60 +34,67 @@ describe('a manual action', () => {
     for (let at = 1; at < 600; at += 7) {
       const moment = playheadAt(recording, at + (at % 3) / 4);
       for (const scenarioAfter of [
-        branchScenario({ scenario, recording, moment }, crash),
-        amendScenario({ scenario, recording, moment }, crash),
+        forkScenarioWithInterventions({ scenario, recording, moment }, crash),
+        insertInterventions({ scenario, recording, moment }, crash),
       ])
-        expectDoneAt(recording, moment, recordScenario(scenarioAfter));
+        expectDoneAt(recording, moment, simulateTestScenario(scenarioAfter));
     }
   });
 
   it('leaves all earlier events unchanged at every single step', () => {
     let moment = startOfRun;
     for (let step = 0; step < 90; step++) {
-      moment = roundUpToStep(recording, playheadAfter(recording, moment.event + 1));
+      moment = roundUpToStep(recording, playheadAfterEvents(recording, moment.event + 1));
       if (moment.time === 0) continue;
-      expectDoneAt(recording, moment, recordScenario(branchScenario({ scenario, recording, moment }, crash)));
+      expectDoneAt(
+        recording,
+        moment,
+        simulateTestScenario(forkScenarioWithInterventions({ scenario, recording, moment }, crash)),
+      );
     }
   });
 
   it('replaces the planned lines of the script if it forks the run', () => {
     const moment = playheadAt(recording, 230);
-    const { script } = branchScenario({ scenario, recording, moment }, crash);
+    const { script } = forkScenarioWithInterventions({ scenario, recording, moment }, crash);
     expect(script.slice(0, -1).map(({ at }) => at)).toEqual([0, 40, 120, 200]);
     expect(script.at(-1)).toMatchObject({ at: 230, do: crash[0] });
   });
 
   it('keeps the planned lines at the latest moment that the reader has seen', () => {
     const moment = playheadAt(recording, 230);
-    const done = lines(amendScenario({ scenario, recording, moment }, crash));
+    const done = lines(insertInterventions({ scenario, recording, moment }, crash));
     expect(done.slice(-2)).toEqual(['at 260ms resume n2', 'at 400ms client A sends y to n1']);
     expect(done.at(-3)).toMatch(/^at 230ms after event \d+ crash n1$/);
   });
 
   it('can come twice between the same two events, in order', () => {
     const moment = playheadAt(recording, 230);
-    const first = amendScenario({ scenario, recording, moment }, crash);
-    const then = recordScenario(first);
-    const second = amendScenario(
+    const first = insertInterventions({ scenario, recording, moment }, crash);
+    const then = simulateTestScenario(first);
+    const second = insertInterventions(
       { scenario: first, recording: then, moment: { ...moment, event: moment.event + 1 } },
       [{ kind: 'restart', node: 'n1' }],
     );
-    const kinds = recordScenario(second).trace.events.slice(moment.event, moment.event + 2);
+    const kinds = simulateTestScenario(second).trace.events.slice(moment.event, moment.event + 2);
     expect(kinds.map(({ kind }) => kind)).toEqual(['crash', 'start']);
   });
 
   it('is removed when the reader goes back before it and does something else', () => {
     const moment = playheadAt(recording, 230);
-    const first = amendScenario({ scenario, recording, moment }, crash);
+    const first = insertInterventions({ scenario, recording, moment }, crash);
     const other: Intervention = { kind: 'stop', node: 'n3' };
-    const second = branchScenario({ scenario: first, recording: recordScenario(first), moment }, [other]);
+    const second = forkScenarioWithInterventions(
+      { scenario: first, recording: simulateTestScenario(first), moment },
+      [other],
+    );
     expect(lines(second).filter((line) => /crash n1/.test(line))).toEqual([]);
     expect(second.script.at(-1)!.do).toEqual(other);
   });
 
   it('keeps its time when the seed or the rules change', () => {
     const moment = playheadAt(recording, 230);
-    const script = withTimesOnly(amendScenario({ scenario, recording, moment }, crash).script);
+    const script = withoutEventNumbers(insertInterventions({ scenario, recording, moment }, crash).script);
     expect(script.every((line) => line.event === undefined)).toBe(true);
     expect(script.map(({ at }) => at)).toEqual([0, 40, 120, 200, 230, 260, 400]);
   });

@@ -1,14 +1,14 @@
 import { printScenario, type StepMark, type Recording, type Scenario, type Time } from '../../sim/index.ts';
-import { traceBounds } from '../../sim/trace/validate-trace.ts';
+import { defaultTraceSizeLimits } from '../../sim/trace/validate-trace.ts';
 import {
   exitedEarlyMessage,
   parseTrace,
   runInSandbox,
   type SolutionSources,
-  type RunProgram,
-  type SandboxResult,
+  type SandboxProgramRunner,
+  type UnvalidatedSandboxOutput,
 } from '../exercise/run-in-sandbox.ts';
-import type { SimulationEngine, EngineListener, SliceScheduler } from './simulation-engine.ts';
+import type { SimulationEngine, EngineListener, TimeSliceScheduler } from './simulation-engine.ts';
 import { createInvariantMonitor } from './invariant-monitor.ts';
 
 const nodeFile = '/raft-node.ts';
@@ -28,7 +28,7 @@ const { raftNode } = own;
 if (typeof raftNode?.step !== 'function' || typeof raftNode.init !== 'function')
   throw new Error('This file doesn’t export a raftNode with init and step. Add: export const raftNode = { init, step };');
 const system = { ...raftSystem(), program: () => raftNode };
-const watched = watchScenario(system, parseScenario(scenario, system), ${traceBounds.events});
+const watched = watchScenario(system, parseScenario(scenario, system), ${defaultTraceSizeLimits.events});
 let left = ${stepsPerYield};
 while (!watched.goOn(until, () => --left <= 0)) {
   left = ${stepsPerYield};
@@ -51,11 +51,11 @@ const lookaheadMs = 1_500;
  *
  * @param load returns the server's source and its dependencies
  */
-export function createSolutionEngine(
+export function createLearnerRaftEngine(
   load: () => Promise<SolutionSources>,
-  run: RunProgram,
+  run: SandboxProgramRunner,
   onRun: EngineListener,
-  scheduler: SliceScheduler,
+  scheduler: TimeSliceScheduler,
 ): SimulationEngine {
   let current: { readonly scenario: Scenario; readonly until: Time } | undefined;
   let stop = () => {};
@@ -77,7 +77,7 @@ export function createSolutionEngine(
     fail: (message: string) => void,
   ): void {
     let recording: Recording | undefined;
-    const onResult = (result: SandboxResult) => (recording = parseRecording(result, until));
+    const onResult = (result: UnvalidatedSandboxOutput) => (recording = parseRecording(result, until));
     stop = runInSandbox(solutions, entrySource(scenario, until), run, onResult, (message) => {
       stop = () => {};
       if (message === undefined && recording) checkInvariants(scenario, recording);
@@ -108,7 +108,10 @@ export function createSolutionEngine(
 }
 
 /** Validates a recording. The learner's code runs in the same worker, so the result is untrusted. */
-function parseRecording({ marks, halted, ...result }: SandboxResult, until: Time): Recording | undefined {
+function parseRecording(
+  { marks, halted, ...result }: UnvalidatedSandboxOutput,
+  until: Time,
+): Recording | undefined {
   const trace = parseTrace(result['trace']);
   if (!trace) return undefined;
   const events = trace.events.length;

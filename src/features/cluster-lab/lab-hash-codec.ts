@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { labHashPrefix, type LabLink } from '../../systems/raft/lab-link.ts';
-import { decodeUrlHash, encodeUrlHash, type HashFormat } from '../progress/url-hash.ts';
+import { decodeUrlHash, encodeUrlHash, type UrlHashFormat } from '../progress/url-hash.ts';
 
 const time = v.pipe(v.number(), v.finite(), v.minValue(0));
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-const format: HashFormat<LabLink> = {
+const format: UrlHashFormat<LabLink> = {
   name: labHashPrefix,
   noun: 'run',
   schema: v.object({
@@ -22,7 +22,7 @@ const format: HashFormat<LabLink> = {
  *
  * @throws Error with a message for the learner if the scenarios are too long for a link
  */
-export const writeLabHash = (link: LabLink) => encodeUrlHash(link, format);
+export const encodeLabHash = (link: LabLink) => encodeUrlHash(link, format);
 
 /**
  * Decodes a URL hash, either compressed or in the plain form that a test prints.

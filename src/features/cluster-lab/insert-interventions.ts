@@ -4,15 +4,15 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { stepCountAt } from './step-boundaries.ts';
 
 /** A scenario, its recording, and the moment of a manual action. */
-export type ActionPoint = {
+export type InterventionPoint = {
   readonly scenario: Scenario;
   readonly recording: Recording;
   readonly moment: Playhead;
 };
 
 /** Inserts an action into the script, and keeps the lines that are scheduled for later. */
-export function amendScenario(
-  { scenario, recording, moment }: ActionPoint,
+export function insertInterventions(
+  { scenario, recording, moment }: InterventionPoint,
   interventions: readonly Intervention[],
 ): Scenario {
   const { past, later } = splitScript(scenario.script, recording, moment, true);
@@ -21,8 +21,8 @@ export function amendScenario(
 }
 
 /** Forks the run: keeps the script up to the moment, adds the action, and drops the later lines. */
-export function branchScenario(
-  { scenario, recording, moment }: ActionPoint,
+export function forkScenarioWithInterventions(
+  { scenario, recording, moment }: InterventionPoint,
   interventions: readonly Intervention[],
 ): Scenario {
   const { past } = splitScript(scenario.script, recording, moment, false);
@@ -30,7 +30,7 @@ export function branchScenario(
 }
 
 /** Removes the event numbers from a script, so that it can run with a different seed or different rules. */
-export const withTimesOnly = (script: Script): Script =>
+export const withoutEventNumbers = (script: Script): Script =>
   script
     .map(({ at, do: interventions }) => ({ at, do: interventions }))
     .sort((one, other) => one.at - other.at);

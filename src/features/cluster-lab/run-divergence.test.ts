@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { playheadAt } from '../../figures/playhead.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
-import { findDivergence } from './divergence.ts';
-import { branchScenario } from './edit-script.ts';
-import { recordScenario, parseTestScenario } from './testing.ts';
+import { findDivergence } from './run-divergence.ts';
+import { forkScenarioWithInterventions } from './insert-interventions.ts';
+import { simulateTestScenario, parseTestScenario } from './testing.ts';
 
 const scenario = parseTestScenario('seed 3\nat 40ms client A sends x to n1');
-const recording = recordScenario(scenario);
+const recording = simulateTestScenario(scenario);
 const frames = indexTrace(recording.trace);
 
 describe('two branches', () => {
   it('differ from the event at which one of them was changed', () => {
     const moment = playheadAt(recording, 100);
-    const other = recordScenario(
-      branchScenario({ scenario, recording, moment }, [{ kind: 'crash', node: 'n1' }]),
+    const other = simulateTestScenario(
+      forkScenarioWithInterventions({ scenario, recording, moment }, [{ kind: 'crash', node: 'n1' }]),
     );
     const divergence = findDivergence(frames, indexTrace(other.trace));
     expect(divergence?.event).toBe(moment.event);
@@ -22,7 +22,7 @@ describe('two branches', () => {
   });
 
   it('do not differ if they are the same as far as they are known', () => {
-    expect(findDivergence(frames, indexTrace(recordScenario(scenario, 900).trace))).toBeNull();
+    expect(findDivergence(frames, indexTrace(simulateTestScenario(scenario, 900).trace))).toBeNull();
   });
 
   it('do not differ after more events than they have, whatever a link says', () => {

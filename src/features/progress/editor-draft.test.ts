@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createDraft, maxSaveDelayMs } from './draft.ts';
+import { createDraft, maxSaveDelayMs } from './editor-draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
-import { storageWithQuota, createTabStorages } from './testing.ts';
+import { storageWithQuota, simulateSharedTabStorage } from './testing.ts';
 
 const subject = 'exercise:c/e';
 const path = '/e.ts';
@@ -172,7 +172,7 @@ describe('somebody else’s code', () => {
 describe('two tabs', () => {
   function pair() {
     const time = clock();
-    const { storages, deliver } = createTabStorages(2);
+    const { storages, deliver } = simulateSharedTabStorage(2);
     const [a, b] = storages.map((storage, n) => open(storage, time, `tab${n}`));
     return { time, storage: storages[0]!, a: a!, b: b!, deliver };
   }
